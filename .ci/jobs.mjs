@@ -55,7 +55,7 @@ const LONG_TESTS = {
   'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
-  go: ['programs/go/', 'cli/commands/replay/go-', 'examples/hashicorp-raft/'],
+  go: ['programs/go/', 'cli/commands/replay/go-', 'cli/commands/go-test/', 'examples/hashicorp-raft/'],
   'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],
   oracle: ['dev/oracle/'],
   'file-systems': ['dev/file-systems/'],

@@ -23,6 +23,7 @@ if (isMainThread) {
 /** Loads the jobs among which a worker thread finds the one with this name. */
 async function loadJobs(name: string): Promise<readonly ThreadJob<never, never, unknown>[]> {
   if (name === 'check') return [(await import('../check/search/check-threads.ts')).CHECK_JOB];
+  if (name === 'go test') return [(await import('../runner/go-test/test-job.ts')).GO_TEST_JOB];
   return [CAMPAIGN_JOB, COMPARISON_JOB, SHRINK_JOB, SEARCH_JOB];
 }
 

@@ -32,6 +32,8 @@ export interface SubcommandArguments {
   readonly positionals: readonly string[];
   /** The subcommand's own options. */
   readonly own: Readonly<Partial<Record<string, string | true>>>;
+  /** The values of its options that can be given several times. */
+  readonly repeated?: Readonly<Partial<Record<string, readonly string[]>>>;
   /** The options of the top-level command. */
   readonly raw: RawOptions;
 }
@@ -39,6 +41,8 @@ export interface SubcommandArguments {
 /** The definition of a subcommand: its help, its arguments and options, and its implementation. */
 export interface Subcommand<R extends Request = Request> extends Action<R> {
   readonly name: string;
+  /** How `--help` lists it. Default: its name. */
+  readonly term?: string;
   /** The one-line description in `--help`. */
   readonly about: string;
   /** The positional arguments, such as `<file>` or `[subject]`, each with its description. */
@@ -47,12 +51,16 @@ export interface Subcommand<R extends Request = Request> extends Action<R> {
   readonly takes?: string;
   /** The subcommand's own options, each with its description. */
   readonly options?: readonly (readonly [flags: string, about: string])[];
+  /** Its own options that can be given several times. */
+  readonly repeatable?: readonly (readonly [flags: string, about: string])[];
   /** The top-level options that the subcommand accepts. */
   readonly accepts: readonly (keyof RawOptions)[];
   /** The descriptions of those top-level options that mean something else here than in a run. */
   readonly describes?: Readonly<Partial<Record<keyof RawOptions, string>>>;
   /** The text below the subcommand's options: examples and exit codes. */
   readonly help?: string;
+  /** Rewrites the arguments before they are parsed, if the subcommand is the first of them. */
+  rewrite?(this: void, argv: readonly string[]): readonly string[];
   /**
    * Converts the raw arguments to a request.
    *

@@ -13,11 +13,12 @@ const RUN_TOPICS = ['run', 'campaign'];
 const STYLE: HelpConfiguration = { styleTitle: (title) => `\u001b[1m${title}\u001b[22m` };
 
 /** Configures `--help`, which fits on one screen: three examples, the common options and the commands. */
-export function configureOverview(program: Command): void {
+export function configureOverview(program: Command, subcommands: readonly Subcommand[]): void {
   program.description(MAIN_USES).configureHelp({
     ...STYLE,
     visibleArguments: () => [],
-    subcommandTerm: (command) => command.name(),
+    subcommandTerm: (command) =>
+      subcommands.find(({ name }) => name === command.name())?.term ?? command.name(),
     formatHelp(command, helper) {
       // The other options are hidden only here, because the parser suggests only visible ones for a misspelt option.
       helper.visibleOptions = ({ options }) =>
@@ -51,7 +52,9 @@ export function configureSubcommandHelp(
  * @throws {CommandError} of kind `usage` if they name no command
  */
 export function writeHelp(program: Command, [topic, ...others]: readonly string[]): void {
-  if (others.length > 0) throw new CommandError('usage', 'help takes one command, as in: help check');
+  const isGoTest = [topic, ...others].join(' ') === 'go test';
+  if (others.length > 0 && !isGoTest)
+    throw new CommandError('usage', 'help takes one command, as in: help check');
   if (topic === undefined) program.outputHelp();
   else if (RUN_TOPICS.includes(topic)) writeRunHelp(program);
   else subcommandOf(program, topic).outputHelp();

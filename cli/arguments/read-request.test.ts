@@ -273,7 +273,7 @@ describe('help and version', () => {
     return reading.text;
   };
   const flagsIn = (text: string): string[] =>
-    [...text.matchAll(/^ {2}(--[a-z-]+)(?: [<[]\S+)?(?: {2}|$)/gm)].map(([, flag = '']) => flag);
+    [...text.matchAll(/^ {2}(--[a-z-]+|-C)(?: [<[]\S+)?(?: {2}|$)/gm)].map(([, flag = '']) => flag);
 
   it('fits into 40 lines of 100 columns, and names every command', () => {
     const lines = helpText('--help').trimEnd().split('\n');
@@ -294,8 +294,9 @@ describe('help and version', () => {
     expect(helpText('help', 'check')).toBe(helpText('check', '--help'));
   });
 
-  it.each(SUBCOMMANDS)('lists each option that $name accepts', ({ name, options = [], accepts }) => {
-    const own = options.map(([flags]) => flags.split(' ')[0]);
+  it.each(SUBCOMMANDS)('lists each option that $name accepts', ({ name, accepts, ...command }) => {
+    const { options = [], repeatable = [] } = command;
+    const own = [...options, ...repeatable].map(([flags]) => flags.split(' ')[0]);
     const shared = runOptions()
       .filter((option) => !option.hidden && accepts.some((key) => key === option.attributeName()))
       .map(({ long }) => long);
@@ -373,7 +374,7 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['reply', 'x'], /^unknown command 'reply': did you mean replay\?$/],
     [
       ['42'],
-      /^unknown command '42': commands are init, check, list, explore, try, check-history, mutants, replay, .*, ctl, replay-recording; .* --seed 42/,
+      /^unknown command '42': commands are init, check, go, list, explore, try, check-history, mutants, replay, .*, ctl, replay-recording; .* --seed 42/,
     ],
     [['./x.yaml', '--seed', '1'], /^unknown command '.\/x.yaml': .*did you mean --scenario .\/x.yaml\?$/],
     [['x.yml'], /did you mean --scenario x.yml\?$/],

@@ -14,7 +14,7 @@ import {
 } from './option-errors.ts';
 import { showOptionsOf } from '../options/raw-options.ts';
 import type { RawOptions } from '../options/raw-options.ts';
-import { runOptions } from '../options/run-options.ts';
+import { repeatableOption, runOptions } from '../options/run-options.ts';
 import { runOrCampaign } from '../options/run-or-campaign.ts';
 import { comparisonOf } from '../options/comparison.ts';
 
@@ -46,7 +46,8 @@ export interface ParserOptions {
  *
  * @throws {CommandError} of kind `usage`, with one sentence, if they are invalid
  */
-export function readRequest(argv: readonly string[], conditions: ParserOptions): ParsedArguments {
+export function readRequest(given: readonly string[], conditions: ParserOptions): ParsedArguments {
+  const argv = conditions.subcommands.find(({ name }) => name === given[0])?.rewrite?.(given) ?? given;
   let text = '';
   const found: { parsed?: ParsedRequest } = {};
   const program = commandLine(conditions, (parsed) => {
@@ -87,7 +88,7 @@ function commandLine(
     .usage('[options] | COMMAND [options]')
     .helpCommand(false)
     .argument('[word...]');
-  configureOverview(program);
+  configureOverview(program, subcommands);
   for (const option of runOptions()) program.addOption(option);
   program
     .optionsGroup('Other options:')
@@ -122,16 +123,22 @@ function addSubcommand(
   program: Command,
   take: (parsed: ParsedRequest) => void,
 ): void {
-  const { name, about, positionals = [], options = [], accepts } = subcommand;
+  const { name, about, positionals = [], options = [], repeatable = [], accepts } = subcommand;
   const command = program.command(name).description(about);
   for (const argument of positionals) command.argument(...argument);
   for (const option of options) command.option(...option);
+  for (const option of repeatable) command.addOption(repeatableOption(...option));
   configureSubcommandHelp(command, subcommand, program);
   rejectRepeatedOptions(command);
   command.action(() => {
     rejectOtherOptions(name, program, accepts);
     const raw = program.opts<RawOptions>();
-    const parsed = subcommand.read({ positionals: command.args, own: command.opts(), raw });
+    const parsed = subcommand.read({
+      positionals: command.args,
+      own: command.opts(),
+      repeated: command.opts(),
+      raw,
+    });
     take({ request: { command: name, ...parsed, ...showOptionsOf(raw) }, action: subcommand });
   });
 }

@@ -5,6 +5,7 @@ const LOADERS: Readonly<Record<string, () => Promise<Subcommand>>> = {
   // Commands that set up and run tests.
   init: async () => (await import('../commands/init/write-starter-files.ts')).INIT,
   check: async () => (await import('../commands/check-command.ts')).CHECK,
+  go: async () => (await import('../commands/go-test/go-test-command.ts')).GO_TEST,
   list: async () => (await import('../commands/list.ts')).LIST,
   explore: async () => (await import('../commands/explore/explore-command.ts')).EXPLORE,
   try: async () => (await import('../commands/try/try-package.ts')).TRY,

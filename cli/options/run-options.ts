@@ -15,7 +15,7 @@ export function runOptions(): Option[] {
 }
 
 /** Returns an option that can be given several times. */
-function repeatable(flags: string, description: string): Option {
+export function repeatableOption(flags: string, description: string): Option {
   return new Option(flags, description).argParser((value, earlier: readonly string[] = []) => [
     ...earlier,
     value,
@@ -45,11 +45,11 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         'virtual time before the recovery phase, such as 5m (overrides the scenario)',
       ),
       new Option('--config <FILE>', 'controller configuration (YAML) for all nodes (overrides the scenario)'),
-      repeatable(
+      repeatableOption(
         '--set <KEY=VALUE>',
         'a value for a key of the scenario or the configuration, such as base_timeout=3s',
       ),
-      repeatable('--objective <NAME=LIMIT>', 'an objective, such as failoverMs.max=10s or outage=5s'),
+      repeatableOption('--objective <NAME=LIMIT>', 'an objective, such as failoverMs.max=10s or outage=5s'),
       new Option('--properties <ID,ID>', 'check only these (see list properties)'),
       new Option(
         '--upgrade-from <REF>',
@@ -71,7 +71,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         '--until-sure <K/N>',
         'a campaign that shows with 95 % confidence whether a failure seen in K of N seeds is fixed',
       ),
-      repeatable(
+      repeatableOption(
         '--vary <KEY=VALUES>',
         `compare values of a key, such as fall=1,2,3 or inter=1s..3s:500ms (default: --seeds ${DEFAULT_COMPARED_SEEDS}; see docs/settings.md)`,
       ),

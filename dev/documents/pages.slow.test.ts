@@ -21,6 +21,7 @@ const PARSED_ONLY = new Set([
   'lockstep/system.ts',
   ...['system.ts', 'scenarios/term-decreases.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
   'check',
+  'go',
   'service',
 ]);
 

@@ -23,6 +23,7 @@ import { Kernel } from './kernel.ts';
 import { programLabels } from './labels/labels.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-process.ts';
 import type { Code } from './modules/code.ts';
+import type { ProjectView } from './modules/project-files.ts';
 import { programOf, programsByState } from './program-states.ts';
 import { exportedFunctionNames, handlePlanRequest } from './requests/requests.ts';
 import { taps } from './tap.ts';
@@ -121,7 +122,7 @@ export function createProgramProcess(
 
   const launch = (kernel: Kernel, disk: Disk): RunningProgram => {
     const own = runningCode(kernel);
-    disk.project = own.project ?? null;
+    disk.project = filesOf(own);
     const files = new Files(disk, resolveMounts(mounts, kernel, statedAt));
     files.directory = own.directory ?? '/';
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
@@ -225,7 +226,7 @@ export function createProgramProcess(
       const active = childProcesses.programFor(program, input);
       if (active !== program) kernel.markWoken();
       files.disk.begin(active.kernel);
-      files.disk.project = runningCode(kernel).project ?? null;
+      files.disk.project = filesOf(runningCode(kernel));
       // The machine handles these itself, however busy the program is.
       const control =
         input.kind === 'timer' ? RESTART_CONTROLS.find((name) => name === input.name) : undefined;
@@ -287,6 +288,10 @@ export function createProgramProcess(
       }
     },
   };
+}
+
+function filesOf({ project, view }: Code): ProjectView | null {
+  return project ?? view ?? null;
 }
 
 /** Resolves the paths in the option `files` against the program's working directory. */

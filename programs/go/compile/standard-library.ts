@@ -112,6 +112,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     prepend('func (rw *RWMutex) RUnlock()', 'noteReleased(&rw.w, true)'),
     ['rw.w.Lock()', `rw.w.mu.Lock(); noteHeld(&rw.w, ${CALLER}, false)`],
   ],
+  'testing/testing.go': [prepend('func (c *common) Fail()', 'hostTestFailed()')],
   'syscall/syscall_linux.go': ['entersyscall', 'exitsyscall'].map((name) => [
     `runtime_${name} runtime.${name}`,
     `runtime_${name} runtime.noSystemCallTransition`,

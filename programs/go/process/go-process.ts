@@ -41,6 +41,8 @@ export interface ProcessOptions {
   readonly onLine?: (stream: OutputStream, line: string) => void;
   /** If set, a successful exit waits this long, and then lists the goroutines with their leaks marked. */
   readonly leakGrace?: Micros;
+  /** Called when a test is marked as failed. */
+  readonly onTestFailure?: () => void;
 }
 
 /**
@@ -156,6 +158,7 @@ export class GoProcess {
         listing: (subject) => listings.setSubject(subject),
         wantsCallers: (number) => Number(callStacks.wants(number)),
         callers: (counters, count) => Number(callStacks.setCounters(memory.slice(counters >>> 0, 8 * count))),
+        testFailed: () => this.options.onTestFailure?.(),
         leakGrace: () => (this.options.leakGrace ?? 0) * 1000,
         decide: (address, goroutine) =>
           Number(steering.decide(address >>> 0, () => this.send(EVENTS.call, goroutine >>> 0))),

@@ -10,7 +10,7 @@ import type { InitialFiles } from './initial-files.ts';
 import { install } from './install.ts';
 import type { JournalEntry, DiskImage, SyncScope } from './journal.ts';
 import { recover } from './power-loss/recover.ts';
-import type { ProjectFiles } from '../../runtime/modules/project-files.ts';
+import type { ProjectView } from '../../runtime/modules/project-files.ts';
 import { Volume } from './volume.ts';
 import type { Change, FolderInode, Inode } from './volume.ts';
 
@@ -33,7 +33,7 @@ const SYNC_MICROS = 20;
 export class Disk extends FileStore {
   readonly volume: Volume;
   /** The program's project files, which are added to the disk on first access. */
-  project: ProjectFiles | null = null;
+  project: ProjectView | null = null;
   /** Whether the disk was empty at boot. */
   readonly isNew: boolean;
   private readonly random: Stream;

@@ -8,7 +8,7 @@ import type { Invocation } from '../simulated-process.ts';
 import { patchEventTimeStamp } from '../../node/timers/dated-objects.ts';
 import { guardLocale } from '../../node/globals/locale-functions.ts';
 import { ProgramError } from '../program-error.ts';
-import type { ProjectFiles } from './project-files.ts';
+import type { ProjectFiles, ProjectView } from './project-files.ts';
 import { ProjectLayout, isWithin } from './project-layout.ts';
 import { ProjectModules } from './project-modules.ts';
 import { SourceLocations } from './source-locations.ts';
@@ -42,6 +42,8 @@ export interface Code {
   readonly command?: Pick<Required<Invocation>, 'args' | 'env' | 'envFiles'>;
   /** The project files that are visible on the program's machine. By default, there are none. */
   readonly project?: ProjectFiles;
+  /** The real files that a program without such a project sees. By default, there are none. */
+  readonly view?: ProjectView;
   /** The code that an upgrade installs. Absent if the program has only one version. */
   readonly next?: { readonly code: Code; readonly isMigration?: true };
 }

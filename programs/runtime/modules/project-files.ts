@@ -6,6 +6,14 @@ import type { ProjectLayout } from './project-layout.ts';
 /** A file's content, or the marker for a folder. */
 export type ProjectFile = Buffer | 'folder';
 
+/** The real files that a simulated disk shows. */
+export interface ProjectView {
+  /** Null if nothing is at the path. */
+  at(path: string): ProjectFile | null;
+  /** Returns the candidate names in a folder, sorted. */
+  namesIn(path: string): readonly string[];
+}
+
 /** The folders that directory listings omit because they are large. Their contents can still be read. */
 const UNLISTED: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
@@ -15,7 +23,7 @@ const ENV_FILE = /\/\.env\.[^/]*$|\.env$/;
  * The files of a program's project, as its simulated disk shows them. Nothing outside of the project and its packages can be read, and
  * nothing is ever written.
  */
-export class ProjectFiles {
+export class ProjectFiles implements ProjectView {
   private readonly layout: ProjectLayout;
   /** A cache of files by simulated path, so that all runs see the same content. */
   private readonly known = new Map<string, ProjectFile | null>();

@@ -181,6 +181,8 @@ export class TcpSocket extends ConnectionSocket implements ConnectionUser {
   protected close(): void {
     if (this.state === 'listening') this.ports.stopListening(this, this.name.port);
     for (const waiting of this.accepted.splice(0)) waiting.connection?.reset();
+    // On loopback, what has been written would leave only at the end of the step, after a reset.
+    if (this.connection?.isLocal === true) this.connection.settle();
     // Data that the program has not read aborts the connection, as RFC 2525, section 2.17, asks.
     if (this.unread.length > 0 || this.linger === 0) this.connection?.reset();
     else this.connection?.close();

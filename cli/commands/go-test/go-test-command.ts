@@ -1,0 +1,82 @@
+import { testEvents } from '../../../reports/go-test/test-events.ts';
+import { packageLines, verdictLines } from '../../../reports/go-test/test-lines.ts';
+import { verdictOf } from '../../../reports/go-test/test-results.ts';
+import type { PackageResult } from '../../../reports/go-test/test-results.ts';
+import { packageSuite } from '../../../reports/go-test/test-suite.ts';
+import { emptySuite, withActualCommand } from '../../../reports/index.ts';
+import { runGoTests } from '../../../runner/go-test/run-go-tests.ts';
+import { DEFAULT_PARALLEL } from '../../../runner/go-test/test-request.ts';
+import { EXIT } from '../../exit-code.ts';
+import type { Subcommand } from '../../subcommand.ts';
+import { withGoFlags } from './go-flags.ts';
+import { DEFAULT_SEEDS, readGoTest } from './read-go-test.ts';
+import type { GoTestCommand } from './read-go-test.ts';
+
+const EXIT_CODES = {
+  passed: EXIT.passed,
+  failed: EXIT.violated,
+  'not-built': EXIT.badInput,
+  'nothing-tested': EXIT.vacuous,
+} as const;
+
+/** The subcommand `go test`, which runs the tests of Go packages in the simulation. */
+export const GO_TEST: Subcommand<GoTestCommand> = {
+  name: 'go',
+  term: 'go test',
+  about: "run a Go project's own tests with many schedules, and replay flaky ones",
+  positionals: [
+    ['<test>', 'the word test'],
+    ['[packages...]', 'packages as for go test, such as ./... (default: .)'],
+  ],
+  takes: 'the word test and packages: go test ./...',
+  options: [
+    ['--run <REGEXP>', 'run only the tests and subtests that match'],
+    ['--skip <REGEXP>', 'leave out the tests and subtests that match'],
+    ['--short', 'tell long tests to shorten their run'],
+    ['--tags <TAG,TAG>', 'build tags'],
+    ['--timeout <TIME>', 'the virtual time that one test may take (default: 10m)'],
+    ['--count <N>', 'run each test N times in each process (default: 1)'],
+    ['--parallel <N>', `the subtests that may run at once (default: ${DEFAULT_PARALLEL})`],
+    ['--failfast', 'start no run after the first failure'],
+    ['-C <DIR>', 'change to this folder first'],
+    ['--leaks', 'fail a test that leaves a goroutine blocked for ever'],
+    ['--native', 'run a test that fails with every seed with the real go test too'],
+  ],
+  repeatable: [
+    ['--env <NAME=VALUE>', 'an environment variable of the tests, which get none of yours'],
+    ['--arg <WORD>', 'an argument of the test binary, like each word after -args'],
+  ],
+  accepts: ['seed', 'seeds', 'for', 'jobs', 'junit', 'json', 'quiet', 'verbose'],
+  describes: {
+    seed: 'one run of each test, with this seed',
+    seeds: `one run of each test for each seed (default: ${DEFAULT_SEEDS})`,
+    for: 'try further seeds until this wall-clock time is over, such as 10m',
+    jobs: 'parallel runs (default: number of processors)',
+    json: 'print the events of go test -json',
+    verbose: 'print the output of one run of each test, like -v',
+  },
+  help: withActualCommand(`The flags of go test may have one dash, as in -run, -short, -v and -json.
+
+Examples:
+  npm run sim -- go test ./...
+  npm run sim -- go test ./store -run TestElection --seeds 1..500
+  npm run sim -- go test ./... -short --leaks --for 10m --junit go.xml
+
+Exit codes: 0 passed, 1 a test has failed, 2 bad input or a package cannot be built, 4 no test has run.
+`),
+  rewrite: withGoFlags,
+  read: readGoTest,
+  async execute(request, show, host) {
+    const results: PackageResult[] = [];
+    await runGoTests(request, host, (result) => {
+      const earlier = results.map(packageSuite);
+      results.push(result);
+      show.suite(() => packageSuite(result), earlier);
+      if (show.json) for (const event of testEvents(result)) show.document(event);
+      else if (!show.quiet) show.lines(packageLines(result, show.paint, show.verbose));
+    });
+    if (results.length === 0) show.suite(() => emptySuite('go test'));
+    if (!show.json) show.lines(verdictLines(results, show.paint).slice(show.quiet ? 1 : 0));
+    return EXIT_CODES[verdictOf(results)];
+  },
+};

@@ -1,0 +1,125 @@
+import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import type { TestEvent } from '../../../reports/go-test/test-events.ts';
+
+const LAUNCH = `"${process.execPath}" "${resolve('cli/launch.mjs')}" sim`;
+
+/** Runs a command line in the folder of the suite, in the form in which Lockstep prints its commands. */
+function shell(command: string) {
+  return spawnSync(command.replace('npm run sim --', LAUNCH), {
+    cwd: resolve('programs/go/testing/suite'),
+    shell: true,
+    encoding: 'utf8',
+  });
+}
+
+const goTest = (args: string) => shell(`npm run sim -- go test ${args}`);
+
+/** The result and the output of each test, by name. */
+function testsIn(stdout: string) {
+  const events = stdout
+    .trimEnd()
+    .split('\n')
+    .map((line) => JSON.parse(line) as TestEvent);
+  const outputOf = (name: string): string =>
+    events.flatMap(({ Test, Output = '' }) => (Test === name ? Output : [])).join('');
+  return Object.fromEntries(
+    events.flatMap(({ Test, Lockstep }) =>
+      Lockstep ? [[Test, { ...Lockstep, output: outputOf(Test) }]] : [],
+    ),
+  ) as Record<string, NonNullable<TestEvent['Lockstep']> & { output: string }>;
+}
+
+describe('go test', { timeout: 600_000 }, () => {
+  let tests: ReturnType<typeof testsIn>;
+  beforeAll(() => {
+    tests = testsIn(goTest('-short -json --leaks --jobs 2 --seeds 1..20').stdout);
+  }, 600_000);
+
+  it('gives each test its status', () => {
+    expect(Object.fromEntries(Object.entries(tests).map(([name, { status }]) => [name, status]))).toEqual({
+      TestFlaky: 'failed',
+      TestDeadlock: 'failed',
+      TestTimeout: 'failed',
+      TestPanic: 'failed',
+      TestExit: 'failed',
+      TestLeak: 'failed',
+      TestFiles: 'passed',
+      TestCommand: 'not-run',
+      TestLong: 'skipped',
+      TestArchitecture: 'failed',
+      TestCases: 'failed',
+      ExampleAccount_Balance: 'passed',
+    });
+  });
+
+  it.each([
+    [
+      'TestDeadlock',
+      /Deadlock: .*\n +suite\.\(\*Account\)\.Balance \(suite\/account\.go:12\) in sync\.Mutex\.Lock.*\n +it holds that lock itself, since suite\.\(\*Account\)\.Close \(suite\/account\.go:27\)/,
+    ],
+    [
+      'TestTimeout',
+      /not ended within 10 min.*\n +suite\.TestTimeout \(suite\/account_test\.go:\d+\) in sleep/,
+    ],
+    [
+      'TestPanic',
+      /panic: runtime error: .*nil pointer.*\n(?:.*signal.*\n)? +example\.com\/suite\.\(\*Account\)\.Balance/,
+    ],
+    ['TestExit', /exited with code 0 during the test/],
+    [
+      'TestLeak',
+      /Leak: 1 goroutine .*\n +suite\.TestLeak\.func1 \(suite\/account_test\.go:\d+\) in chan send/,
+    ],
+    ['TestCommand', /NOT RUN \(needs the command sh\)/],
+  ])('explains %s', (name, explanation) => {
+    expect(tests[name].output).toMatch(explanation);
+  });
+
+  it('finds a race in some seeds, and prints a command that replays it in one thread', () => {
+    const { failedSeeds, replay, hash } = tests['TestFlaky'];
+    const { status, stdout } = shell(`${replay} --jobs 1`);
+
+    expect(failedSeeds).not.toHaveLength(20);
+    expect(status).toBe(1);
+    expect(stdout).toMatch(/--- FAIL: TestFlaky \(seed \d+\)\n +account_test\.go:\d+: the balance is 1\n\n/);
+    expect(stdout).toContain(`hash ${hash}`);
+  });
+
+  it('passes a leak unless asked, and selects by subtest, -skip and a build tag', () => {
+    const { status, stdout } = goTest(
+      "-run 'Leak|Tagged|Panic|Cases/good' -skip Panic -tags slow -json --seed 1",
+    );
+
+    expect(Object.keys(testsIn(stdout))).toEqual(['TestLeak', 'TestTagged', 'TestCases']);
+    expect(status).toBe(0);
+  });
+
+  it('exits with 4 if no test has run', () => {
+    const { status, stdout } = goTest("-run 'Command|Long' -short --seed 1");
+
+    expect(stdout).toContain('NOTHING TESTED  1 skipped, 1 not run');
+    expect(status).toBe(4);
+  });
+
+  it('has a line and a JUnit suite for each package, and says what fails natively', () => {
+    const junit = join(temporaryProject({}), 'go.xml');
+    const { status, stdout } = goTest(
+      `./... -run 'Arch|Cases' --seeds 1..2 --native --env REASON=why --junit ${junit}`,
+    );
+
+    expect(status).toBe(1);
+    expect(stdout).toMatch(
+      /WebAssembly\n\n +native +it passes with go test\n[^]*: why\n[^]*native +it also fails/,
+    );
+    expect(stdout.match(/^(?:ok|FAIL|\?) +\S+ +\S+ \S+/gm)).toEqual([
+      'FAIL  example.com/suite  2 failed,',
+      'FAIL  example.com/suite/broken  cannot be',
+      '?     example.com/suite/empty  no test',
+    ]);
+    expect(readFileSync(junit, 'utf8').match(/<testsuite |<failure|<error/g)).toHaveLength(6);
+  });
+});

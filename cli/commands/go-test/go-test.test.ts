@@ -1,0 +1,85 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { createBackend } from '../../../runner/create-backend.ts';
+import { replayCommandOf } from '../../../runner/go-test/test-request.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { SECOND } from '../../../sim/index.ts';
+import { readArguments } from '../../testing/read-arguments.ts';
+import { Sandbox } from '../../testing/sandbox.ts';
+import { withGoFlags } from './go-flags.ts';
+import type { GoTestCommand } from './read-go-test.ts';
+
+function requestOf(...words: readonly string[]): GoTestCommand {
+  const reading = readArguments(['go', 'test', ...words], { version: '', colours: false });
+  if (reading.kind !== 'request') throw new Error('this is no request');
+  return reading.request as GoTestCommand;
+}
+
+describe('the arguments of go test', () => {
+  it.each([
+    ['', { patterns: ['.'], seeds: { from: 1, to: 10 }, timeout: 600 * SECOND, checksLeaks: false }],
+    ['-run A/b ./a -short -v ./b', { patterns: ['./a', './b'], run: 'A/b', short: true, verbose: true }],
+    ['-run=A -test.short=false -json', { run: 'A', short: false, json: true, keepsOutput: true }],
+    ['-run -v -skip --json', { run: '-v', skip: '--json', json: false }],
+    ['-tags a,b -count=1 -p 3 -C sub', { tags: ['a', 'b'], count: 1, jobs: 3, folder: 'sub' }],
+    ['-timeout 1m30s', { timeout: 90 * SECOND }],
+    ['-timeout 0', { timeout: 86_400 * SECOND }],
+    ['--for 1m', { seeds: { from: 1, to: Infinity }, forMs: 60_000 }],
+    ['--seed 7 --leaks --native', { seeds: { only: 7 }, checksLeaks: true, runsNatively: true }],
+    ['--env A=b=c --env B= -args -v x', { env: { A: 'b=c', B: '' }, args: ['-v', 'x'], keepsOutput: false }],
+  ])('reads %j', (line, expected) => {
+    expect(requestOf(...line.split(' ').filter(Boolean))).toMatchObject(expected);
+  });
+
+  it.each([
+    ['-race', 'the race detector does not run'],
+    ['-update', 'goes after -args'],
+    ['-short=perhaps', 'true or false'],
+    ['--seed 1 --seeds 1..2', 'use only one'],
+    ['--env A', 'NAME=VALUE'],
+    ['--scenario calm', 'cannot be used with go'],
+    ['-run', 'the value is missing'],
+  ])('refuses %j', (line, message) => {
+    expect(() => requestOf(...line.split(' '))).toThrow(message);
+  });
+
+  it('are rewritten or refused, whatever they are', () => {
+    const word = fc.oneof(
+      fc.string(),
+      fc.constantFrom('-run', '-v=', '-args', '--env', '-C', '-constructor'),
+    );
+    const property = fc.property(fc.array(word), (words) => {
+      try {
+        expect(withGoFlags(words).every((each) => typeof each === 'string')).toBe(true);
+      } catch (error) {
+        expect(error).toBeInstanceOf(CommandError);
+      }
+    });
+    fc.assert(property, { seed: 1 });
+  });
+
+  it('come back from the command that replays a run', () => {
+    const line =
+      '-C sub -tags a,b -short -skip B -count 2 -parallel 9 -timeout 90s --leaks --env A=b -args -x';
+    const request = requestOf(...line.split(' '));
+    const replay = replayCommandOf(request, './a', 'TestA', 7).replace(/.* go test /, '');
+
+    expect(requestOf(...replay.split(' '))).toEqual({
+      ...request,
+      patterns: ['./a'],
+      run: 'TestA',
+      seeds: { only: 7 },
+      verbose: true,
+      keepsOutput: true,
+    });
+  });
+});
+
+it('says what to install if there is no Go', async () => {
+  const sandbox = new Sandbox();
+  sandbox.environment = { PATH: sandbox.directory };
+
+  expect(await sandbox.run(createBackend(sandbox.host()), 'go', 'test', './...')).toBe(2);
+  expect(sandbox.stderr).toMatch(/no `go` on the PATH\. Install Go 1\.26/);
+  sandbox.remove();
+});

@@ -1,0 +1,83 @@
+import { DEFAULT_PARALLEL, DEFAULT_TIMEOUT } from '../../../runner/go-test/test-request.ts';
+import type { GoTestRequest } from '../../../runner/go-test/test-request.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import { durationValue } from '../../../runner/host/option-values.ts';
+import { SECOND } from '../../../sim/index.ts';
+import type { JunitOptions, ShowOptions } from '../../options/command-request.ts';
+import { jobsOf, junitOf } from '../../options/raw-options.ts';
+import type { RawOptions } from '../../options/raw-options.ts';
+import { integerValue, pathValue, seedRangeValue, seedValue } from '../../options/values.ts';
+import type { Request, SubcommandArguments } from '../../subcommand.ts';
+
+/** The seeds with which each test runs by default. */
+export const DEFAULT_SEEDS = '1..10';
+
+/** The longest timeout, which `-timeout 0` stands for. */
+const MAX_TIMEOUT = 24 * 3600 * SECOND;
+
+const MAX_COUNT = 1_000_000;
+
+/** The command line of `go test`. */
+export interface GoTestCommand extends GoTestRequest, JunitOptions, Request {}
+
+/**
+ * Converts the arguments of `go test` to its request.
+ *
+ * @throws {CommandError} of kind `usage` if they are invalid
+ */
+export function readGoTest({
+  positionals: [word, ...patterns],
+  own,
+  repeated = {},
+  raw,
+}: SubcommandArguments): Omit<GoTestCommand, 'command' | keyof ShowOptions> {
+  if (word !== 'test')
+    throw new CommandError('usage', `go has only the command test, as in go test ./..., and not '${word}'`);
+  const text = (name: string): string | undefined => (typeof own[name] === 'string' ? own[name] : undefined);
+  const timeout = text('timeout');
+  return {
+    patterns: patterns.length === 0 ? ['.'] : patterns,
+    folder: pathValue('-C', text('C') ?? '.'),
+    run: text('run') ?? '',
+    skip: text('skip') || null,
+    short: own['short'] === true,
+    tags: (text('tags') ?? '').split(/[,\s]+/).filter((tag) => tag !== ''),
+    count: integerValue('-count', text('count') ?? '1', 1, MAX_COUNT),
+    parallel: integerValue('-parallel', text('parallel') ?? String(DEFAULT_PARALLEL), 1, MAX_COUNT),
+    timeout: timeout === undefined ? DEFAULT_TIMEOUT : timeoutValue(timeout),
+    checksLeaks: own['leaks'] === true,
+    env: Object.fromEntries((repeated['env'] ?? []).map(variableValue)),
+    args: repeated['arg'] ?? [],
+    seeds: seedsOf(raw),
+    forMs: raw.for === undefined ? null : durationValue('--for', raw.for) / 1000,
+    jobs: jobsOf(raw),
+    failsFast: own['failfast'] === true,
+    runsNatively: own['native'] === true,
+    keepsOutput: raw.verbose === true || raw.json === true,
+    junit: junitOf(raw),
+  };
+}
+
+function seedsOf({ seed, seeds, for: time }: RawOptions): GoTestRequest['seeds'] {
+  if (seed === undefined)
+    return seeds === undefined && time !== undefined
+      ? { from: 1, to: Infinity }
+      : seedRangeValue(seeds ?? DEFAULT_SEEDS);
+  if (seeds !== undefined || time !== undefined)
+    throw new CommandError('usage', '--seed cannot be used with --seeds or --for: use only one');
+  if (seed === true) throw new CommandError('usage', '--seed needs a value with go test, such as 17');
+  return { only: seedValue(seed) };
+}
+
+function timeoutValue(text: string): number {
+  // Go's durations can have several parts, as in 1m30s.
+  const parts = text.split(/(?<=[a-z])(?=\d)/).filter((part) => !/^0+[a-z]*$/.test(part));
+  const sum = parts.reduce((all, part) => all + durationValue('-timeout', part), 0);
+  return sum === 0 ? MAX_TIMEOUT : Math.min(MAX_TIMEOUT, sum);
+}
+
+function variableValue(text: string): readonly [string, string] {
+  const [, name, value = ''] = /^([^=\0]+)=([^\0]*)$/.exec(text) ?? [];
+  if (name === undefined) throw new CommandError('usage', `--env takes NAME=VALUE, not '${text}'`);
+  return [name, value];
+}

@@ -1,0 +1,8 @@
+//go:build js
+
+package testing
+
+// hostTestFailed tells the host that the message printed last is that of a failure. The output does not show it.
+//
+//go:wasmimport process testFailed
+func hostTestFailed()

@@ -1,0 +1,109 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { SECOND } from '../../../sim/index.ts';
+import type { Goroutine } from '../process/goroutines.ts';
+import { GoPanic } from '../process/output.ts';
+import { outcomeOf } from './test-outcome.ts';
+import type { EndedTest } from './test-outcome.ts';
+
+const RUN = '=== RUN   TestA';
+const ended = (verdict: string): string => `--- ${verdict}: TestA (0.00s)`;
+
+function outcomeWith(changes: Partial<EndedTest>): ReturnType<typeof outcomeOf> {
+  return outcomeOf({
+    name: 'TestA',
+    output: [RUN, ended('PASS'), 'PASS'],
+    failedAt: [],
+    exitCode: 0,
+    panic: null,
+    violation: null,
+    list: { goroutines: [], hasTimers: false },
+    lastBefore: 5,
+    virtualMicros: 600 * SECOND,
+    packages: new Set(),
+    ...changes,
+  });
+}
+
+function goroutine(changes: Partial<Goroutine> = {}): Goroutine {
+  const own = { name: 'app.work', place: 'app/a.go:3' };
+  const waited = 599 * SECOND;
+  return {
+    id: 6,
+    reason: 'chan send',
+    waited,
+    isLeaked: false,
+    frames: [own],
+    own,
+    createdBy: null,
+    holders: [],
+    ...changes,
+  };
+}
+
+it.each([
+  ['passed', {}],
+  ['skipped', { output: [RUN, ended('SKIP'), 'PASS'] }],
+  ['excluded', { output: ['testing: warning: no tests to run', 'PASS'] }],
+  ['stopped', { output: [] }],
+  ['passed', { name: null, output: ['TestA'] }],
+  ['exit', { output: [RUN] }],
+  ['exit', { exitCode: 1 }],
+  ['exit', { output: [RUN, '    --- PASS: TestA/sub (0.00s)'] }],
+  ['check', { output: [RUN, ended('PASS'), RUN, ended('FAIL')], exitCode: 1 }],
+  ['panic', { panic: new GoPanic(['panic: late']), exitCode: 2 }],
+  ['assertion', { violation: { property: 'assertions-hold', message: 'it is false' } }],
+  ['runaway', { violation: { property: 'no-crash', message: 'it computes for ever' }, exitCode: 1 }],
+  ['timeout', { output: [], exitCode: null }],
+])('is %s for %j', (expected, changes) => {
+  const outcome = outcomeWith(changes);
+
+  expect(outcome.kind === 'failed' ? outcome.failure : outcome.kind).toBe(expected);
+});
+
+it('shows the message of each failure, and not what is logged after it', () => {
+  const output = [
+    RUN,
+    '    a_test.go:1: begins',
+    '    a_test.go:2: wrong:',
+    '        1 is not 2',
+    '    a_test.go:3: ends',
+  ];
+
+  expect(outcomeWith({ output: [...output, ended('FAIL')], failedAt: [4, 4], exitCode: 1 })).toMatchObject({
+    summary: 'a_test.go:2: wrong:',
+    details: ['a_test.go:1: begins', 'a_test.go:2: wrong:', '    1 is not 2'],
+  });
+});
+
+it.each([
+  ['deadlock', { goroutines: [goroutine()], hasTimers: false }],
+  ['timeout', { goroutines: [goroutine()], hasTimers: true }],
+  ['timeout', { goroutines: [goroutine(), goroutine({ waited: 0 })], hasTimers: false }],
+])('takes the end of the time for a %s', (failure, list) => {
+  expect(outcomeWith({ panic: new GoPanic(['panic: test timed out after 10m0s']), list })).toMatchObject({
+    failure,
+  });
+});
+
+describe('a goroutine after the test', () => {
+  it.each([
+    ['that the collector has marked', [goroutine({ isLeaked: true })], true, 'failed'],
+    ['that nothing is left to wake', [goroutine()], false, 'failed'],
+    ['that a timer may wake', [goroutine()], true, 'passed'],
+    ['that another one may wake', [goroutine(), goroutine({ reason: 'runnable' })], false, 'passed'],
+    ['that listens', [goroutine({ reason: 'IO wait' })], false, 'passed'],
+    ['from before the test', [goroutine({ id: 5 })], false, 'passed'],
+    ['of the standard library', [goroutine({ own: null })], false, 'passed'],
+  ])('%s', (_, goroutines, hasTimers, kind) => {
+    expect(outcomeWith({ list: { goroutines, hasTimers } }).kind).toBe(kind);
+  });
+});
+
+it('passes no test with any output and an exit code other than 0', () => {
+  const line = fc.oneof(fc.string(), fc.constantFrom(RUN, ended('PASS'), ended('SKIP'), '    a.go:1: x'));
+  const property = fc.property(fc.array(line), fc.array(fc.nat(12)), (output, failedAt) => {
+    expect(outcomeWith({ output, failedAt, exitCode: 1 }).kind).toBe('failed');
+  });
+  fc.assert(property, { seed: 1 });
+});

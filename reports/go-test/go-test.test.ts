@@ -1,0 +1,120 @@
+import { expect, it } from 'vitest';
+import { plainPaint } from '../terminal/paint.ts';
+import { testEvents } from './test-events.ts';
+import { packageLines, verdictLines } from './test-lines.ts';
+import { verdictOf } from './test-results.ts';
+import type { PackageResult, TestResult, TestRun } from './test-results.ts';
+import { packageSuite } from './test-suite.ts';
+
+function testResult(
+  name: string,
+  status: TestResult['status'],
+  run: Partial<TestRun> = {},
+  more = {},
+): TestResult {
+  const schedule = 'random switches, and no stalls';
+  const shown = {
+    seed: 3,
+    outcome: { kind: 'passed' },
+    output: [],
+    refused: [],
+    missing: [],
+    schedule,
+    virtualMicros: 2000,
+    realMs: 1,
+    hash: 'c0de',
+    ...run,
+  } as const;
+  return { name, status, runs: 10, failedSeeds: [], shown, replay: `replay ${name}`, realMs: 10, ...more };
+}
+
+const CHECK = {
+  kind: 'failed',
+  failure: 'check',
+  summary: 'a_test.go:7: wrong',
+  details: ['a_test.go:7: wrong'],
+} as const;
+const LEAK = {
+  kind: 'failed',
+  failure: 'leak',
+  summary: 'Leak: 1 goroutine.',
+  details: ['  app.work'],
+} as const;
+
+const tested = (...tests: readonly TestResult[]): PackageResult => ({
+  kind: 'tested',
+  importPath: 'app',
+  tests,
+  realMs: 1500,
+});
+
+const [PASSED, NOT_RUN] = [
+  testResult('TestOk', 'passed'),
+  testResult('TestGit', 'not-run', {}, { cause: 'needs git' }),
+];
+const ALL = tested(
+  PASSED,
+  testResult('TestFlaky', 'failed', { outcome: CHECK }, { failedSeeds: [3, 8] }),
+  testResult('TestLeak', 'failed', { outcome: LEAK }, { failedSeeds: [1, 2, 3, 4, 5, 6], runs: 6 }),
+  testResult('TestWatch', 'passed', { refused: ['the system call inotify_init1'] }),
+  testResult('TestLong', 'skipped'),
+  NOT_RUN,
+);
+const UNBUILT: PackageResult = {
+  kind: 'not-built',
+  importPath: 'app/b',
+  errors: 'b.go:1: undefined: x',
+  realMs: 1,
+};
+
+it('prints the failures and a line for each package, and then the verdict', async () => {
+  const packages = [ALL, UNBUILT, { kind: 'no-test-files', importPath: 'app/c', realMs: 0 } as const];
+  const lines = [
+    ...packages.flatMap((each) => packageLines(each, plainPaint)),
+    ...verdictLines(packages, plainPaint),
+  ];
+
+  await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('../golden/go-test.txt');
+});
+
+it.each([
+  ['passed', [tested(PASSED, NOT_RUN)]],
+  ['nothing-tested', [tested(NOT_RUN, testResult('TestLong', 'skipped'))]],
+  ['nothing-tested', []],
+  ['not-built', [tested(PASSED), UNBUILT]],
+  ['failed', [ALL, UNBUILT]],
+])('has the verdict %s', (verdict, packages) => {
+  expect(verdictOf(packages)).toBe(verdict);
+});
+
+it("gives Go's tools a test that is not run as a skipped one", () => {
+  const actions = testEvents(tested(PASSED, NOT_RUN)).flatMap(({ Action, Test = 'app' }) =>
+    Action === 'output' ? [] : `${Action} ${Test}`,
+  );
+
+  expect(actions).toEqual([
+    'start app',
+    'run TestOk',
+    'pass TestOk',
+    'run TestGit',
+    'skip TestGit',
+    'pass app',
+  ]);
+});
+
+it('has a JUnit case for each test, with the command that replays a failure', () => {
+  const { cases } = packageSuite(ALL);
+
+  expect(cases.map(({ outcome }) => outcome.kind)).toEqual([
+    'held',
+    'failure',
+    'failure',
+    'held',
+    'skipped',
+    'skipped',
+  ]);
+  expect(cases[1].outcome).toMatchObject({
+    type: 'check',
+    text: expect.stringContaining('replay TestFlaky') as unknown,
+  });
+});

@@ -1,0 +1,123 @@
+import { count, duration, durationOfMicros, formatCount } from '../../sim/format/text/number-format.ts';
+import { seedText } from '../seed.ts';
+import type { Paint } from '../terminal/paint.ts';
+import { testsOf, verdictOf } from './test-results.ts';
+import type { PackageResult, TestResult, TestRun } from './test-results.ts';
+
+/** The most seeds that a failure lists, and the most tests that a cause lists. */
+const MAX_LISTED = 5;
+
+const STATUSES = { failed: 'failed', passed: 'passed', skipped: 'skipped', 'not-run': 'not run' } as const;
+
+/**
+ * Formats the result of a package: the details of each failure, the tests that were not run, and one line for the whole.
+ * With `isVerbose`, each test has the output of one run.
+ */
+export function packageLines(result: PackageResult, paint: Paint, isVerbose = false): readonly string[] {
+  const { importPath, realMs } = result;
+  if (result.kind === 'no-test-files') return [`?     ${importPath}  no test files`];
+  if (result.kind === 'not-built')
+    return [...result.errors.split('\n'), `${paint.red('FAIL')}  ${importPath}  cannot be built`];
+  const { tests } = result;
+  const verdict = verdictOf([result]);
+  const label = { passed: paint.green('ok  '), failed: paint.red('FAIL') }[verdict as string] ?? '?   ';
+  return [
+    ...tests.flatMap((test) => [
+      ...(isVerbose ? [...test.shown.output, `    ${formatRun(test.shown)}`] : []),
+      ...(test.status === 'failed' ? [paint.red(failureTitle(test)), ...failureDetails(test), ''] : []),
+    ]),
+    ...groupedLines(tests, 'NOT RUN', (test) => test.cause, isVerbose).map((line) => paint.yellow(line)),
+    ...groupedLines(tests, 'NOTE', refusalIn, isVerbose),
+    `${label}  ${importPath}  ${tests.length === 0 ? 'no tests to run' : formatCounts(tests)} (${duration(realMs)})`,
+  ];
+}
+
+/** Formats the verdict on all packages, after an empty line. */
+export function verdictLines(packages: readonly PackageResult[], paint: Paint): readonly string[] {
+  const tests = testsOf(packages);
+  const unbuilt = packages.filter(({ kind }) => kind === 'not-built').length;
+  const label = {
+    passed: paint.green('PASSED'),
+    failed: paint.red('FAILED'),
+    'not-built': paint.red('FAILED'),
+    'nothing-tested': paint.yellow('NOTHING TESTED'),
+  }[verdictOf(packages)];
+  const parts = [
+    tests.length === 0 ? 'no test has run' : formatCounts(tests),
+    ...(unbuilt === 0 ? [] : [`${formatCount(unbuilt, 'package')} cannot be built`]),
+  ];
+  const isUnclear = tests.some((test) => failsAlways(test) && test.runs > 1 && test.native === undefined);
+  return [
+    '',
+    `${paint.bold(label)}  ${parts.join('; ')}`,
+    ...(isUnclear ? ['  With --native, a test that fails with every seed is also run by `go test`.'] : []),
+  ];
+}
+
+/** The first line of a failure: the test, and its failed seeds. */
+export function failureTitle({ name, runs, failedSeeds }: TestResult): string {
+  const seeds = listed(failedSeeds.map(seedText));
+  return `--- FAIL: ${name} (${runs === 1 ? `seed ${seeds}` : `${count(failedSeeds.length)} of ${count(runs)} seeds: ${seeds}`})`;
+}
+
+/** The indented details of a failure, which end with the command that replays it. */
+export function failureDetails(test: TestResult): readonly string[] {
+  const { shown, native, replay } = test;
+  const { outcome, refused } = shown;
+  if (outcome.kind !== 'failed') return [];
+  return [
+    ...(outcome.failure === 'check' && outcome.details.length > 0 ? [] : [outcome.summary]),
+    ...outcome.details,
+    '',
+    ...(refused.length === 0 ? [] : [`note    it has used ${refused.join(', ')}, which is not simulated`]),
+    ...(native === undefined
+      ? []
+      : [`native  it ${native === 'passed' ? 'passes' : 'also fails'} with go test`]),
+    `run     ${formatRun(shown)}`,
+    `replay  ${replay}`,
+  ].map((line) => `    ${line}`.trimEnd());
+}
+
+function failsAlways({ status, runs, failedSeeds }: TestResult): boolean {
+  return status === 'failed' && failedSeeds.length === runs;
+}
+
+function formatRun({ seed, schedule, virtualMicros, hash }: TestRun): string {
+  return `seed ${seedText(seed)}: ${schedule}; ${durationOfMicros(virtualMicros)} of virtual time; hash ${hash}`;
+}
+
+function refusalIn({ status, shown: { refused } }: TestResult): string | undefined {
+  return status === 'passed' && refused.length > 0 ? `passes without ${refused.join(', ')}` : undefined;
+}
+
+/** One line for all tests that have the same remark. */
+function groupedLines(
+  tests: readonly TestResult[],
+  label: string,
+  remarkOf: (test: TestResult) => string | undefined,
+  listsAll: boolean,
+): readonly string[] {
+  const groups = new Map<string, string[]>();
+  for (const test of tests) {
+    const remark = remarkOf(test);
+    if (remark !== undefined) groups.set(remark, [...(groups.get(remark) ?? []), test.name]);
+  }
+  return Array.from(
+    groups,
+    ([remark, names]) => `--- ${label} (${remark}): ${listsAll ? names.join(', ') : listed(names)}`,
+  );
+}
+
+function listed(items: readonly string[]): string {
+  const more = items.length - MAX_LISTED;
+  return `${items.slice(0, MAX_LISTED).join(', ')}${more > 0 ? ` and ${count(more)} more` : ''}`;
+}
+
+function formatCounts(tests: readonly TestResult[]): string {
+  const parts = Object.entries(STATUSES).flatMap(([wanted, label]) => {
+    const { length } = tests.filter(({ status }) => status === wanted);
+    return length === 0 ? [] : `${count(length)} ${label}`;
+  });
+  const runs = tests.reduce((sum, test) => sum + test.runs, 0);
+  return `${parts.join(', ')}, in ${formatCount(runs, 'run')}`;
+}

@@ -1,0 +1,87 @@
+import type { Micros } from '../../sim/index.ts';
+import type { Seed } from '../seed.ts';
+
+/** Why a run of a Go test has failed. `check` is a call of `t.Error`, `t.Fatal` or the like. */
+export type TestFailureKind =
+  | 'check'
+  | 'panic'
+  | 'deadlock'
+  | 'timeout'
+  | 'leak'
+  | 'exit'
+  | 'assertion'
+  | 'runaway';
+
+/** How one run of a Go test has ended. */
+export type TestOutcome =
+  | { readonly kind: 'passed' | 'skipped' }
+  /** The flag `-skip` has excluded the test. */
+  | { readonly kind: 'excluded' }
+  /** The run has no verdict. */
+  | { readonly kind: 'stopped'; readonly cause: string }
+  | {
+      readonly kind: 'failed';
+      readonly failure: TestFailureKind;
+      /** One line that says what has happened. */
+      readonly summary: string;
+      /** The output, stack or goroutines that show it. */
+      readonly details: readonly string[];
+    };
+
+/** One run of a Go test, in a process of its own. */
+export interface TestRun {
+  readonly seed: Seed;
+  readonly outcome: TestOutcome;
+  /** All that the process has printed. It is empty if nobody needs it. */
+  readonly output: readonly string[];
+  /** The parts of Linux that the test has called, and that are not simulated. */
+  readonly refused: readonly string[];
+  /** The hosts, commands and system files that the test has looked for, and that the simulated machine lacks. */
+  readonly missing: readonly string[];
+  /** How the seed has scheduled the goroutines. */
+  readonly schedule: string;
+  readonly virtualMicros: Micros;
+  readonly realMs: number;
+  /** A hash of the run's events and output. */
+  readonly hash: string;
+}
+
+/** The result of a Go test with all its seeds. */
+export interface TestResult {
+  readonly name: string;
+  readonly status: 'passed' | 'failed' | 'skipped' | 'not-run';
+  readonly runs: number;
+  readonly failedSeeds: readonly Seed[];
+  /** The first run that has failed, or else the first that decides the status. */
+  readonly shown: TestRun;
+  /** For a test that is not run: what it needs. */
+  readonly cause?: string | undefined;
+  /** The command that repeats `shown`. */
+  readonly replay: string;
+  /** The result of `go test`, if that was run. */
+  readonly native?: 'passed' | 'failed';
+  readonly realMs: number;
+}
+
+/** The result of a Go package. */
+export type PackageResult = { readonly importPath: string; readonly realMs: number } & (
+  | { readonly kind: 'no-test-files' }
+  | { readonly kind: 'not-built'; readonly errors: string }
+  | { readonly kind: 'tested'; readonly tests: readonly TestResult[] }
+);
+
+/** The tests of packages, in order. */
+export function testsOf(packages: readonly PackageResult[]): readonly TestResult[] {
+  return packages.flatMap((each) => (each.kind === 'tested' ? each.tests : []));
+}
+
+/** The verdict on some packages. `nothing-tested` means that no test has passed or failed. */
+export function verdictOf(
+  packages: readonly PackageResult[],
+): 'passed' | 'failed' | 'not-built' | 'nothing-tested' {
+  const has = (wanted: TestResult['status']): boolean =>
+    testsOf(packages).some(({ status }) => status === wanted);
+  if (has('failed')) return 'failed';
+  if (packages.some(({ kind }) => kind === 'not-built')) return 'not-built';
+  return has('passed') ? 'passed' : 'nothing-tested';
+}

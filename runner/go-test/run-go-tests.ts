@@ -1,0 +1,92 @@
+import { statSync } from 'node:fs';
+import { relative, resolve } from 'node:path';
+import { buildTarget, toolchainIn } from '../../programs/go/compile/build.ts';
+import type { GoBuild } from '../../programs/go/compile/build.ts';
+import type { Toolchain } from '../../programs/go/compile/toolchain.ts';
+import { listTestPackages } from '../../programs/go/tests/test-packages.ts';
+import type { TestPackage } from '../../programs/go/tests/test-packages.ts';
+import { ProgramError } from '../../programs/runtime/program-error.ts';
+import { verdictOf } from '../../reports/go-test/test-results.ts';
+import type { PackageResult } from '../../reports/go-test/test-results.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { interruptible } from '../host/interrupt.ts';
+import { startTestPool } from './test-job.ts';
+import { testPackage } from './test-package.ts';
+import type { GoTestRequest } from './test-request.ts';
+
+/**
+ * Builds and runs the tests of Go packages, one package after the other. Each gets an equal share of the time that is
+ * left. `onPackage` receives each result as soon as it is known.
+ *
+ * @throws {CommandError} of kind `system` if Go, the module or a package is missing; and as {@link testPackage} does
+ */
+export async function runGoTests(
+  request: GoTestRequest,
+  host: Host,
+  onPackage: (result: PackageResult) => void,
+): Promise<void> {
+  const began = host.clock();
+  const { go, packages } = openModule(request, host);
+  await interruptible(host, async (interrupt) => {
+    const pool = await startTestPool(request.jobs ?? host.processors, host, interrupt);
+    const resultOf = async (each: TestPackage, packagesLeft: number): Promise<PackageResult> => {
+      const start = host.clock();
+      const { importPath } = each;
+      if (!each.hasTests) return { kind: 'no-test-files', importPath, realMs: 0 };
+      const build = await buildTests(go, importPath, host);
+      await interrupt.yieldNow({ now: 0, events: 0 });
+      if (typeof build === 'string')
+        return { kind: 'not-built', importPath, errors: build, realMs: host.clock() - start };
+      const forMs =
+        request.forMs === null ? null : Math.max(1, request.forMs - (host.clock() - began)) / packagesLeft;
+      const built = { request, testPackage: each, target: targetOf(go, each), build, pool, host, interrupt };
+      const tests = await testPackage(built, forMs);
+      return { kind: 'tested', importPath, tests, realMs: host.clock() - start };
+    };
+    try {
+      for (const [at, each] of packages.entries()) {
+        const result = await resultOf(each, packages.slice(at).filter(({ hasTests }) => hasTests).length);
+        onPackage(result);
+        if (request.failsFast && verdictOf([result]) === 'failed') break;
+      }
+    } finally {
+      await pool.close();
+    }
+  });
+}
+
+function openModule(
+  { folder, tags, patterns }: GoTestRequest,
+  host: Host,
+): { readonly go: Toolchain; readonly packages: readonly TestPackage[] } {
+  const path = resolve(host.directory, folder);
+  if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true)
+    throw new CommandError('usage', `-C takes a folder, and there is none at '${folder}'`);
+  try {
+    const go = toolchainIn(path, host.environment, tags);
+    return { go, packages: listTestPackages(go, patterns) };
+  } catch (error) {
+    throw error instanceof ProgramError ? new CommandError('system', error.message) : error;
+  }
+}
+
+/** Returns the build, with its module in shared memory, or else the compiler's errors. */
+async function buildTests(go: Toolchain, importPath: string, host: Host): Promise<GoBuild | string> {
+  try {
+    const build = await buildTarget(go, { kind: 'tests', importPath }, host.environment);
+    const wasm = new Uint8Array(new SharedArrayBuffer(build.wasm.length));
+    wasm.set(build.wasm);
+    return { ...build, wasm };
+  } catch (error) {
+    if (error instanceof ProgramError) return error.message;
+    throw error;
+  }
+}
+
+/** A package below the folder in which `go` runs is named by its path, and any other by its import path. */
+function targetOf(go: Toolchain, { folder, importPath }: TestPackage): string {
+  const path = relative(go.folder, folder);
+  if (path.startsWith('..')) return importPath;
+  return path === '' ? '.' : `./${path}`;
+}

@@ -1,0 +1,31 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { alternativesOf } from './run-patterns.ts';
+
+it.each([
+  ['', [['', '']]],
+  ['A|B', [['A|B', '']]],
+  ['A/b/c', [['A', '/b/c']]],
+  [
+    '(A|B)/[/]|C',
+    [
+      ['(A|B)', '/[/]'],
+      ['C', ''],
+    ],
+  ],
+  ['A\\/b', [['A\\/b', '']]],
+  ['[(]/x', [['[(]', '/x']]],
+])('splits %j into tests and subtests', (pattern, parts) => {
+  expect(alternativesOf(pattern)).toEqual(parts.map(([tests, subtests]) => ({ tests, subtests })));
+});
+
+it('loses no character of any pattern', () => {
+  const property = fc.property(fc.string({ unit: fc.constantFrom(...'a|/\\[]()\n') }), (pattern) => {
+    expect(
+      alternativesOf(pattern)
+        .map(({ tests, subtests }) => tests + subtests)
+        .join('|'),
+    ).toBe(pattern);
+  });
+  fc.assert(property, { seed: 1 });
+});
