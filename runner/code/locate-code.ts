@@ -7,6 +7,9 @@ import { rankLines } from './rank-lines.ts';
 import { linesOfStacks } from './stack-lines.ts';
 import { takenSteps } from './taken-steps.ts';
 
+/** The number of most important steps that are executed again. Each takes a stack trace at every read. */
+const MAX_STEPS = 8;
+
 /** What is known of a failure, apart from its chain. */
 interface Failure {
   readonly violation: Violation;
@@ -34,7 +37,7 @@ export async function withCode(
   const sourceOf = code.sources();
   const steps = chain.flatMap((entry) => {
     const step = ofChain.get(entry);
-    if (step === undefined) return [];
+    if (step === undefined || (entry.rank ?? 0) >= MAX_STEPS) return [];
     const lines = executedLines(step, subsystem, sourceOf);
     return [{ at: entry.at, node: step.node, isEvidence: entry.isEvidence === true, lines }];
   });
