@@ -157,3 +157,9 @@ it("joins a save with its start, although another node's step lies between them"
   const steps = stepsBeforeTimer([timer('a', { save: 2 }), timer('b'), saved('a', { note: 'wins' })]);
   expect(steps.map(({ node, words }) => `${node} ${words}`)).toEqual([`b ${TICK}`, `a ${TICK}; wins`]);
 });
+
+it('shows the last notes of the last step', () => {
+  const notes = ['one', 'two', 'three', 'four', 'five'].map((note) => ({ note }));
+  const [step] = chainSteps(traceOf([timer('a', WAITED, ...notes)]), VOCABULARY);
+  expect(step?.words).toBe('two; three; four; five');
+});

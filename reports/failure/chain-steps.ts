@@ -71,6 +71,9 @@ interface ChainContext {
 /** The maximum number of a node's notes that a step shows. The first notes are those about changes. */
 const MAX_NOTES = 2;
 
+/** The number of notes that the last step shows. They are its last ones, such as the log lines before a crash. */
+const LAST_NOTES = 4;
+
 /** A message that was in transit for longer than this is reported as late. */
 const LATE_MICROS = 1_000_000;
 
@@ -204,7 +207,10 @@ function describeStep({ began, ended, before, after, client }: StepEvents, vocab
       vocabulary.isRoutine?.(effect['note']) !== true &&
       vocabulary.isFault?.(effect['note']) !== true,
   );
-  const shown = [...effectsOf(ended).filter((effect) => 'did' in effect), ...notes.slice(0, MAX_NOTES)];
+  const shown = [
+    ...effectsOf(ended).filter((effect) => 'did' in effect),
+    ...(after.length === 0 ? notes.slice(-LAST_NOTES) : notes.slice(0, MAX_NOTES)),
+  ];
   // Resuming after a wait, or receiving the rest of a message, is mentioned only if the step does nothing
   // else.
   const isBare =

@@ -69,7 +69,10 @@ export function selectSteps(
   const senders = paths.flatMap((path) => path.slice(0, 2));
   const involved = [...named, ...[...pivots, ...senders].map(({ node }) => node)];
   const nodes = [...new Set(involved.length > 0 ? involved : changes.map(({ node }) => node))];
-  const restarts = nodes.flatMap((node) => restartOf(node, changes, ends.length > 1 ? Math.min(...ends) : 0));
+  // Where the fields are known, a restart that matters is one of their last changes.
+  const restarts = (view.hasFields ? [] : nodes).flatMap((node) =>
+    restartOf(node, changes, ends.length > 1 ? Math.min(...ends) : 0),
+  );
   const ofEach = (some: readonly string[], steps: readonly NodeStep[]): readonly NodeStep[] =>
     inTurns(
       some.map((node) => view.varied(steps.filter((step) => step.node === node).slice(0, MAX_CANDIDATES))),
