@@ -50,6 +50,7 @@ chaos:
     interruptedJoins: 35%
     quorumLoss: 15%
     longOutages: 30%
+    missedReplacement: 40%
     secondCluster: 20%
     hastyOperators: 65%
     lateMessages: 50%

@@ -32,6 +32,8 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
     'Spares are removed and join again, and a fault interrupts each join at one of its steps.',
   quorumLoss: 'A majority is unreachable until the other controllers warn.',
   longOutages: "A minority is unreachable for longer than one of the controllers' timeouts.",
+  missedReplacement:
+    'A member is replaced by a blank node, while a voter is isolated. The voter returns as the leader crashes.',
   secondCluster: 'An operator sends `init` to a blank node, and then joins nodes through either cluster.',
   hastyOperators:
     'Operators send concurrent, repeated and contradictory requests of every kind, some of them during elections.',

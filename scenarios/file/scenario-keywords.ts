@@ -106,6 +106,7 @@ export const FEATURE_NAMES = [
   'interruptedJoins',
   'quorumLoss',
   'longOutages',
+  'missedReplacement',
   'secondCluster',
   'hastyOperators',
   'lateMessages',

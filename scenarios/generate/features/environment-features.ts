@@ -12,6 +12,7 @@ import type { ActionGenerator, Feature } from './feature.ts';
 import { generateLateMessages } from './late-messages.ts';
 import { generateOperatorSessions } from './operator-sessions.ts';
 import { generateLongOutage, generateQuorumLoss } from './outages.ts';
+import { generateMissedReplacement } from './replacement.ts';
 import { generateSecondCluster } from './second-cluster.ts';
 
 /** The features that change what surrounds the controllers: services, clients, operators and faults. */
@@ -64,6 +65,12 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   interruptedJoins: { label: 'interrupted joins', actions: repeatedly(0.6, generateInterruptedJoin) },
   quorumLoss: { label: 'quorum loss', actions: generateQuorumLoss },
   longOutages: { label: 'long outages', actions: generateLongOutage },
+  missedReplacement: {
+    label: 'missed replacement',
+    // Wiped nodes could bootstrap a second cluster.
+    fits: ({ voters }, earlier) => voters >= 3 && !earlier.includes('bootstrap'),
+    actions: generateMissedReplacement,
+  },
   secondCluster: { label: 'second cluster', actions: generateSecondCluster },
   hastyOperators: { label: 'hasty operators', actions: generateOperatorSessions },
   lateMessages: { label: 'late messages', actions: generateLateMessages },

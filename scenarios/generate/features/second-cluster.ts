@@ -1,8 +1,9 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
-import type { Micros, NodeRef, Stream } from '../../../sim/index.ts';
+import type { NodeRef, Stream } from '../../../sim/index.ts';
 import type { ScenarioAction } from '../../file/scenario.ts';
 import { faultDuration } from '../fault-context.ts';
 import type { FeatureContext } from './feature.ts';
+import { restartBlank } from './replacement.ts';
 
 /**
  * Generates `init` requests at blank nodes, which create a further cluster unless the node has found the first.
@@ -32,16 +33,4 @@ export function generateSecondCluster(context: FeatureContext, stream: Stream): 
       actions.push({ at: ready + stream.int(1, 400 * MILLISECOND), operator: { kind: 'join', node, via } });
   }
   return actions;
-}
-
-/** Adds the actions that make a spare blank, whether or not it is a member, and returns the time of its start. */
-function restartBlank(node: NodeRef, at: Micros, actions: ScenarioAction[], stream: Stream): Micros {
-  const wiped = at + stream.int(2 * SECOND, 4 * SECOND);
-  const down = 100 * MILLISECOND;
-  actions.push(
-    { at, operator: { kind: 'remove', node } },
-    { at: wiped, fault: { kind: 'diskWipe', node: '@removed', for: down } },
-    { at: wiped + down, fault: { kind: 'start', node } },
-  );
-  return wiped + down;
 }
