@@ -8,6 +8,13 @@ import { realPowerLosses } from './testing/real-power-losses.ts';
 
 const SEQUENCES_PER_TEST = 200;
 
+/**
+ * The patterns whose loss depends on timing, so that one power loss need not show it. ext4 and XFS start to write back a
+ * file that is rewritten, and ext4 one that replaces another. btrfs logs the rename of a synced file, unless a commit
+ * has come between the sync and the rename.
+ */
+const RACES = { ext4: /^rewrite|unsynced file/, xfs: /^rewrite/, btrfs: /overwrite a log$/ };
+
 describe.each(FILE_SYSTEMS)('a real power loss on %s', (fileSystem) => {
   function impossibleStates(sequences: readonly Sequence[]): readonly object[] {
     return realPowerLosses(fileSystem, sequences).flatMap((volume, at) =>
@@ -21,11 +28,9 @@ describe.each(FILE_SYSTEMS)('a real power loss on %s', (fileSystem) => {
     expect(impossibleStates(Object.values(PATTERNS))).toEqual([]);
   });
 
-  it('takes something after each pattern that the model calls unsafe, unless it is a race with write-back', () => {
-    // ext4 starts to write the data of a file that replaces or rewrites another, and XFS that of a rewritten one.
-    const races = /^(?:rename an unsynced file|rewrite),/;
+  it('takes something after each pattern that the model calls unsafe, unless it is a race', () => {
     const unsafe = Object.entries(PATTERNS).filter(
-      ([name, { losesOn }]) => losesOn.includes(fileSystem) && !races.test(name),
+      ([name, { losesOn }]) => losesOn.includes(fileSystem) && !RACES[fileSystem].test(name),
     );
     const found = realPowerLosses(
       fileSystem,

@@ -15,9 +15,11 @@ it(
   },
 );
 
-it('a power loss can leave a member that never starts again', { timeout: 1_200_000 }, async () => {
-  const { violation } = await runSystem(system, 19);
-
-  expect(violation?.property).toBe('programs-restart');
-  expect(violation?.seen).toContain('failed to recover v3 backend from snapshot');
-});
+it(
+  'a member starts again after a power loss that follows a defragmentation',
+  { timeout: 1_200_000 },
+  async () => {
+    // etcd does not sync the folder after it has renamed the database. It syncs a new file before it depends on that.
+    expect((await runSystem(system, 19)).violation).toBeNull();
+  },
+);
