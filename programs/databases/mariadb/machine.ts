@@ -4,6 +4,7 @@ import type { Socket } from '../../node/net/socket.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
+import { recordQuery } from '../shared/query-outcomes.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import { allowLogin } from './accounts.ts';
 import { Conversation } from './conversation.ts';
@@ -132,6 +133,7 @@ export class MariaMachine {
         for (const client of this.clients) await this.reply(client);
         if (this.isStale)
           for (const note of await watched.check(this.adminSession)) program.kernel.note(note);
+        if (watched.stateOutcome !== null) recordQuery(program, 'the state', ...watched.stateOutcome);
       } catch (error) {
         throw server.explainError(error);
       }

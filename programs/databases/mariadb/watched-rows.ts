@@ -11,6 +11,8 @@ const ER_LOCK_WAIT_TIMEOUT = 1205;
 export class WatchedRows {
   /** The latest result of the `state` query, or undefined if there is none yet. */
   rows: readonly Row[] | undefined = undefined;
+  /** The `state` query with the reason why it has last failed, if it has. Null until it has been run. */
+  stateOutcome: readonly [query: string, problem: string | null] | null = null;
   private readonly watched: WatchedQueries;
   private readonly results = new InvariantResults();
 
@@ -26,6 +28,7 @@ export class WatchedRows {
   async check(session: AdminSession): Promise<readonly InvariantNote[]> {
     const { state, invariants } = this.watched;
     const rows = state === null ? undefined : await select(session, state);
+    if (rows !== undefined) this.stateOutcome = [state ?? '', 'cause' in rows ? rows.message : null];
     if (rows !== undefined && !('cause' in rows)) this.rows = rows;
     const notes: InvariantNote[] = [];
     for (const [description, query] of Object.entries(invariants)) {

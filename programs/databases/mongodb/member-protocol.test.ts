@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ToldAction } from '../../../sim/index.ts';
+import { failingQueries } from '../shared/query-outcomes.ts';
 import type { StatementAction } from '../shared/statement-action.ts';
 import { AdminClient } from './admin-client.ts';
 import { MongoMemberProtocol } from './member-protocol.ts';
@@ -12,7 +13,7 @@ function member(watched: object) {
     [] as unknown[],
     [] as (ToldAction & { did: StatementAction })[],
   ];
-  const kernel = { now: 0, note: (note: unknown) => notes.push(note) };
+  const kernel = { now: 0, nodes: [], note: (note: unknown) => notes.push(note) };
   const files = { disk: { trace: (action: () => unknown) => actions.push(action()) } };
   const protocol = new MongoMemberProtocol({ kernel, files }, new AdminClient(server), {
     database: 'shop',
@@ -123,4 +124,31 @@ it('traces commands with the numbers of their transactions', () => {
     [[], ['b'], 'transaction 2', 2, undefined],
     [[], [], 'transaction 1', 1, 'ends'],
   ]);
+});
+
+const NOT_PRIMARY = { codeName: 'NotPrimaryNoSecondaryOk' };
+
+it('repeats a query that has failed on a secondary, after a while or once a client is served', async () => {
+  const { kernel, protocol, round, request, respond } = member({ state: { collection: 'items' } });
+  await round(NOT_PRIMARY);
+  await round();
+  kernel.now += 500_000;
+  await round(NOT_PRIMARY);
+  request({ find: 'items' });
+  respond();
+  await round(batch({ n: 1 }));
+  expect(protocol.state).toEqual([{ n: 1 }]);
+  kernel.now += 500_000;
+  await round();
+});
+
+it('records a query as failing until it has succeeded once', async () => {
+  const { kernel, round } = member({ state: { collection: 'items' } });
+  await round(NOT_PRIMARY);
+  expect(failingQueries({ kernel })).toMatchObject([
+    { purpose: 'the state', problem: 'no member was the primary' },
+  ]);
+  kernel.now += 500_000;
+  await round(batch());
+  expect(failingQueries({ kernel })).toEqual([]);
 });

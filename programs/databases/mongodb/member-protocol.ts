@@ -2,6 +2,7 @@ import { ConfigurationError } from '../../runtime/program-error.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { Row, UnavailableResult } from '../shared/invariants.ts';
+import { recordQuery } from '../shared/query-outcomes.ts';
 import type { ServerProtocol, ConnectionTap } from '../shared/server/network-bridge.ts';
 import { MAX_TICK, clockOf } from '../shared/server/server-process.ts';
 import type { AdminClient } from './admin-client.ts';
@@ -19,7 +20,11 @@ export interface WatchedCollections {
 
 /** Timeout of an invariant's query, in microseconds. The server's clock runs ahead of the node's while the query waits. */
 const QUERY_TIMEOUT = 50_000;
+/** How long a member that is not the primary waits before it tries the queries again, in microseconds. */
+const RETRY_INTERVAL = 500_000;
 const MAX_STATE_DOCUMENTS = 100_000;
+
+const NO_PRIMARY = 'no member was the primary';
 
 /** Writes the commands of a server's clients to the trace, and checks its invariants. */
 export class MongoMemberProtocol implements ServerProtocol {
@@ -38,6 +43,8 @@ export class MongoMemberProtocol implements ServerProtocol {
   /** The names of the collections that are known to exist. */
   private readonly collections = new Set<string>();
   private isStale = true;
+  /** When the queries are due again, because one has failed on a member that is not the primary; otherwise Infinity. */
+  private retryAt = Infinity;
 
   constructor(program: RunningProgram, admin: AdminClient, watched: WatchedCollections) {
     this.program = program;
@@ -59,21 +66,35 @@ export class MongoMemberProtocol implements ServerProtocol {
         for (const { body } of responses.take(data)) {
           this.isStale ||= isWrite(command);
           const action = commandAction(command, body, this.transactionOf(command));
-          if (action !== null) this.program.files.disk.trace(() => action);
+          if (action === null) continue;
+          this.program.files.disk.trace(() => action);
+          // A client that is served here may have found the new primary.
+          this.isStale ||= this.retryAt < Infinity;
         }
       },
     };
   }
 
   async afterRound(): Promise<void> {
+    this.isStale ||= this.program.kernel.now >= this.retryAt;
     // Queries that keep timing out must not drive the server's clock further ahead.
     if (!this.isStale || this.admin.leadOver(clockOf(this.program)) >= QUERY_TIMEOUT) return;
     this.isStale = false;
+    this.retryAt = Infinity;
     const { state, invariants } = this.watched;
     const documents = state === undefined ? undefined : await this.select(state, 'all');
     if (Array.isArray(documents)) this.state = documents;
+    if (documents !== undefined)
+      recordQuery(
+        this.program,
+        'the state',
+        state,
+        Array.isArray(documents) ? null : (documents?.message ?? NO_PRIMARY),
+      );
     for (const [description, query] of Object.entries(invariants)) {
       const found = await this.select(query, MAX_SHOWN_ROWS);
+      // The notes report every other failure of an invariant's query.
+      recordQuery(this.program, `the invariant '${description}'`, query, found === null ? NO_PRIMARY : null);
       const isMissing = Array.isArray(found) && found.length === 0 && !(await this.exists(query.collection));
       const result = isMissing
         ? { cause: 'missing' as const, message: `there is no collection ${query.collection}` }
@@ -129,7 +150,10 @@ export class MongoMemberProtocol implements ServerProtocol {
         `database query on ${collection}: the state has more than 100,000 documents or 16 MB; narrow the query`,
       );
     if (cursor !== undefined) return JSON.parse(JSON.stringify(cursor.firstBatch)) as Row[];
-    if (/^(NotPrimary|NotYetInitialized|Interrupted|PrimarySteppedDown)/.test(codeName ?? '')) return null;
+    if (/^(NotPrimary|NotYetInitialized|Interrupted|PrimarySteppedDown)/.test(codeName ?? '')) {
+      this.retryAt = this.program.kernel.now + RETRY_INTERVAL;
+      return null;
+    }
     throw new ConfigurationError(`database query on ${collection}: ${errmsg ?? ''}`);
   }
 }

@@ -1,6 +1,7 @@
 import type { Socket } from '../../node/net/socket.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
+import { recordQuery } from '../shared/query-outcomes.ts';
 import { RealTasks } from '../shared/real-tasks.ts';
 import { AdminSession } from './admin-session.ts';
 import { AsyncCommits } from './async-commits.ts';
@@ -143,6 +144,8 @@ export class DatabaseMachine {
     this.hasUncheckedCommit = false;
     if (this.data.server === null) return;
     for (const note of await this.watched.check(this.data.server)) this.program.kernel.note(note);
+    if (this.watched.stateOutcome !== null)
+      recordQuery(this.program, 'the state', ...this.watched.stateOutcome);
   }
 
   /** Schedules a wake-up for the server's next timeout or end of sleep, which follow the virtual clock. */

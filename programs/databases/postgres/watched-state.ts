@@ -17,6 +17,8 @@ type Result = readonly Row[] | UnavailableResult;
 export class WatchedState {
   /** The latest result of the `state` query, or undefined if there is none. */
   rows: unknown = undefined;
+  /** The `state` query with the reason why it has last failed, if it has. Null until it has been run. */
+  stateOutcome: readonly [query: string, problem: string | null] | null = null;
   private readonly hasState: boolean;
   private readonly descriptions: readonly string[];
   private readonly queries: readonly string[];
@@ -50,6 +52,8 @@ export class WatchedState {
       results.push(Array.isArray(alone) ? (alone[0] ?? []) : alone);
     }
     const state = this.hasState ? results.shift() : undefined;
+    if (state !== undefined)
+      this.stateOutcome = [this.queries[0] ?? '', 'cause' in state ? state.message : null];
     if (state !== undefined && !('cause' in state)) this.rows = state;
     else if (state?.cause === 'missing') this.rows = undefined;
     return this.descriptions.flatMap((description, at) =>
