@@ -1,5 +1,6 @@
 import type { ProcessTypes, SettlingProcess, WithServiceFaults, Process } from '../../sim/index.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
+import type { CodeMeter } from './code-meter.ts';
 import { isSettling } from '../../sim/index.ts';
 
 /** A node that runs a program, a server or a mock: the result of `program`, `postgres`, `httpService` and the like. */
@@ -18,6 +19,8 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<W
    * have loaded so far. If `earlier` is given, the program starts in that release.
    */
   load(folderOf?: FolderOf, earlier?: EarlierRelease): Promise<string>;
+  /** Adds probes to the loaded code, for all later runs. */
+  measure?(meter: CodeMeter): Promise<void>;
   /**
    * Returns what has been observed of the running program whose node has the state `state`, such as its timer
    * delays. Generated faults are tuned to it.

@@ -187,6 +187,9 @@ export function createProgramProcess(
       code = { ...code, ...code.loaded?.() };
       return code.digest;
     },
+    async measure(meter) {
+      for (const each of [code, code?.next?.code]) await each?.measure?.(meter);
+    },
     habits(state) {
       const { timerLists, files, kernel, hasLoaded, exports, termination, loader } = runningOf(state);
       // A module that awaits at its top level has declared its exports, but has not given them values yet.

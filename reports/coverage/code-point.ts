@@ -1,13 +1,14 @@
 /**
  * What must happen for a point to be reached.
  *
- * - `function`, `statement`, `case`: the code starts to run.
+ * - `function`, `catch`, `statement`, `case`: the code starts to run.
  * - `true`, `false`: the condition of a branch has this outcome.
  * - `operand-false`, `operand-true`: an operand decides its `&&` or its `||`.
  * - `equal`, `off-by-one`: the sides of an ordering comparison are equal, or are the nearest pair with the other result.
  */
 export type PointKind =
   | 'function'
+  | 'catch'
   | 'statement'
   | 'case'
   | 'true'
@@ -23,9 +24,9 @@ export interface CodePoint {
   /** The file's path, with forward slashes. */
   readonly file: string;
   readonly line: number;
-  /** The start of the source text on one line, or the name of a function. */
+  /** The start of the source text on one line, or the name of a function. A `catch` has its function's name. */
   readonly text: string;
-  /** The innermost function that contains the point. A function names itself. */
+  /** The innermost function that contains the point. A function names itself, and so does a point outside all. */
   readonly owner: number;
   /** An earlier point that is reached whenever this one is, if there is any. */
   readonly within?: number;

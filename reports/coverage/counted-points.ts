@@ -35,5 +35,5 @@ export function countedPoints({ points, counts: { runs, byOthers } }: CodeCovera
 
 /** Whether a point is the outcome of a decision: a branch, an operand or a boundary. */
 export function isOutcome({ kind }: Pick<CodePoint, 'kind'>): boolean {
-  return kind !== 'function' && kind !== 'statement';
+  return kind !== 'function' && kind !== 'catch' && kind !== 'statement';
 }

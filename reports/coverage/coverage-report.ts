@@ -17,6 +17,7 @@ const MAX_LISTED = 12;
 
 const LABELS: Readonly<Record<PointKind, string>> = {
   function: 'never called',
+  catch: 'never entered',
   statement: 'never runs',
   case: 'case never taken',
   true: 'never true',
@@ -37,12 +38,14 @@ export function coverageReport(summary: CoverageSummary, length: 'short' | 'full
   const section = (title: string, points: readonly ListedPoint[], rowOf: RowOf): string[] =>
     points.length === 0 ? [] : ['', paint.bold(title), ...listLines(points, rowOf, isFull, paint)];
   const uncalled = missed.filter(({ kind }) => kind === 'function');
-  const others = missed.filter(({ kind }) => kind !== 'function');
+  const handlers = missed.filter(({ kind }) => kind === 'catch');
+  const others = missed.filter(({ kind }) => kind !== 'function' && kind !== 'catch');
   const functionRow: RowOf = (point) => [point.function, sizeOf(point)];
   return [
     `${paint.bold('Code coverage')}  ${formatTotals(summary)}`,
     ...pathTable(summary, paint),
     ...section('Functions that no run has called', uncalled, functionRow),
+    ...section('Catch blocks that no run has entered', handlers, (point) => [`in ${point.text}`, '']),
     ...section('Branches, operands and boundaries that no run has reached', others, (point) => [
       LABELS[point.kind],
       isFull ? `${point.text}  (in ${point.function})` : truncate(point.text, TERMINAL_WIDTH - 31),
@@ -62,29 +65,37 @@ export function coverageFileLines({ report, lcov }: CoverageFiles, paint: Paint)
   return facts(rows, paint.dim, 'copied');
 }
 
-function formatTotals({ outcomes, functions }: CoverageTotals): string {
-  if (functions.total === 0) return 'nothing was measured: the nodes have no code outside packages';
-  const called = `${formatShare(functions)} functions`;
+function formatTotals({ outcomes, functions, catchBlocks }: CoverageTotals): string {
+  if (functions.total === 0 && catchBlocks === undefined)
+    return 'nothing was measured: the nodes have no code outside packages';
+  const handled = catchBlocks === undefined ? '' : `, ${formatShare(catchBlocks)} catch blocks`;
+  const called = `${formatShare(functions)} functions${handled}`;
   return outcomes.total === 0
     ? called
     : `${formatShare(outcomes)} outcomes (${formatPercent(outcomes)}), ${called}`;
 }
 
 /** Lists the folders, or the files if they are all in one folder. */
-function pathTable({ folders, files }: CoverageSummary, paint: Paint): string[] {
+function pathTable(
+  { folders, files, outcomes: all, catchBlocks: handlers }: CoverageSummary,
+  paint: Paint,
+): string[] {
   const [title, paths] = folders.length > 1 ? ['folder', folders] : ['file', files];
   if (paths.length < 2) return [];
+  const titles = [
+    ...(all.total > 0 ? ['outcomes', ''] : []),
+    'functions',
+    ...(handlers ? ['catch blocks'] : []),
+  ];
   const layout: Column[] = [
     { title, align: 'left' },
-    { title: 'outcomes', align: 'right' },
-    { title: '', align: 'right' },
-    { title: 'functions', align: 'right' },
+    ...titles.map((each) => ({ title: each, align: 'right' }) as const),
   ];
-  const rows = paths.map(({ path, outcomes, functions }) => [
+  const rows = paths.map(({ path, outcomes, functions, catchBlocks }) => [
     path,
-    formatShare(outcomes),
-    outcomes.total === 0 ? '' : formatPercent(outcomes),
+    ...(all.total > 0 ? [formatShare(outcomes), outcomes.total === 0 ? '' : formatPercent(outcomes)] : []),
     formatShare(functions),
+    ...(handlers ? [catchBlocks === undefined ? '' : formatShare(catchBlocks)] : []),
   ]);
   return columns(layout, rows, paint.dim);
 }

@@ -14,6 +14,8 @@ export interface CoverageTotals {
   readonly outcomes: ReachedShare;
   readonly functions: ReachedShare;
   readonly statements: ReachedShare;
+  /** Absent if there are no such points, as for state machines, whose `catch` blocks count as statements. */
+  readonly catchBlocks?: ReachedShare;
 }
 
 /** The coverage of one file, or of the files that are directly in one folder. */
@@ -81,10 +83,12 @@ function totalsOf(points: readonly CountedPoint[]): CoverageTotals {
     reached: some.filter(({ runs }) => runs > 0).length,
     total: some.length,
   });
+  const catchBlocks = shareOf(points.filter(({ kind }) => kind === 'catch'));
   return {
     outcomes: shareOf(points.filter(isOutcome)),
     functions: shareOf(points.filter(({ kind }) => kind === 'function')),
     statements: shareOf(points.filter(({ kind }) => kind === 'statement')),
+    ...(catchBlocks.total > 0 && { catchBlocks }),
   };
 }
 

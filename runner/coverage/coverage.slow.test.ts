@@ -47,8 +47,29 @@ export default systemOf('add');
   'failing.ts': `import { systemOf } from './system.ts';\nexport default systemOf('fail');\n`,
   'no-system.ts': 'export const a = 1;\n',
   'programs.ts': `import { always, defineSystem, program } from 'lockstep';
-export default defineSystem({ nodes: { app: program('./no-system.ts') }, properties: [always('it holds', () => true)] });
+const app = program('./service/app.ts', { state: ({ size }) => ({ size: size() }) });
+export const systemOf = (call: string) =>
+  defineSystem({ nodes: { a: app, b: app }, requests: { b: [{ call }] }, faults: [], properties: [always('it holds', () => true)] });
+export default systemOf('parse');
 `,
+  'crashing.ts': `import { systemOf } from './programs.ts';\nexport default systemOf('crash');\n`,
+  'service/app.ts': `import { idle } from 'idle';
+import built from './built.cjs';
+
+export function parse(): unknown {
+  try { built.used(); idle.start(); } catch { return 'never'; }
+  try { return JSON.parse('{'); } catch { return new Function('return ' + String((n: number) => n))()(1); }
+}
+export const size = () => 0;
+export const crash = () => void setTimeout(() => ({}).missing.field);
+`,
+  'service/built.cjs': `exports.used = () => 1;\nexports.unused = () => 2;\nexports.bundled = () => 3;\n//# sourceMappingURL=built.map`,
+  'service/built.map': JSON.stringify({
+    version: 3,
+    sources: ['source.ts', '../node_modules/bundled.js'],
+    names: [],
+    mappings: 'AAAA;AAIA;ACAA',
+  }),
   'node_modules/idle/index.js': 'exports.idle = { timers: [], start: () => 0, step: (state) => state };\n',
   'node_modules/example/system.ts': `import { always, defineSystem } from 'lockstep';
 const a = { timers: [], start: () => 0, step: (state: number) => state };
@@ -166,8 +187,32 @@ it('measures a system whose module is itself in a package', async () => {
   expect(coverage.functions).toEqual({ reached: 1, total: 2 });
 });
 
+describe('a system of programs', () => {
+  const ofSystem = (system: string, ...argv: string[]) =>
+    documentOf('--system', system, '--seed', '1', '--no-shrink', ...argv);
+
+  it('has its own functions and catch blocks listed, by their sources', async () => {
+    const { coverage, hash } = await ofSystem('./programs.ts', '--coverage');
+    expect(coverage.missed.map(({ file, line, kind, text }) => `${file}:${line} ${kind} ${text}`)).toEqual([
+      'service/app.ts:5 catch parse',
+      // Only a copy of this function is called.
+      'service/app.ts:6 function callback in parse',
+      // Only a property's view of the state calls this one.
+      'service/app.ts:8 function size',
+      'service/app.ts:9 function crash',
+      'service/source.ts:5 function unused',
+    ]);
+    expect(read(coverage.written.report)).toContain('2 of 7 functions, 1 of 2 catch blocks');
+    expect(hash).toBe((await ofSystem('./programs.ts')).hash);
+  });
+
+  it('fails at the column that its source has', async () => {
+    await run('--system', './crashing.ts', '--seed', '1', '--no-shrink', '--coverage');
+    expect(sandbox.stdout).toContain('app.ts:9:63');
+  });
+});
+
 it.each([
-  ['a system of programs', ['--system', './programs.ts'], 'this system has programs'],
   ['a module without a system', ['--system', './no-system.ts'], 'it has no default export'],
   ['a queue', ['--seeds', '1..2', '--queue', 'redis://queue.invalid'], 'cannot be used with --queue'],
 ])('refuses %s', async (_name, argv, message) => {

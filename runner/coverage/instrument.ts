@@ -14,7 +14,7 @@ import type {
 import type { CodePoint, PointKind } from '../../reports/index.ts';
 import { PROBES } from './probes.ts';
 import type { Probes } from './probes.ts';
-import { childrenOf, nameOf, parseSource } from './syntax-tree.ts';
+import { LineIndex, childrenOf, functionNameOf, isFunction, parseSource } from './syntax-tree.ts';
 
 /** A file with probes. */
 export interface InstrumentedFile {
@@ -69,14 +69,14 @@ class Instrumenter {
   private readonly file: string;
   private readonly source: string;
   private readonly first: number;
-  private readonly lineStarts: readonly number[];
+  private readonly lines: LineIndex;
 
   constructor(file: string, source: string, first: number) {
     this.file = file;
     this.source = source;
     this.first = first;
     this.text = new MagicString(source);
-    this.lineStarts = [0, ...Array.from(source.matchAll(/\r\n?|\n/g), (end) => end.index + end[0].length)];
+    this.lines = new LineIndex(source);
     this.children(parseSource(file, source), null);
   }
 
@@ -103,7 +103,7 @@ class Instrumenter {
 
   private function(node: FunctionNode | ArrowFunctionExpression, parent: Node, outer: Scope | null): void {
     const { body, params } = node;
-    const stated = nameOf(node.id) ?? assignedName(parent);
+    const stated = functionNameOf(node, parent);
     if (body === null || stated?.startsWith('assert') === true) return;
     const name = stated ?? (outer === null ? 'callback' : `callback in ${outer.name}`);
     const owner = this.add('function', node, outer, name);
@@ -214,34 +214,13 @@ class Instrumenter {
     this.points.push({
       kind,
       file: this.file,
-      line: this.lineOf(start),
+      line: this.lines.lineOf(start),
       text: text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT - 1)}…` : text,
       owner: kind === 'function' || scope === null ? index : scope.owner,
       ...(scope !== null && { within: scope.within }),
     });
     return index;
   }
-
-  private lineOf(offset: number): number {
-    let [low, high] = [0, this.lineStarts.length];
-    while (high - low > 1) {
-      const middle = (low + high) >> 1;
-      if ((this.lineStarts[middle] ?? 0) <= offset) low = middle;
-      else high = middle;
-    }
-    return low + 1;
-  }
-}
-
-function isFunction(node: Node): node is FunctionNode | ArrowFunctionExpression {
-  return /^(?:FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/.test(node.type);
-}
-
-/** The name that an anonymous function gets from the variable or property that holds it. */
-function assignedName(parent: Node): string | undefined {
-  if (parent.type === 'VariableDeclarator') return nameOf(parent.id);
-  if (parent.type === 'AssignmentExpression') return nameOf(parent.left);
-  return 'key' in parent ? nameOf(parent.key) : undefined;
 }
 
 /** Whether a node is a `throw`, an `if` that only guards one, or a call of a function whose name starts with `assert`. */

@@ -44,13 +44,15 @@ export async function instrumentModule(
 }
 
 /**
- * Returns the probes in the nodes of a user's system: its own, unless it only adds properties to the built-in system.
- *
- * @throws {CommandError} of kind `usage` if the system has programs
+ * Returns the probes in the nodes of a loaded system: those of its programs if it has any, and otherwise its own, unless
+ * it only adds properties to the built-in system.
  */
-export function probesOf({ programs, form }: DefinedSystem, own: Probes): Probes | null {
-  if (programs === undefined) return form?.extendsSystem === undefined ? own : BUILT_IN_PROBES;
-  throw new CommandError('usage', '--coverage measures state machines, and this system has programs', {
-    notes: ['See docs/coverage.md.'],
-  });
+export async function probesOf(
+  system: DefinedSystem,
+  own: Probes,
+  directory: string,
+): Promise<Probes | null> {
+  if (system.programs === undefined) return system.form?.extendsSystem === undefined ? own : BUILT_IN_PROBES;
+  const { measurePrograms } = await import('./measured-programs.ts');
+  return measurePrograms(system, directory);
 }

@@ -1,4 +1,4 @@
-import { withProcesses } from '../../sim/index.ts';
+import { isSettling, withProcesses } from '../../sim/index.ts';
 import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import type { Probes } from './probes.ts';
 
@@ -9,6 +9,8 @@ export function withMeasuredSteps<T extends ProcessTypes>(spec: RunSpec<T>, prob
     start: (...input) => probes.inStep(() => process.start(...input)),
     step: (state, input, now, out) => probes.inStep(() => process.step(state, input, now, out)),
   });
-  const nodes = spec.system.nodes.map((node) => withProcesses(node, measured));
+  const nodes = spec.system.nodes.map((node) =>
+    isSettling(node.process) ? node : withProcesses(node, measured),
+  );
   return { ...spec, system: { ...spec.system, nodes } };
 }

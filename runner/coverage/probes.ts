@@ -60,6 +60,11 @@ export class Probes {
     this.hits[index] = 1;
   }
 
+  /** A probe in a program, all of whose code belongs to its node. */
+  hitInNode(index: number): void {
+    this.byNodes[index] = 1;
+  }
+
   /** The points are `true` and `false`. */
   branch(index: number, condition: unknown): boolean {
     const outcome = Boolean(condition);

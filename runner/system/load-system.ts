@@ -72,7 +72,6 @@ export async function loadSystem(
   const load = (): ModuleExports =>
     evaluateModule(code, { file, path, places, inputs, probes: measured?.probes });
   const { system, flow } = load();
-  const probes = measured && probesOf(system, measured.probes);
   const release = from === undefined ? undefined : await Release.of(from, dirname(file));
   const folderOf: FolderOf = (error) => {
     const [place] = places.stackOf(error);
@@ -84,6 +83,7 @@ export async function loadSystem(
     if (position === null) throw systemError(message, { file: path });
     throw systemError(message, { ...position, file: relative(directory, position.file) });
   });
+  const probes = measured && (await probesOf(system, measured.probes, directory));
   return {
     path,
     name: parse(file).name,

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { dirname, posix } from 'node:path';
 import { guardConstructors } from '../../node/globals/generated-code.ts';
 import { isProvided } from '../../node/modules.ts';
+import type { CodeMeter } from '../code-meter.ts';
 import type { Invocation } from '../simulated-process.ts';
 import { patchEventTimeStamp } from '../../node/timers/dated-objects.ts';
 import { guardLocale } from '../../node/globals/locale-functions.ts';
@@ -29,6 +30,8 @@ export interface Code {
    * Absent if runs load no further modules.
    */
   readonly loaded?: () => Pick<Code, 'digest' | 'hasAssertions' | 'sources'>;
+  /** Adds probes to the program's own code. It is called after the code is loaded, and before the runs that count. */
+  readonly measure?: ((meter: CodeMeter) => Promise<void> | void) | undefined;
   /** Runs the module, and returns its exports. */
   readonly start: () => unknown;
   /** The path of the entry file on the simulated machine. Default: the file of the invocation. */
@@ -156,6 +159,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
     directory: layout.directory,
     ...(command !== undefined && { command }),
     project: modules.files,
+    measure: (meter) => modules.measure(meter),
     start: () => startProgram(project, { path: file }, preloads),
   };
 }

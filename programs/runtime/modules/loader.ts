@@ -63,6 +63,10 @@ export class Loader implements ProgramLoader {
   private readonly evaluating: string[] = [];
   /** The entry module's path. It is empty until `start`, and so while the preloads run. */
   private entry = '';
+  /** Code that runs only to compute the program's state for properties does not count as reached. */
+  private readonly hit = (index: number): void => {
+    if (!this.program.kernel.isObserved) this.project.probes?.hit(index);
+  };
 
   /** @param builtin the `require` function for Node's built-in modules */
   constructor(program: RunningProgram, project: ProjectModules, builtin: (name: string) => unknown) {
@@ -250,6 +254,7 @@ export class Loader implements ProgramLoader {
     const declared = code.interface;
     const context = moduleContext({
       import: this.dynamicImport(path),
+      hit: this.hit,
       ...(declared !== null && {
         define: (getters) => defineTranspiledExports(exports, declared.exports, getters),
         require(index) {
@@ -284,7 +289,7 @@ export class Loader implements ProgramLoader {
       resolve: (specifier: unknown) => this.finder.importUrl(String(specifier), path),
       url,
     };
-    const context = moduleContext({ import: this.dynamicImport(path), meta, ...linkage });
+    const context = moduleContext({ import: this.dynamicImport(path), hit: this.hit, meta, ...linkage });
     const variables = code.isOwn ? [undefined, this.requireAt(path), undefined, path, dirname] : [];
     return this.bodyOf(code, context, variables)();
   }

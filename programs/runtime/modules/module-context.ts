@@ -25,6 +25,8 @@ export interface ModuleContext extends Partial<Linkage> {
   /** Announces that a property of a built-in global is about to be written, and returns that global. */
   readonly written: (value: unknown) => unknown;
   readonly nameDefault: (declared: object) => void;
+  /** The probe of `--coverage`. */
+  readonly hit?: (index: number) => void;
 }
 
 const self = (value: unknown): unknown => (value === globalThis ? program().global : value);
@@ -42,7 +44,7 @@ function nameDefault(declared: object): void {
 
 /** Creates a module's context. `own` holds the members that differ between modules. */
 export function moduleContext(
-  own: Pick<ModuleContext, 'import' | 'meta' | 'require' | keyof Linkage>,
+  own: Pick<ModuleContext, 'import' | 'meta' | 'require' | 'hit' | keyof Linkage>,
 ): ModuleContext {
   return { self, eval: simulatedEval, evalCode, written, nameDefault, ...own };
 }

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, posix } from 'node:path';
 import { toHostSpecifier } from '../addons/host-package.ts';
+import type { CodeMeter, InstrumentedText } from '../code-meter.ts';
 import { outsideProgram } from '../current.ts';
 import { compileCached, compileUncached } from './compile/compile-module.ts';
 import type { CompiledModule, ModuleText } from './compile/compile-module.ts';
@@ -41,6 +42,9 @@ export class ProjectModules {
   readonly ownTexts = new Map<string, string>();
   /** Whether a loaded module mentions `lockstep/assert`. */
   hasAssertions = false;
+  /** The modules that have probes, by simulated path, and the object that the probes call. */
+  readonly instrumented = new Map<string, InstrumentedText>();
+  probes: CodeMeter['probes'] | null = null;
   /**
    * Whether TypeScript may be compiled to CommonJS. If false, it stays an ES module regardless of its
    * `tsconfig.json`.
@@ -123,9 +127,10 @@ export class ProjectModules {
     let module = this.compiledFiles.get(path);
     if (module === undefined) {
       const text = this.read(path);
-      module = outsideProgram(() => compileCached(this.moduleText(path, text), this.cache));
+      const probed = this.instrumented.get(path)?.code;
+      module = outsideProgram(() => compileCached(this.moduleText(path, probed ?? text), this.cache));
       this.compiledFiles.set(path, module);
-      this.hashes.set(path, module.hash);
+      if (probed === undefined) this.hashes.set(path, module.hash);
       if (this.isOwn(path)) this.ownTexts.set(path, text);
       this.hasAssertions ||= text.includes('lockstep/assert');
     }
@@ -167,6 +172,17 @@ export class ProjectModules {
   keepEsModules(): void {
     this.allowsCommonJs = false;
     this.compiledFiles.clear();
+  }
+
+  /** Adds probes to the project's own modules that have been loaded so far. Their digest stays the same. */
+  measure(meter: CodeMeter): void {
+    this.probes = meter.probes;
+    for (const path of [...this.ownTexts.keys()].sort()) {
+      const instrumented = meter.instrument(this.realPath(path) ?? path, this.ownTexts.get(path) ?? '');
+      if (instrumented === null) continue;
+      this.instrumented.set(path, instrumented);
+      this.compiledFiles.delete(path);
+    }
   }
 
   private isOwn(path: string): boolean {

@@ -174,6 +174,15 @@ export class SourceLocations {
       map = loadSourceMap(file, this.modules.ownTexts.get(script) ?? '', module.sourceMap);
       this.maps.set(module, map);
     }
-    return (map && originalPosition(map, line, column)) ?? { file, line, column };
+    // Probes are added before the module is compiled, but after the build that has written its own source map.
+    const { shifts = [] } = this.modules.instrumented.get(script) ?? {};
+    const withoutProbes = (at: SourcePosition): SourcePosition => ({
+      ...at,
+      column: columnBefore(shifts, at.line - 1, at.column - 1) + 1,
+    });
+    if (module.sourceMap !== null)
+      return withoutProbes((map && originalPosition(map, line, column)) ?? { file, line, column });
+    const built = withoutProbes({ file, line, column });
+    return (map && originalPosition(map, built.line, built.column)) ?? built;
   }
 }

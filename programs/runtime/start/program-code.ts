@@ -71,7 +71,8 @@ export async function programCode(
     .flat()
     .map((each) => posix.resolve(old.directory ?? '/', each));
   if (code.project !== undefined) old.project?.takeEnvFilesFrom(code.project, envFiles);
-  return withNext(old, { code });
+  // The files of an earlier release are not the user's to improve.
+  return withNext({ ...old, measure: undefined }, { code });
 }
 
 /**

@@ -1,0 +1,74 @@
+import { realpathSync } from 'node:fs';
+import { relative, sep } from 'node:path';
+import type { CodeMeter, InstrumentedText } from '../../programs/runtime/code-meter.ts';
+import { isProgram } from '../../programs/runtime/loadable-process.ts';
+import { loadSourceMap, originalPosition } from '../../programs/runtime/modules/source-maps.ts';
+import type { CodePoint } from '../../reports/index.ts';
+import type { DefinedSystem } from '../../sim/index.ts';
+import { instrumentProgram } from './instrument-program.ts';
+import type { Locate } from './instrument-program.ts';
+import { Probes } from './probes.ts';
+
+/** Adds probes to the loaded programs of a system. The same system gives the same points in the same order. */
+export async function measurePrograms({ programs = [] }: DefinedSystem, directory: string): Promise<Probes> {
+  const meter = new ProgramMeter(realpathSync(directory));
+  for (const process of programs) if (isProgram(process)) await process.measure?.(meter);
+  return meter.finish();
+}
+
+class ProgramMeter implements CodeMeter {
+  readonly probes = { hit: (index: number): void => this.finished?.hitInNode(index) };
+  private readonly directory: string;
+  private readonly points: CodePoint[] = [];
+  /** The index of each file's first point. */
+  private readonly firsts = new Map<string, number>();
+  private readonly texts = new Map<string, InstrumentedText>();
+  private finished: Probes | null = null;
+
+  constructor(directory: string) {
+    this.directory = directory;
+  }
+
+  add(file: string, pointsOf: (name: string, first: number) => readonly CodePoint[]): number {
+    const known = this.firsts.get(file);
+    if (known !== undefined) return known;
+    const first = this.points.length;
+    for (const point of pointsOf(this.nameOf(file), first)) this.points.push(point);
+    this.firsts.set(file, first);
+    return first;
+  }
+
+  instrument(file: string, text: string): InstrumentedText | null {
+    try {
+      this.add(file, (name, first) => {
+        const { points, ...instrumented } = instrumentProgram(name, text, first, this.locatorOf(file, text));
+        this.texts.set(file, instrumented);
+        return points;
+      });
+    } catch (error) {
+      if (!(error instanceof SyntaxError)) throw error;
+    }
+    return this.texts.get(file) ?? null;
+  }
+
+  finish(): Probes {
+    return (this.finished = new Probes(this.points));
+  }
+
+  /** A built file with a source map is reported by its sources, without the packages that it bundles. */
+  private locatorOf(file: string, text: string): Locate {
+    const map = loadSourceMap(file, text, null);
+    if (map === null) return (line) => ({ file: this.nameOf(file), line });
+    return (line, column) => {
+      const source = originalPosition(map, line, column);
+      const name = source === null ? null : this.nameOf(source.file);
+      return source === null || name === null || name.split('/').includes('node_modules')
+        ? null
+        : { file: name, line: source.line };
+    };
+  }
+
+  private nameOf(file: string): string {
+    return relative(this.directory, file).split(sep).join('/');
+  }
+}
