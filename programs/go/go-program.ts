@@ -8,12 +8,16 @@ import type { ProgramOptions } from '../runtime/program-options.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import { folderInStack } from '../runtime/program.ts';
 import { restartDelay } from '../runtime/restart.ts';
+import { checkTolerated } from '../runtime/tolerated-errors.ts';
 import { buildGoPackage } from './compile/build.ts';
 import { hasAssertions } from './process/assertions.ts';
 import { processesOf } from './process/processes.ts';
 
 /** Options of {@link goProgram}. */
-export interface GoProgramOptions extends Pick<ProgramOptions, 'args' | 'env' | 'files' | 'restart'> {
+export interface GoProgramOptions extends Pick<
+  ProgramOptions,
+  'args' | 'env' | 'files' | 'restart' | 'tolerate'
+> {
   /**
    * Maps what the program has reported to the JSON that properties read with `world.state(name)`. Each line of
    * standard output that is a JSON object is merged into `reported`, which is empty at each start. Default: the
@@ -33,20 +37,21 @@ export interface GoProgramOptions extends Pick<ProgramOptions, 'args' | 'env' | 
 export function goProgram(folder: string, options: GoProgramOptions = {}): ProgramProcess {
   if (typeof folder !== 'string' || folder === '')
     throw new TypeError("goProgram: name the folder of a package main: goProgram('./cmd/server')");
-  expectKnown('goProgram', options, ['args', 'env', 'files', 'state', 'restart']);
+  expectKnown('goProgram', options, ['args', 'env', 'files', 'state', 'restart', 'tolerate']);
   const { args = [], env = {}, files = {}, state, restart } = options;
   if (!Array.isArray(args) || args.some((each) => typeof each !== 'string'))
     throw new TypeError("goProgram: args must be a list of strings, such as ['-port', '8080']");
   if (state !== undefined && typeof state !== 'function')
     throw new TypeError('goProgram: state must be a function, such as (reported) => reported');
   restartDelay(restart);
+  checkTolerated('goProgram', options.tolerate);
 
   const calledHere = new Error('called here');
   const load = (folderOf: FolderOf = folderInStack): Promise<Code> =>
     codeOf(pathOf(folder, folderOf(calledHere)));
   const process = createProgramProcess(
     load,
-    { file: `/${basename(folder)}`, args, env, files, restart },
+    { file: `/${basename(folder)}`, args, env, files, restart, tolerate: options.tolerate },
     state === undefined ? null : ({ exports }) => state(exports as never),
   );
   return {

@@ -1,4 +1,5 @@
-import type { NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
+import { FAILED_ASSERTION, PROGRAM_ENDED } from '../../sim/index.ts';
+import type { Finding, NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
@@ -6,6 +7,22 @@ import { LogTail } from './log-tail.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type LastError = NonNullable<ProgramRecord['lastError']>;
+
+/** The exits of one program with one kind of error. `error` is the last of them. */
+interface Exits {
+  readonly node: string;
+  readonly key: string;
+  readonly times: number;
+  readonly isUncaught: boolean;
+  readonly error: LastError;
+}
+
+const ASSERTION = /\bassert|\binvariant\b/i;
+
+/** The number of distinct errors in a run beyond which only failed assertions are listed. */
+const MAX_DISTINCT_ERRORS = 50;
+/** The number of leading characters by which messages are compared. */
+const MAX_KEY_LENGTH = 200;
 
 /**
  * Records how often each program starts and exits, and why. A program that keeps exiting may violate no
@@ -17,8 +34,8 @@ export function programRecords(): RunObserver<ProcessTypes> {
    * The last error that each program has logged since it started. Many programs exit right after logging one.
    */
   const logged = new Map<NodeIndex, string>();
-  /** For each node name, the number of exits with an uncaught error, and the last such error. */
-  const uncaught = new Map<string, { readonly times: number; readonly error: LastError }>();
+  /** The exits by node and error. */
+  const exits = new Map<string, Exits>();
   const tail = new LogTail();
   return {
     watches: [
@@ -39,15 +56,15 @@ export function programRecords(): RunObserver<ProcessTypes> {
             const record = records.get(node);
             if (note?.kind !== 'end' || record === undefined || note.signal !== null) return;
             record.ends += 1;
-            const text = logged.get(node);
-            if (note.error !== null) {
-              record.lastError = note.error;
-              uncaught.set(record.node, {
-                times: (uncaught.get(record.node)?.times ?? 0) + 1,
-                error: note.error,
-              });
-            } else if (note.exitCode !== 0)
-              record.lastError = parseLoggedError(readableLine(text ?? `exit code ${note.exitCode}`));
+            if (note.error === null && note.exitCode === 0) return;
+            const error =
+              note.error ?? parseLoggedError(readableLine(logged.get(node) ?? `exit code ${note.exitCode}`));
+            record.lastError = error;
+            const key = keyOf(error);
+            const times = (exits.get(`${node} ${key}`)?.times ?? 0) + 1;
+            const isUncaught = note.error !== null;
+            if (times > 1 || exits.size < MAX_DISTINCT_ERRORS || ASSERTION.test(error.message))
+              exits.set(`${node} ${key}`, { node: record.node, key, times, isUncaught, error });
           },
         };
       },
@@ -57,21 +74,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
         record.node === neverStarted ? { ...record, neverStarted: { log: tail.beforeExit(node) } } : record,
       );
       // The report of a crash already includes the error.
-      const silent = violation?.property === 'no-crash' ? [] : programs;
-      const findings = silent.flatMap(({ node, ends, lastError }) => {
-        if (lastError === null) return [];
-        const { times = 0, error = lastError } = uncaught.get(node) ?? {};
-        const { message, place } = error;
-        return [
-          {
-            kind: 'program-ended',
-            subjects: [node],
-            text: `${node} ${formatExits(ends, times)}: ${message}${place === null ? '' : ` (${place})`}`,
-            // The count makes a campaign pick a run with an uncaught error as its example.
-            ...(times > 0 && { times }),
-          },
-        ];
-      });
+      const findings = violation?.property === 'no-crash' ? [] : findingsOf([...exits.values()]);
       return {
         programs,
         ...(findings.length > 0 && { findings }),
@@ -80,12 +83,33 @@ export function programRecords(): RunObserver<ProcessTypes> {
   };
 }
 
-/** Describes a program's exits. Uncaught errors take precedence over deliberate exits. */
-function formatExits(ends: number, uncaught: number): string {
-  if (uncaught === 0) return ends === 1 ? 'exited with' : `exited ${ends} times, last with`;
-  return uncaught === 1
-    ? 'exited with an uncaught error'
-    : `exited ${uncaught} times with an uncaught error, last`;
+/** Failed assertions come first, and then the other uncaught errors, because a program has not chosen to exit on those. */
+function findingsOf(all: readonly Exits[]): readonly Finding[] {
+  const isAssertion = ({ error }: Exits): boolean => ASSERTION.test(error.message);
+  const rank = (exits: Exits): number => (isAssertion(exits) ? 0 : exits.isUncaught ? 1 : 2);
+  return all
+    .toSorted((a, b) => rank(a) - rank(b))
+    .map((exits) => {
+      const { node, key, times, isUncaught, error } = exits;
+      return {
+        kind: isAssertion(exits) ? FAILED_ASSERTION : PROGRAM_ENDED,
+        key,
+        subjects: [node],
+        text: `${node} ${formatExits(exits)}: ${error.message}${error.place === null ? '' : ` (${error.place})`}`,
+        ...(isUncaught && { times }),
+      };
+    });
+}
+
+function formatExits({ times, isUncaught }: Exits): string {
+  if (!isUncaught) return times === 1 ? 'exited with' : `exited ${times} times, last with`;
+  return times === 1 ? 'exited with an uncaught error' : `exited ${times} times with an uncaught error, last`;
+}
+
+/** Errors are the same if they differ only in their numbers, ids and quoted values. */
+function keyOf({ message, place }: LastError): string {
+  const pattern = message.slice(0, MAX_KEY_LENGTH).replace(/"[^"]*"|(?<!\w)'[^']*'|[\w-]*\d[\w-]*/g, '…');
+  return place === null ? pattern : `${pattern} (${place})`;
 }
 
 /** Extracts the first line and the first source location from a logged error. */

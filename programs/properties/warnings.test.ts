@@ -1,4 +1,6 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { attentionOf, mergeAttention } from '../../reports/campaign/attention-tally.ts';
+import { recordQuery } from '../databases/shared/query-outcomes.ts';
 import { SECOND } from '../../sim/index.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
@@ -60,39 +62,74 @@ it.each([
   expect(world.warnings({ violation: {} })).toBeUndefined();
 });
 
-it('explains exits by an uncaught error, or else by the last logged one', () => {
-  const world = new MockWorld(programRecords());
-  const uncaught = { error: { message: 'thrown', place: null } };
-  expect({
-    cleanExitOrKill: world
-      .note(BOB, START)
-      .exit(BOB, 0)
-      .note(ANN, START, error('old'))
-      .exit(ANN, 137, { signal: 'SIGKILL' })
-      .warnings(),
-    exitCode: world.note(ANN, START).exit(ANN, 2).warnings(),
-    loggedError: world
+describe('the exits of a program', () => {
+  const thrown = (message: string, place: string | null = null) => ({ error: { message, place } });
+  const started = () => new MockWorld(programRecords()).note(ANN, START);
+
+  it('get no warning if they are clean, or caused by a signal', () => {
+    const world = started().exit(ANN, 0).note(ANN, START, error('old')).exit(ANN, 137, { signal: 'SIGKILL' });
+    expect(world.warnings()).toBeUndefined();
+  });
+
+  it('are explained by the last logged error, or else by the exit code', () => {
+    const world = started()
+      .exit(ANN, 2)
       .note(ANN, START, error('bad\n    at main (app.js:10:20)'), INFO)
-      .exit(ANN, 1)
-      .warnings(),
-    uncaughtOnce: world.exit(ANN, 1, uncaught).exit(ANN, 1).warnings(),
-    uncaughtTwice: world.exit(ANN, 1, uncaught).warnings(),
-    besideViolation: world.warnings({ violation: { property: 'no-crash' } }),
-  }).toEqual({
-    cleanExitOrKill: undefined,
-    exitCode: ['ann exited with: exit code 2'],
-    loggedError: ['ann exited 2 times, last with: bad (app.js:10:20)'],
-    uncaughtOnce: ['ann exited with an uncaught error: thrown'],
-    uncaughtTwice: ['ann exited 2 times with an uncaught error, last: thrown'],
-    besideViolation: undefined,
+      .exit(ANN, 1);
+    expect(world.warnings()).toEqual(['ann exited with: exit code 2', 'ann exited with: bad (app.js:10:20)']);
+    expect(world.findings({ neverStarted: 'ann' }).programs).toMatchObject([
+      { starts: 2, ends: 2, neverStarted: { log: ['bad', 'fine'] } },
+    ]);
   });
-  expect(world.findings({ neverStarted: 'ann' })).toMatchObject({
-    findings: [{ times: 2 }],
-    programs: [
-      { starts: 1, ends: 1 },
-      { starts: 3, ends: 5, neverStarted: { log: ['bad', 'fine'] } },
-    ],
+
+  it('are listed by distinct error, a failed assertion first', () => {
+    const world = started()
+      .exit(ANN, 2)
+      .exit(ANN, 1, thrown('Error: connect ECONNREFUSED 10.0.0.1'))
+      .exit(ANN, 1, thrown('AssertionError: a retired worker', 'app.js:3:1'))
+      .exit(ANN, 1, thrown('Error: connect ECONNREFUSED 10.0.0.2'));
+    expect(world.warnings()).toEqual([
+      'ann exited with an uncaught error: AssertionError: a retired worker (app.js:3:1)',
+      'ann exited 2 times with an uncaught error, last: Error: connect ECONNREFUSED 10.0.0.2',
+      'ann exited with: exit code 2',
+    ]);
   });
+
+  it('are listed by distinct error in a campaign', () => {
+    const [first, ...later] = [
+      'Error: job 1 is late',
+      'AssertionError: no',
+      'Error: job 2 is late',
+      'Error: other',
+    ].map((message, seed) =>
+      attentionOf(seed, started().exit(ANN, 1, thrown(message)).findings().findings ?? []),
+    );
+    const { remarks } = later.reduce(mergeAttention, first);
+    expect(remarks?.map(({ kind, runs }) => `${kind} in ${runs}`)).toEqual([
+      'program-ended in 2',
+      'failed-assertion in 1',
+      'program-ended in 1',
+    ]);
+  });
+
+  it('are left to the report of a crash', () => {
+    expect(
+      started()
+        .exit(ANN, 1, thrown('thrown'))
+        .warnings({ violation: { property: 'no-crash' } }),
+    ).toBeUndefined();
+  });
+});
+
+it('warns of a query that has never succeeded', () => {
+  const world = new MockWorld(uncheckedInvariants());
+  const { running } = world.start(DB);
+  recordQuery(running, 'the state', 'select 1', 'there is no table');
+  recordQuery(running, 'the state', 'select 2', null);
+  recordQuery(running, 'the state', 'select 2', 'locked');
+  expect(world.end().warnings()).toEqual([
+    'the query for the state of db never succeeded: there is no table',
+  ]);
 });
 
 it('quotes what the server has logged during a request with a 5xx response', () => {

@@ -41,6 +41,11 @@ export interface ProgramOptions {
    */
   readonly restart?: Duration | false;
   /**
+   * The uncaught errors that are expected, as parts or patterns of their message or code, or of a cause's:
+   * `['ECONNREFUSED', /terminat/]`. All others violate `no-crash`, whatever `restart` says.
+   */
+  readonly tolerate?: readonly (string | RegExp)[];
+  /**
    * Name of a shared machine. Programs on it share the disk, loopback, process ids, clock and power, but remain
    * separate nodes. Default: its own machine.
    */

@@ -7,6 +7,7 @@ import { createProgramProcess } from './program-process.ts';
 import { programCode } from './start/program-code.ts';
 import { restartDelay } from './restart.ts';
 import type { RunningProgram } from './running-program.ts';
+import { checkTolerated } from './tolerated-errors.ts';
 import { programsRestart } from '../properties/programs-restart.ts';
 import { program as current } from './current.ts';
 import { expectKnown } from './expect-known.ts';
@@ -46,6 +47,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     'state',
     'files',
     'restart',
+    'tolerate',
     'machine',
     'mounts',
     'next',
@@ -70,6 +72,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     throw new TypeError("program: next must be the file of the next version, such as './next/server.ts'");
   const { args = [], env = {}, envFile = [], files = {}, restart, state, machine, mounts = {} } = options;
   restartDelay(restart);
+  checkTolerated('program', options.tolerate);
   if (machine !== undefined && (typeof machine !== 'string' || machine === ''))
     throw new TypeError("program: machine must be a name, such as 'host'");
   const placement = {
@@ -93,6 +96,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     envFiles: [envFile].flat().reverse(),
     files,
     restart,
+    tolerate: options.tolerate,
     ...placement,
   };
   const call: ProgramCall = { entry: file, options, folder: undefined };

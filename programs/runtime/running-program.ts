@@ -162,7 +162,7 @@ export class RunningProgram {
     this.files = files;
     this.invocation = invocation;
     this.timerLists = new TimerLists(kernel);
-    this.termination = new Termination(kernel, files, invocation.restart, parent?.ended);
+    this.termination = new Termination(kernel, files, invocation, parent?.ended);
     this.process = createProcess(kernel, invocation, this.termination);
     this.locale = new ProgramLocale(() => this.process.env);
   }

@@ -2,6 +2,7 @@ import type { EventEmitter } from 'node:events';
 import type { Writable, Readable } from 'node:stream';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { Restart } from './restart.ts';
+import type { ToleratedErrors } from './tolerated-errors.ts';
 
 /** The startup parameters of a program. */
 export interface Invocation {
@@ -15,6 +16,7 @@ export interface Invocation {
   /** The files on the program's disk at its first start. */
   readonly files: InitialFiles;
   readonly restart?: Restart;
+  readonly tolerate?: ToleratedErrors | undefined;
   /**
    * The process id, if it is already assigned, as for a child process. A worker thread has the `pid` of its
    * process.

@@ -16,7 +16,7 @@ function start(events = '', restart?: Restart, isChild = false) {
   const termination = new Termination(
     kernel as never,
     { disk: { handOver() {} } } as never,
-    restart,
+    { restart },
     isChild ? note : null,
   );
   const process = new EventEmitter() as SimulatedProcess;

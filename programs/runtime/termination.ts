@@ -7,10 +7,11 @@ import type { Files } from '../os/disk/files.ts';
 import { isFailedStart } from './failed-start.ts';
 import type { Kernel } from './kernel.ts';
 import { log } from './log.ts';
-import type { SimulatedProcess } from './simulated-process.ts';
+import type { Invocation, SimulatedProcess } from './simulated-process.ts';
 import { restartDelay } from './restart.ts';
 import type { Restart } from './restart.ts';
 import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
+import { isTolerated } from './tolerated-errors.ts';
 
 /** A trace note: a program has exited. */
 export interface EndNote {
@@ -86,6 +87,7 @@ export class Termination {
   private readonly kernel: Kernel;
   private readonly files: Files;
   private readonly restart: Restart;
+  private readonly tolerate: Invocation['tolerate'];
   /** Whether the `exit` event has been emitted. */
   isExiting = false;
   /** Whether the program is being stopped so that its other version can start. */
@@ -108,13 +110,14 @@ export class Termination {
   constructor(
     kernel: Kernel,
     files: Files,
-    restart: Restart,
+    { restart, tolerate }: Pick<Invocation, 'restart' | 'tolerate'>,
     ended: ((ending: ExitStatus) => void) | null = null,
   ) {
     this.ended = ended;
     this.kernel = kernel;
     this.files = files;
     this.restart = restart;
+    this.tolerate = tolerate;
   }
 
   /** Handles an uncaught error. `promise` is the rejected promise, or null for an exception. */
@@ -145,12 +148,16 @@ export class Termination {
 
   private crash(process: SimulatedProcess, error: unknown, code = 1): void {
     this.lastError = summarizeError(error);
-    // With an explicit restart delay, a crash is expected and does not fail the run.
-    const isExpected = this.restart === undefined ? isFailedStart(this.kernel) : this.restart !== false;
     if (this.ended !== null) this.thrown = { error };
-    else if (isExpected) log('error', format('Uncaught', error));
+    else if (this.expects(error)) log('error', format('Uncaught', error));
     else this.failure ??= { error };
     this.exit(process, code);
+  }
+
+  /** Whether an uncaught error does not fail the run. An explicit restart delay alone allows every one. */
+  private expects(error: unknown): boolean {
+    if (this.tolerate !== undefined) return isTolerated(error, this.tolerate);
+    return this.restart === undefined ? isFailedStart(this.kernel) : this.restart !== false;
   }
 
   /**

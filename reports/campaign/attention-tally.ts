@@ -57,7 +57,7 @@ export function attentionOf(
   { refused = [], nonMembers = [], unserved, outage, recovery }: RunCounts = {},
 ): AttentionSummary {
   const once = { runs: 1, firstSeed };
-  const first = findings.filter(({ kind }, at) => findings.findIndex((each) => each.kind === kind) === at);
+  const first = mergeByKey(findings, remarkKey, (earlier) => earlier);
   return {
     refused: refused.map((each) => ({ ...each, ...once })),
     nonMembers: nonMembers.map((each) => ({ ...each, ...once })),
@@ -70,7 +70,7 @@ export function attentionOf(
 
 /**
  * Merges two summaries, where `next` covers the later runs. The size of the result is bounded by the number
- * of kinds.
+ * of kinds and keys.
  */
 export function mergeAttention(before: AttentionSummary, next: AttentionSummary): AttentionSummary {
   const [unserved] = mergeByKey([before.unserved, next.unserved], () => '', sumOf);
@@ -80,11 +80,7 @@ export function mergeAttention(before: AttentionSummary, next: AttentionSummary)
     () => '',
     (a, b) => (b.length > a.length ? b : a),
   );
-  const remarks = mergeByKey(
-    [...(before.remarks ?? []), ...(next.remarks ?? [])],
-    ({ kind }) => kind,
-    mergeRemarks,
-  );
+  const remarks = mergeByKey([...(before.remarks ?? []), ...(next.remarks ?? [])], remarkKey, mergeRemarks);
   return {
     ...(unserved && { unserved }),
     ...(outages && { outages }),
@@ -130,6 +126,10 @@ function mergeOutages(before: OutageRuns, next: OutageRuns): OutageRuns {
 function mergeRemarks(before: RemarkKind, next: RemarkKind): RemarkKind {
   const shown = (next.times ?? 0) > (before.times ?? 0) ? next : before;
   return { ...shown, runs: before.runs + next.runs };
+}
+
+function remarkKey({ kind, key = '' }: Pick<Finding, 'kind' | 'key'>): string {
+  return `${kind} ${key}`;
 }
 
 function refusalKey({ verb, code }: RefusalKind): string {

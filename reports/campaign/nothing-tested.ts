@@ -1,3 +1,4 @@
+import { FAILED_ASSERTION, PROGRAM_ENDED } from '../../sim/index.ts';
 import type { AttemptKind, Attempts, Finding } from '../../sim/index.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence, ProgramEvidence } from './evidence.ts';
@@ -62,14 +63,15 @@ export function withoutRepeatedRemarks<R extends Pick<Finding, 'kind' | 'text'>>
   remarks: readonly R[],
   evidence: Evidence,
 ): readonly R[] {
-  const rank = ({ kind }: R): number => (kind === NOTHING_TESTED ? 0 : kind === 'program-ended' ? 1 : 2);
+  const rank = ({ kind }: R): number => -[PROGRAM_ENDED, FAILED_ASSERTION, NOTHING_TESTED].indexOf(kind);
   if (nothingTested(evidence).length === 0) return remarks.toSorted((a, b) => rank(a) - rank(b));
   const reportedNodes = evidence.programs.filter(neverRuns).map(({ node }) => `${node} `);
   return remarks.filter(
     ({ kind, text }) =>
       kind !== NOTHING_TESTED &&
       kind !== 'unanswered' &&
-      (kind !== 'program-ended' || !reportedNodes.some((name) => text.startsWith(name))),
+      ((kind !== PROGRAM_ENDED && kind !== FAILED_ASSERTION) ||
+        !reportedNodes.some((name) => text.startsWith(name))),
   );
 }
 

@@ -5,6 +5,8 @@ import type { Outage, Recovery } from './outage.ts';
 export interface Finding {
   /** Category, the same in every run, such as `slow-disk`. */
   readonly kind: string;
+  /** Tells findings of one kind apart, so that a campaign lists each. Default: it lists one of each kind. */
+  readonly key?: string;
   /** Names of the nodes involved. */
   readonly subjects: readonly string[];
   /** The observation, in one sentence. */
@@ -16,6 +18,10 @@ export interface Finding {
   /** Number of occurrences. If set, a campaign cites the run with the most; otherwise the first. */
   readonly times?: number;
 }
+
+/** The kinds of the findings that a program has exited: by a failed assertion, or by any other error. */
+export const FAILED_ASSERTION = 'failed-assertion';
+export const PROGRAM_ENDED = 'program-ended';
 
 /** The kind of the finding that a property is undecided. */
 export const UNDECIDED = 'undecided';
