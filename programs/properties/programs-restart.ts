@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { SECOND } from '../../sim/index.ts';
 import type {
@@ -12,6 +13,7 @@ import type {
   WorldView,
 } from '../../sim/index.ts';
 import { programOf } from '../runtime/program-states.ts';
+import { restartDelay } from '../runtime/restart.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { isServiceFault } from '../services/service-faults.ts';
@@ -75,6 +77,10 @@ interface FailedStarts {
   /** Whether any of the failed starts has used a connection or a shared disk. */
   dependsOnOthers: boolean;
   count: number;
+  /** How many of the latest failed starts have had the same error, without using a connection or writing a file. */
+  identical: number;
+  /** The program's restart delay. */
+  readonly delay: Micros;
   last: EndNote;
   /** The event number of the first failed exit. */
   readonly event: number;
@@ -117,7 +123,14 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       id: PROGRAMS_RESTART,
       outstanding: () => {
         const violation = this.violationAt(view.now);
-        return violation && { subject: violation.node, isOverdue: true, violation: () => violation };
+        if (violation === null) return null;
+        const { identical = 0, delay = 0 } = this.nodes.get(violation.node ?? -1)?.failing ?? {};
+        return {
+          subject: violation.node,
+          isOverdue: true,
+          violation: () => violation,
+          ...(identical >= SUSPECT_AFTER_FAILURES && { repeatsEvery: 2 * delay + MIN_UPTIME }),
+        };
       },
     });
   }
@@ -230,10 +243,14 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       restarts: program.invocation.restart !== false,
       dependsOnOthers: false,
       count: 0,
+      identical: 0,
+      delay: restartDelay(program.invocation.restart) ?? 0,
       last: exit,
       event: events,
     });
     failing.count += 1;
+    const isIsolated = !hasConnected && !program.kernel.sharesFiles && program.files.written.size === 0;
+    failing.identical = isIsolated && isDeepStrictEqual(exit, failing.last) ? failing.identical + 1 : 0;
     failing.last = exit;
     failing.dependsOnOthers ||= hasConnected || program.kernel.sharesFiles;
     if (failing.count === 1) this.report.wakeAt(now + MAX_FIRST_START);

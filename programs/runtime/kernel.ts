@@ -62,6 +62,8 @@ export class Kernel {
   out: HostOutbox<ProcessTypes>;
   /** Whether the program's code is running only to compute its state for properties. */
   isObserved = false;
+  /** How often the node's program has been restarted since its machine booted. */
+  restarts = 0;
   /** Whether the program has synced any file. `hasChanged` records whether it has changed any. */
   hasSynced = false;
   hasChanged = false;

@@ -260,6 +260,7 @@ export function createProgramProcess(
         // The machine kept running, so the disk is unchanged.
         const next = new Kernel(kernel.host, kernel.self, kernel.random.int(1, 2 ** 52), now, out);
         next.ports.inherit(kernel.ports);
+        next.restarts = kernel.restarts + 1;
         next.hasSynced = kernel.hasSynced;
         next.hasChanged = kernel.hasChanged;
         files.disk.begin(next);

@@ -5,6 +5,7 @@ import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { SystemInput, TraceHeader } from '../../sim/index.ts';
 import { asLoaded } from '../testing/loaded-system.ts';
 import { isSystemConfiguration, plainForm } from './plain-form.ts';
+import { withKeysSet } from './set-keys.ts';
 import {
   inputOf,
   moduleNamedIn,
@@ -38,6 +39,7 @@ const OPTIONAL = {
   maxOpenCalls: 9,
   diskModel: 'xfs',
   maxRecovery: '2m',
+  maxClockJump: '3h',
   faults: [{ at: '9s', crash: 'b' }],
   requests: [{ at: '8s', node: 'b', body: { n: 1 } }],
 };
@@ -201,4 +203,17 @@ it.each([
   ['an older shrunk scenario', { name: 'own-shrunk' }, undefined],
 ])('chooses the disk model of %s', (_name, keys, model) => {
   expect(inputOf(read(keys), 1, { ...system, diskModel: 'posix' }).profile.diskModel).toBe(model);
+});
+
+it.each([
+  ['recovery', 3600 * SECOND],
+  ['maxRecovery', undefined],
+])('lets the clocks jump only if --set %s is no deadline', (key, maxClockJump) => {
+  const changed = withKeysSet(
+    read({ maxRecovery: '1h', maxClockJump: '1h' }),
+    [{ key, value: '5m' }],
+    UNCHANGED,
+    form,
+  );
+  expect(inputOf(changed, 1, system).span.maxClockJump).toBe(maxClockJump);
 });

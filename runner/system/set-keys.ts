@@ -43,6 +43,8 @@ export function withKeysSet(
     keys.set(path, key);
     setIn(document, path.split('.'), { key, value });
   }
+  // No jump of the clocks may pass a deadline that the user has set.
+  if (keys.has('maxRecovery') && !keys.has('maxClockJump')) document.delete('maxClockJump');
   const reading = form.read(scenario.name, document.toString());
   if ('value' in reading) return reading.value;
   const [first, ...others] = reading.mistakes.map(({ message }) => message);

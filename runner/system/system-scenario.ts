@@ -71,7 +71,7 @@ const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
  * The keys that a scenario file must not have together with `steps` (an explicit order of events), because
  * they would have no effect.
  */
-const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery', 'maxRecovery'];
+const BESIDE_STEPS = [...GENERATED, 'generate', 'duration', 'recovery', 'maxRecovery', 'maxClockJump'];
 
 /** The keys that the scenario file of every system has. */
 const FIELDS = [
@@ -117,6 +117,11 @@ const FIELDS = [
     'maxRecovery',
     single(durations, [0, MAX_RUN]),
     'Duration to which the recovery may grow while a property waits for programs. Default: no wait.',
+  ),
+  optional(
+    'maxClockJump',
+    single(durations, [0, MAX_RUN]),
+    'Time by which such a wait may move all clocks ahead before it gives up. Default 0.',
   ),
   optional(
     'faults',
@@ -231,8 +236,15 @@ export function jsonSchemaOf({ settings = {} }: DefinedSystem): object {
 
 /** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */
 export function withAllGenerated(scenario: SystemScenario, system: DefinedSystem): SystemScenario {
-  const { chaos, recovery, maxRecovery } = (system.service?.uncalibrated ?? system).generate(0).span;
-  const durations = { duration: [chaos, chaos] as const, recovery, ...ifDefined('maxRecovery', maxRecovery) };
+  const { chaos, recovery, maxRecovery, maxClockJump } = (system.service?.uncalibrated ?? system).generate(
+    0,
+  ).span;
+  const durations = {
+    duration: [chaos, chaos] as const,
+    recovery,
+    ...ifDefined('maxRecovery', maxRecovery),
+    ...ifDefined('maxClockJump', maxClockJump),
+  };
   return { ...scenario, summary: scenario.name, generate: GENERATED, ...durations };
 }
 
@@ -324,6 +336,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
       chaos: chaos + extraDurationOf(scenario, system),
       recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
       ...ifDefined('maxRecovery', scenario.maxRecovery),
+      ...ifDefined('maxClockJump', scenario.maxClockJump),
     },
     ...(scenario.steps !== undefined && { order: scenario.steps }),
     ...(generated?.settings !== undefined && { settings: generated.settings }),
@@ -397,6 +410,7 @@ export function scenarioOf(
     duration: singleValueRange(span.chaos),
     recovery: span.recovery,
     ...ifDefined('maxRecovery', span.maxRecovery),
+    ...ifDefined('maxClockJump', span.maxClockJump),
     ...(plan.faults.length === 0 ? {} : { faults: plan.faults }),
     ...(plan.requests.length === 0
       ? {}

@@ -4,8 +4,8 @@ const MILLION = 1_000_000;
 
 /**
  * A node's local clock, in integer microseconds. It drifts from true time by a number of parts per million
- * that is constant until it is changed. The clock is monotonic and never jumps, even across crashes and rate
- * changes. It stops while the machine is suspended.
+ * that is constant until it is changed. The clock is monotonic, even across crashes and rate
+ * changes, and jumps only by `advance`. It stops while the machine is suspended.
  */
 export class NodeClock {
   private rate: number;
@@ -64,6 +64,11 @@ export class NodeClock {
     while (this.read(at) < local) at += 1;
     while (at > this.origin && this.read(at - 1) >= local) at -= 1;
     return at;
+  }
+
+  /** Moves the clock ahead at once. */
+  advance(by: Micros): void {
+    this.readingAtOrigin += by;
   }
 
   /** Changes the clock's drift from the true time `at` on. */

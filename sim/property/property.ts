@@ -155,6 +155,17 @@ export interface Reporter {
   exempt?(property: string, settings: string): void;
   /** Sends a request as the plan would, within a second. It works only in a recovery with a `maxRecovery`. */
   probe?(node: NodeIndex, body: unknown): void;
+  /** Moves the clocks of all nodes ahead, within a second. It works only in a recovery with a `maxRecovery`. */
+  moveClocks?(jump: ClockJump): void;
+}
+
+/** A jump of all clocks, with which a property tries to end a stall. */
+export interface ClockJump {
+  readonly by: Micros;
+  /** The ids of the properties that can still be violated. All others may break through the jump itself. */
+  readonly checked: readonly string[];
+  /** The stall. It is reported in place of a crash or an event storm that follows the jump. */
+  readonly stall: { readonly property: string; readonly violation: ViolationDetail };
 }
 
 /** Counts how often one property is exercised. */

@@ -54,6 +54,8 @@ export interface WorldView<T extends ProcessTypes> {
   readonly plannedEnd?: Micros;
   /** True time up to which properties may wait for a recovery. Absent without {@link RunSpan.maxRecovery}. */
   readonly latestEnd?: Micros;
+  /** See {@link RunSpan.maxClockJump}. Absent without `latestEnd`. */
+  readonly maxClockJump?: Micros;
 }
 
 /** The progress of a deployment at one node: the version that it runs, or the state of a migration. */

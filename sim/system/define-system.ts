@@ -1,3 +1,4 @@
+import { HOUR } from '../clock/duration.ts';
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
@@ -50,6 +51,8 @@ import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service
 
 /** The longest time for which a run waits for programs to recover, unless the system states its `recovery`. */
 const MAX_RECOVERY = 60 * MINUTE;
+/** How far such a wait may then move the clocks ahead. */
+const MAX_CLOCK_JUMP = 24 * HOUR;
 
 /**
  * Defines a system: nodes, workload, faults and properties. Export it by default to run it with
@@ -107,8 +110,11 @@ export function defineSystem(
     const system = configured(values);
     const { names: nodes, members, clients, requests, properties } = system;
     const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
-    const maxRecovery = recovery === definition.recovery ? recovery : MAX_RECOVERY;
-    const span = { chaos: length, recovery, ...(programs.length > 0 && { maxRecovery }) };
+    const wait =
+      recovery === definition.recovery
+        ? { maxRecovery: recovery }
+        : { maxRecovery: MAX_RECOVERY, maxClockJump: MAX_CLOCK_JUMP };
+    const span = { chaos: length, recovery, ...(programs.length > 0 && wait) };
     const known = calibration?.habits ?? behavior;
     const choices = {
       nodes,

@@ -8,6 +8,7 @@ import { BUILT_IN, NO_CRASH, NO_STORM } from '../property/built-in.ts';
 import { thrownText } from '../values/thrown-text.ts';
 import { patternOfError } from '../property/message-pattern.ts';
 import type {
+  ClockJump,
   Counter,
   Monitor,
   PropertyFamily,
@@ -66,6 +67,7 @@ export class PropertyChecker<T extends ProcessTypes> {
   private readonly measureLog: MeasureLog;
   private readonly wakes = new WakeList();
   private found: Violation | null = null;
+  private lastJump: ClockJump | null = null;
   /** See {@link Reporter.neverStarts}. */
   neverStarted: string | null = null;
 
@@ -214,6 +216,12 @@ export class PropertyChecker<T extends ProcessTypes> {
    */
   private recordViolation(property: string, found: ViolationDetail): void {
     if (this.found !== null || this.unselected.has(property)) return;
+    const { lastJump } = this;
+    if (lastJump !== null && !lastJump.checked.includes(property)) {
+      if (BUILT_IN.some(({ id }) => id === property))
+        this.recordViolation(lastJump.stall.property, lastJump.stall.violation);
+      return;
+    }
     const tally = this.tallyOf(property);
     const { info } = tally;
     // A monitor can report a violation while it is being created, before this list is assigned.
@@ -284,6 +292,12 @@ export class PropertyChecker<T extends ProcessTypes> {
         this.tallyOf(property).exemption ??= settings;
       },
       probe: (node, body) => this.probes?.add(node, body),
+      moveClocks: (jump) => {
+        // A property that is not selected must not end the checks of those that are.
+        if (this.unselected.has(jump.stall.property)) return;
+        this.lastJump = jump;
+        this.probes?.moveClocks(jump.by);
+      },
       wakeAt: (at) => {
         this.wakes.add(Math.max(at, this.view.now), monitor);
       },

@@ -13,6 +13,7 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
   readonly recoveryFrom: Micros;
   readonly plannedEnd?: Micros;
   readonly latestEnd?: Micros;
+  readonly maxClockJump?: Micros;
 
   /** `span` is null for a run with a given order of events, which has no phases. */
   constructor(world: WorldState<T>, network: Network<T>, span: RunSpan | null) {
@@ -21,8 +22,9 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
     this.recoveryFrom = span?.chaos ?? Infinity;
     if (span === null) return;
     this.plannedEnd = span.chaos + span.recovery;
-    if (span.maxRecovery !== undefined)
-      this.latestEnd = span.chaos + Math.max(span.recovery, span.maxRecovery);
+    if (span.maxRecovery === undefined) return;
+    this.latestEnd = span.chaos + Math.max(span.recovery, span.maxRecovery);
+    if (span.maxClockJump !== undefined) this.maxClockJump = span.maxClockJump;
   }
 
   get nodeCount(): number {

@@ -23,6 +23,7 @@ import {
   eventsOf,
   formatOperation,
   formatOperationRequest,
+  hangs,
   hasResponse,
   hasSucceeded,
   kindOf,
@@ -213,6 +214,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     const age = Math.floor((this.view.now - operation.requestedAt) / SECOND) * SECOND;
     return {
       subject: operation,
+      forbidsJump: true,
       violation: () => ({
         ...violationOf(
           'A request never gets a response.',
@@ -260,6 +262,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     const { tries, last, earlier } = failing[0];
     return {
       subject: tries[0],
+      forbidsJump: hangs(this.view, last),
       violation: (waited) =>
         violationOf(
           'A request that succeeded before no longer succeeds.',

@@ -11,6 +11,7 @@ import {
   contentOf,
   eventsOf,
   formatOperation,
+  hangs,
   hasResponse,
   isAcknowledged,
   timeoutHint,
@@ -125,7 +126,11 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         const text = `${ID} tolerated the loss of a write from ${excuse.when}, because ${reason}`;
         recordFinding(view, { kind: 'tolerated-loss', subjects: [], text });
       };
-      const checkKey = (reading: Operation, all: readonly Write[]): ViolationDetail | null => {
+      const checkKey = (
+        reading: Operation,
+        all: readonly Write[],
+        mayHaveExpired: boolean,
+      ): ViolationDetail | null => {
         const acknowledgedWrites = all.filter(
           (each): each is Acknowledged =>
             each.acknowledged !== null && each.operation.responseEvent < reading.requestEvent,
@@ -144,6 +149,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           return (found[0] && replacing(found[0])) ?? some.at(-1);
         };
         if (required.length > 0) report.exercise(ID);
+        if (mayHaveExpired && isRead && found.length === 0) return null;
         const lost = lostAmong(required);
         if (lost === undefined) {
           const tolerated = isRead ? lostAmong(acknowledgedWrites) : undefined;
@@ -174,9 +180,11 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       const checkRead = (reading: Operation, key: string | undefined): void => {
         unanswered.delete(reading);
         const keys = key === undefined || !write.has('key') ? [...writes.values()] : [writes.get(key) ?? []];
-        const [violation] = keys.flatMap((all) => checkKey(reading, all) ?? []);
         const name = `${reading.node} ${key}`;
         const earlier = failed.get(name);
+        // A value that could not be read before a jump of the clocks may have expired through it.
+        const mayHaveExpired = wait.hasJumped && earlier?.needsExpiry !== true;
+        const [violation] = keys.flatMap((all) => checkKey(reading, all, mayHaveExpired) ?? []);
         if (violation === undefined) {
           // Another property may have repeated the write since, which does not bring the lost one back.
           const isRewritten =
@@ -191,6 +199,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
             subject: reading,
             isOverdue: true,
             needsExpiry,
+            forbidsJump: hangs(view, reading),
             violation: () => violation,
             retry,
           });

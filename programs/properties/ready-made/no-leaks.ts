@@ -61,7 +61,11 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
       const check = (id: string, hasInspected: boolean, leaks: readonly Leak[]): void => {
         if (hasInspected) report.exercise(id);
         else report.nothingToCheck?.(id);
-        const outstanding = (): Leak | null => leaks.find(({ lasts }) => lasts()) ?? null;
+        const outstanding = (): Leak | null => {
+          const leak = leaks.find(({ lasts }) => lasts());
+          // A server's idle timeout of some hours would clean up after the leak.
+          return leak === undefined ? null : { ...leak, forbidsJump: true };
+        };
         const wait = new RecoveryWait(view, report, { id, quiet, outstanding });
         waits.push(wait);
         if (selected.has(id)) wait.begin();

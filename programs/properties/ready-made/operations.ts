@@ -1,6 +1,7 @@
 import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../sim/index.ts';
 import type { LostNote } from '../../os/disk/power-loss/lost-files.ts';
-import { isServed } from '../responses.ts';
+import { isServed, responseKind } from '../responses.ts';
+import { runningPrograms } from '../running-nodes.ts';
 import { formatRequest, formatTarget } from '../../runtime/requests/requests.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
@@ -62,6 +63,20 @@ export function kindOf(request: unknown): string {
 /** Whether the operation has received a response. */
 export function hasResponse({ responseEvent }: Operation): boolean {
   return responseEvent < Infinity;
+}
+
+/** Whether the operation still waits for its response. A call ends with its process. */
+export function isPending(view: WorldView<ProcessTypes>, operation: Operation): boolean {
+  const { node, requestEvent } = operation;
+  return (
+    !hasResponse(operation) &&
+    runningPrograms(view).some(({ kernel }) => kernel.self === node && kernel.startedIn < requestEvent)
+  );
+}
+
+/** Whether the operation is pending, or has ended only by the timeout of its client. */
+export function hangs(view: WorldView<ProcessTypes>, operation: Operation): boolean {
+  return isPending(view, operation) || responseKind(operation.response) === 'no answer';
 }
 
 /**

@@ -11,14 +11,14 @@ export function recordFinding(view: WorldView<ProcessTypes>, finding: Finding): 
   findings[at < 0 ? findings.length : at] = finding;
 }
 
-/** Records that a property came true only because the run waited for it. `seen` is what was wrong at first. */
+/** Records that a property came true only because the run waited for it. `when` is the time that it took, and `seen` what was wrong at first. */
 export function recordSlowRecovery(
   view: WorldView<ProcessTypes>,
   property: string,
-  waited: string,
+  when: string,
   seen: string,
 ): void {
-  const text = `${property} held only ${waited} into the recovery; before that: ${seen}`;
+  const text = `${property} held only ${when}; before that: ${seen}`;
   recorded.get(view)?.push({ kind: 'slow-recovery', subjects: [], text });
 }
 

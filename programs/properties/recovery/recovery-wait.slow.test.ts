@@ -127,15 +127,17 @@ describe('the wait for a recovery', () => {
   });
 
   it('fails for a call or a condition if the bound ends it, and says how to wait longer', async () => {
-    expect((await runOf(asking(after(7200)))).violation?.remedy).toMatch(
-      /a timer of 2 h in app \(app\.mjs:4:/,
+    const afterTheJumps = after(30 * 3600);
+    expect((await runOf(asking(afterTheJumps))).violation?.remedy).toMatch(
+      /a timer of 30 h in app \(app\.mjs:4:/,
     );
-    expect((await runOf(ending(after(7200)))).violation?.remedy).toContain('recovery: 121 * MINUTE');
-    expect((await runOf({ ...ending(after(7200)), recovery: 121 * MINUTE })).outcome).toBe('held');
+    expect((await runOf(ending(afterTheJumps))).violation?.remedy).toContain('recovery: 1801 * MINUTE');
+    expect((await runOf({ ...ending(afterTheJumps), recovery: 1801 * MINUTE })).outcome).toBe('held');
   });
 
-  it('ends at its limit of events', async () => {
-    const { violation, events } = await runOf(ending(`${after(3000)} setInterval(() => {}, 10);`));
+  it('ends at its limit of events if it may not move the clocks', async () => {
+    const span = { chaos: CHAOS, recovery: 10 * SECOND, maxRecovery: 60 * MINUTE };
+    const { violation, events } = await runOf(ending(`${after(3000)} setInterval(() => {}, 10);`), { span });
     expect(violation?.remedy).toContain('at its limit of 50,000 events, before a timer of 50 min');
     expect(events).toBeLessThan(55_000);
   });

@@ -1,11 +1,13 @@
 import { count, durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { MINUTE, SECOND } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, Reporter, ViolationDetail, WorldView } from '../../../sim/index.ts';
+import { programOf } from '../../runtime/program-states.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DEFAULT_TIMEOUT } from '../ready-made/timing.ts';
 import type { QuietPeriod } from '../ready-made/timing.ts';
 import { runningPrograms } from '../running-nodes.ts';
 import { excusesLiveness } from '../silent-connections.ts';
+import { ClockJumps } from './clock-jumps.ts';
 import { AwaitedExpiries, expiriesIn, formatExpiry, unfinishedWork } from './expiries.ts';
 import type { Expiry } from './expiries.ts';
 import { recordSlowRecovery } from './recovery-findings.ts';
@@ -25,6 +27,9 @@ const HIDDEN_DEADLINE = { time: 15 * MINUTE, events: 3000 };
 /** The time that a system gets to react after the last thing that it may have waited for. */
 const REACTION_TIME = 30 * SECOND;
 
+/** The time that a system gets to react to a jump of the clocks, and its max if new timers or work keep it busy. */
+const AFTER_JUMP = { min: 10 * SECOND, max: 2 * MINUTE };
+
 /** The shortest interval between two retries. */
 const MIN_RETRY_INTERVAL = 10 * SECOND;
 
@@ -36,6 +41,10 @@ export interface Outstanding {
   readonly isOverdue: boolean;
   /** Whether only a known expiry can repair it, as for data that a working system has not returned. Default: false. */
   readonly needsExpiry?: boolean;
+  /** Whether a jump of the clocks would hide it, as it would end a hanging call by some timeout. Default: false. */
+  readonly forbidsJump?: boolean;
+  /** Set if nothing but the clock can change it: the time in which it shows whether a jump has done so. */
+  readonly repeatsEvery?: Micros;
   /** Describes it. `waited` is the time without faults, such as `3 min`. */
   readonly violation: (waited: string) => ViolationDetail;
   /** Sends the requests that would show a recovery, if it does not show by itself. */
@@ -59,13 +68,25 @@ interface Stall {
   /** The last time at which the system had something to wait for; -Infinity if never. */
   pendingAt: Micros;
   retryAt: Micros;
+  /** The time of the last jump of the clocks for this subject, or null. */
+  jumpedAt: Micros | null;
+  /** Whether the last possible jump has been made, and the system has had its time to react. */
+  hasOutlastedJumps: boolean;
   /** The time of the verdict, once it is known. It leaves the last retry time for its response. */
   verdictAt: Micros | null;
 }
 
+/** What a stalled system may be waiting for, and whether the ordinary wait for it is over. */
+interface Pending {
+  readonly expiries: readonly Expiry[];
+  readonly work: string | null;
+  readonly isOver: boolean;
+}
+
 /**
  * The rule for the end of a run. While something is outstanding, time passes until the system recovers, or until
- * everything that it can be waiting for has expired. What is still outstanding then is a violation.
+ * everything that it can be waiting for has expired. If the run allows it, the clocks are then moved ahead, which also
+ * spares a busy system the long wait. What is still outstanding then is a violation.
  *
  * The property's monitor passes `onWake` and `overtime` on. A run without `maxRecovery` gets no further time and no
  * further requests, and fails only for what is overdue.
@@ -82,6 +103,7 @@ export class RecoveryWait {
   private maxCost = Infinity;
   /** The first overdue thing of the current wait, for the warning after a recovery. */
   private overdue: string | null = null;
+  private readonly jumps: ClockJumps;
   private readonly programs = new WeakSet<RunningProgram>();
   /** The number of entries in `programs`: the starts of programs that checks have seen during waits. */
   private starts = 0;
@@ -90,10 +112,16 @@ export class RecoveryWait {
     this.view = view;
     this.report = report;
     this.property = property;
+    this.jumps = ClockJumps.of(view);
   }
 
   get isWaiting(): boolean {
     return this.stall !== null;
+  }
+
+  /** Whether any property has moved the clocks ahead, so that data may have expired. */
+  get hasJumped(): boolean {
+    return this.jumps.total > 0;
   }
 
   /** Sets the time of the first check. It has no effect during a wait. */
@@ -117,12 +145,20 @@ export class RecoveryWait {
   /** The latest time for a verdict. */
   private get limit(): Micros {
     const { latestEnd, plannedEnd, now } = this.view;
-    return latestEnd ?? plannedEnd ?? now;
+    const afterJump = (this.stall?.jumpedAt ?? -Infinity) + AFTER_JUMP.max + 2 * DEFAULT_TIMEOUT;
+    return Math.max(latestEnd ?? plannedEnd ?? now, afterJump);
   }
 
   /** The work of the run so far, in events. */
   private get cost(): number {
-    return this.view.events + EVENTS_PER_START * this.starts;
+    const { view } = this;
+    // No check sees a program that exits at once. Runs without jumps do not count its starts, and so keep their length.
+    const nodes = Array.from({ length: this.jumps.areAllowed ? view.nodeCount : 0 }, (_, node) => node);
+    const restarts = nodes.reduce(
+      (sum, node) => sum + (programOf(view.state(node))?.kernel.restarts ?? 0),
+      0,
+    );
+    return view.events + EVENTS_PER_START * (this.starts + restarts);
   }
 
   private get waited(): string {
@@ -141,7 +177,10 @@ export class RecoveryWait {
     const hasDeadline = view.latestEnd === undefined || quiet?.isStated === true;
     this.checkAt = Infinity;
     if (outstanding === null) {
-      if (this.overdue !== null) recordSlowRecovery(view, id, this.waited, this.overdue);
+      const when = this.hasJumped
+        ? `after all clocks were moved ahead by ${durationOfMicros(this.jumps.total)}`
+        : `${this.waited} into the recovery`;
+      if (this.overdue !== null) recordSlowRecovery(view, id, when, this.overdue);
     } else if (excusesLiveness(view)) {
       // The violation is discarded, and takes the property's tick with it.
       report.violate(id, outstanding.violation(this.waited));
@@ -150,13 +189,16 @@ export class RecoveryWait {
       const hint = outstanding.needsExpiry === true ? undefined : quiet?.hint;
       report.violate(id, withHint(outstanding.violation(quiet?.label ?? this.waited), hint));
     } else this.waitFor(outstanding);
-    if (this.checkAt === Infinity) [this.stall, this.overdue] = [null, null];
+    if (this.checkAt < Infinity) return;
+    [this.stall, this.overdue] = [null, null];
+    this.jumps.leave(id);
   }
 
   private waitFor(outstanding: Outstanding): void {
-    const { view, limit } = this;
+    const { view } = this;
     const { now } = view;
     const stall = this.stallOf(outstanding);
+    const { limit } = this;
     const expiries = stall.expiries.update(expiriesIn(view), now, limit);
     const work = unfinishedWork(view);
     const isPending = work !== null || expiries.some(({ due }) => due < limit);
@@ -165,7 +207,13 @@ export class RecoveryWait {
       outstanding.needsExpiry !== true &&
       now - stall.since < HIDDEN_DEADLINE.time &&
       this.cost - stall.costBefore < HIDDEN_DEADLINE.events;
-    const hasExpired = now - stall.pendingAt >= REACTION_TIME && !mayHaveHiddenDeadline;
+    const isQuiet = now - stall.pendingAt >= REACTION_TIME && !mayHaveHiddenDeadline;
+    const isAtBound = this.cost >= this.maxCost || now + DEFAULT_TIMEOUT >= limit;
+    if (this.triesJumps(outstanding, stall, { expiries, work, isOver: isQuiet || isAtBound })) {
+      this.schedule(now + SECOND);
+      return;
+    }
+    const hasExpired = isQuiet || stall.hasOutlastedJumps;
     const isHopeless = hasExpired && now === stall.since;
     const retry = isHopeless ? undefined : outstanding.retry;
     const responseTime = retry === undefined ? 0 : DEFAULT_TIMEOUT;
@@ -191,6 +239,60 @@ export class RecoveryWait {
     this.schedule(Math.min(now + interval, stall.verdictAt ?? limit - responseTime));
   }
 
+  /**
+   * Moves the clocks ahead once the ordinary wait is over, or has become expensive. Returns true from then until the
+   * system has had its time after the last jump.
+   */
+  private triesJumps(outstanding: Outstanding, stall: Stall, { expiries, work, isOver }: Pending): boolean {
+    const { view, jumps, report } = this;
+    const { now } = view;
+    const { id, quiet } = this.property;
+    const { forbidsJump = false, needsExpiry = false, repeatsEvery } = outstanding;
+    const mayJump = jumps.areAllowed && !forbidsJump && quiet?.isStated !== true;
+    jumps.join(id, mayJump);
+    if (!mayJump || stall.verdictAt !== null) return false;
+    // Data that a working system has not returned gets only the one jump that replaces the wait for known expiries.
+    const known = (expiries.find(({ due }) => due < this.limit)?.due ?? now) - now;
+    const toKnown =
+      stall.jumpedAt === null && known > REACTION_TIME
+        ? Math.min(jumps.left, Math.ceil(known / SECOND) * SECOND)
+        : 0;
+    const by = needsExpiry ? toKnown : jumps.nextStep;
+    if (stall.jumpedAt === null) {
+      const isExpensive =
+        this.cost - stall.costBefore >= HIDDEN_DEADLINE.events && now - stall.since >= REACTION_TIME;
+      const isDue = repeatsEvery !== undefined || (work === null && (isOver || isExpensive));
+      if (!isDue || by === 0) return false;
+    } else {
+      const { jumpedAt } = stall;
+      const isBusy = work !== null || expiries.some(({ due }) => due < jumpedAt + AFTER_JUMP.max);
+      const time =
+        repeatsEvery ?? (isBusy ? AFTER_JUMP.max : by > 0 || needsExpiry ? AFTER_JUMP.min : REACTION_TIME);
+      if (this.cost >= this.maxCost + MAX_EVENTS) return false;
+      if (now < jumpedAt + time) return this.retryInTurn(outstanding, stall);
+      stall.hasOutlastedJumps = by === 0;
+      if (by === 0) return false;
+    }
+    // The planned end comes after the final checks of all other properties.
+    const checked = now < (view.plannedEnd ?? 0) ? null : jumps.consenting;
+    if (checked === null) return this.retryInTurn(outstanding, stall);
+    const violation = outstanding.violation(this.waited);
+    this.overdue ??= violation.seen;
+    report.moveClocks?.({ by, checked, stall: { property: id, violation } });
+    jumps.total += by;
+    stall.jumpedAt = now;
+    stall.retryAt = now + 2 * SECOND;
+    return true;
+  }
+
+  private retryInTurn({ retry }: Outstanding, stall: Stall): true {
+    if (this.view.now >= stall.retryAt) {
+      retry?.();
+      stall.retryAt = this.view.now + MIN_RETRY_INTERVAL;
+    }
+    return true;
+  }
+
   private stallOf({ subject, isOverdue, violation }: Outstanding): Stall {
     const { now } = this.view;
     for (const program of runningPrograms(this.view)) {
@@ -209,6 +311,8 @@ export class RecoveryWait {
       expiries,
       pendingAt: -Infinity,
       retryAt: now,
+      jumpedAt: null,
+      hasOutlastedJumps: false,
       verdictAt: null,
     };
     return this.stall;
@@ -222,7 +326,12 @@ export class RecoveryWait {
   ): void {
     const { view, report, waited } = this;
     const { id, quiet } = this.property;
-    const violation = outstanding.violation(waited);
+    const found = outstanding.violation(waited);
+    const jump = {
+      label: 'clocks',
+      lines: [`moved ahead by ${durationOfMicros(this.jumps.total)}, without effect`],
+    };
+    const violation = this.hasJumped ? { ...found, clues: [...(found.clues ?? []), jump] } : found;
     // A longer wait is suggested only if something is left to wait for, or if the events have run out.
     const isSettled = hasExpired || (outstanding.isOverdue && work === null && this.cost < this.maxCost);
     if (isSettled && expiry === undefined && view.latestEnd !== undefined) {
@@ -237,7 +346,8 @@ export class RecoveryWait {
       report.undecided?.(id, `${violation.seen}; the wait ${ending}`);
       return;
     }
-    const minutes = Math.ceil(((expiry?.due ?? 2 * view.now) - view.recoveryFrom) / MINUTE) + 1;
+    const minutes =
+      Math.ceil(((expiry?.due ?? 2 * view.now) + this.jumps.total - view.recoveryFrom) / MINUTE) + 1;
     const setting =
       quiet === undefined
         ? `the system recovery: ${minutes} * MINUTE`

@@ -2,11 +2,16 @@ import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { UNENDED_OUTAGE } from '../../../sim/index.ts';
 import type { Finding, ProcessTypes, RunObserver, WorldView } from '../../../sim/index.ts';
 import { ANSWERS_IN_THE_END } from '../ready-made/answers-monitor.ts';
-import { formatOperation, hasResponse, kindOf, trackOperations } from '../ready-made/operations.ts';
+import {
+  formatOperation,
+  hasResponse,
+  isPending,
+  kindOf,
+  trackOperations,
+} from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { DEFAULT_TIMEOUT } from '../ready-made/timing.ts';
 import { isServed } from '../responses.ts';
-import { runningPrograms } from '../running-nodes.ts';
 import { excusesLiveness } from '../silent-connections.ts';
 import { unfinishedWork } from './expiries.ts';
 
@@ -47,12 +52,7 @@ function outageOf(view: WorldView<ProcessTypes>, operations: readonly Operation[
   const { now, recoveryFrom } = view;
   const failed = operations.filter((each) => !hasResponse(each) || isServed(each.response) === false);
   const hangs = (operation: Operation): boolean =>
-    !hasResponse(operation) &&
-    now - recoveryFrom >= DEFAULT_TIMEOUT &&
-    // A call ends with its process.
-    runningPrograms(view).some(
-      ({ kernel }) => kernel.self === operation.node && kernel.startedIn < operation.requestEvent,
-    );
+    now - recoveryFrom >= DEFAULT_TIMEOUT && isPending(view, operation);
   const [first] = failed;
   const last = failed.findLast((each) => each.requestedAt >= recoveryFrom || hangs(each));
   if (first === undefined || last === undefined || failed.length < MIN_FAILURES || excusesLiveness(view))

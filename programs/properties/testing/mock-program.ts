@@ -29,7 +29,8 @@ export class MockProgram {
   readonly loader = { Module: { _cache: {} as Record<string, object> } };
   readonly childProcesses = { all: [] };
   readonly sockets = [];
-  readonly invocation = { restart: true };
+  readonly invocation = { restart: '1s' };
+  readonly files = { written: new Set<string>() };
   goroutines: (() => string[]) | null = null;
   hasTerminated = false;
   hasLoaded = true;

@@ -1,19 +1,21 @@
 import { SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import { advanceClocks } from '../nodes/timer-slot.ts';
 import { PROBES } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { Additions } from './additions.ts';
 
 /**
- * The requests that monitors send to see whether a system has recovered. A monitor is woken when the next event has
- * already left the queue, so it cannot insert an earlier one. Its requests therefore wait for an event that recurs
+ * The requests that monitors send, and the jumps of the clocks that they make, to see whether a system recovers. A monitor is woken when the next event has
+ * already left the queue, so it cannot insert an earlier one. Both therefore wait for an event that recurs
  * in every second of the recovery.
  */
 export class Probes<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly waiting: { readonly node: NodeIndex; readonly body: T['Request'] }[] = [];
+  private jump: Micros = 0;
 
   constructor(world: WorldState<T>) {
     this.world = world;
@@ -27,8 +29,14 @@ export class Probes<T extends ProcessTypes> {
     this.waiting.push({ node, body });
   }
 
+  moveClocks(by: Micros): void {
+    this.jump += by;
+  }
+
   /** Handles the recurring event. */
   send(event: WorldEvent<T>, additions: Additions<T>): void {
+    if (this.jump > 0) advanceClocks(this.world, this.jump);
+    this.jump = 0;
     for (const { node, body } of this.waiting.splice(0)) additions.request(node, body);
     event.time += SECOND;
     this.world.queue.push(event);

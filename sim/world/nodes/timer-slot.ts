@@ -77,6 +77,13 @@ export function stopClock<T extends ProcessTypes>(
   for (const each of machine.host.nodes) reschedule(world, each);
 }
 
+/** Moves the clocks of all nodes ahead. The timers that this passes are due at once. */
+export function advanceClocks<T extends ProcessTypes>(world: WorldState<T>, by: Micros): void {
+  // The nodes of one machine share a clock.
+  for (const clock of new Set(world.machines.map((machine) => machine.clock))) clock.advance(by);
+  for (const machine of world.machines) reschedule(world, machine);
+}
+
 /** Recomputes the true deadline of each of a node's timers. */
 function reschedule<T extends ProcessTypes>(world: WorldState<T>, machine: SimulatedNode<T>): void {
   machine.timers.forEach((slot, timer) => {

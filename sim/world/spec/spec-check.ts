@@ -69,6 +69,7 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   checkInteger('span.recovery', span.recovery, 0);
   checkInteger('span', span.chaos + span.recovery, 0);
   if (span.maxRecovery !== undefined) checkInteger('span.maxRecovery', span.maxRecovery, 0);
+  if (span.maxClockJump !== undefined) checkInteger('span.maxClockJump', span.maxClockJump, 0);
   if (span.stall !== undefined) {
     checkInteger('span.stall', span.stall, 1);
     if (system.progress === undefined)

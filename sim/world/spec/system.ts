@@ -136,6 +136,11 @@ export interface RunSpan {
    */
   readonly maxRecovery?: Micros;
   /**
+   * The time by which a property that waits may move all clocks ahead, to pass a deadline that is hidden in data. It
+   * needs `maxRecovery`. Default: 0.
+   */
+  readonly maxClockJump?: Micros;
+  /**
    * Ends the recovery early after this long without {@link System.progress}; detected within twice this time. Must
    * exceed every property's time bound. Default: no limit.
    */
