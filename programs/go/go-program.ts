@@ -58,6 +58,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
     ...process,
     hasRealTls: true,
     takesPaths: true,
+    instanceOf: folder,
     properties: () => [...(process.properties?.() ?? []), programsRestart],
   };
 }

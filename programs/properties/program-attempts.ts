@@ -7,6 +7,7 @@ import { shorten } from '../runtime/labels/short-text.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
 import { responseKind } from './responses.ts';
+import { ABANDONED } from '../runtime/requests/abandon.ts';
 import { TOO_MANY_CALLS } from '../runtime/requests/open-calls.ts';
 
 /** The lowest HTTP status that counts as a failed request. */
@@ -39,7 +40,7 @@ export function programAttempts(): RunObserver<ProcessTypes> {
           open.delete(key);
           const targetCounter = requests.of(formatTarget(sentRequest) ?? 'others');
           const { status, body, error, method = '', url = '' } = response as HttpResponse;
-          if (error === TOO_MANY_CALLS) return;
+          if (error === TOO_MANY_CALLS || error === ABANDONED) return;
           if (status !== undefined) connections.succeed();
           if (status !== undefined && (status === 401 || status < MIN_ERROR_STATUS))
             (status === 401 ? refused : accepted).add(credentialsOf(node, sentRequest));

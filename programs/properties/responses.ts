@@ -2,12 +2,14 @@ import { propertyIdOf } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 import { RESPONSE_MEASURE_PREFIX, NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import { PROGRAM_ENDED_MESSAGE } from '../runtime/current.ts';
+import { ABANDONED } from '../runtime/requests/abandon.ts';
 import { NO_RESPONSE, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
 import { isFetch } from '../runtime/requests/requests.ts';
 import type { HttpRequest } from '../runtime/requests/request-types.ts';
 import { TOO_MANY_CALLS } from '../runtime/requests/open-calls.ts';
 
 const REQUESTS_ANSWERED = 'requests-answered';
+const ABANDONED_KIND = 'abandoned';
 
 /** Returns the coverage properties that apply to a plan with the given requests. */
 export function responseProperties(requests: readonly unknown[]): readonly PropertyFamily<ProcessTypes>[] {
@@ -79,10 +81,10 @@ const MIN_SERVER_ERROR_STATUS = 500;
 
 /**
  * Whether the request was served: it got neither an error nor a status of 500 or more. Returns null if the
- * request was never sent.
+ * request was never sent, or its client has abandoned it.
  */
 export function isServed(response: unknown): boolean | null {
-  if (responseKind(response) === NOT_MADE) return null;
+  if ([NOT_MADE, ABANDONED_KIND].includes(responseKind(response))) return null;
   if (typeof response !== 'object' || response === null) return true;
   return (
     !('error' in response) && !('status' in response && Number(response.status) >= MIN_SERVER_ERROR_STATUS)
@@ -95,6 +97,7 @@ export function responseKind(response: unknown): string {
   if ('error' in response) {
     const error = String(response.error);
     if (error.startsWith(NO_RESPONSE) || error === TOO_MANY_CALLS) return NOT_MADE;
+    if (error === ABANDONED) return ABANDONED_KIND;
     if (error.startsWith('no answer within')) return 'no answer';
     if (error === PROGRAM_ENDED_MESSAGE) return 'an ended client';
     if (error === 'other side closed') return 'a closed connection';

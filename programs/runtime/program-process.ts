@@ -25,16 +25,19 @@ import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-proces
 import type { Code } from './modules/code.ts';
 import type { ProjectView } from './modules/project-files.ts';
 import { programOf, programsByState } from './program-states.ts';
+import { abandonRequest } from './requests/abandon.ts';
 import { exportedFunctionNames, handlePlanRequest } from './requests/requests.ts';
 import { taps } from './tap.ts';
 import { RunningProgram } from './running-program.ts';
-import { CONNECTION_FAULTS, RESTART_CONTROLS, SIGNALS } from './signals.ts';
+import { FAULT_TIMERS, RESTART_CONTROLS } from './signals.ts';
 import type { Invocation } from './simulated-process.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
 import { checkHeap } from './watchdog/watchdog.ts';
+import { withAbandonedRequests } from './windows/abandoned-requests.ts';
 import { handlerMicros, withAckDelay, withLatencies } from './windows/latencies.ts';
 import { withPowerOutage } from './windows/power-outage.ts';
+import { withRestartOfAll } from './windows/restart-all.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
@@ -153,7 +156,7 @@ export function createProgramProcess(
   };
 
   return {
-    timers: ['wake', ...SIGNALS, ...CONNECTION_FAULTS, ...RESTART_CONTROLS],
+    timers: ['wake', ...FAULT_TIMERS],
     clock: 'synchronised',
     ...(machine !== undefined && { machine }),
     words: programLabels,
@@ -175,10 +178,14 @@ export function createProgramProcess(
       withConnectionFaults,
       withStartupFaults,
       withWindows: (input, choices) =>
-        withAckDelay(
-          withLatencies(withKillInGap(withPowerOutage(input, choices), choices), choices),
-          choices,
-        ),
+        [
+          withPowerOutage,
+          withRestartOfAll,
+          withAbandonedRequests,
+          withKillInGap,
+          withLatencies,
+          withAckDelay,
+        ].reduce((before, stage) => stage(before, choices), input),
       withBlackhole,
       blackholeFamilies,
     },
@@ -248,6 +255,7 @@ export function createProgramProcess(
           program.termination.replace(program.process);
         else if (handled.kind === 'timer' && handled.name === 'reset') kernel.ports.resetOne();
         else if (handled.kind === 'timer' && handled.name === 'blackhole') kernel.ports.silenceOne();
+        else if (handled.kind === 'timer' && handled.name === 'abandon') abandonRequest(program);
         else if (handled.kind === 'timer' && handled.name === 'terminate')
           sessionsOf(program)?.terminateOne();
         else if (handled.kind === 'timer') active.wake(handled.name);

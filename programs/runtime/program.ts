@@ -106,6 +106,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   const node = {
     ...process,
     takesCalls: true,
+    instanceOf: file,
     properties: () => [...(process.properties?.() ?? []), programsRestart],
     call,
   } as const;

@@ -31,17 +31,23 @@ export function toSignalName(nameOrNumber: unknown): string | undefined {
 }
 
 /** The faults that end one connection. Like signals, they arrive as timers of the process. */
-export const CONNECTION_FAULTS = ['reset', 'terminate', 'blackhole'] as const;
+const CONNECTION_FAULTS = ['reset', 'terminate', 'blackhole'] as const;
 
 /** The timers by which a crash keeps a program down after its signal, and starts it again. */
 export const RESTART_CONTROLS = ['hold', 'release'] as const;
 
-const FAULT_TIMERS: readonly (string | undefined)[] = [...SIGNALS, ...CONNECTION_FAULTS, ...RESTART_CONTROLS];
+/** The timers that stand for faults. Stored traces have their indexes, so a new one goes last. */
+export const FAULT_TIMERS: readonly string[] = [
+  ...SIGNALS,
+  ...CONNECTION_FAULTS,
+  ...RESTART_CONTROLS,
+  'abandon',
+];
 
 /**
  * Returns whether a timer name stands for an injected fault rather than for something that the program is
  * waiting for.
  */
 export function isFaultTimer(timer: string | undefined): boolean {
-  return FAULT_TIMERS.includes(timer);
+  return timer !== undefined && FAULT_TIMERS.includes(timer);
 }

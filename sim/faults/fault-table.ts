@@ -7,7 +7,7 @@ import type { FaultKey } from './descriptor/fault-key.ts';
 import { diskCorrupt, diskFull, diskSlow, diskWipe, syncError } from './kinds/disk-faults.ts';
 import { clog, cut, duplicate, flap, isolate, lossy, partition, slow } from './kinds/network-faults.ts';
 import { crash, downgrade, drift, pause, suspend, upgrade } from './kinds/node-faults.ts';
-import { blackhole, dns, kill, reset, terminate } from './kinds/program-faults.ts';
+import { abandon, blackhole, dns, kill, reset, terminate } from './kinds/program-faults.ts';
 import { heal, restart, start } from './kinds/repairs.ts';
 import type { FaultName } from './released-names.ts';
 
@@ -24,6 +24,7 @@ export const FAULTS: Readonly<Record<FaultKey, Descriptor>> = {
   reset,
   terminate,
   blackhole,
+  abandon,
   dns,
   crash,
   kill,

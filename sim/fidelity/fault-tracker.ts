@@ -162,6 +162,7 @@ const SUBJECTS = {
   syncError: 'disk',
   heal: 'node',
   blackhole: 'node',
+  abandon: 'node',
   crash: 'node',
   restart: 'node',
   start: 'node',

@@ -228,7 +228,8 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
         // The node's start is reported separately, through `onStart`.
         return;
       case 'blackhole':
-        // A program's own TCP drops these packets, so they never reach a link.
+      case 'abandon':
+        // These happen inside a program, and change no link.
         return;
       default:
         fault satisfies never;

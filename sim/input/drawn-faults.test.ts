@@ -4,12 +4,17 @@ import { drawnFaults, hasPowerOutages, serviceFaults } from './drawn-faults.ts';
 import type { StatedFaults } from './drawn-faults.ts';
 
 it.each<[StatedFaults, string, string, boolean]>([
-  [{}, 'blackhole', 'reset terminate dns startup blackhole kill', true],
+  [{}, 'blackhole', 'reset terminate dns startup abandon blackhole kill', true],
   [['dns', 'crash'], 'dns', 'dns', false],
   [['powerOutage'], '', '', true],
-  [{ except: ['crash', 'dns'] }, 'blackhole', 'reset terminate startup blackhole', false],
-  [{ also: ['reset', 'dns'], except: ['dns', 'blackhole'] }, 'reset', 'reset terminate startup kill', true],
-  [{ except: ['powerOutage', 'kill'] }, 'blackhole', 'reset terminate dns startup blackhole', false],
+  [{ except: ['crash', 'dns'] }, 'blackhole', 'reset terminate startup abandon blackhole', false],
+  [
+    { also: ['reset', 'dns'], except: ['dns', 'blackhole'] },
+    'reset',
+    'reset terminate startup abandon kill',
+    true,
+  ],
+  [{ except: ['powerOutage', 'kill'] }, 'blackhole', 'reset terminate dns startup abandon blackhole', false],
 ])('derives the faults of programs and of services from %j', (stated, ofPrograms, ofServices, hasOutages) => {
   expect(serviceFaults(stated, false).join(' ')).toEqual(ofPrograms);
   expect(serviceFaults(stated, true).join(' ')).toEqual(ofServices);

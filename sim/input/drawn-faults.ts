@@ -9,8 +9,11 @@ import type { FaultLimits } from '../world/spec/fault-limits.ts';
  */
 export type FaultOption = FaultKey | 'clientCrash' | 'startup';
 
-/** A {@link FaultOption}, or `powerOutage`, which crashes several machines with disks at the same instant. */
-export type StatedFault = FaultOption | 'powerOutage';
+/**
+ * A {@link FaultOption}, or one of two simultaneous crashes. `powerOutage` cuts the power of several machines with
+ * disks, and `restartAll` ends all instances of one program.
+ */
+export type StatedFault = FaultOption | 'powerOutage' | 'restartAll';
 
 /** Every {@link StatedFault}, the default kinds first. */
 export const FAULT_OPTIONS: readonly StatedFault[] = [
@@ -18,13 +21,14 @@ export const FAULT_OPTIONS: readonly StatedFault[] = [
   'clientCrash',
   'startup',
   'powerOutage',
+  'restartAll',
 ];
 
 /**
  * The kinds of fault that a service (a system with a database or an HTTP client) gets in addition to the
  * default kinds. A separate generator draws them.
  */
-const SERVICE_FAULTS: readonly FaultOption[] = ['reset', 'terminate', 'dns', 'startup'];
+const SERVICE_FAULTS: readonly FaultOption[] = ['reset', 'terminate', 'dns', 'startup', 'abandon'];
 
 /** The kinds of fault that all programs get in addition to the default kinds. That generator draws them, too. */
 const PROGRAM_FAULTS: readonly FaultOption[] = ['blackhole'];
@@ -73,6 +77,13 @@ export function hasPowerOutages(stated: StatedFaults = {}): boolean {
   return !isExcluded || namesFault(stated, 'powerOutage');
 }
 
+/** Whether generated runs may restart all instances of a program together. That is a default wherever kills are. */
+export function hasRestartsOfAll(stated: StatedFaults = {}): boolean {
+  const isExcluded =
+    isList(stated) || stated.except?.some((kind) => ['crash', 'kill', 'restartAll'].includes(kind)) === true;
+  return !isExcluded || namesFault(stated, 'restartAll');
+}
+
 /** Returns the general kinds of fault that seeds draw from, without those that are specific to services. */
 export function drawnFaults(
   stated: StatedFaults = {},
@@ -86,7 +97,7 @@ export function drawnFaults(
     : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
   const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
   const general = kinds
-    .filter((kind) => kind !== 'powerOutage')
+    .filter((kind) => kind !== 'powerOutage' && kind !== 'restartAll')
     .filter((kind) => !SERVICE_FAULTS.includes(kind) && !PROGRAM_FAULTS.includes(kind));
   return addsClients ? [...general, 'clientCrash'] : general;
 }

@@ -112,6 +112,8 @@ export type Fault =
   | { readonly kind: 'clog'; readonly link: LinkRef; readonly for: Micros }
   /** Drops all further packets of one TCP connection of a program, while new connections work. */
   | { readonly kind: 'blackhole'; readonly node: NodeRef }
+  /** Makes a client give up its newest open HTTP request of the plan, and close that connection. */
+  | { readonly kind: 'abandon'; readonly node: NodeRef }
   /**
    * A power loss: volatile state and unsynced saves are lost. The node restarts after `for`, or else with `restart` or
    * `heal: all`. With `signal`, only the process of a program gets that signal. It restarts by itself whatever `for`

@@ -34,7 +34,7 @@ const STOPPING: ReadonlySet<string> = new Set([
 ]);
 
 /** The faults that take no time. */
-const INSTANT: ReadonlySet<string> = new Set(['reset', 'terminate', 'blackhole']);
+const INSTANT: ReadonlySet<string> = new Set(['reset', 'terminate', 'blackhole', 'abandon']);
 
 /** Records when each fault of a run was active. */
 export class FaultPeriods implements Monitor<ProcessTypes> {

@@ -104,7 +104,7 @@ it.each([
     span: { chaos: SECOND + 7 },
     profile: { network: { latency: { 0: 100 } } },
   });
-  expect(seen.at(-1)).toMatchObject({ outageTargets, connecting: ['b'], kinds: { length: 6 } });
+  expect(seen.at(-1)).toMatchObject({ outageTargets, connecting: ['b'], kinds: { length: 7 } });
   expect(system.service?.uncalibrated.generate(1)).toEqual(before);
 });
 

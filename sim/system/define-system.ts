@@ -6,6 +6,7 @@ import type { Calibration, ProgramProfile } from '../input/calibration.ts';
 import {
   drawnFaults,
   hasPowerOutages,
+  hasRestartsOfAll,
   namesFault,
   serviceFaults,
   sparesClients,
@@ -144,6 +145,7 @@ export function defineSystem(
       general: faults,
       connecting: known.connecting ?? [],
       outageTargets: hasPowerOutages(definition.faults) ? [...known.syncing, ...(known.changing ?? [])] : [],
+      instances: hasRestartsOfAll(definition.faults) ? system.instances : [],
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };
@@ -186,7 +188,12 @@ export function defineSystem(
   ];
   const formatters = { ...program?.words, ...definition.words };
   const { scenarios, knownBugs } = definition;
-  const isServed = definition.isServed ?? program?.isServed;
+  const { isServed: isServedAsStated } = definition;
+  // A request that was never sent, or that its client has abandoned, counts against no objective.
+  const isServed =
+    isServedAsStated === undefined
+      ? program?.isServed
+      : (response: unknown) => (program?.isServed?.(response) === null ? null : isServedAsStated(response));
   const clientTerms =
     isServed === undefined
       ? undefined

@@ -13,6 +13,7 @@ import type {
   CompletedRequest,
 } from './request-types.ts';
 import type { RunningProgram } from '../running-program.ts';
+import { openRequests } from './abandon.ts';
 import { earlierResponsesOf } from './earlier-responses.ts';
 import { TOO_MANY_CALLS, admitCall, closeCall } from './open-calls.ts';
 
@@ -123,6 +124,7 @@ async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; 
   const { url, headers = {}, json, body, timeout = DEFAULT_TIMEOUT_MS } = request;
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(new Error(`no answer within ${timeout} ms`)), timeout);
+  const open = openRequests.get().add(controller);
   try {
     const own = `http://localhost:${program().kernel.ports.first ?? 80}`;
     const response = await fetchWithCookies(
@@ -138,6 +140,7 @@ async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; 
     return { status: response.status, body: parseJsonOrText(await response.text()) };
   } finally {
     timer.close();
+    open.delete(controller);
   }
 }
 

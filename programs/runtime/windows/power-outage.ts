@@ -1,10 +1,6 @@
 import { MILLISECOND, SECOND, streams } from '../../../sim/index.ts';
 import type { ServiceChoices, SystemInput, TimedFault } from '../../../sim/index.ts';
-
-/** One in this many runs has an outage. Numeric seeds take turns, so that a short range has such a run. */
-const ONE_RUN_IN = 6;
-/** The turn of an outage. Other turns belong to silent connections, and to kills between two writes. */
-const TURN = 3;
+import { hasTurn } from './turns.ts';
 
 /**
  * In some runs, cuts the power of a majority of the machines that write to their disks, or of all, at the same instant.
@@ -20,9 +16,8 @@ export function withPowerOutage(
   const isPossible = machines.length > 1 && calibration?.starts !== false && span.chaos - start >= SECOND;
   if (!isPossible) return input;
   const stream = streams(seed).stream('generate/power-outage');
-  const turn = Number.isSafeInteger(Number(seed)) ? Number(seed) : stream.int(1, ONE_RUN_IN);
   const isOnlyKind = general.length === 0 && kinds.length === 0;
-  if (!isOnlyKind && turn % ONE_RUN_IN !== TURN) return input;
+  if (!hasTurn('powerOutage', seed, stream) && !isOnlyKind) return input;
 
   // It comes late enough for data to have been written, and ends before the recovery.
   const percent = stream.int(30, 90);

@@ -55,6 +55,20 @@ export const blackhole: FaultDescriptor<'blackhole'> = {
   simpler: () => [],
 };
 
+/** A client that leaves while its request is being handled. */
+export const abandon: FaultDescriptor<'abandon'> = {
+  kind: 'abandon',
+  scope: 'programs',
+  fields: { node: NODE },
+  syntax: 'flat',
+  doc: 'This client gives up its newest open HTTP request, and closes that connection.',
+  noun: ['abandoned request', 'abandoned requests'],
+  label: 'abandoned request',
+  describe: ({ node }) => `make ${node} abandon its request`,
+  effect: ({ node }) => ({ kind: 'endConnection', node, signal: 'abandon' }),
+  simpler: () => [],
+};
+
 /**
  * The fault that sends SIGKILL to a database or to its client when a database session reaches a given phase,
  * such as a commit. Runs count it as a crash.

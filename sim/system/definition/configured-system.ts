@@ -28,6 +28,8 @@ export interface ConfiguredSystem {
   readonly clients: readonly string[];
   /** The nodes that run programs and are not clients. */
   readonly servers: readonly string[];
+  /** The groups of two or more servers that run the same program. */
+  readonly instances: readonly (readonly string[])[];
   /** The servers that are databases. */
   readonly databases: readonly string[];
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
@@ -100,6 +102,7 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     servers: nodes
       .filter(({ group, process }) => group !== 'client' && isSettling(process) && process.isClient !== true)
       .map(({ name }) => name),
+    instances: instancesAmong(nodes),
     databases,
     programs,
     requests,
@@ -219,4 +222,13 @@ function systemOf(
       return node === undefined ? null : { node, body: fromPortable(toPortable(body)) };
     },
   };
+}
+
+function instancesAmong(nodes: readonly NodeSpec<ProcessTypes>[]): readonly (readonly string[])[] {
+  const groups = new Map<string, readonly string[]>();
+  for (const { name, group, process } of nodes) {
+    const program = group !== 'client' && isSettling(process) ? process.instanceOf : undefined;
+    if (program !== undefined) groups.set(program, [...(groups.get(program) ?? []), name]);
+  }
+  return [...groups.values()].filter((names) => names.length > 1);
 }

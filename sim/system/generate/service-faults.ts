@@ -20,6 +20,8 @@ export interface ServiceChoices {
   readonly connecting: readonly string[];
   /** The nodes that a power outage may hit: those that write files, or none if the system has no outages. */
   readonly outageTargets?: readonly string[];
+  /** The groups of nodes that run the same program and may restart together. Default: none. */
+  readonly instances?: readonly (readonly string[])[];
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }

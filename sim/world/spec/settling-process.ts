@@ -30,6 +30,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly takesCalls?: boolean;
   /** Whether it runs a user's program that has no such functions, but can get HTTP requests with a path. Default: false. */
   readonly takesPaths?: boolean;
+  /** Names the user's program that the process runs. Nodes with the same name are instances of one service. */
+  readonly instanceOf?: string;
   /** Whether the process is a database server. Default: false. */
   readonly isDatabase?: boolean;
   /** Returns the properties for a system that declares none. */

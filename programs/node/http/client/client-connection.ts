@@ -59,7 +59,7 @@ export class ClientConnection implements ConnectionUser, BodySource {
   private exchange: Exchange | null = null;
   /** Set from the final response's headers to its end. Meanwhile, a failure goes here, not to `exchange`. */
   private body: ResponseBody | null = null;
-  private isConnecting = true;
+  isConnecting = true;
   /** Carries the body's backpressure out of the parser's callback, within one call of `received`. */
   private hasRoom = true;
   /** Whether the connection can be reused. Each response's headers set it, and `keepFor`, in seconds. */

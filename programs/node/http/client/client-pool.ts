@@ -40,9 +40,16 @@ export class ClientPool {
   private readonly kernel: Kernel;
   /** Idle connections by origin, reused LIFO. */
   private readonly idle = new Map<string, IdleConnection[]>();
+  /** The connection of the latest request. */
+  private latest: ClientConnection | null = null;
 
   constructor(kernel: Kernel) {
     this.kernel = kernel;
+  }
+
+  /** Whether the latest request still waits for its connection. */
+  get isConnecting(): boolean {
+    return this.latest?.isConnecting === true;
   }
 
   /** Sends a request and returns its connection. If the host does not resolve, fails the exchange and returns null. */
@@ -57,6 +64,7 @@ export class ClientPool {
       kept?.connection ?? (outage === null ? this.connect(server, { host, port, isSecure }) : null);
     if (connection === null) exchange.failed(outage ?? hostNotFound(host, port));
     else connection.send(exchange);
+    this.latest = connection;
     return connection;
   }
 
