@@ -1,8 +1,8 @@
 import { classify } from '../sql/classify.ts';
 import { statementsOf } from '../sql/statement.ts';
 import type { Statement } from '../sql/statement.ts';
-import { POSTGRES } from '../sql/tokens.ts';
-import type { Syntax } from '../sql/tokens.ts';
+import { POSTGRES } from '../../programs/databases/shared/sql-tokens.ts';
+import type { Syntax } from '../../programs/databases/shared/sql-tokens.ts';
 import { ANY_TABLE } from './protocol.ts';
 import type { Operation } from './protocol.ts';
 

@@ -3,7 +3,7 @@ import { readMariadbRows, refillStatements } from '../../programs/databases/shar
 import type { MariadbColumn } from '../../programs/databases/shared/contents/refill.ts';
 import type { SqlAdmin } from '../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
-import { MARIADB } from '../sql/tokens.ts';
+import { MARIADB } from '../../programs/databases/shared/sql-tokens.ts';
 import { exactNumber } from './exact-values.ts';
 import { Schema } from './schema.ts';
 import type { Row, Store, TableView } from './store.ts';

@@ -3,8 +3,8 @@ import type { Operation } from '../protocols/protocol.ts';
 import { plainTableName } from '../protocols/sql.ts';
 import { statementsOf } from '../sql/statement.ts';
 import { tableReferences } from '../sql/tables.ts';
-import { POSTGRES } from '../sql/tokens.ts';
-import type { Syntax } from '../sql/tokens.ts';
+import { POSTGRES } from '../../programs/databases/shared/sql-tokens.ts';
+import type { Syntax } from '../../programs/databases/shared/sql-tokens.ts';
 
 type Access = Pick<Operation, 'reads' | 'writes'>;
 

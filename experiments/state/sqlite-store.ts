@@ -3,7 +3,7 @@ import type { ValueConverters } from '../../programs/databases/sqlite/values.ts'
 import { program } from '../../programs/runtime/current.ts';
 import type { RunningProgram } from '../../programs/runtime/running-program.ts';
 import type { Tables } from '../flow/step.ts';
-import { SQLITE } from '../sql/tokens.ts';
+import { SQLITE } from '../../programs/databases/shared/sql-tokens.ts';
 import { Schema } from './schema.ts';
 import type { Row, Store, TableView } from './store.ts';
 

@@ -5,7 +5,7 @@ import {
   parseMessage,
 } from '../../../programs/databases/mongodb/protocol.ts';
 import { encodeCommand, parseValue } from '../../../programs/databases/redis/protocol.ts';
-import { MARIADB, POSTGRES } from '../../../experiments/sql/tokens.ts';
+import { MARIADB, POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
 import { Refusal, beyondCopy } from './database-server.ts';
 import { MariadbRewriter } from './mariadb/mariadb-statements.ts';
 import { NameParameters, withLength } from './mariadb/mariadb-values.ts';

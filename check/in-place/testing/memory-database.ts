@@ -1,6 +1,6 @@
 import type { Protocol, Reply } from '../../../experiments/protocols/protocol.ts';
 import { sqlOperation } from '../../../experiments/protocols/sql.ts';
-import { POSTGRES } from '../../../experiments/sql/tokens.ts';
+import { POSTGRES } from '../../../programs/databases/shared/sql-tokens.ts';
 import type { Row, Store } from '../../../experiments/state/store.ts';
 import type { DatabaseCopy } from '../databases/database-server.ts';
 import { Peer } from '../databases/peer.ts';

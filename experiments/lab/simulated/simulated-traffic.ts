@@ -12,7 +12,7 @@ import { PostgresProtocol } from '../../protocols/postgres.ts';
 import type { Protocol } from '../../protocols/protocol.ts';
 import { RedisProtocol } from '../../protocols/redis.ts';
 import { sqlOperation } from '../../protocols/sql.ts';
-import { SQLITE } from '../../sql/tokens.ts';
+import { SQLITE } from '../../../programs/databases/shared/sql-tokens.ts';
 import { Gate } from '../gate.ts';
 import type { Traffic } from '../traffic.ts';
 import { Causes } from './causes.ts';

@@ -24,6 +24,7 @@ it('finds the statements of a dump, each with its line', () => {
 it.each([
   ['select "a;\\";", \'b;c\';; --', ['select "a;\\";", \'b;c\'']],
   ['/*!999999\\- x */ /*M!1 a */;', ['/*M!1 a */']],
+  ['delimiter $$\nbegin a; end$$ select 1$$', ['begin a; end', 'select 1']],
   ['select delimiter x; delimiter  // ignored\na//b', ['select delimiter x', 'a', 'b']],
 ])('splits %j', (sql, texts) => {
   expect(statementsIn(sql).map(({ text }) => text)).toEqual(texts);

@@ -1,3 +1,5 @@
+import { MARIADB, tokenAt } from '../shared/sql-tokens.ts';
+
 /** An SQL statement and its location in a file. */
 export interface SourceStatement {
   readonly text: string;
@@ -5,9 +7,7 @@ export interface SourceStatement {
   readonly line: number;
 }
 
-/** Matches white space and comments, except the executable comments that begin with `/*!`. */
-const BLANK = /\s+|(?:--(?=\s|$)|#).*|\/\*(?!M?!)[^]*?\*\//y;
-const QUOTED = /'(?:[^'\\]|\\[^])*'|"(?:[^"\\]|\\[^])*"|`[^`]*`/y;
+const EXECUTABLE_COMMENT = /^\/\*M?!/;
 /**
  * Matches commands of the `mariadb` client: `DELIMITER`, and the sandbox-mode comment with which dumps begin.
  */
@@ -20,12 +20,6 @@ export function statementsIn(sql: string): readonly SourceStatement[] {
   let begin: number | null = null;
   let [line, counted] = [1, 0];
   let at = 0;
-  const consume = (pattern: RegExp): RegExpExecArray | null => {
-    pattern.lastIndex = at;
-    const match = pattern.exec(sql);
-    at += match?.[0].length ?? 0;
-    return match;
-  };
   const end = (): void => {
     if (begin === null) return;
     line += sql.slice(counted, begin).split('\n').length - 1;
@@ -33,15 +27,19 @@ export function statementsIn(sql: string): readonly SourceStatement[] {
     [counted, begin] = [begin, null];
   };
   while (at < sql.length) {
-    const command = begin === null ? consume(CLIENT_COMMAND) : null;
-    delimiter = command?.[1] ?? delimiter;
-    if (command !== null || consume(BLANK) !== null) continue;
-    if (sql.startsWith(delimiter, at)) {
+    CLIENT_COMMAND.lastIndex = at;
+    const command = begin === null ? CLIENT_COMMAND.exec(sql) : null;
+    if (command !== null) {
+      delimiter = command[1] ?? delimiter;
+      at = CLIENT_COMMAND.lastIndex;
+    } else if (sql.startsWith(delimiter, at)) {
       end();
       at += delimiter.length;
     } else {
-      begin ??= at;
-      if (consume(QUOTED) === null) at += 1;
+      const { kind, text } = tokenAt(sql, at, MARIADB);
+      if (kind !== 'gap' || EXECUTABLE_COMMENT.test(text)) begin ??= at;
+      // A delimiter such as `$$` may follow a word directly, and is then a part of it.
+      at += kind === 'word' && text.includes(delimiter) ? text.indexOf(delimiter) : text.length;
     }
   }
   end();

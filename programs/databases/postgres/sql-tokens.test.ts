@@ -5,6 +5,7 @@ it.each([
   ['SELECT Äb$1, "A""b";; end', ['select Äb$1 , A"b', 'end']],
   ["a -- b;\n /* c; */ d 'e'';f' E'g\\';h' i /* j", ['a d i']],
   ['\\connect db;\na', ['a']],
+  ['a /* b /* c; */ d; */ e', ['a e']],
   ['do $body$ a; b $body$; c $$ d $$ e', ['a', 'b', 'do', 'c e']],
   ["a E'bc\\d' e 'f", ['a e']],
   ['a "b""cd" /* ef */ E\'g', ['a b"cd']],

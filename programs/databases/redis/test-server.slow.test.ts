@@ -22,6 +22,7 @@ it('accepts any password, and takes snapshots of all keys in order, with their e
     'SET a 1 PXAT 9000000000000',
   ])
     expect(await send(command)).toBe('OK');
+  expect(await send('HELLO 2 AUTH app secret')).toContain('redis');
   const { tables } = (await server.snapshot())();
   expect(Object.keys(tables)).toEqual(['0:a', '0:b', '0:c', '0:d', '0:e']);
   // The dump of the integer 1 begins with the bytes 00 c0 01.

@@ -13,6 +13,7 @@ import {
 import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { findRedisServer } from './installation.ts';
+import { credentialsIn } from './login.ts';
 import { ErrorReply, encodeCommand, parseValue, textIn } from './protocol.ts';
 
 /**
@@ -35,8 +36,13 @@ for db = 0, 15 do
 end
 return table.concat(lines, '\\n')`;
 
-/** Matches an encoded `AUTH password` or `AUTH user password` command, up to the password. */
-const AUTH = /\*(?:2\r\n\$4\r\nauth\r\n|3\r\n\$4\r\nauth\r\n\$\d+\r\n.*\r\n)/i;
+const ASTERISK = 0x2a;
+
+/** The default user accepts any password, but only if it is named. So it replaces the user of each login. */
+function withDefaultUser(command: Buffer, args: readonly string[]): Buffer {
+  const { at, values } = credentialsIn(args) ?? { at: 0, values: [] };
+  return values.length === 0 ? command : encodeCommand(args.toSpliced(at, values.length, 'default', 'any'));
+}
 
 /** A real Redis server for a project's own tests. */
 export class RedisTestServer implements TestServer {
@@ -61,14 +67,19 @@ export class RedisTestServer implements TestServer {
 
   accept(client: Socket): void {
     const backend = backendFor(client, this.socket, () => {});
-    // The default user accepts any password, but only if it is named.
-    client.once('data', (first) => {
-      backend.write(
-        first.toString('latin1').replace(AUTH, () => '*3\r\n$4\r\nAUTH\r\n$7\r\ndefault\r\n'),
-        'latin1',
-      );
-      client.pipe(backend);
-    });
+    let unread: Buffer = Buffer.alloc(0);
+    client
+      .on('end', () => backend.end())
+      .on('data', (data) => {
+        for (unread = Buffer.concat([unread, data]); unread.length > 0;) {
+          // An inline command is passed on as it is.
+          const next = unread[0] === ASTERISK ? parseValue(unread, 0) : { value: [], end: unread.length };
+          if (next === null) return;
+          if (!(next.end > 0)) return void client.destroy();
+          backend.write(withDefaultUser(unread.subarray(0, next.end), [next.value].flat().map(String)));
+          unread = unread.subarray(next.end);
+        }
+      });
   }
 
   async snapshot(): Promise<Snapshot> {

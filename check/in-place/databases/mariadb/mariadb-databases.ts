@@ -1,6 +1,6 @@
 import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
-import { MARIADB } from '../../../../experiments/sql/tokens.ts';
+import { MARIADB } from '../../../../programs/api/sql.ts';
 import type { Address } from '../../../agent/messages/messages.ts';
 import { CopyRefusal, CopyTable, Refusal, beyondCopy } from '../database-server.ts';
 import type { Client, CopyOwner, ServerContext } from '../database-server.ts';

@@ -3,8 +3,8 @@ import { statementsOf } from '../../../../experiments/sql/statement.ts';
 import type { Statement } from '../../../../experiments/sql/statement.ts';
 import { tableReferences } from '../../../../experiments/sql/tables.ts';
 import type { TableReference } from '../../../../experiments/sql/tables.ts';
-import { replaceTokens, stringLiteral } from '../../../../experiments/sql/tokens.ts';
-import type { Syntax, Token } from '../../../../experiments/sql/tokens.ts';
+import { replaceTokens, stringLiteral } from '../../../../programs/api/sql.ts';
+import type { Syntax, Token } from '../../../../programs/api/sql.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import {
   SYSTEM_DATABASE,

@@ -1,6 +1,6 @@
 import { MessageReader, encodeMessage } from '../../../../programs/api/postgres.ts';
 import type { Message } from '../../../../programs/api/postgres.ts';
-import type { Syntax } from '../../../../experiments/sql/tokens.ts';
+import type { Syntax } from '../../../../programs/api/sql.ts';
 import { replaceCopyNames } from '../copy-names.ts';
 import { rewriteBatch } from './postgres-statements.ts';
 import type { NameParameters, PostgresContext } from './postgres-statements.ts';

@@ -1,4 +1,4 @@
-import { ErrorReply, encodeCommand } from '../../../../programs/api/redis.ts';
+import { ErrorReply, credentialsIn, encodeCommand } from '../../../../programs/api/redis.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { RedisProtocol } from '../../../../experiments/protocols/redis.ts';
 import { CopyRefusal, CopyTable, Refusal } from '../database-server.ts';
@@ -193,7 +193,6 @@ async function relayOpening(
     if (!isOpening || words[0] === 'QUIT') return null;
     if (isError) continue;
     if (isSelect) index = Number(args[1]);
-    if (words[0] === 'AUTH') credentials = args.slice(1);
-    if (words[0] === 'HELLO' && words[2] === 'AUTH') credentials = args.slice(3, 5);
+    credentials = credentialsIn(args)?.values ?? credentials;
   }
 }

@@ -117,20 +117,22 @@ const RULES: Readonly<Record<Syntax['dialect'], readonly Rule[]>> = {
 export function tokenize(sql: string, syntax: Syntax): readonly Token[] {
   const tokens: Token[] = [];
   for (let start = 0; start < sql.length;) {
-    const [kind, end] = scan(sql, start, syntax);
-    if (kind !== 'gap') {
-      const text = sql.slice(start, end);
-      tokens.push({
-        kind,
-        text,
-        key: kind === 'word' || kind === 'symbol' ? text.toLowerCase() : '',
-        start,
-        end,
-      });
-    }
-    start = end;
+    const token = tokenAt(sql, start, syntax);
+    if (token.kind !== 'gap') tokens.push(token);
+    start = token.end;
   }
   return tokens;
+}
+
+/** Reads the token, or the `gap` of whitespace or comment, that begins at a position. A script may have other text between tokens. */
+export function tokenAt(
+  sql: string,
+  start: number,
+  syntax: Syntax,
+): Token | (Omit<Token, 'kind'> & { readonly kind: 'gap' }) {
+  const [kind, end] = scan(sql, start, syntax);
+  const text = sql.slice(start, end);
+  return { kind, text, key: kind === 'word' || kind === 'symbol' ? text.toLowerCase() : '', start, end };
 }
 
 function scan(sql: string, start: number, syntax: Syntax): readonly [kind: Rule['kind'], end: number] {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { loadModule, scanSync } from 'libpg-query';
 import { expect, it } from 'vitest';
-import { MARIADB, POSTGRES, SQLITE, stringLiteral, tokenize, valueOf } from './tokens.ts';
+import { MARIADB, POSTGRES, SQLITE, stringLiteral, tokenize, valueOf } from './sql-tokens.ts';
 
 const TEXT = fc
   .array(
