@@ -1,5 +1,5 @@
+import { randomBytes } from 'node:crypto';
 import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
-import type { Address } from '../../../agent/messages/messages.ts';
 import type { CopyNames } from '../copy-names.ts';
 import { GRANTS, listGrants } from './mariadb-inventory.ts';
 import { MariadbError } from './mariadb-session.ts';
@@ -16,14 +16,13 @@ const PRIVILEGED = [
   'select user from mysql.roles_mapping',
   'select to_user from mysql.role_edges',
 ];
-/** These authentication methods do not depend on the name of the user. */
-const PASSWORD_METHOD = /^(?:mysql_native_password|(?:caching_sha2|sha256)_password|ed25519)$/;
 
-/** An account that has the password of the tests' own, but can read and change the data of copies only. */
+/** An account that has the privileges of the tests' own, but can read and change the data of copies only. */
 export interface RestrictedAccount {
   /** The user whose logins it replaces. */
   readonly originalUser: string;
   readonly user: string;
+  readonly password: string;
   /** The user and the host, quoted for SQL. */
   readonly quoted: string;
 }
@@ -34,19 +33,15 @@ const userOf = (grantee: string): string => /^'(.*)'@/.exec(grantee)?.[1] ?? gra
 export async function restrictAccount(
   session: MariadbSession,
   { account: user, prefix }: CopyNames,
-  address: Address,
 ): Promise<RestrictedAccount | null> {
   const [, originalUser = '', host = ''] =
     /^(.*)@(.*)$/.exec((await session.texts('select current_user()')).join()) ?? [];
   const quoted = `${quoteIdentifier(user)}@${quoteIdentifier(host)}`;
+  // The suffix satisfies the usual policies for passwords.
+  const password = `${randomBytes(16).toString('hex')}Aa1-`;
   try {
-    const definition = (await session.texts('show create user current_user()')).join();
-    const hasPassword = [...definition.matchAll(/ (?:VIA|IDENTIFIED WITH|OR) \W?(\w+)/g)].every(
-      ([, method = '']) => PASSWORD_METHOD.test(method) || (method === 'unix_socket' && 'port' in address),
-    );
-    if (!hasPassword || / DEFAULT ROLE /.test(definition) || (await session.query(PUBLIC_TABLE)).length > 0)
-      return null;
-    await session.query(definition.replace(/^CREATE USER (\W).*?\1@\1.*?\1/, () => `create user ${quoted}`));
+    if ((await session.query(PUBLIC_TABLE)).length > 0) return null;
+    await session.query(`create user ${quoted} identified by '${password}'`);
     await session.query(`grant all on \`${prefix}%\`.* to ${quoted} with grant option`);
     // The privileges that a database can have are those on data. The account keeps all others.
     const onData = (await listGrants(session, `${prefix}0`)).map(({ privilege }) => privilege);
@@ -60,7 +55,7 @@ export async function restrictAccount(
   }
   for (const database of ['mysql', 'sys', 'performance_schema'])
     await session.query(`grant select on ${database}.* to ${quoted}`).catch(() => undefined);
-  return { originalUser, user, quoted };
+  return { originalUser, user, password, quoted };
 }
 
 /** Returns the names of the users and roles that have any privilege, as far as the session can see them. */

@@ -1,4 +1,5 @@
-import type { Address } from '../../../agent/messages/messages.ts';
+import { encodePacket } from '../../../../programs/api/mariadb.ts';
+import { COMMANDS } from '../../../../experiments/protocols/mariadb-responses.ts';
 import { COPY_PREFIX, replaceCopyNames } from '../copy-names.ts';
 import { CopyRefusal } from '../database-server.ts';
 import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../database-server.ts';
@@ -11,6 +12,7 @@ import {
   encodeLogin,
   parseLogin,
   parsePacket,
+  passwordResponder,
   plainGreeting,
   withoutProof,
 } from './mariadb-login.ts';
@@ -22,8 +24,8 @@ const DATABASE_ACCESS_DENIED = 1044;
 const ACCESS_DENIED = [DATABASE_ACCESS_DENIED, 1142, 1143, 1370];
 const ERROR_MESSAGE_AT = 9;
 /**
- * The settings of Lockstep's own session, which must not wait for the tests' locks. The last two exist only in
- * MySQL, which would otherwise cache counters, and show the hash of a password as bytes.
+ * The settings of Lockstep's own session, which must not wait for the tests' locks. The last one keeps MySQL from
+ * caching counters, and does not exist in MariaDB.
  */
 const SETTINGS = [
   'foreign_key_checks = 0',
@@ -31,7 +33,6 @@ const SETTINGS = [
   'innodb_lock_wait_timeout = 1',
   'autocommit = 1',
   'information_schema_stats_expiry = 0',
-  'print_identified_with_as_hex = 1',
 ];
 
 /** Redirects the clients of MariaDB or MySQL by replacing the names of databases in their logins and statements. */
@@ -55,20 +56,30 @@ export class MariadbAdapter implements DatabaseAdapter {
       if ((await relay.logIn(first.server, asOwnLogin(login))) === null) return null;
       first.detach();
       return {
-        databases: await this.openSession(first.server, client.address),
+        databases: await this.openSession(first.server),
         ...(await connectFor(client)),
         login: withoutProof(login),
       };
     });
     if (next === null) return null;
-    const { server, databases } = next;
+    const { databases } = next;
+    let { server } = next;
     const restricted = databases.restricted?.originalUser === login.user ? databases.restricted : null;
     const rewriter = new MariadbRewriter(databases.contextOf(client, restricted));
-    const ok = await relay.logIn(server, {
-      ...next.login,
-      user: restricted?.user ?? login.user,
-      database: login.database && (await rewriter.select(login.database)),
-    });
+    if (restricted !== null) {
+      // The server checks the client's own password, on a connection that is then replaced.
+      if ((await relay.logIn(server, { ...next.login, database: '' })) === null) return null;
+      server.socket.end(encodePacket({ sequence: 0, body: Buffer.of(COMMANDS.quit) }));
+      ({ server } = await connectFor(client));
+    }
+    const database = login.database && (await rewriter.select(login.database));
+    const ok = await (restricted === null
+      ? relay.logIn(server, { ...next.login, database })
+      : relay.logIn(
+          server,
+          { ...withoutProof(login), user: restricted.user, database },
+          passwordResponder(restricted.password),
+        ));
     if (ok === null) return null;
     relay.send(ok);
     return new MariadbConnection(server, encodeLogin(login), ok, {
@@ -95,13 +106,13 @@ export class MariadbAdapter implements DatabaseAdapter {
     }
   }
 
-  private async openSession(server: Peer, address: Address): Promise<MariadbDatabases> {
+  private async openSession(server: Peer): Promise<MariadbDatabases> {
     const isFirst = this.own === null;
     this.own?.session.resume(server);
     const session = this.own?.session ?? new MariadbSession(server);
     this.own ??= { session, databases: new MariadbDatabases(session, this.context) };
     for (const setting of SETTINGS) await session.query(`set ${setting}`).catch(() => undefined);
-    if (isFirst) await this.own.databases.survey(address);
+    if (isFirst) await this.own.databases.survey();
     return this.own.databases;
   }
 

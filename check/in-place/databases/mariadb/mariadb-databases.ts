@@ -1,7 +1,6 @@
 import { quoteIdentifier } from '../../../../programs/api/mariadb.ts';
 import { messageOf } from '../../../../runner/host/command-error.ts';
 import { MARIADB } from '../../../../programs/api/sql.ts';
-import type { Address } from '../../../agent/messages/messages.ts';
 import { CopyRefusal, CopyTable, Refusal, beyondCopy } from '../database-server.ts';
 import type { Client, CopyOwner, ServerContext } from '../database-server.ts';
 import { saveInitialState } from '../initial-state.ts';
@@ -56,11 +55,11 @@ export class MariadbDatabases {
   }
 
   /** Removes what killed runs have left behind, learns the names of the originals, and restricts the tests' account. */
-  async survey(address: Address): Promise<void> {
+  async survey(): Promise<void> {
     const { names, isDisposable } = this.context;
     await this.dropCopies((name) => names.isLeftOver(name));
     this.privileged = await privilegedUsers(this.session);
-    this.restricted = isDisposable ? null : await restrictAccount(this.session, names, address);
+    this.restricted = isDisposable ? null : await restrictAccount(this.session, names);
     if (this.restricted !== null) this.originalNames.set(this.restricted.user, this.restricted.originalUser);
     for (const [database = '', object = ''] of await this.session.texts(OBJECTS))
       if (!SYSTEM_DATABASE.test(database))

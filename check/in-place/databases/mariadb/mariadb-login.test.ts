@@ -1,9 +1,17 @@
+import { generateKeyPairSync, privateDecrypt } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import { encodePacket } from '../../../../programs/api/mariadb.ts';
 import { memorySocket } from '../../testing/memory-socket.ts';
 import { Peer } from '../peer.ts';
-import { LoginRelay, asOwnLogin, encodeLogin, parseLogin, plainGreeting } from './mariadb-login.ts';
+import {
+  LoginRelay,
+  asOwnLogin,
+  encodeLogin,
+  parseLogin,
+  plainGreeting,
+  passwordResponder,
+} from './mariadb-login.ts';
 
 it('reads back any login that it has encoded', () => {
   const name = fc.string({ unit: 'grapheme' }).filter((text) => !text.includes('\0'));
@@ -55,3 +63,16 @@ it.each([
     expect(failed).toHaveBeenCalledTimes(ok === undefined ? 1 : 0);
   },
 );
+
+it('sends caching_sha2_password a password that only the server can read', () => {
+  const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 1024 });
+  const respond = passwordResponder('secret');
+  const challenge = Buffer.alloc(20, 7);
+  const method = Buffer.from('\xfecaching_sha2_password\0', 'latin1');
+  expect(respond(Buffer.concat([method, challenge, Buffer.of(0)]))).toHaveLength(32);
+  expect(respond(Buffer.of(1, 4))).toEqual(Buffer.of(2));
+  const encrypted = respond(
+    Buffer.from(`\x01${String(publicKey.export({ type: 'spki', format: 'pem' }))}`),
+  ) as Buffer;
+  expect(String(Buffer.from(privateDecrypt(privateKey, encrypted).map((byte) => byte ^ 7)))).toBe('secret\0');
+});

@@ -1,9 +1,12 @@
+import { createHash, publicEncrypt } from 'node:crypto';
 import { CAPABILITY, encodePacket } from '../../../../programs/api/mariadb.ts';
 import type { Packet } from '../../../../programs/api/mariadb.ts';
 import { Refusal } from '../database-server.ts';
 import type { Parser, Peer } from '../peer.ts';
 
-const [OK, MORE_DATA, ERROR] = [0, 1, 0xff];
+const [OK, MORE_DATA, SWITCH_METHOD, ERROR] = [0, 1, 0xfe, 0xff];
+const REQUEST_PUBLIC_KEY = 2;
+const CHALLENGE_BYTES = 20;
 /** With this byte, `caching_sha2_password` announces an OK packet, and expects no response. */
 const FAST_AUTHENTICATION = 3;
 const HEADER_BYTES = 32;
@@ -84,6 +87,30 @@ export function withoutProof(login: Login): Login {
   return { ...login, proof: Buffer.alloc(0), method: 'lockstep_asks_again' };
 }
 
+/** Returns the response to a packet of the server during a login. */
+export type Responder = (body: Buffer) => Buffer | Promise<Buffer>;
+
+/** Responds to a login {@link withoutProof}, with `mysql_native_password` or `caching_sha2_password`. */
+export function passwordResponder(password: string): Responder {
+  const sha1 = (...parts: readonly Buffer[]): Buffer =>
+    createHash('sha1').update(Buffer.concat(parts)).digest();
+  const xor = (data: Buffer, key: Buffer): Buffer =>
+    Buffer.from(data.map((byte, at) => byte ^ (key[at % key.length] ?? 0)));
+  let challenge: Buffer = Buffer.alloc(0);
+  return (body) => {
+    if (body[0] !== SWITCH_METHOD)
+      return body.length === 2
+        ? Buffer.of(REQUEST_PUBLIC_KEY)
+        : publicEncrypt(body.toString('latin1', 1), xor(Buffer.from(`${password}\0`), challenge));
+    challenge = body.subarray(body.indexOf(0) + 1).subarray(0, CHALLENGE_BYTES);
+    const hash = sha1(Buffer.from(password));
+    // A wrong proof makes the second method ask for the encrypted password, which it needs for a new account anyway.
+    return body.includes('caching_sha2_password')
+      ? Buffer.alloc(32, 1)
+      : xor(hash, sha1(challenge, sha1(hash)));
+  };
+}
+
 /**
  * Relays the authentication between a client and the server. The client may respond to the challenges of several
  * connections, so Lockstep never learns its password.
@@ -112,7 +139,11 @@ export class LoginRelay {
   }
 
   /** Logs a connection in. Returns the server's OK packet, or null after passing its error on to the client. */
-  async logIn(server: Peer, login: Login): Promise<Buffer | null> {
+  async logIn(
+    server: Peer,
+    login: Login,
+    respond: Responder = (body) => this.exchange(body),
+  ): Promise<Buffer | null> {
     server.write(encodePacket({ sequence: 1, body: encodeLogin(login) }));
     for (;;) {
       const { sequence, body } = await server.read(parsePacket);
@@ -123,7 +154,7 @@ export class LoginRelay {
         (body[0] === MORE_DATA && body[1] === FAST_AUTHENTICATION && body.length === 2)
       )
         this.send(body);
-      else server.write(encodePacket({ sequence: sequence + 1, body: await this.exchange(body) }));
+      else server.write(encodePacket({ sequence: sequence + 1, body: await respond(body) }));
       if (body[0] === ERROR) return null;
     }
   }
