@@ -95,7 +95,7 @@ it("accepts the finding of a system's own request", async () => {
     accepted: ['repeat PUT /limit'],
     shard: { ...shard, probesElsewhere: 0 },
   });
-  expect(read('lockstep/check.yaml')).toBe('accept:\n  - repeat PUT /limit\n');
+  expect(read('lockstep/check.yaml')).toBe('accept:\n  - repeat in PUT /limit (limits)\n');
   expect(read('summary.md')).toBe('');
   expect(plans).toMatchObject([{ total: 99, atMost: true }]);
 });

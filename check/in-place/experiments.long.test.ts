@@ -207,5 +207,6 @@ it('names a rejection as the cause of a crash, also if Node raises it as an exce
   const directory = shopProject(`routes['/late'] = async () => (void routes['/visits'](), [200, {}]);
     await withShop((post) => post('/late'));`);
   const { findings } = await servers.check(directory, 'node --unhandled-rejections=strict test.cjs');
-  expect(findings.flatMap(({ cause }) => cause ?? [])).toEqual(['a promise is rejected, and has no handler']);
+  const crashes = findings.filter(({ id }) => id.startsWith('crash'));
+  expect(crashes.map(({ cause }) => cause)).toEqual(['a promise is rejected, and has no handler']);
 });

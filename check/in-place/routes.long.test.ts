@@ -57,7 +57,9 @@ it("counts a route under its router's name, and accepts both ids of its finding"
 
   const file = join(directory, 'lockstep/check.yaml');
   await check('--accept');
-  expect(readFileSync(file, 'utf8')).toContain(alias);
+  expect(readFileSync(file, 'utf8')).toMatch(/- race in .* \(counters\)$/m);
+  expect((await check()).code).toBe(0);
+  writeFileSync(file, JSON.stringify({ accept: [alias] }));
   expect((await check()).code).toBe(0);
   writeFileSync(file, JSON.stringify({ accept: [idOf('Lamp')] }));
   expect(await check()).toMatchObject({
