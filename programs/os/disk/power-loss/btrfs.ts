@@ -10,8 +10,11 @@ import type { Survival } from './survival.ts';
  * change and lose an earlier one. The functions named below are in Linux's `fs/btrfs/tree-log.c`.
  */
 
-/** Returns what survives if the last commit that no sync has forced was at a position. */
-export function btrfsSurvival(history: History, committedAt: number): Survival {
+/**
+ * Returns what survives if the last commit that no sync has forced was at a position. The repeated sync of an unchanged
+ * inode may or may not write the log, which `rewritesLog` decides.
+ */
+export function btrfsSurvival(history: History, committedAt: number, rewritesLog: boolean): Survival {
   const live = new Namespace(history.durable);
   let transaction: Transaction | null = null;
   for (const step of history.steps) {
@@ -21,7 +24,8 @@ export function btrfsSurvival(history: History, committedAt: number): Survival {
     if (transaction === null) continue;
     transaction.follow(step);
     for (const { node } of history.syncs.get(position) ?? []) {
-      if (transaction.sync(node) === 'needs a commit') transaction = new Transaction(live, history, position);
+      if (transaction.sync(node, rewritesLog) === 'needs a commit')
+        transaction = new Transaction(live, history, position);
     }
   }
   return (transaction ?? new Transaction(live, history, committedAt)).survival();
@@ -131,10 +135,11 @@ class Transaction {
     else if (isMoved) this.unlinked.add(from.folder);
   }
 
-  /** A sync of an unchanged inode does not even write the log. */
-  sync(node: number): 'done' | 'needs a commit' {
-    if (!this.unsynced.delete(node) || !this.live.exists(node)) return 'done';
-    this.logWithParents(node, 'all');
+  /** A sync of an inode that has not changed since the commit does not even write the log. */
+  sync(node: number, rewritesLog: boolean): 'done' | 'needs a commit' {
+    if (!this.changed.has(node) || !this.live.exists(node)) return 'done';
+    if (this.unsynced.delete(node)) this.logWithParents(node, 'all');
+    else if (!rewritesLog) return 'done';
     if (this.needsCommit) return 'needs a commit';
     this.written = this.log.length;
     return 'done';

@@ -51,6 +51,14 @@ describe('a power loss', () => {
     expect(outcomes('xfs', { before: 'put f A', steps: 'add f B 8192' }, 100)).toContain('f=AB');
   });
 
+  it('on btrfs can bring a file back whose synced successor was removed, once any sync has written the log again', () => {
+    const sequence = {
+      before: 'put f A',
+      steps: 'mkdir d; fsync d; unlink f; put f B; fsync f; unlink f; fsync d',
+    };
+    expect(outcomes('btrfs', sequence)).toEqual(['d/', 'd/ f=A', 'd/ f=B']);
+  });
+
   it('under POSIX can take the name of a synced file, until its folder is synced', () => {
     expect(outcomes('posix', { before: '', steps: 'put f A; fsync f' })).toEqual(['f=A', 'nothing']);
     expect(outcomes('posix', { before: '', steps: 'put f A; fsync f; fsync .' })).toEqual(['f=A']);

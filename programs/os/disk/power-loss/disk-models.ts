@@ -35,7 +35,7 @@ export function afterPowerLoss(image: DiskImage, rules: LossRules, random: Strea
   const drawSurvival = (fileSystem: FileSystem): Survival => {
     const [least, most] = [leastCommit(fileSystem, history), history.last];
     const committed = progress === 'any' ? random.int(least, most) : progress === 'metadata' ? most : least;
-    return survivalOf(fileSystem, history, committed);
+    return random.pick(survivalsOf(fileSystem, history, committed));
   };
   const survival = rules === 'posix' ? posixSurvival(history, random) : drawSurvival(rules);
   const contents = [...history.contents.keys()].map((file) => {
@@ -62,8 +62,7 @@ export function canLeave(fileSystem: FileSystem, image: DiskImage, after: Volume
   const commits = history.steps
     .filter(({ change, position }) => change.kind !== 'write' && position > least)
     .map(({ position }) => position - 1);
-  return [...new Set([least, ...commits, history.last])].some((committed) => {
-    const survival = survivalOf(fileSystem, history, committed);
+  const leadsThere = (survival: Survival): boolean => {
     const names = image.durable.copy({ hasData: false });
     for (const { change, at } of survival.changes) names.apply(change, at);
     return (
@@ -71,17 +70,20 @@ export function canLeave(fileSystem: FileSystem, image: DiskImage, after: Volume
         ([{ id }, found]) => found.kind !== 'file' || contentsOf(id, history, survival).includes(found),
       ) === true
     );
-  });
+  };
+  return [...new Set([least, ...commits, history.last])].some((committed) =>
+    survivalsOf(fileSystem, history, committed).some(leadsThere),
+  );
 }
 
 function leastCommit(fileSystem: FileSystem, history: History): number {
   return fileSystem === 'btrfs' ? history.first : forcedCommit(fileSystem, history);
 }
 
-function survivalOf(fileSystem: FileSystem, history: History, committed: number): Survival {
+function survivalsOf(fileSystem: FileSystem, history: History, committed: number): readonly Survival[] {
   return fileSystem === 'btrfs'
-    ? btrfsSurvival(history, committed)
-    : journalSurvival(fileSystem, history, committed);
+    ? [false, true].map((rewritesLog) => btrfsSurvival(history, committed, rewritesLog))
+    : [journalSurvival(fileSystem, history, committed)];
 }
 
 function contentsOf(file: number, { durable, contents }: History, survival: Survival): PossibleContents {
