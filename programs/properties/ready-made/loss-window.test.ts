@@ -56,6 +56,13 @@ describe('a store that never syncs', () => {
     });
   });
 
+  it('must keep such a write even if the disk is slow', () => {
+    const slow = { kind: 'diskSlow', node: 'ann' };
+    expect(
+      loseWrite((world) => powerLossAt(40)(world.emit('onFault', slow, false))).violation,
+    ).not.toBeNull();
+  });
+
   it('may lose any write in a run that names no disk model', () => {
     expect(loseWrite(powerLossAt(40, { kind: 'lost' })).violation).toBeNull();
   });

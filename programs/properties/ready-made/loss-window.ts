@@ -12,14 +12,17 @@ const WRITTEN_BACK: Micros = WRITE_BACK_MICROS[1];
 /** The share by which a write may be older than a window, because timers fire late and clocks drift. */
 const TOLERANCE = 0.1;
 
-/** The faults that keep a periodic sync from running or from succeeding. */
-const DELAYING: ReadonlySet<Fault['kind']> = new Set(['pause', 'diskSlow', 'diskFull', 'syncError']);
+/** The faults that keep a periodic sync from completing. */
+const DISK_FAULTS: ReadonlySet<Fault['kind']> = new Set(['diskSlow', 'diskFull', 'syncError']);
 
 const KILL_HINT = "faults: ['kill']";
 
-/** A moment of a run. `running` is its time without the periods in which no new sync could complete. */
+/** A moment of a run. */
 export interface Moment {
   readonly now: Micros;
+  /** The time without pauses, during which the kernel writes nothing back. */
+  readonly awake: Micros;
+  /** The time without all periods in which no new sync could complete. */
   readonly running: Micros;
 }
 
@@ -54,11 +57,11 @@ export class LossWindow implements Monitor<ProcessTypes> {
   private readonly stated: Micros | null;
   private readonly interruptions: Interruption[] = [];
   private readonly stoppedAt = new Map<NodeIndex, Moment>();
-  /** The active faults that delay syncs. */
-  private readonly faults = new Set<Fault>();
+  private readonly paused = new Set<string>();
+  private readonly diskFaults = new Set<Fault>();
   /** The number of each node's syncs that are in progress. */
   private readonly syncing = new Map<NodeIndex, number>();
-  private last: Moment = { now: 0, running: 0 };
+  private last: Moment = { now: 0, awake: 0, running: 0 };
   private hasSynced = false;
   /** False once a power loss shows that the run names no disk model. Its stored verdict and texts must not change. */
   private hasDiskModel = true;
@@ -68,25 +71,24 @@ export class LossWindow implements Monitor<ProcessTypes> {
     this.stated = stated;
   }
 
-  /** The current moment. Every change of `faults` or `syncing` is preceded by a call. */
+  /** The current moment. Every change of `paused`, `diskFaults` or `syncing` is preceded by a call. */
   mark(): Moment {
     const { now } = this.view;
-    const isDelayed = this.faults.size + this.syncing.size > 0;
-    return (this.last = { now, running: this.last.running + (isDelayed ? 0 : now - this.last.now) });
+    const awake = this.paused.size > 0 ? 0 : now - this.last.now;
+    const running = this.diskFaults.size + this.syncing.size > 0 ? 0 : awake;
+    return (this.last = { now, awake: this.last.awake + awake, running: this.last.running + running });
   }
 
   onFault(fault: Fault, ended: boolean): void {
-    if (!DELAYING.has(fault.kind)) return;
     this.mark();
-    if (ended) this.faults.delete(fault);
-    else this.faults.add(fault);
+    // A longer pause replaces an earlier one, whose end is not reported.
+    if (fault.kind === 'pause') this.paused[ended ? 'delete' : 'add'](fault.node);
+    if (DISK_FAULTS.has(fault.kind)) this.diskFaults[ended ? 'delete' : 'add'](fault);
   }
 
   onStop(node: NodeIndex): void {
     this.stoppedAt.set(node, this.interrupt(node));
-    // A power loss ends a pause without a report of its own.
-    for (const fault of this.faults)
-      if (fault.kind === 'pause' && fault.node === this.view.name(node)) this.faults.delete(fault);
+    this.paused.delete(this.view.name(node));
   }
 
   onNote(node: NodeIndex, observed: unknown): void {
@@ -104,9 +106,10 @@ export class LossWindow implements Monitor<ProcessTypes> {
 
   /** Describes why a write may be lost, as in `400 ms before a power loss`, with that age. Null if it must be kept. */
   excuseOf(write: AcknowledgedWrite): { readonly age: Micros; readonly when: string } | null {
+    const clock = this.stated === null ? 'awake' : 'running';
     const excusing = this.after(write).filter(
-      ({ window, running }) =>
-        window !== null && running - write.acknowledged.running <= window * (1 + TOLERANCE),
+      (each) =>
+        each.window !== null && each[clock] - write.acknowledged[clock] <= each.window * (1 + TOLERANCE),
     );
     const found = excusing.find(({ kind }) => kind === 'power loss') ?? excusing[0];
     return found === undefined ? null : { age: ageAt(found, write), when: formatAge(found, write) };

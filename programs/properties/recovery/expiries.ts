@@ -10,6 +10,9 @@ import { halfOpenConnections, runningPrograms } from '../running-nodes.ts';
 
 type View = WorldView<ProcessTypes>;
 
+/** The time that a system gets to react after the last thing that it may have waited for. */
+export const REACTION_TIME = 30 * SECOND;
+
 /** Something that ends by itself at a known time, and that a stuck system may be waiting for. */
 export interface Expiry {
   /** A `timeout` belongs to a server or a mock, and a `timer` or an `interval` to a program's code. */

@@ -7,8 +7,9 @@ import { DEFAULT_TIMEOUT } from '../ready-made/timing.ts';
 import type { QuietPeriod } from '../ready-made/timing.ts';
 import { runningPrograms } from '../running-nodes.ts';
 import { excusesLiveness } from '../silent-connections.ts';
-import { ClockJumps } from './clock-jumps.ts';
-import { AwaitedExpiries, expiriesIn, formatExpiry, unfinishedWork } from './expiries.ts';
+import { ClockJumps, DeadlineSearch } from './clock-jumps.ts';
+import type { Pending } from './clock-jumps.ts';
+import { AwaitedExpiries, REACTION_TIME, expiriesIn, formatExpiry, unfinishedWork } from './expiries.ts';
 import type { Expiry } from './expiries.ts';
 import { recordSlowRecovery } from './recovery-findings.ts';
 
@@ -23,12 +24,6 @@ const EVENTS_PER_START = 100;
  * is known to expire, unless the system is busy enough to have had this many events.
  */
 const HIDDEN_DEADLINE = { time: 15 * MINUTE, events: 3000 };
-
-/** The time that a system gets to react after the last thing that it may have waited for. */
-const REACTION_TIME = 30 * SECOND;
-
-/** The time that a system gets to react to a jump of the clocks, and its max if new timers or work keep it busy. */
-const AFTER_JUMP = { min: 10 * SECOND, max: 2 * MINUTE };
 
 /** The shortest interval between two retries. */
 const MIN_RETRY_INTERVAL = 10 * SECOND;
@@ -68,19 +63,9 @@ interface Stall {
   /** The last time at which the system had something to wait for; -Infinity if never. */
   pendingAt: Micros;
   retryAt: Micros;
-  /** The time of the last jump of the clocks for this subject, or null. */
-  jumpedAt: Micros | null;
-  /** Whether the last possible jump has been made, and the system has had its time to react. */
-  hasOutlastedJumps: boolean;
+  readonly search: DeadlineSearch;
   /** The time of the verdict, once it is known. It leaves the last retry time for its response. */
   verdictAt: Micros | null;
-}
-
-/** What a stalled system may be waiting for, and whether the ordinary wait for it is over. */
-interface Pending {
-  readonly expiries: readonly Expiry[];
-  readonly work: string | null;
-  readonly isOver: boolean;
 }
 
 /**
@@ -145,7 +130,7 @@ export class RecoveryWait {
   /** The latest time for a verdict. */
   private get limit(): Micros {
     const { latestEnd, plannedEnd, now } = this.view;
-    const afterJump = (this.stall?.jumpedAt ?? -Infinity) + AFTER_JUMP.max + 2 * DEFAULT_TIMEOUT;
+    const afterJump = (this.stall?.search.latestReaction ?? -Infinity) + 2 * DEFAULT_TIMEOUT;
     return Math.max(latestEnd ?? plannedEnd ?? now, afterJump);
   }
 
@@ -209,11 +194,18 @@ export class RecoveryWait {
       this.cost - stall.costBefore < HIDDEN_DEADLINE.events;
     const isQuiet = now - stall.pendingAt >= REACTION_TIME && !mayHaveHiddenDeadline;
     const isAtBound = this.cost >= this.maxCost || now + DEFAULT_TIMEOUT >= limit;
-    if (this.triesJumps(outstanding, stall, { expiries, work, isOver: isQuiet || isAtBound })) {
+    const isExpensive =
+      this.cost - stall.costBefore >= HIDDEN_DEADLINE.events && now - stall.since >= REACTION_TIME;
+    const pending = {
+      expiries: expiries.filter(({ due }) => due < limit),
+      hasWork: work !== null,
+      isWaitOver: isQuiet || isAtBound || isExpensive,
+    };
+    if (this.searchesDeadline(outstanding, stall, pending)) {
       this.schedule(now + SECOND);
       return;
     }
-    const hasExpired = isQuiet || stall.hasOutlastedJumps;
+    const hasExpired = isQuiet || stall.search.hasFailed;
     const isHopeless = hasExpired && now === stall.since;
     const retry = isHopeless ? undefined : outstanding.retry;
     const responseTime = retry === undefined ? 0 : DEFAULT_TIMEOUT;
@@ -239,56 +231,28 @@ export class RecoveryWait {
     this.schedule(Math.min(now + interval, stall.verdictAt ?? limit - responseTime));
   }
 
-  /**
-   * Moves the clocks ahead once the ordinary wait is over, or has become expensive. Returns true from then until the
-   * system has had its time after the last jump.
-   */
-  private triesJumps(outstanding: Outstanding, stall: Stall, { expiries, work, isOver }: Pending): boolean {
-    const { view, jumps, report } = this;
+  /** Takes the next step in the search for a hidden deadline. Returns false if it has not begun, or is over. */
+  private searchesDeadline(outstanding: Outstanding, stall: Stall, pending: Pending): boolean {
+    const { view, jumps } = this;
     const { now } = view;
     const { id, quiet } = this.property;
-    const { forbidsJump = false, needsExpiry = false, repeatsEvery } = outstanding;
-    const mayJump = jumps.areAllowed && !forbidsJump && quiet?.isStated !== true;
+    const mayJump = jumps.areAllowed && outstanding.forbidsJump !== true && quiet?.isStated !== true;
     jumps.join(id, mayJump);
-    if (!mayJump || stall.verdictAt !== null) return false;
-    // Data that a working system has not returned gets only the one jump that replaces the wait for known expiries.
-    const known = (expiries.find(({ due }) => due < this.limit)?.due ?? now) - now;
-    const toKnown =
-      stall.jumpedAt === null && known > REACTION_TIME
-        ? Math.min(jumps.left, Math.ceil(known / SECOND) * SECOND)
-        : 0;
-    const by = needsExpiry ? toKnown : jumps.nextStep;
-    if (stall.jumpedAt === null) {
-      const isExpensive =
-        this.cost - stall.costBefore >= HIDDEN_DEADLINE.events && now - stall.since >= REACTION_TIME;
-      const isDue = repeatsEvery !== undefined || (work === null && (isOver || isExpensive));
-      if (!isDue || by === 0) return false;
-    } else {
-      const { jumpedAt } = stall;
-      const isBusy = work !== null || expiries.some(({ due }) => due < jumpedAt + AFTER_JUMP.max);
-      const time =
-        repeatsEvery ?? (isBusy ? AFTER_JUMP.max : by > 0 || needsExpiry ? AFTER_JUMP.min : REACTION_TIME);
-      if (this.cost >= this.maxCost + MAX_EVENTS) return false;
-      if (now < jumpedAt + time) return this.retryInTurn(outstanding, stall);
-      stall.hasOutlastedJumps = by === 0;
-      if (by === 0) return false;
-    }
+    if (!mayJump || stall.verdictAt !== null || this.cost >= this.maxCost + MAX_EVENTS) return false;
+    const step = stall.search.nextStep(now, outstanding, pending);
+    if (step.kind === 'none') return false;
     // The planned end comes after the final checks of all other properties.
     const checked = now < (view.plannedEnd ?? 0) ? null : jumps.consenting;
-    if (checked === null) return this.retryInTurn(outstanding, stall);
-    const violation = outstanding.violation(this.waited);
-    this.overdue ??= violation.seen;
-    report.moveClocks?.({ by, checked, stall: { property: id, violation } });
-    jumps.total += by;
-    stall.jumpedAt = now;
-    stall.retryAt = now + 2 * SECOND;
-    return true;
-  }
-
-  private retryInTurn({ retry }: Outstanding, stall: Stall): true {
-    if (this.view.now >= stall.retryAt) {
-      retry?.();
-      stall.retryAt = this.view.now + MIN_RETRY_INTERVAL;
+    if (step.kind === 'jump' && checked !== null) {
+      const violation = outstanding.violation(this.waited);
+      this.overdue ??= violation.seen;
+      this.report.moveClocks?.({ by: step.by, checked, stall: { property: id, violation } });
+      stall.search.recordJump(now, step.by);
+      // The jump itself takes up to a second.
+      stall.retryAt = now + 2 * SECOND;
+    } else if (now >= stall.retryAt) {
+      outstanding.retry?.();
+      stall.retryAt = now + MIN_RETRY_INTERVAL;
     }
     return true;
   }
@@ -311,8 +275,7 @@ export class RecoveryWait {
       expiries,
       pendingAt: -Infinity,
       retryAt: now,
-      jumpedAt: null,
-      hasOutlastedJumps: false,
+      search: new DeadlineSearch(this.jumps),
       verdictAt: null,
     };
     return this.stall;
