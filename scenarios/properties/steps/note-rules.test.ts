@@ -1,3 +1,4 @@
+import { BIT } from './step.ts';
 import { HOLDS, LEADER, SKIPPED, logOf, testRule } from './testing/rule-cases.ts';
 
 testRule(
@@ -58,5 +59,22 @@ testRule(
       { 'is.membership.gossip.entries.0.update.standing': 'dead' },
       { 'notes.1': { kind: 'gossip' } },
     ],
+  ],
+);
+
+testRule(
+  'notes-match-the-state',
+  'a transfer that starts as the previous one times out',
+  {
+    cause: 'transfer timer',
+    before: LEADER,
+    'before.role.transfer': { target: 1 },
+    set: BIT.transfer,
+    notes: [{ kind: 'transfer-started', target: 1 }],
+    'after.role.transfer.announced': false,
+  },
+  [
+    ['does not note the start of a transfer', { notes: [] }],
+    ['notes the start of a transfer', { set: 0 }],
   ],
 );

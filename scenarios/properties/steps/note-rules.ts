@@ -1,7 +1,7 @@
 import type { ControllerNote, ControllerState, JoinDurable } from '../../../core/controller/index.ts';
 import type { MemberState } from '../cluster.ts';
 import { hasEntry, lastIndexOf, termOf } from '../log-reading.ts';
-import { controllerRule, hasNewRole, raftRule } from './step.ts';
+import { BIT, controllerRule, hasNewRole, raftRule } from './step.ts';
 import type { ControllerStep, RaftStep, Rule } from './step.ts';
 
 /*
@@ -52,7 +52,8 @@ const RAFT_CHANGES: readonly NotedChange<RaftStep>[] = [
   },
   {
     name: 'the start of a transfer',
-    isMade: ({ before, after }) => transferTarget(after) >= 0 && transferTarget(before) < 0,
+    // The timer is set only at the start. The step in which one transfer times out can start the next one.
+    isMade: ({ after, set }) => transferTarget(after) >= 0 && (set & BIT.transfer) !== 0,
     isNoted: (step) => lastNote(step, 'transfer-started')?.target === transferTarget(step.after),
   },
   {
