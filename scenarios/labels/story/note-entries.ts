@@ -18,9 +18,16 @@ function leadershipEntry(note: ControllerNote, names: NodeNames): StoryEntry | u
   if (note.kind === 'leadership-gained') return { text: `became the leader of term ${note.term}` };
   if (note.kind === 'leadership-lost')
     return { text: `stepped down: ${STEP_DOWN_REASONS[note.reason] ?? note.reason}`, isDetail: true };
-  if (note.kind === 'candidate') return { text: `started an election for term ${note.term}`, isDetail: true };
+  if (note.kind === 'candidate') {
+    const reason = note.transfer ? 'was told to take over' : 'won a pre-vote';
+    return { text: `${reason}, and started an election for term ${note.term}`, isDetail: true };
+  }
   if (note.kind === 'pre-candidate')
-    return { text: 'heard no leader, and asked for votes', once: `pre-vote ${note.term}`, isDetail: true };
+    return {
+      text: 'was the first to miss a leader, and asked for pre-votes',
+      once: `pre-vote ${note.term}`,
+      isDetail: true,
+    };
   if (note.kind === 'transfer-started')
     return { text: `began to transfer leadership to ${names.of(note.target)}`, isDetail: true };
   if (note.kind !== 'leaderless') return undefined;
