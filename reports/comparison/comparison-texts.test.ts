@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatAdjustments, formatCaveats } from './comparison-texts.ts';
+import { formatAdjustments, formatAnswer, formatCaveats } from './comparison-texts.ts';
 import type { Comparison, ComparisonRow } from './comparison.ts';
 
 const ROW = {
@@ -36,6 +36,17 @@ function comparisonOf(
     realMs: 0,
   } satisfies Comparison;
 }
+
+describe('the answer', () => {
+  it('says that no value meets the objective if each has missed it', () => {
+    expect(formatAnswer(comparisonOf(['!1s', '!2s']))).toEqual(['no value meets the objective']);
+  });
+
+  it.each(['violated', 'vacuous'] as const)('leaves a value open whose runs were %s', (verdict) => {
+    const comparison = comparisonOf(['1s', '!2s'], ([value]) => (value === '1s' ? { verdict } : {}));
+    expect(formatAnswer(comparison)).toEqual([expect.stringContaining('the question is open'), 'a 1s']);
+  });
+});
 
 describe('the caveats of an answer', () => {
   it.each([

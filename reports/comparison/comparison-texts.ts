@@ -83,7 +83,15 @@ export function formatAnswer(comparison: Comparison): readonly string[] {
   if (objectives.length === 0) return [];
   const what = objectives.length === 1 ? 'the objective' : 'all objectives';
   const meeting = rows.filter(({ verdict }) => verdict === 'passed');
-  if (meeting.length === 0) return [`no ${keys.length === 1 ? 'value' : 'combination'} meets ${what}`];
+  if (meeting.length === 0) {
+    const none = `no ${keys.length === 1 ? 'value' : 'combination'}`;
+    const open = rows.filter(({ verdict }) => verdict !== 'missed');
+    if (open.length === 0) return [`${none} meets ${what}`];
+    return [
+      `${none} has passed; for the reasons below, the question is open for`,
+      formatRows(comparison, open),
+    ];
+  }
   const seeds = Math.min(...meeting.map(({ runs }) => runs));
   const evidence = seeds === 1 ? '1 seed' : `each of ${count(seeds)} seeds`;
   return [

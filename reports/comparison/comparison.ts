@@ -37,8 +37,8 @@ export interface ComparisonRow {
   /** The other settings that the runs have adjusted to these values. */
   readonly adjusted: readonly AdjustedSetting[];
   /**
-   * `missed`: some run missed an objective, and none violated another property. `vacuous`: no run failed, but an
-   * objective or another required property was never exercised, or nothing was tested.
+   * `missed`: some run missed an objective, and none violated another property. `vacuous`: no run failed, but
+   * nothing was tested, or an objective was never exercised. Without objectives, any required property counts.
    */
   readonly verdict: 'passed' | 'missed' | 'violated' | 'vacuous';
   readonly runs: number;

@@ -64,7 +64,13 @@ export class RowTally {
     const { verdict, properties, vacuous, measures, hash, seeds } = this.campaign.summary(0);
     const { missed, violated, failure } = this;
     const idle = properties.filter(({ required, runs }) => required && runs === 0);
-    const withoutFailure = verdict === 'passed' ? verdict : 'vacuous';
+    // A scenario requires what it exercises as written, and other values may never get there. With objectives, the
+    // question is only whether those were tested.
+    const meetsObjectives =
+      properties.some(({ id, runs }) => isObjectiveId(id) && runs > 0) &&
+      vacuous.length === 0 &&
+      !idle.some(({ id }) => isObjectiveId(id));
+    const withoutFailure = verdict === 'passed' || meetsObjectives ? 'passed' : 'vacuous';
     return {
       ...this.known,
       verdict: violated > 0 ? 'violated' : missed > 0 ? 'missed' : withoutFailure,

@@ -46,9 +46,10 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
   const withVerdict = (wanted: ComparisonRow['verdict']): ComparisonRow[] =>
     rows.filter(({ verdict, runs }) => verdict === wanted && runs > 0).slice(0, MAX_DESCRIBED);
   const runs = rows.reduce((sum, row) => sum + row.runs, 0);
-  const untested = withVerdict('vacuous').map(
-    (row) => `${formatValues(comparison, row)}: ${row.untested.join('; ')}`,
-  );
+  const untested = rows
+    .filter((row) => row.runs > 0 && row.untested.length > 0)
+    .slice(0, MAX_DESCRIBED)
+    .map((row) => `${formatValues(comparison, row)}: ${row.untested.join('; ')}`);
   return [
     ...wrapAtCommas(comparisonVerdictLine(comparison, paint)),
     '',

@@ -125,6 +125,17 @@ describe('--vary', () => {
     expect(printed().verdict).toBe(verdict);
   });
 
+  it.each([
+    ['passed', ' --objective waitMs.max=2s'],
+    ['vacuous', ''],
+  ])('lists a property that no run has exercised, in a row that is %s', async (verdict, objective) => {
+    const idle =
+      "properties: [{ id: 'idle', sentence: 'Nothing checks this.', requirements: [], kind: 'always' }, {";
+    writeFileSync(join(sandbox.directory, 'idle.ts'), QUEUE_SYSTEM.replace('properties: [{', idle));
+    await run(`--system ./idle.ts --seeds 1..2 --vary workers=1,2 --json${objective}`);
+    expect(printed().rows[0]).toMatchObject({ verdict, untested: ['idle was never exercised'] });
+  });
+
   it('gives the results so far after Ctrl-C', async () => {
     let yields = 0;
     sandbox.onYield = () => void ((yields += 1) === 12 && sandbox.pressCtrlC());
