@@ -95,14 +95,15 @@ function failed(failure: TestFailureKind, summary: string, details: readonly str
 /** A timeout is a deadlock if nothing has happened for most of the time, and no goroutine sleeps. */
 function timeoutOf(ended: EndedTest): TestOutcome {
   const { list, virtualMicros, lastBefore } = ended;
-  const isOlder = ({ id }: Goroutine): number => Number(id <= lastBefore);
-  const own = list.goroutines.filter((each) => each.own !== null).sort((a, b) => isOlder(a) - isOlder(b));
+  const own = list.goroutines.filter((each) => each.own !== null);
   const quiet = Math.min(virtualMicros, ...own.map(({ waited }) => waited));
   const isDeadlock = own.length > 0 && !list.hasTimers && quiet > Math.min(SECOND, virtualMicros / 2);
   const summary = isDeadlock
     ? `Deadlock: all goroutines are blocked after ${durationOfMicros(virtualMicros - quiet)}.`
     : `The test has not ended within ${durationOfMicros(virtualMicros)} of virtual time.`;
-  const places = limited(describeGoroutines(own, list.goroutines));
+  // The test's own goroutines come first.
+  const groups = [own.filter(({ id }) => id > lastBefore), own.filter(({ id }) => id <= lastBefore)];
+  const places = limited(groups.flatMap((group) => describeGoroutines(group, list.goroutines)));
   return failed(isDeadlock ? 'deadlock' : 'timeout', summary, [
     ...indented(places),
     ...titled('output:', excerptOf(ended)),
