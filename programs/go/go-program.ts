@@ -12,6 +12,7 @@ import { checkTolerated } from '../runtime/tolerated-errors.ts';
 import { buildGoPackage } from './compile/build.ts';
 import { hasAssertions } from './process/assertions.ts';
 import { processesOf } from './process/processes.ts';
+import { ReachedCode } from './process/reached-code.ts';
 
 /** Options of {@link goProgram}. */
 export interface GoProgramOptions extends Pick<
@@ -24,6 +25,8 @@ export interface GoProgramOptions extends Pick<
    * state is `{}`.
    */
   readonly state?: (reported: never) => unknown;
+  /** The import paths that `--coverage` measures beside the program's own module, each with the packages below it. */
+  readonly coverage?: readonly string[];
 }
 
 /**
@@ -37,10 +40,14 @@ export interface GoProgramOptions extends Pick<
 export function goProgram(folder: string, options: GoProgramOptions = {}): ProgramProcess {
   if (typeof folder !== 'string' || folder === '')
     throw new TypeError("goProgram: name the folder of a package main: goProgram('./cmd/server')");
-  expectKnown('goProgram', options, ['args', 'env', 'files', 'state', 'restart', 'tolerate']);
-  const { args = [], env = {}, files = {}, state, restart } = options;
+  expectKnown('goProgram', options, ['args', 'env', 'files', 'state', 'coverage', 'restart', 'tolerate']);
+  const { args = [], env = {}, files = {}, coverage = [], state, restart } = options;
   if (!Array.isArray(args) || args.some((each) => typeof each !== 'string'))
     throw new TypeError("goProgram: args must be a list of strings, such as ['-port', '8080']");
+  if (!Array.isArray(coverage) || coverage.some((each) => typeof each !== 'string'))
+    throw new TypeError(
+      "goProgram: coverage must be a list of import paths, such as ['github.com/hashicorp/raft']",
+    );
   if (state !== undefined && typeof state !== 'function')
     throw new TypeError('goProgram: state must be a function, such as (reported) => reported');
   restartDelay(restart);
@@ -48,7 +55,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
 
   const calledHere = new Error('called here');
   const load = (folderOf: FolderOf = folderInStack): Promise<Code> =>
-    codeOf(pathOf(folder, folderOf(calledHere)));
+    codeOf(pathOf(folder, folderOf(calledHere)), coverage);
   const process = createProgramProcess(
     load,
     { file: `/${basename(folder)}`, args, env, files, restart, tolerate: options.tolerate },
@@ -63,32 +70,37 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
   };
 }
 
-/** The packages that this thread has built, by folder. All nodes and runs of a package share its compiled code. */
+/** The packages that this thread has built, by folder and `coverage`. All nodes and runs of a package share its compiled code. */
 const built = new Map<string, Code>();
 
 /** The latest build. Builds run in turn, because concurrent ones would each compile the packages that they share. */
 let latest: Promise<unknown> = Promise.resolve();
 
-function codeOf(folder: string): Promise<Code> {
-  const code = latest.then(async () => built.get(folder) ?? buildCode(folder));
+function codeOf(folder: string, covered: readonly string[]): Promise<Code> {
+  const key = JSON.stringify([folder, covered]);
+  const code = latest.then(async () => {
+    const known = built.get(key) ?? (await buildCode(folder, covered));
+    built.set(key, known);
+    return known;
+  });
   latest = code.catch(() => undefined);
   return code;
 }
 
-async function buildCode(folder: string): Promise<Code> {
-  const build = await buildGoPackage(folder);
+async function buildCode(folder: string, covered: readonly string[]): Promise<Code> {
+  const build = await buildGoPackage(folder, process.env, covered);
   const createProcess = processesOf(build);
+  let reached: ReachedCode | undefined;
   const start = (): unknown => {
-    const process = createProcess();
+    const process = createProcess({ reached });
     process.start();
     return process.output.reported;
   };
-  const code = {
+  return {
     digest: build.digest,
     file: `/${basename(folder)}`,
     hasAssertions: hasAssertions(build),
     start,
+    measure: (meter) => void (reached = new ReachedCode(meter, build.probed)),
   };
-  built.set(folder, code);
-  return code;
 }

@@ -109,6 +109,7 @@ it('shows the compiler the files for Linux, and the patched standard library', a
     wasm: Buffer.from('abc'),
     digest: 'ba7816bf8f01cfea',
     packages: new Set(['golang.org/x/sys/unix', 'app']),
+    probed: [],
     flags: ['-gcflags=golang.org/x/sys/unix=-complete=false'],
     cached: [expect.stringMatching(/\.wasm$/)],
   });

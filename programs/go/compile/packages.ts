@@ -68,7 +68,9 @@ export function listPackages(
 }
 
 /** What a build makes: the program in the toolchain's folder, or the tests of a package. */
-export type Target = { readonly kind: 'program' } | { readonly kind: 'tests'; readonly importPath: string };
+export type Target =
+  | { readonly kind: 'program'; readonly covered: readonly string[] }
+  | { readonly kind: 'tests'; readonly importPath: string };
 
 /**
  * Lists the target's package, which is the last, and its dependencies on Linux.

@@ -20,6 +20,7 @@ import { PAGE_BYTES } from './instances.ts';
 import type { GoInstance, Imports, Range } from './instances.ts';
 import { GoOutput, GoPanic } from './output.ts';
 import type { OutputStream, Reported } from './output.ts';
+import type { ReachedCode } from './reached-code.ts';
 import { runtimeImports } from './runtime-imports.ts';
 import { Steering } from './steering.ts';
 
@@ -35,8 +36,9 @@ const MAX_FRAMES = 4;
 /** The addresses of WebAssembly have 32 bits. */
 const MAX_MEMORY_BYTES = 2 ** 32 - PAGE_BYTES;
 
-/** How a process differs from that of a `goProgram`. */
+/** The options of a process. All but the first are for tests. */
 export interface ProcessOptions {
+  readonly reached?: ReachedCode | undefined;
   /** Receives each line of output, in place of the log. */
   readonly onLine?: (stream: OutputStream, line: string) => void;
   /** If set, a successful exit waits this long, and then lists the goroutines with their leaks marked. */
@@ -64,6 +66,8 @@ export class GoProcess {
   private readonly callStacks: CallStacks;
   private readonly listings = new Listings((stack) => this.callStacks.learn(stack));
   private readonly printedCalls = new PrintedCalls();
+  /** The address of the probes of each initialized package, by its number. */
+  private readonly probes = new Map<number, number>();
   /** The events that Go has yet to take. A subject is a goroutine, a poll descriptor, a signal or 0. */
   private readonly events: (readonly [kind: number, subject: number])[] = [];
   /** `inspected` is a resumption that only lists the goroutines. `ended` means that Go must never run again. */
@@ -153,6 +157,7 @@ export class GoProcess {
         layout: (heapEnd, timers, when, period, state, stoppedBit) => {
           this.layout = { heapEnd: heapEnd >>> 0, timers: timers >>> 0, when, period, state, stoppedBit };
         },
+        probes: (number, address) => void this.probes.set(number, address >>> 0),
         timerSet: (nanos) => running.timerLists.record(Math.round(nanos / 1e6)),
         isInspecting: () => Number(this.state === 'inspected'),
         listing: (subject) => listings.setSubject(subject),
@@ -185,6 +190,7 @@ export class GoProcess {
       boundaryFailure(error);
     }
     if (this.state === 'running') this.state = 'blocked';
+    this.options.reached?.collect(this.memory, this.probes);
   }
 
   /** Takes memory for a mapping by moving the end of Go's heap, so the collector does not count it. */
