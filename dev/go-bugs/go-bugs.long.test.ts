@@ -7,20 +7,28 @@ import outages from '../../examples/nats/outages.ts';
 import oldOneMember from './etcd-3.5.0/one-member.ts';
 import oldNats from './nats-2.10.20/system.ts';
 
+/** Any change of the scheduler or of the faults gives the seeds other runs, so none is fixed here. */
+const MAX_SEED = 60;
+
 /** The rows of the table in README.md. */
 const BUGS = [
-  ['etcd 18089', oldOneMember, oneMember, 2, /a watch skips no event/],
-  ['etcd 15220', oldOneMember, oneMember, 4, /notification follows all earlier events/],
-  ['etcd 20221', oldOneMember, oneMember, 5, /notification is not older than the watch/],
-  ['NATS 6888', oldNats, kills, 15, /stream not found/],
-  ['NATS 7564', outages, outagesSynced, 5, /are lost/],
+  ['etcd 18089', oldOneMember, oneMember, /a watch skips no event/],
+  ['etcd 15220', oldOneMember, oneMember, /notification follows all earlier events/],
+  ['etcd 20221', oldOneMember, oneMember, /notification is not older than the watch/],
+  ['NATS 6888', oldNats, kills, /stream not found/],
+  ['NATS 7564', outages, outagesSynced, /are lost/],
 ] as const;
 
 it.each(BUGS)(
   'a seed finds %s, and passes with the fix',
   { timeout: 1_200_000 },
-  async (_, faulty, fixed, seed, message) => {
-    expect((await runSystem(faulty, seed)).violation?.message).toMatch(message);
+  async (_, faulty, fixed, message) => {
+    const shows = async (seed: number): Promise<boolean> =>
+      message.test((await runSystem(faulty, seed)).violation?.message ?? '');
+    let seed = 1;
+    while (seed <= MAX_SEED && !(await shows(seed))) seed += 1;
+
+    expect(seed).toBeLessThanOrEqual(MAX_SEED);
     expect((await runSystem(fixed, seed)).violation).toBeNull();
   },
 );

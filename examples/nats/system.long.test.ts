@@ -5,15 +5,17 @@ import unsynced from './outages.ts';
 
 const TIMEOUT = { timeout: 1_200_000 };
 
-it('a power outage makes the replicas disagree, and an assertion of NATS says where', TIMEOUT, async () => {
-  const { violation } = await runSystem(unsynced, 2);
+const ASSERTION = /Reset clustered state \(server\/jetstream_cluster\.go:\d+\)/;
+const MAX_SEED = 60;
 
-  expect(violation?.message).toMatch(/Reset clustered state \(server\/jetstream_cluster\.go:\d+\)/);
-});
+it('a power outage makes an assertion of NATS fail, unless every message is synced', TIMEOUT, async () => {
+  const fails = async (seed: number): Promise<boolean> =>
+    ASSERTION.test((await runSystem(unsynced, seed)).violation?.message ?? '');
+  let seed = 1;
+  while (seed <= MAX_SEED && !(await fails(seed))) seed += 1;
+  const { violation, properties } = await runSystem(synced, seed);
 
-it('the same outage does no harm if every message is synced', TIMEOUT, async () => {
-  const { violation, properties } = await runSystem(synced, 2);
-
+  expect(seed).toBeLessThanOrEqual(MAX_SEED);
   expect(violation).toBeNull();
   expect(properties.find(({ id }) => id === 'the-stream-has-every-acknowledged-message')?.status).toBe(
     'held',
