@@ -57,6 +57,7 @@ const LONG_TESTS = {
   failover: ['programs/databases/failover/'],
   go: ['programs/go/', 'cli/commands/replay/go-', 'cli/commands/go-test/', 'examples/hashicorp-raft/'],
   'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],
+  'go-tests': ['dev/go-tests/'],
   oracle: ['dev/oracle/'],
   'file-systems': ['dev/file-systems/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
@@ -260,6 +261,7 @@ export const LONG = [
     debian: ['postgresql'],
   },
   goTests('go-servers', 'the examples on the real etcd and NATS, and the published bugs of older versions'),
+  goTests('go-tests', "the tests of eight packages of Go's standard library, under `lockstep go test`"),
   goTests(
     'oracle',
     "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",
