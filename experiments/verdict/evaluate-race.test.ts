@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { NO_RESPONSE } from '../flow/step.ts';
+import type { Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
@@ -26,6 +27,7 @@ interface Case {
   /** The changes of a request that is refused. */
   readonly refused?: TableChange[];
   readonly read?: string[];
+  readonly pauseAfter?: Call;
 }
 
 function evaluate({
@@ -35,6 +37,7 @@ function evaluate({
   seen,
   refused = [],
   read = [],
+  pauseAfter,
 }: Case): CheckFinding | null {
   const [a, b] = requests.map((line) => (line === undefined ? undefined : subject(line)));
   const swap = <T>({ A, B }: { A?: T; B?: T }): { A?: T; B?: T } => ({ A: B as T, B: A as T });
@@ -57,7 +60,7 @@ function evaluate({
   return evaluateRace(evidence(a ?? subject(''), b, roles), {
     outcome: seen,
     serial,
-    schedule: { first: 'A', pauseAfter: null },
+    schedule: { first: 'A', pauseAfter: pauseAfter ?? null },
   });
 }
 
@@ -282,3 +285,20 @@ it('shows the reads of a race without a pause, even if their results are unknown
   });
   expect(finding?.calls.flatMap(({ by, text }) => (by === 'A' ? text : []))).toEqual(texts.toSpliced(1, 1));
 });
+
+it.each([1, 2])(
+  'finds the same defect in a transaction that is paused after its write number %i',
+  (index) => {
+    const texts = ['begin', 'delete from tags', 'insert into tags values (1)', 'commit'];
+    const calls = texts.map((text) => call('A', text));
+    const finding = evaluate({
+      once: [rows('tags', 'a')],
+      twice: outcome(BOTH, [rows('tags', 'a')]),
+      seen: outcome(BOTH, [rows('tags', 'a', 'a')], { calls }),
+      pauseAfter: call('A', texts[index] ?? ''),
+    });
+    expect(finding?.defect.calls.map(({ shape }) => shape)).toEqual(
+      calls.slice(1, 3).map(({ shape }) => shape),
+    );
+  },
+);

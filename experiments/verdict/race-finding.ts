@@ -62,10 +62,14 @@ export function raceFinding(
     call === paused || [...call.reads, ...call.writes].some((name) => tables.includes(name));
   // The defect lies between the paused request's first stale read and the write that relies on it.
   const own = outcome.calls.filter(({ by }) => by === schedule.first);
-  const read = own.find((call) => stale.has(call)) ?? paused ?? own.find(isWanted);
-  const later = own
-    .slice(own.findIndex((call) => call === read) + 1)
-    .filter(({ writes }) => writes.length > 0);
+  const start = own.find((call) => stale.has(call)) ?? paused ?? own.find(isWanted);
+  const at = own.findIndex((call) => call === start);
+  // A last write cannot be relied on. It has come too early, such as before the commit of the call that precedes it.
+  const isLastWrite = at === own.findLastIndex(({ writes }) => writes.length > 0);
+  const read = isLastWrite
+    ? own.slice(0, at).findLast(({ reads, writes }) => reads.length + writes.length > 0)
+    : start;
+  const later = own.slice(isLastWrite ? at : at + 1).filter(({ writes }) => writes.length > 0);
   const write = later.find(({ writes }) => writes.some((table) => differing.includes(table))) ?? later[0];
   const wrong = differences?.map(({ table }) => table) ?? write?.writes;
   return {
