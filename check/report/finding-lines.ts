@@ -62,6 +62,7 @@ export function findingLines(
     harm === 0 ? paint.yellow(`minor ${HEADINGS[kind]}`) : paint.bold(paint.red(HEADINGS[kind]));
   const isPair = finding.trigger === null || 'schedule' in finding.trigger;
   const [first, second] = subjects;
+  const [, ...otherTitles] = new Set([finding, ...others].map((each) => each.title));
   const requests = [
     ...(first === undefined ? [] : [['A', requestText(first)]]),
     ...(isPair
@@ -88,7 +89,7 @@ export function findingLines(
     table(
       [
         ['cause', mechanismOf(finding) + where],
-        ...(others.length === 0 ? [] : [['also in', others.map((other) => other.title).join(', ')]]),
+        ...(otherTitles.length === 0 ? [] : [['also in', otherTitles.join(', ')]]),
         ['id', shownId(finding)],
         ...files,
         ...('repeat' in finding ? [['repeat', finding.repeat]] : []),

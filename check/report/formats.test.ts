@@ -220,6 +220,7 @@ it('shows and annotates the findings that share a cause once, in its function, a
     findings: [
       { ...RACE, origin },
       { ...RACE, origin, id: 'race PUT /b', title: 'PUT /b' },
+      { ...RACE, origin, id: 'race PUT /b (items)', title: 'PUT /b' },
     ],
   };
   const summary = checkSummary(report, plainPaint, false).join('\n');
@@ -229,9 +230,13 @@ it('shows and annotates the findings that share a cause once, in its function, a
   );
   expect(checkAnnotations(report, ON_GITHUB)).toEqual([expect.stringContaining('file=api/stock.ts,line=7,')]);
   expect(checkDocument(report)).toMatchObject({
-    findings: [{ id: 'race PUT /a' }, { id: 'race PUT /b', causeIds: RACE.causeIds }],
+    findings: [
+      { id: 'race PUT /a' },
+      { id: 'race PUT /b', causeIds: RACE.causeIds },
+      { id: 'race PUT /b (items)' },
+    ],
   });
-  expect(checkSuite(report).cases.filter(({ outcome }) => outcome.kind === 'failure')).toHaveLength(2);
+  expect(checkSuite(report).cases.filter(({ outcome }) => outcome.kind === 'failure')).toHaveLength(3);
 });
 
 it.each([
