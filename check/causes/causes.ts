@@ -61,11 +61,11 @@ export class Causes {
       });
     const line = first.find((each) => functions.at(each) === common);
     const location = line === undefined ? null : relative(directory, line);
-    const id = shownId(finding).slice(finding.kind.length + 1);
-    const isOfMiddleware = id.startsWith('middleware (');
-    if (typeof common?.name === 'string' && !isOfMiddleware)
+    if (typeof common?.name === 'string')
       return { mechanism, tables, name: common.name, file: relative(directory, common.file), location };
-    const name = isOfMiddleware || finding.kind === 'race' ? id.replace(/ \([^()]*\)$/, '') : id;
+    const id = shownId(finding).slice(finding.kind.length + 1);
+    const name =
+      id.startsWith('middleware (') || finding.kind === 'race' ? id.replace(/ \([^()]*\)$/, '') : id;
     return { mechanism, tables, name, file: '', location };
   }
 

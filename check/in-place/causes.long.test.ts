@@ -71,7 +71,7 @@ it('gives the routes of a helper that ignores a failed commit one cause, whateve
   ]);
 });
 
-it('checks only the routes that run a file which has changed, even if that file makes no call', async () => {
+it('prefers the routes that run a changed file, even one that makes no call, and gives others the rest', async () => {
   const directory = projectOf({
     buy: steps('buy', ORDER, COUNT),
     restock: `exports.restock = async () => {
@@ -87,6 +87,7 @@ it('checks only the routes that run a file which has changed, even if that file 
     changes: { routes: ['POST /restock'] },
     findings: [
       { causeIds: ['race in restock at routes/restock.cjs (items)'], location: 'routes/restock.cjs:3' },
+      { id: 'half-done POST /buy' },
     ],
   });
 });

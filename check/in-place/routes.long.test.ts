@@ -84,11 +84,17 @@ it("judges a middleware's write once, but not a handler's write to the same tabl
     ['/a', '/b', '/own'],
   );
   const { findings, minor } = await servers.check(directory, 'node test.cjs', '--experiments', '60');
-  expect(findings.map(({ id, alias }) => alias ?? id).sort()).toEqual([
+  // The middleware of another route may also overwrite what the handler of /own has written.
+  const names = findings.flatMap(({ id, alias, title }) =>
+    title.includes('/own') && !id.includes('/own') && alias === undefined ? [] : (alias ?? id),
+  );
+  expect(names.sort()).toEqual([
     'half-done POST /own',
     'race POST /own (counters)',
     'race middleware (counters)',
   ]);
+  const causes = new Set(findings.flatMap(({ id, causeIds }) => (id.startsWith('race') ? causeIds : [])));
+  expect([...causes]).toEqual(['race in count at test.cjs (counters)']);
   expect(minor).toMatchObject([{ id: 'half-done POST /a', alias: 'half-done middleware (counters)' }]);
 });
 

@@ -38,7 +38,9 @@ export interface CheckedInPlace extends Checked {
   readonly testRun: { readonly exit: string | null; readonly log: string };
   readonly findings: readonly (Checked['findings'][number] & {
     readonly alias?: string;
-    readonly cause?: string;
+    readonly title: string;
+    readonly cause: string;
+    readonly causeIds: readonly string[];
     readonly repeat: string;
     readonly calls: readonly { readonly by: string; readonly text: string; readonly source: string | null }[];
   })[];
