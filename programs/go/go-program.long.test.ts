@@ -54,11 +54,7 @@ describe('the scheduler', () => {
 
 describe('a Go program', () => {
   it('gets the requests of a ready-made property that have only a path', async () => {
-    const nodes = {
-      one: probe('serve'),
-      two: probe('serve'),
-      idle: probe('machine', { files: { 'config.txt': '' } }),
-    };
+    const nodes = { one: probe('serve'), two: probe('serve') };
     const properties = [converges({ read: { url: '/owner' } })];
     const { responses } = await observedRun(defineSystem({ nodes, faults: [], chaos: SECOND, properties }));
 
