@@ -1,5 +1,5 @@
-import { listMembers } from '../../../core/controller/index.ts';
-import type { ControllerState, ListedMember } from '../../../core/controller/index.ts';
+import { isOnline, listMembers } from '../../../core/controller/index.ts';
+import type { ControllerState, ListedController, ListedMember } from '../../../core/controller/index.ts';
 import { havePeersChanged } from '../../raft-cluster/state-parts.ts';
 import type { View } from '../cluster.ts';
 import { memberOf, settledConfiguration } from '../log-reading.ts';
@@ -69,9 +69,32 @@ export class MemberListCheck {
     return undefined;
   }
 
+  /** Returns the first wrong field in a response to `list controllers`, or undefined if all are correct. */
+  findWrongController(state: ControllerState, listed: readonly ListedController[]): WrongField | undefined {
+    const { raft, status } = state;
+    const { self } = raft.fixed;
+    const members = listMembers(state);
+    for (const line of listed) {
+      const { id } = line;
+      const member = members.find((each) => each.id === id);
+      const record = raft.replica.machine.status[id];
+      const isCurrent = record?.incarnation === memberOf(settledConfiguration(state), id)?.incarnation;
+      const wrong =
+        this.compareField(id, 'isSelf', line.isSelf, id === self) ??
+        this.compareField(id, 'isLeader', line.isLeader, id === raft.leader) ??
+        this.compareField(id, 'isVoter', line.isVoter, member?.isVoter) ??
+        this.compareField(id, 'isPreferredLeader', line.isPreferredLeader, member?.isPreferredLeader) ??
+        this.compareField(id, 'online', line.online, isOnline(status, self, id)) ??
+        this.compareField(id, 'local', line.local, id === self || status.peers[id]?.online === true) ??
+        this.compareField(id, 'cluster', line.cluster, isCurrent && record?.online === true);
+      if (wrong !== undefined) return wrong;
+    }
+    return undefined;
+  }
+
   private compareField(
     id: number,
-    field: keyof ListedMember,
+    field: keyof ListedMember | keyof ListedController,
     seen: unknown,
     expected: unknown,
   ): WrongField | undefined {

@@ -32,7 +32,7 @@ const OPERATORS_VIEW: readonly PropertyInfo[] = [
   {
     id: 'listed-fields',
     sentence:
-      "Each line of the member list correctly shows a controller's address (once it is known), its version (or <not connected>), its number of Raft connections, and whether it is the leader, is connected, is a preferred leader (once it has announced that), and is the controller that produced the list.",
+      "Each line of the member list correctly shows a controller's address (once it is known), its version (or <not connected>), its number of Raft connections, and whether it is the leader, is connected, is a preferred leader (once it has announced that), and is the controller that produced the list. The controller list agrees with it, and shows the local and the replicated status.",
     requirements: ['S0.3', 'S0.6'],
     kind: 'always',
   },
@@ -103,6 +103,14 @@ class OperatorsViewMonitor implements ClusterMonitor {
     if (reported !== undefined) this.onEvent(node, reported, note.event);
     // Check every event, even if the step gave no reason for one.
     this.needsCheck[node] = true;
+  }
+
+  onRespond(node: number, _id: number, body: ClusterTypes['Response']): void {
+    if (body.kind !== 'controllers') return;
+    const state = asController(this.view.state(node));
+    if (state === undefined) return;
+    const wrong = this.fields.findWrongController(state, body.controllers);
+    if (wrong !== undefined) this.violate('listed-fields', node, wrong.expected, wrong.seen, 'lists');
   }
 
   onEnd(): void {
