@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND, streams } from '../../../sim/index.ts';
+import { ABANDONED } from '../../runtime/requests/abandon.ts';
 import { TOO_MANY_CALLS } from '../../runtime/requests/open-calls.ts';
 import { ANN, BOB } from '../testing/mock-program.ts';
 import { MockWorld } from '../testing/mock-world.ts';
@@ -49,6 +50,12 @@ it('is violated by the value of a write that was never sent', () => {
   const world = afterWrites({ error: TOO_MANY_CALLS });
 
   expect(world.exchange(BOB, GET, { result: 'value2' }).violation).not.toBeNull();
+});
+
+it('accepts the value of a write that its client has abandoned', () => {
+  const world = afterWrites({ error: ABANDONED });
+
+  expect(world.exchange(BOB, GET, { result: 'value2' }).violation).toBeNull();
 });
 
 it('is undecided if a response has several values', () => {

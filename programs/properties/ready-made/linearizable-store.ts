@@ -1,9 +1,10 @@
+import { NOT_MADE } from '../../../sim/format/text/measure-name.ts';
 import { LinearizabilityWatch, MILLISECOND } from '../../../sim/index.ts';
 import type { PropertyWithWorkload, TimedRequest, ViolationDetail, Workload } from '../../../sim/index.ts';
 import { keyValueStore } from '../../../sim/linearizability/models/key-value-store.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
-import { isServed } from '../responses.ts';
+import { responseKind } from '../responses.ts';
 import {
   Interruptions,
   contentOf,
@@ -131,7 +132,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           if (value === undefined) return () => onRead(operation, id);
           written.add(value);
           return () => {
-            if (isServed(operation.response) === null) watch.fail(id);
+            if (responseKind(operation.response) === NOT_MADE) watch.fail(id);
             else if (isAcknowledged(operation)) watch.ok(id, null);
             else watch.info(id);
           };

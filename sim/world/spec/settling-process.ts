@@ -57,7 +57,7 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   /** The invariants that were declared with the node. A system that has any needs no other properties. */
   readonly invariants?: readonly PropertyFamily<ProcessTypes>[];
   /**
-   * Whether a response to a request of the plan counts as served, or null if the request was never sent.
+   * Whether a response to a request of the plan counts as served, or null if it was never sent or was abandoned.
    * Default: every response counts.
    */
   isServed?(this: void, answer: unknown): boolean | null;
