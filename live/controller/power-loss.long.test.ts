@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DiskImage } from '../../programs/os/disk/journal.ts';
-import { afterPowerLoss } from '../../programs/os/disk/power-loss.ts';
+import { afterPowerLoss } from '../../programs/os/disk/power-loss/disk-models.ts';
 import type { Volume } from '../../programs/os/disk/volume.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import { program } from '../../programs/runtime/program.ts';
@@ -72,7 +72,7 @@ describe('the state file of a controller', () => {
     let torn = 0;
     for (let cut = 0; cut < CUTS; cut += 1) {
       const { disk, acknowledged } = random.pick(moments);
-      const content = stateOn(afterPowerLoss(disk, random));
+      const content = stateOn(afterPowerLoss(disk, 'posix', random));
       const state = content === null ? null : readState(content, FORMAT);
       const last = state === null ? 0 : lastIndexOf(state.image);
       if (last < acknowledged) lost.push(`${last} of ${acknowledged}`);
@@ -97,7 +97,7 @@ describe('the state file of a controller', () => {
       const resumed = moments.filter(({ found, acknowledged }) => found > acknowledged);
       expect(resumed.length).toBeGreaterThan(20);
       const lost = resumed.filter(({ disk, found }) => {
-        const content = stateOn(afterPowerLoss(disk, random));
+        const content = stateOn(afterPowerLoss(disk, 'posix', random));
         return content === null || lastIndexOf(readState(content, FORMAT).image) < found;
       });
       expect(lost.map(({ found }) => found)).toEqual([]);
