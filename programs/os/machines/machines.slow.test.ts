@@ -126,8 +126,7 @@ describe('programs on one machine', () => {
         expect(await world.call('bob', 'read', 'count')).toBe(found);
         left.add(found);
       }, seed);
-    // ext4 can commit a file's new size before its data.
-    expect(left).toEqual(new Set(['synced', 'synced'.padEnd(15, '\0'), 'synced and more']));
+    expect(left).toEqual(new Set(['synced', 'synced and more']));
   });
 
   it('are all reported to monitors as stopped when the machine loses power, and the same seed gives the same run', async () => {

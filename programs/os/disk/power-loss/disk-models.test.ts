@@ -47,6 +47,12 @@ describe('a power loss', () => {
     expect(outcomes('ext4', sequence)).not.toContain('f=empty');
   });
 
+  it("can keep a file's new size without its data on ext4, and not on XFS", () => {
+    const sequence = { before: 'put f A', steps: 'add f B' };
+    expect(outcomes('ext4', sequence, 100)).toContain('f=A0');
+    expect(outcomes('xfs', sequence, 100)).toEqual(['f=A', 'f=AB']);
+  });
+
   it('can cut a long append at a block', () => {
     expect(outcomes('xfs', { before: 'put f A', steps: 'add f B 8192' }, 100)).toContain('f=AB');
   });
