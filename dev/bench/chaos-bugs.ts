@@ -1,6 +1,5 @@
 /**
- * The known bugs that the default scenario finds within 40 seeds. The others need settings or faults that it lacks,
- * or are rarer. A change of the scenario must not lose any of these.
+ * Known bugs that the default scenario finds within 60 seeds. A change of the scenario must not lose any of these.
  */
 export const CHAOS_BUGS = [
   'accept-lower-term-append',
