@@ -120,7 +120,12 @@ const service = served.extend({
     .optional(),
 });
 const absence = z.strictObject({ server: z.string().min(1), times: z.int().min(1), ms: z.number().min(0) });
-const remark = { kind: z.string().min(1), text: z.string().min(1), times: z.int().min(1).optional() };
+const remark = {
+  key: z.string().min(1).optional(),
+  kind: z.string().min(1),
+  text: z.string().min(1),
+  times: z.int().min(1).optional(),
+};
 const nonMemberStatus = z.enum(['removed', 'never-joined']);
 
 const outcomes = {
