@@ -39,7 +39,7 @@ export const GO_TEST: Subcommand<GoTestCommand> = {
     ['--parallel <N>', `the subtests that may run at once (default: ${DEFAULT_PARALLEL})`],
     ['--failfast', 'start no run after the first failure'],
     ['-C <DIR>', 'change to this folder first'],
-    ['--leaks', 'fail a test that leaves a goroutine blocked for ever'],
+    ['--leaks', 'fail a test that leaves a goroutine blocked forever'],
     ['--native', 'run a test that fails with every seed with the real go test too'],
   ],
   repeatable: [

@@ -58,6 +58,6 @@ describe('the failure of a Go program', { timeout: 600_000 }, () => {
     const { status, stdout } = systemWith('loop', ...args).run();
 
     expect(status).toBe(1);
-    expect(stdout).toMatch(/A goroutine computes for ever[^]*running +main\.loop/);
+    expect(stdout).toMatch(/A goroutine computes forever[^]*running +main\.loop/);
   });
 });

@@ -53,7 +53,7 @@ it.each([
   ['check', { output: [RUN, ended('PASS'), RUN, ended('FAIL')], exitCode: 1 }],
   ['panic', { panic: new GoPanic(['panic: late']), exitCode: 2 }],
   ['assertion', { violation: { property: 'assertions-hold', message: 'it is false' } }],
-  ['runaway', { violation: { property: 'no-crash', message: 'it computes for ever' }, exitCode: 1 }],
+  ['runaway', { violation: { property: 'no-crash', message: 'it computes forever' }, exitCode: 1 }],
   ['timeout', { output: [], exitCode: null }],
 ])('is %s for %j', (expected, changes) => {
   const outcome = outcomeWith(changes);

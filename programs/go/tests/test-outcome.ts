@@ -122,7 +122,7 @@ function leaksOf({ list: { goroutines, hasTimers }, lastBefore }: EndedTest): Te
   const subject = leaked.length === 1 ? '1 goroutine stays' : `${count(leaked.length)} goroutines stay`;
   return failed(
     'leak',
-    `Leak: ${subject} blocked for ever after the test.`,
+    `Leak: ${subject} blocked forever after the test.`,
     indented(limited(describeGoroutines(leaked, goroutines))),
   );
 }

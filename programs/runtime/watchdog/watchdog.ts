@@ -111,8 +111,8 @@ function stopStep(exceeded: Resource): boolean {
 
 function endlessLoop(clues: readonly Clue[], isGo: boolean): RunawayError {
   const message = isGo
-    ? 'A goroutine computes for ever, without any operation at which others could run.'
-    : 'A program blocks its event loop for ever.';
+    ? 'A goroutine computes forever, without any operation at which others could run.'
+    : 'A program blocks its event loop forever.';
   return new RunawayError(message, {
     cause: ENDLESS_LOOP,
     clues,
