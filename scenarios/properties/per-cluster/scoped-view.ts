@@ -18,6 +18,8 @@ export class ScopedView implements View {
   private readonly world: View;
   private readonly visibility: Visibility[];
   private readonly lastDisks: (ClusterTypes['Durable'] | undefined)[] = [];
+  /** The number of times that a node has entered or left the scope, which looks like a start or a crash. */
+  private moves = 0;
 
   constructor(world: View, initially: Visibility) {
     this.world = world;
@@ -36,10 +38,12 @@ export class ScopedView implements View {
   }
 
   show(node: number, visibility: 'starting' | 'visible'): void {
+    if (!this.sees(node)) this.moves += 1;
     this.visibility[node] = visibility;
   }
 
   hide(node: number, lastDisk: ClusterTypes['Durable'] | undefined): void {
+    if (this.sees(node)) this.moves += 1;
     this.visibility[node] = 'hidden';
     this.lastDisks[node] = lastDisk;
   }
@@ -77,7 +81,7 @@ export class ScopedView implements View {
   }
 
   get conditionVersion(): number {
-    return this.world.conditionVersion;
+    return this.world.conditionVersion + this.moves;
   }
 
   name(node: number): string {
