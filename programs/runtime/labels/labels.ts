@@ -210,16 +210,29 @@ function formatData(bytes: string, to: Side, requestLine?: string): string {
   const [, response] = /^HTTP\/1\.[01] (.+)/.exec(head) ?? [];
   const first = request ?? response;
   const about = requestLine === undefined ? '' : ` (${shorten(requestLine)})`;
-  const content = body === '' ? about : `${about} ${shortenContent(body)}`;
+  const content = body === '' ? about : `${about} ${shortenContent(readableParts(body))}`;
   if (first !== undefined) return `${first}${content}`;
   // A message may arrive in pieces.
-  return body === '' && !data.includes('HTTP/1.')
-    ? `${sent.length} bytes ${quote(data.replace(UNREADABLE, '…'))}`
-    : `the rest of a message${content}`;
+  if (body !== '' || data.includes('HTTP/1.')) return `the rest of a message${content}`;
+  const text = readableParts(data);
+  return text === '…' ? `${sent.length} bytes` : `${sent.length} bytes ${quote(text)}`;
 }
 
 /** Control characters and invalid UTF-8. */
-const UNREADABLE = /[\u0000-\u0008\u000e-\u001f\u007f\ufffd]+/g;
+const UNREADABLE = /[\u0000-\u0008\u000e-\u001f\u007f\ufffd]+/;
+
+/** The length from which readable characters within binary data count as text. Shorter runs occur by chance. */
+const MIN_TEXT_LENGTH = 4;
+
+/** Returns text as it is. Of binary data, it returns the texts within, with `…` for everything else. */
+function readableParts(data: string): string {
+  const parts = data.split(UNREADABLE);
+  if (parts.length === 1) return data;
+  return parts
+    .map((part) => (part.trim().length < MIN_TEXT_LENGTH ? '' : part))
+    .join('…')
+    .replace(/…+/g, '…');
+}
 
 /** The text of a short WebSocket message that has arrived in one piece; null for anything else. */
 function textOfFrame(bytes: Buffer): string | null {
