@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import type { SpawnSyncReturns } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../testing/temporary-project.ts';
@@ -45,24 +46,18 @@ interface Document {
   };
 }
 
+/** Runs two seeds of the project's system. */
+function sim(cwd: string, ...args: readonly string[]): SpawnSyncReturns<string> {
+  const argv = [resolve('cli/launch.mjs'), 'sim', '--system', './system.mjs', '--seeds', '1..2', '--json'];
+  return spawnSync(process.execPath, [...argv, ...args], { cwd, encoding: 'utf8' });
+}
+
 it(
   'lists what no run has reached in the module and in a library, and keeps the hash',
   { timeout: 600_000 },
   () => {
     const cwd = temporaryProject(PROJECT);
-    const run = (...args: readonly string[]): Document => {
-      const argv = [
-        resolve('cli/launch.mjs'),
-        'sim',
-        '--system',
-        './system.mjs',
-        '--seeds',
-        '1..2',
-        '--json',
-        ...args,
-      ];
-      return JSON.parse(spawnSync(process.execPath, argv, { cwd, encoding: 'utf8' }).stdout) as Document;
-    };
+    const run = (...args: readonly string[]): Document => JSON.parse(sim(cwd, ...args).stdout) as Document;
     const { coverage, hash } = run('--coverage', '--jobs', '2');
 
     expect(
@@ -77,14 +72,21 @@ it(
   },
 );
 
-it('builds without probes if they do not compile', { timeout: 600_000 }, async () => {
-  const folder = temporaryProject({
-    'go.mod': MODULE,
-    'main.go': 'package main\n\nvar lockstepReached string\n\nfunc main() {}\n',
-  });
+it(
+  'runs a program that does not compile with probes, but refuses to measure it',
+  { timeout: 600_000 },
+  () => {
+    const cwd = temporaryProject({
+      ...PROJECT,
+      'clash.go': 'package main\n\nvar lockstepReached string\n',
+    });
 
-  expect((await buildGoPackage(folder)).probed).toEqual([]);
-});
+    expect(sim(cwd).status).toBe(0);
+    const refused = sim(cwd, '--coverage');
+    expect(refused.status).toBe(2);
+    expect(refused.stdout).toContain('its coverage cannot be measured');
+  },
+);
 
 it('refuses to measure a package that the program does not import', async () => {
   const folder = temporaryProject({ 'go.mod': MODULE, 'main.go': 'package main\n\nfunc main() {}\n' });

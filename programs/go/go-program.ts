@@ -101,6 +101,9 @@ async function buildCode(folder: string, covered: readonly string[]): Promise<Co
     file: `/${basename(folder)}`,
     hasAssertions: hasAssertions(build),
     start,
-    measure: (meter) => void (reached = new ReachedCode(meter, build.probed)),
+    measure(meter) {
+      if (build.probed instanceof Error) throw build.probed;
+      reached = new ReachedCode(meter, build.probed);
+    },
   };
 }

@@ -77,13 +77,14 @@ export async function loadSystem(
     const [place] = places.stackOf(error);
     return place === undefined ? undefined : dirname(resolve(directory, place.position.file));
   };
-  const programs = await prepare(system, folderOf, release).catch((error: unknown) => {
+  const refuse = (error: unknown): never => {
     if (!(error instanceof ProgramError)) throw error;
     const { message, position } = error;
     if (position === null) throw systemError(message, { file: path });
     throw systemError(message, { ...position, file: relative(directory, position.file) });
-  });
-  const probes = measured && (await probesOf(system, measured.probes, directory));
+  };
+  const programs = await prepare(system, folderOf, release).catch(refuse);
+  const probes = measured && (await probesOf(system, measured.probes, directory).catch(refuse));
   return {
     path,
     name: parse(file).name,
