@@ -62,17 +62,12 @@ export class Requests {
       return;
     }
     const { method = 'GET', url: path = '/', socket } = request;
-    const headers = definedHeaders(request.headers);
+    const sent = collectRequest(request);
     const application = {
       dispatch,
       remoteAddress: socket?.remoteAddress,
       isEncrypted: 'encrypted' in Object(socket),
     };
-    const received: Buffer[] = [];
-    patch(request, 'push', (_self, args, push) => {
-      received.push(bytesOf(args));
-      return push(...args);
-    });
     let releaseOnce: (() => void) | null = null;
     const release = (): void => {
       releaseOnce?.();
@@ -94,9 +89,8 @@ export class Requests {
         const body = collectBody(response, () => void (timeout ??= sleep(MAX_RESPONSE_MS).then(onStream)));
         response.once('close', () => resolve(null));
         response.once('finish', () => {
-          const sent = { method, path, headers, body: Buffer.concat(received).toString('latin1') };
           resolve({
-            request: sent,
+            request: sent(),
             status: response.statusCode,
             responseHeaders: response.getHeaders(),
             body: body(),
@@ -141,7 +135,19 @@ export class Requests {
   }
 }
 
-function definedHeaders(headers: IncomingHttpHeaders): Exchange['request']['headers'] {
+/** Returns a function that gives a request as it has arrived, with as much of its body as has been received. */
+export function collectRequest(request: IncomingMessage): () => Exchange['request'] {
+  const { method = 'GET', url: path = '/' } = request;
+  const headers = definedHeaders(request.headers);
+  const received: Buffer[] = [];
+  patch(request, 'push', (_self, args, push) => {
+    received.push(bytesOf(args));
+    return push(...args);
+  });
+  return () => ({ method, path, headers, body: Buffer.concat(received).toString('latin1') });
+}
+
+function definedHeaders(headers: IncomingHttpHeaders = {}): Exchange['request']['headers'] {
   return Object.fromEntries(
     Object.entries(headers).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, Array.isArray(value) ? value : String(value)]],

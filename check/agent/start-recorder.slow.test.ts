@@ -68,6 +68,29 @@ it('records requests, also with a streamed response, and the variables of the co
   expect(collector.variables).toMatchObject({ OUTER: 'a', INNER: 'b' });
 });
 
+it('records the requests of an unknown injector, once each', async () => {
+  const { requests } = await recorded(`
+    import { once } from 'node:events';
+    import { ServerResponse, createServer } from 'node:http';
+    import { PassThrough, Readable } from 'node:stream';
+    import { text } from 'node:stream/consumers';
+    const echo = async (request, response) => response.writeHead(201).end(await text(request));
+    async function inject(url, application) {
+      const socket = new PassThrough();
+      const request = Object.assign(Readable.from([Buffer.from('in')]), { method: 'PUT', url });
+      const response = new ServerResponse(url === '/server' ? request : { method: 'PUT' });
+      response.assignSocket(socket);
+      application(request, response);
+      await once(response, 'finish');
+    }
+    await inject('/function', echo);
+    await inject('/server', (...pair) => createServer(echo).emit('request', ...pair));`);
+  expect(requests).toEqual([
+    { line: 'PUT /function', sent: 'in', status: 201, received: 'in' },
+    { line: 'PUT /server', sent: 'in', status: 201, received: 'in' },
+  ]);
+});
+
 it("records Hono's requests, also if a response never ends", async () => {
   const hono = `module.exports = class {
     constructor(dispatch) { this.dispatch = dispatch; }

@@ -9,6 +9,7 @@ import { installFrameworkHooks } from './frameworks.ts';
 import { connectToHub } from './hub-link.ts';
 import type { Channel } from './messages/channel.ts';
 import type { RecorderApi, RecorderSettings } from './messages/messages.ts';
+import { recordOtherInjectors } from './other-injectors.ts';
 import { patch } from './patch.ts';
 import { Requests } from './requests.ts';
 import { pathOf } from './source-lines.ts';
@@ -26,6 +27,7 @@ export function start({ hubPort, envFileList, observesStart }: RecorderSettings)
   });
   requests.install();
   installFrameworkHooks(requests);
+  recordOtherInjectors(hubPort, readVariables);
   listEnvFiles(envFileList);
   // Older test runners start a worker for each processor. The sandbox has already changed `availableParallelism`.
   patch(os, 'cpus', (_self, _args, cpus) => (cpus() as unknown[]).slice(0, 1));
