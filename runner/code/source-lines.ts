@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
@@ -30,11 +31,18 @@ export function sourceMapper(stackOf: StackOf, directory: string): SourceOf {
     return {
       file: relative(directory, path),
       line: location.position.line,
-      ...(name !== null && { inFunction: name }),
+      ...(name !== null && { inFunction: nameInSource(name, path) }),
     };
   };
   return (frame) => {
     if (!known.has(frame)) known.set(frame, map(frame));
     return known.get(frame) ?? null;
   };
+}
+
+/** A bundler appends a number to a name that two files declare. Returns the name as the file has it. */
+function nameInSource(name: string, path: string): string {
+  return name.replace(/\b([A-Za-z_]\w*?)\d+\b/g, (numbered, plain: string) =>
+    existsSync(path) && !readFileSync(path, 'utf8').includes(numbered) ? plain : numbered,
+  );
 }
