@@ -9,6 +9,7 @@ it.each<[unknown, string]>([
   [false, 'false'],
   [{ kind: 'put', none: [], nested: {} }, 'put'],
   [{ kind: 'put', key: 'a', entries: [1, 2] }, 'put (key a, 2 entries)'],
+  [{ result: 'x'.repeat(81) }, `result ${'x'.repeat(80)}…`],
   [EIGHT, 'a 1, b 1, c 1, d 1, e 1, f 1, g 1, h 1'],
   [{ ...EIGHT, i: 1 }, 'a 1, b 1, c 1, d 1, e 1, f 1, g 1, h 1, …'],
 ])('shows %j without a formatter as %j', (data, text) => {

@@ -30,6 +30,9 @@ export interface Vocabulary {
 /** The maximum number of fields that are shown. */
 const FIELDS_SHOWN = 8;
 
+/** The maximum number of characters that are shown of one value. */
+const VALUE_LENGTH = 80;
+
 /** The formatters for an unknown protocol, which show the `kind` and the fields of any value. */
 export const plainVocabulary: Vocabulary = {
   payload: formatData,
@@ -59,11 +62,11 @@ export function vocabularyOf(formatters: ReportFormatters = {}): Vocabulary {
 /** Formats any value: its `kind`, then its scalar fields, and its lists by their length. */
 function formatData(data: unknown): string {
   if (Array.isArray(data)) return `${data.length} items`;
-  if (typeof data !== 'object' || data === null) return isPlain(data) ? String(data) : 'nothing';
+  if (typeof data !== 'object' || data === null) return isPlain(data) ? formatValue(data) : 'nothing';
   const { kind, ...rest } = data as Readonly<Record<string, unknown>>;
   const fields = Object.entries(rest).flatMap(([name, value]) => {
     if (Array.isArray(value)) return value.length > 0 ? [`${value.length} ${name}`] : [];
-    return isPlain(value) ? [`${name} ${String(value)}`] : [];
+    return isPlain(value) ? [`${name} ${formatValue(value)}`] : [];
   });
   const shown = fields.length > FIELDS_SHOWN ? [...fields.slice(0, FIELDS_SHOWN), '…'] : fields;
   const details = shown.join(', ');
@@ -73,4 +76,9 @@ function formatData(data: unknown): string {
 
 function isPlain(value: unknown): value is string | number | boolean {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean';
+}
+
+function formatValue(value: unknown): string {
+  const text = String(value);
+  return text.length > VALUE_LENGTH ? `${text.slice(0, VALUE_LENGTH)}…` : text;
 }
