@@ -6,6 +6,7 @@ it.each<[Partial<FileAction>, string]>([
   [{ text: ' text\n' }, 'reads /a: text'],
   [{ text: '', before: 'bob' }, 'reads /a: nothing (just before the change by bob)'],
   [{ kind: 'write', size: 7 }, 'writes /a: 7 bytes'],
+  [{ kind: 'write', size: 7, requested: 9 }, 'writes only 7 of 9 bytes to /a, without an error'],
   [{ kind: 'look', age: 2000 }, 'stats /a (changed 2 s before)'],
   [{ kind: 'fail', code: 'ENOENT' }, 'finds no /a'],
   [{ kind: 'fail', code: 'ENOSPC' }, 'fails with ENOSPC at /a'],

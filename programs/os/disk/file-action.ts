@@ -25,6 +25,8 @@ export interface FileAction {
   readonly text?: string;
   /** The size of the data that was read or written, in bytes. */
   readonly size?: number;
+  /** The number of bytes that a short write was given. */
+  readonly requested?: number;
   /** Time since the file's last modification, in milliseconds. */
   readonly age?: number;
   /**
@@ -98,12 +100,14 @@ export function formatFileAction(action: FileAction): string {
     : `${describeAction(action)} (just before the change by ${before})`;
 }
 
-function describeAction({ kind, file, to, text, size = 0, age, code = '' }: FileAction): string {
+function describeAction({ kind, file, to, text, size = 0, requested, age, code = '' }: FileAction): string {
   const name = shortPath(file);
   if (kind === 'fail') {
     const known = FAILURES[code];
     return known === undefined ? `fails with ${code} at ${name}` : `${known} ${name}`;
   }
+  if (requested !== undefined)
+    return `writes only ${size} of ${requested} bytes to ${name}, without an error`;
   const other = to === undefined ? '' : ` to ${shortPath(to)}`;
   const content =
     text === undefined ? `${size} bytes` : text === '' ? 'nothing' : shortenContent(text.trim());

@@ -174,16 +174,16 @@ export class Files {
     const end = at + data.length;
     const room = (Math.ceil(end / BLOCK_BYTES) - 1) * BLOCK_BYTES;
     if (end <= size || room <= at) return this.write(descriptor, data, position);
-    return this.write(descriptor, data.subarray(0, room - at), position, { fits: true });
+    return this.write(descriptor, data.subarray(0, room - at), position, data.length);
   }
 
-  /** Writes all of the data or none of it. `fits` is true if even a full disk has room for it. */
-  write(descriptor: number, data: Uint8Array, position: number | null, { fits = false } = {}): number {
+  /** Writes all of the data or none of it. With `requested`, it is the part of that many bytes for which a full disk has room. */
+  write(descriptor: number, data: Uint8Array, position: number | null, requested?: number): number {
     const file = this.getOpenFile('write', descriptor);
     if ((file.flags & ACCESS) === O_RDONLY) throw systemError('EBADF', 'write');
     const node = fileOf('write', file.node);
     const at = (file.flags & O_APPEND) !== 0 ? node.size : (position ?? file.position);
-    if (at + data.length > node.size && file.store.isFull && !fits) {
+    if (at + data.length > node.size && file.store.isFull && requested === undefined) {
       this.report('fail', file.path, () => ({ code: 'ENOSPC' }));
       throw systemError('ENOSPC', 'write');
     }
@@ -192,7 +192,7 @@ export class Files {
       file.store.change({ kind: 'write', node: node.id, position: at, data: Buffer.from(data) });
     if (position === null) file.position = at + data.length;
     if (this.isInCall) this.transferred += data.length;
-    this.report('write', file.path, () => contentOf(data));
+    this.report('write', file.path, () => ({ ...contentOf(data), ...(requested && { requested }) }));
     return data.length;
   }
 
