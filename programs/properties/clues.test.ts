@@ -133,7 +133,7 @@ it('shows the most frequent recent error, or else the last one of the stuck prog
   log(ANN, 'error', 'bad', 'bad', 'bad', 'gave up\nfor good');
   log(BOB, 'warn', 'job 1 is slow', 'job a2-f is slow', 'job 33 is slow', 'job ff4 is slow');
   log(ANN, 'info', 'ok', 'ok', 'ok', 'ok', 'ok');
-  expect(clues()['repeats']).toEqual(['4 × bob logs: job ff4 is slow']);
+  expect(clues()['repeats']).toEqual(['4 × bob logs a line like: job ff4 is slow']);
   expect(clues()['error log']).toBeUndefined();
   world.at(30);
   expect(clues()['repeats']).toBeUndefined();
@@ -160,6 +160,7 @@ it('shares nine lines among the goroutines of stuck programs, or gives them to t
     [clues(), clues('no-crash', 'always'), clues('other', 'always')].map((each) => each['blocked']?.length),
   ).toEqual([8, 9, undefined]);
   expect(clues('programs-restart')).not.toHaveProperty('blocked');
+  expect(clues('confirmed-is-kept')).not.toHaveProperty('blocked');
 });
 
 it('stops following a request at a cycle, and at a program that has ended or is down', () => {

@@ -15,6 +15,7 @@ import { SilenceDetector } from './silence-detector.ts';
 import { goroutinesIn, placesOfWaiting } from './waits.ts';
 import { NeverListenedMonitor } from './never-listened.ts';
 import { ANSWERS_IN_THE_END } from './ready-made/answers-monitor.ts';
+import { CONFIRMED_IS_KEPT } from './ready-made/confirmed-is-kept.ts';
 import { DONE_AT_LEAST_ONCE } from './ready-made/jobs.ts';
 
 /**
@@ -29,6 +30,9 @@ const MAX_ERRORS = 100;
 
 /** The number of leading characters by which logged errors are compared. */
 const COMPARED_PREFIX_LENGTH = 200;
+
+/** The liveness properties that fail although the running programs respond. Their goroutines would only hide the cause. */
+const NOT_STUCK: readonly string[] = [PROGRAMS_RESTART, CONFIRMED_IS_KEPT];
 
 interface RepeatedError {
   readonly node: NodeIndex;
@@ -83,10 +87,9 @@ export const programClues: Watch<ProcessTypes> = (view) => {
         { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, stuck) : [] },
         {
           label: 'blocked',
-          // If a program cannot start, the goroutines of the healthy ones would only hide its error.
           lines: goroutinesIn(
             view,
-            kind === 'eventually' && id !== PROGRAMS_RESTART,
+            kind === 'eventually' && !NOT_STUCK.includes(id),
             id === 'no-crash' ? culprit : null,
           ),
         },
@@ -123,7 +126,8 @@ function mostFrequent<E extends Pick<RepeatedError, 'times' | 'lastAt'>>(
 
 function repeatedLogs(view: WorldView<ProcessTypes>, logged: readonly RepeatedError[]): readonly string[] {
   return mostFrequent(logged, view.now).map(
-    ({ node, text, times }) => `${count(times)} × ${view.name(node)} logs: ${linesOf(text)[0] ?? ''}`,
+    ({ node, text, times }) =>
+      `${count(times)} × ${view.name(node)} logs a line like: ${linesOf(text)[0] ?? ''}`,
   );
 }
 

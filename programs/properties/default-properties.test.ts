@@ -73,7 +73,7 @@ describe('answersInTheEnd', () => {
     });
     expect(violation).toMatchObject({
       property: 'answers-in-the-end',
-      clues: [{ label: 'repeats', lines: ['3 × app logs: Error: queue 5 is stuck'] }],
+      clues: [{ label: 'repeats', lines: ['3 × app logs a line like: Error: queue 5 is stuck'] }],
     });
   });
 

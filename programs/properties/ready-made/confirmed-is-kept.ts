@@ -42,7 +42,8 @@ export interface ConfirmedIsKeptOptions extends QuietOptions {
   readonly mayLose?: Duration;
 }
 
-const ID = 'confirmed-is-kept';
+/** The id of the property. */
+export const CONFIRMED_IS_KEPT = 'confirmed-is-kept';
 
 /** A write operation and the value that it stores. */
 interface Write {
@@ -85,10 +86,10 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
     (first.responseEvent < second.requestEvent && isAcknowledged(first)) ||
     (options.inOrder === true && first.node === second.node && first.requestEvent < second.requestEvent);
   return {
-    name: ID,
+    name: CONFIRMED_IS_KEPT,
     properties: [
       {
-        id: ID,
+        id: CONFIRMED_IS_KEPT,
         sentence: 'An acknowledged write is still there at the end, unless a later one has replaced it.',
         requirements: [],
         kind: 'eventually',
@@ -109,7 +110,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       /** The first failure of each final read that has not succeeded since, by node and key. */
       const failed = new Map<string, Outstanding & { readonly subject: Operation }>();
       const wait = new RecoveryWait(view, report, {
-        id: ID,
+        id: CONFIRMED_IS_KEPT,
         quiet,
         outstanding: () => [...failed.values()][0] ?? null,
       });
@@ -123,7 +124,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         if (excuse === null || excuse.age <= oldestLoss) return;
         oldestLoss = excuse.age;
         const reason = mayLose === null ? 'the store never syncs' : `mayLose is '${options.mayLose}'`;
-        const text = `${ID} tolerated the loss of a write from ${excuse.when}, because ${reason}`;
+        const text = `${CONFIRMED_IS_KEPT} tolerated the loss of a write from ${excuse.when}, because ${reason}`;
         recordFinding(view, { kind: 'tolerated-loss', subjects: [], text });
       };
       const checkKey = (
@@ -148,7 +149,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           if (found.some((each) => replacing(each) === undefined)) return undefined;
           return (found[0] && replacing(found[0])) ?? some.at(-1);
         };
-        if (required.length > 0) report.exercise(ID);
+        if (required.length > 0) report.exercise(CONFIRMED_IS_KEPT);
         if (mayHaveExpired && isRead && found.length === 0) return null;
         const lost = lostAmong(required);
         if (lost === undefined) {

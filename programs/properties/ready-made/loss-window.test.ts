@@ -82,6 +82,18 @@ describe('a store that syncs', () => {
     });
   });
 
+  it('is told to look for what its syncs miss, if it has synced during the write', () => {
+    const world = new MockWorld(confirmedIsKept({ write: 'set', read: 'get' }));
+    const respond = world.request(ANN, { call: 'set', with: ['k', 'a'] });
+    world.note(ANN, ...SYNC);
+    powerLossAt(0.4)(respond({ result: true }));
+    const { violation } = world
+      .at(90)
+      .exchange(ANN, { call: 'get', with: ['k'] }, { result: null })
+      .end();
+    expect(violation?.remedy).toMatch(/^The store synced during this write/);
+  });
+
   it.each<[string, History, boolean]>([
     ['a power loss within it', powerLossAt(1.05), true],
     ['a power loss after it', powerLossAt(1.2), false],

@@ -24,6 +24,8 @@ export interface Moment {
   readonly awake: Micros;
   /** The time without all periods in which no new sync could complete. */
   readonly running: Micros;
+  /** The event in which the last completed sync began, or -1. */
+  readonly syncedFrom: number;
 }
 
 /** A write, as far as its loss is concerned. */
@@ -61,7 +63,9 @@ export class LossWindow implements Monitor<ProcessTypes> {
   private readonly diskFaults = new Set<Fault>();
   /** The number of each node's syncs that are in progress. */
   private readonly syncing = new Map<NodeIndex, number>();
-  private last: Moment = { now: 0, awake: 0, running: 0 };
+  /** The event in which each node has begun its latest sync. */
+  private readonly syncBegan = new Map<NodeIndex, number>();
+  private last: Moment = { now: 0, awake: 0, running: 0, syncedFrom: -1 };
   private hasSynced = false;
   /** False once a power loss shows that the run names no disk model. Its stored verdict and texts must not change. */
   private hasDiskModel = true;
@@ -76,7 +80,8 @@ export class LossWindow implements Monitor<ProcessTypes> {
     const { now } = this.view;
     const awake = this.paused.size > 0 ? 0 : now - this.last.now;
     const running = this.diskFaults.size + this.syncing.size > 0 ? 0 : awake;
-    return (this.last = { now, awake: this.last.awake + awake, running: this.last.running + running });
+    const { last } = this;
+    return (this.last = { ...last, now, awake: last.awake + awake, running: last.running + running });
   }
 
   onFault(fault: Fault, ended: boolean): void {
@@ -98,6 +103,9 @@ export class LossWindow implements Monitor<ProcessTypes> {
     else if (note?.kind === 'fsync' || note?.kind === 'fsync-done' || note?.kind === 'fsync-failed') {
       this.mark();
       this.hasSynced = true;
+      if (note.kind === 'fsync') this.syncBegan.set(node, this.view.events);
+      if (note.kind === 'fsync-done')
+        this.last = { ...this.last, syncedFrom: this.syncBegan.get(node) ?? -1 };
       const open = (this.syncing.get(node) ?? 0) + (note.kind === 'fsync' ? 1 : -1);
       if (open > 0) this.syncing.set(node, open);
       else this.syncing.delete(node);
@@ -137,6 +145,11 @@ export class LossWindow implements Monitor<ProcessTypes> {
       return { when: '', ...(age <= WRITTEN_BACK && { remedy }) };
     }
     const when = ` ${formatAge(loss, write)}`;
+    if (age <= WRITTEN_BACK && write.acknowledged.syncedFrom >= write.requestEvent)
+      return {
+        when,
+        remedy: `The store synced during this write, so look for data that its syncs miss. Only a periodic sync justifies ${option}.`,
+      };
     if (age <= WRITTEN_BACK)
       return {
         when,
