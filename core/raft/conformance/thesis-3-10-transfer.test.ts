@@ -170,6 +170,20 @@ describe('the vote guard (the period after leader contact in which a voter grant
     expect(exchange(c, 2, 1, voteRequest(1, 3, { transfer: true, ...log }))).toMatchObject({ granted: true });
   });
 
+  it("does not block the target's vote request if another message of its term has overtaken it", () => {
+    const c = calm();
+    const refusal = acknowledgement(2, 3, 0, { success: false });
+    exchange(c, 2, 0, refusal);
+    expect(c.state(0).durable.term).toBe(3);
+    const request = voteRequest(0, 3, { transfer: true, lastIndex: 2, lastTerm: 2 });
+    expect(exchange(c, 2, 0, request)).toMatchObject({ granted: true });
+  });
+
+  it('still blocks a vote request for a term whose leader is known', () => {
+    const request = voteRequest(1, 2, { transfer: true, lastIndex: 2, lastTerm: 2 });
+    expect(exchange(calm(), 2, 1, request)).toBeUndefined();
+  });
+
   it('still blocks a vote request for a later term, and a pre-vote', () => {
     const c = calm();
     const log = { lastIndex: 2, lastTerm: 2 };

@@ -54,7 +54,8 @@ export class VoteGuard {
     if (message.kind !== 'vote' || message.preVote) return;
     const { vote, term } = now.durable;
     if (vote !== input.from || (vote === was.durable.vote && term === was.durable.term)) return;
-    const isWaived = message.transfer && this.announced.has(term - 1) && was.durable.term < term;
+    const hasNoLeader = was.durable.term < term || was.leader < 0;
+    const isWaived = message.transfer && this.announced.has(term - 1) && hasNoLeader;
     if (!isWaived) this.check(node, input.from, was, 'a vote');
   }
 

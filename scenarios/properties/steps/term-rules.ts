@@ -164,8 +164,9 @@ export const TERM_RULES: readonly Rule<RaftStep>[] = [
  */
 export function isGuarded({ from, message, now, before }: RaftStep<'vote'>): boolean {
   const { role, leader, heardAt, durable, fixed } = before;
-  // The leader itself has sent the candidate TimeoutNow for the next term.
-  if (message.transfer && !message.preVote && message.term === durable.term + 1) return false;
+  // The leader itself has sent the candidate TimeoutNow for the next term, which the member may have entered already.
+  const isNextTerm = message.term === durable.term + 1 || (message.term === durable.term && leader < 0);
+  if (message.transfer && !message.preVote && isNextTerm) return false;
   if (fixed.options.voteGuard === 'known-leader' && leader >= 0 && leader !== from) return true;
   const heard = role.kind === 'leader' ? Math.max(role.quorumSentAt, role.electedAt) : heardAt;
   return now < heard + fixed.options.heartbeatTimeout;
