@@ -50,6 +50,10 @@ describe('the scheduler', () => {
       expect(await stateAfter(['spin'], seed)).toEqual({ waited: '100ms', hasAccepted: true });
     },
   );
+
+  it.each([1, 2, 3, 4])('lets the holder of a spin lock continue soon, with seed %i', async (seed) => {
+    expect(await stateAfter(['contend'], seed)).toEqual({ count: 60_000 });
+  });
 });
 
 describe('a Go program', () => {

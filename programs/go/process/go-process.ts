@@ -167,6 +167,8 @@ export class GoProcess {
         leakGrace: () => (this.options.leakGrace ?? 0) * 1000,
         decide: (address, goroutine) =>
           Number(steering.decide(address >>> 0, () => this.send(EVENTS.call, goroutine >>> 0))),
+        awaitsPause: (goroutine) =>
+          Number(steering.awaitsPause(() => this.send(EVENTS.call, goroutine >>> 0))),
       },
     };
   }

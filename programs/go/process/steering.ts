@@ -24,6 +24,10 @@ export class Steering {
   private granted = 0;
   /** The number of goroutines that pause. */
   private paused = 0;
+  /** Whether a pause is ending. The process has then not been idle. */
+  private isWaking = false;
+  /** The functions that wake the goroutines which wait for the end of another's pause. */
+  private readonly yielded: (() => void)[] = [];
 
   constructor(kernel: Kernel, memory: GoMemory) {
     this.kernel = kernel;
@@ -53,15 +57,26 @@ export class Steering {
     if (pause === 0) return false;
     this.paused += 1;
     this.kernel.after(pause, () => {
-      wake();
       this.paused -= 1;
+      this.isWaking = true;
+      for (const each of [wake, ...this.yielded.splice(0)]) each();
+      this.isWaking = false;
     });
     return true;
   }
 
+  /**
+   * Returns whether a goroutine that calls `Gosched` waits for the next end of a pause, at which `wake` is called. It may
+   * be spinning for a lock that the pausing goroutine holds. Its spin would count as computing, and lengthen later pauses.
+   */
+  awaitsPause(wake: () => void): boolean {
+    if (this.paused > 0) this.yielded.push(wake);
+    return this.paused > 0;
+  }
+
   /** Called before Go is resumed. */
   beforeResume(): void {
-    if (this.paused === 0) this.scheduler.wasIdle();
+    if (this.paused === 0 && !this.isWaking) this.scheduler.wasIdle();
   }
 
   /** See {@link Scheduler.restart}. It takes effect at the next point. */

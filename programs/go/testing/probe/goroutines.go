@@ -62,6 +62,27 @@ func spin() {
 	report("hasAccepted", true)
 }
 
+// contend lets many goroutines work under a spin lock, whose holder therefore pauses at times.
+func contend() {
+	var isLocked atomic.Bool
+	var count atomic.Int32
+	var group sync.WaitGroup
+	for range 3000 {
+		group.Go(func() {
+			for range 20 {
+				for !isLocked.CompareAndSwap(false, true) {
+					runtime.Gosched()
+				}
+				count.Add(1)
+				isLocked.Store(false)
+				time.Sleep(time.Millisecond)
+			}
+		})
+	}
+	group.Wait()
+	report("count", count.Load())
+}
+
 // readTwice takes a read lock again, behind a writer that waits for the first one.
 func readTwice() {
 	var lock sync.RWMutex

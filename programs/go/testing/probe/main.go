@@ -27,7 +27,7 @@ func main() {
 		"linux": linux, "unsimulated": unsimulated, "deadlock": deadlock, "print": echoLines,
 		"http2": serveHTTP2, "postgres": askForTLS, "once": startOnce, "recurse": func() { recurse(1_000_000) },
 		"interleave": interleave, "spin": spin, "read-twice": readTwice, "give-up": giveUp, "loop": loop,
-		"high-memory": highMemory,
+		"high-memory": highMemory, "contend": contend,
 	}[os.Args[1]]()
 	time.Sleep(time.Hour)
 }

@@ -27,6 +27,12 @@ var lowestPriority int32
 //go:noescape
 func hostDecide(steering, goroutine unsafe.Pointer) bool
 
+// hostAwaitsPause returns true if another goroutine pauses. The caller must then wait until the host sends callEvent.
+//
+//go:wasmimport process awaitsPause
+//go:noescape
+func hostAwaitsPause(goroutine unsafe.Pointer) bool
+
 func init() { steering.untilDecision, steering.untilSwitch = 0, 0 }
 
 // schedulingPoint is called at each operation with which goroutines synchronize.
@@ -40,17 +46,25 @@ func schedulingPoint() {
 	}
 }
 
-// pointOfGosched counts as many points, because a switch takes that much longer than an atomic operation.
+// pointOfGosched waits for another goroutine's pause, or else counts as many points, because a switch takes that much
+// longer than an atomic operation.
+//
+//go:yeswritebarrierrec
 func pointOfGosched() {
+	if gp := getg(); canSwitch(gp) && hostAwaitsPause(unsafe.Pointer(gp)) {
+		gopark(nil, nil, waitReasonPreempted, traceBlockPreempted, 1)
+		return
+	}
 	steering.untilDecision -= 31
 	schedulingPoint()
 }
 
+func canSwitch(gp *g) bool { return gp == gp.m.curg && canPreemptM(gp.m) && panicking.Load() == 0 }
+
 //go:yeswritebarrierrec
 func actAtPoint() {
 	gp := getg()
-	mp := gp.m
-	if gp != mp.curg || !canPreemptM(mp) || panicking.Load() != 0 {
+	if !canSwitch(gp) {
 		return
 	}
 	if steering.untilDecision <= 0 {
@@ -67,7 +81,7 @@ func actAtPoint() {
 	if steering.untilSwitch > 0 {
 		return
 	}
-	pp := mp.p.ptr()
+	pp := gp.m.p.ptr()
 	switches := pp.runqhead != pp.runqtail
 	if usesPriorities() {
 		steering.untilSwitch = never
