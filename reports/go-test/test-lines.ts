@@ -7,6 +7,11 @@ import type { PackageResult, TestResult, TestRun } from './test-results.ts';
 /** The most seeds that a failure lists, and the most tests that a cause lists. */
 const MAX_LISTED = 5;
 
+const ALWAYS_FAILS = [
+  '  A test that fails with every seed may depend on an earlier one, because each runs alone.',
+  '  With --native, it is also run alone by `go test`.',
+];
+
 const STATUSES = { failed: 'failed', passed: 'passed', skipped: 'skipped', 'not-run': 'not run' } as const;
 
 /**
@@ -47,11 +52,7 @@ export function verdictLines(packages: readonly PackageResult[], paint: Paint): 
     ...(unbuilt === 0 ? [] : [`${formatCount(unbuilt, 'package')} cannot be built`]),
   ];
   const isUnclear = tests.some((test) => failsAlways(test) && test.runs > 1 && test.native === undefined);
-  return [
-    '',
-    `${paint.bold(label)}  ${parts.join('; ')}`,
-    ...(isUnclear ? ['  With --native, a test that fails with every seed is also run by `go test`.'] : []),
-  ];
+  return ['', `${paint.bold(label)}  ${parts.join('; ')}`, ...(isUnclear ? ALWAYS_FAILS : [])];
 }
 
 /** The first line of a failure: the test, and its failed seeds. */
