@@ -1,4 +1,4 @@
-# The settings of the five articles, unchanged, in one file. There is no list of members: a controller knows its own
+# The settings of a controller, all in one file. There is no list of members: a controller knows its own
 # address and where to look. `reads` is Lockstep's: reads stay right when a machine was suspended.
 raft:
   dataDir: /var/lib/ziti/raft
