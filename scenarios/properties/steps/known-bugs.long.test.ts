@@ -38,7 +38,7 @@ describe('each rule about a single step of a member', () => {
       const { violated } = (await withBug(mutant.id, ENTRY)) as {
         readonly violated: (generated: GeneratedRun, id: string) => string | undefined;
       };
-      const scenario = openScenario(mutant.scenario);
+      const scenario = openScenario(mutant.scenario.replace(/^\.\/scenarios\/(.+)\.yaml$/, '$1'));
       let seed = 1;
       while (seed <= LAST_SEED && violated(generateRun(scenario, seed), id) !== id) seed += 1;
       expect(seed, mutant.id).toBeLessThanOrEqual(LAST_SEED);
