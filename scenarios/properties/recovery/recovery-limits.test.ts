@@ -24,6 +24,7 @@ testCases(
     'ctrl4.up': false,
     steps: [{ at: 1_250_000, state: ALONE, transfers: false }],
     endAt: 6_980_000,
+    transferTerm: 0,
     heldUntil: 0,
     balancer: undefined,
   },
@@ -38,7 +39,7 @@ testCases(
     for (const { at, state, transfers } of s.steps) {
       bench.runUntil(at, () => monitor.onWake?.());
       world.node(0).state = state;
-      if (transfers) monitor.onSend?.(0, 1, partial({ kind: 'timeout-now' }));
+      if (transfers) monitor.onSend?.(0, 1, partial({ kind: 'timeout-now', term: s.transferTerm }));
     }
     bench.runUntil(s.endAt, () => monitor.onWake?.());
     monitor.onEnd?.();
@@ -48,6 +49,7 @@ testCases(
       'recoveryMs = 300;',
       {},
       { ...reelected, 'steps.1.transfers': true },
+      { ...reelected, 'steps.0.transfers': true, transferTerm: 1 },
       { heldUntil: 1_005_001, endAt: 6_980_001 },
     ],
     ['recoveryMs = 4100;', { ...reelected, 'steps.1.at': 5_099_999 }],

@@ -10,7 +10,7 @@ import {
   isLivenessChecked,
   longestRoundTrip,
 } from '../bounds.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
+import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View, ClusterContext } from '../cluster.ts';
 import { hasConnectedMajority } from '../single-leader/connected-majority.ts';
 import { Connectivity } from '../connectivity.ts';
 import { UnservedOperations } from './unserved-operations.ts';
@@ -88,9 +88,11 @@ class RecoveryMonitor implements ClusterMonitor {
   private term = -1;
   /**
    * Whether a leader has sent TimeoutNow, the only kind in `sendsOf`. Such a transfer excuses a higher term.
-   * It is cleared once, when `term` is set.
+   * When `term` is set, it stays true only for a transfer that is still in progress.
    */
   private handedOver = false;
+  /** The highest term in which a leader has sent TimeoutNow. */
+  private handedOverIn = -1;
   /**
    * The true time of the first check from `due` on that found the cluster settled, or -1. If a client starts
    * an operation later, the next check decides again.
@@ -138,8 +140,9 @@ class RecoveryMonitor implements ClusterMonitor {
     if (body.kind === 'outcome') this.unserved.onOutcome(node, id, body);
   }
 
-  onSend(): void {
+  onSend(_from: number, _to: number, payload: Payload): void {
     this.handedOver = true;
+    if (payload.kind === 'timeout-now') this.handedOverIn = Math.max(this.handedOverIn, payload.term);
   }
 
   onLost(from: number, to: number): void {
@@ -169,7 +172,7 @@ class RecoveryMonitor implements ClusterMonitor {
     const isPastBound = now >= this.due;
     if (isPastBound && this.term < 0) {
       this.term = this.highestTerm();
-      this.handedOver = false;
+      this.handedOver = this.handedOverIn >= this.term;
     }
     const settled = this.checkSettled(isPastBound);
     const next = now + (settled ? SETTLED_SLOWDOWN * this.checkInterval : this.checkInterval);
