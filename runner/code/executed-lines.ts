@@ -23,7 +23,13 @@ interface Effect {
   readonly frames: readonly string[];
 }
 
+/** The source line of each position in the code that has read a value. Undefined if it is not code under test. */
+export type KnownReaders = Map<string, SourceLine | undefined>;
+
 const MAX_FRAMES = 40;
+
+/** The number of innermost frames that locate a read. The very first can be a built-in function, such as `includes`. */
+const READING_FRAMES = 2;
 
 /** The number of innermost frames that count as causing an effect. The very first is often only a wrapper. */
 const CAUSING_FRAMES = 3;
@@ -33,12 +39,14 @@ const MAX_READS = 5_000;
 
 /**
  * Repeats a step, and returns the lines that caused its effects or read its state and input. The reads matter because
- * many bugs omit an effect, or are in a function that has returned before the effect.
+ * many bugs omit an effect, or are in a function that has returned before the effect. Calls for the same code can share
+ * `readers`.
  */
 export function executedLines(
   step: TakenStep,
   subsystem: Subsystem | undefined,
   sourceOf: SourceOf,
+  readers: KnownReaders = new Map(),
 ): readonly ExecutedLine[] {
   const linesOf = (frames: readonly string[]): SourceLine[] =>
     frames.flatMap((frame) => sourceOf(frame) ?? []);
@@ -52,8 +60,9 @@ export function executedLines(
   const reads: ExecutedLine[] = [];
   const watched = withWatchedReads({ state: step.state, input: step.input }, (path, value, trap) => {
     if (reads.length === MAX_READS) return;
-    // The innermost frame can be a built-in function, such as `includes`.
-    const [line] = linesOf(callersOf(trap, 2));
+    const position = positionOfCallers(trap, READING_FRAMES);
+    if (!readers.has(position)) readers.set(position, linesOf(callersOf(trap, READING_FRAMES))[0]);
+    const line = readers.get(position);
     if (line === undefined) return;
     const isScalar = typeof value !== 'object' || value === null;
     const isDecision = isScalar && (path[0] === 'input' || valueAt(after, path.slice(1)) !== value);
@@ -106,6 +115,20 @@ function callersOf(callee: (...args: never[]) => unknown, limit: number): readon
   Error.captureStackTrace(holder, callee);
   Error.stackTraceLimit = usual;
   return framesOf(holder);
+}
+
+/** Identifies the callers of a function without formatting a stack trace, which is most of a stack trace's cost. */
+function positionOfCallers(callee: (...args: never[]) => unknown, limit: number): string {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  const holder = { stack: '' };
+  Error.stackTraceLimit = limit;
+  Error.prepareStackTrace = (_error, sites) =>
+    sites.map((site) => `${site.getFileName()}:${site.getPosition()}`).join();
+  Error.captureStackTrace(holder, callee);
+  // V8 calls `prepareStackTrace` when the stack is first read.
+  const position = holder.stack;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  return position;
 }
 
 /** The frames of a stack trace that lie within the repeated step. */

@@ -3,6 +3,7 @@ import type { Subsystem, Violation } from '../../sim/index.ts';
 import type { PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { executedLines } from './executed-lines.ts';
+import type { KnownReaders } from './executed-lines.ts';
 import { rankLines } from './rank-lines.ts';
 import { linesOfStacks } from './stack-lines.ts';
 import { takenSteps } from './taken-steps.ts';
@@ -35,15 +36,16 @@ export async function withCode(
   if (code === undefined) return withLines(linesOfStacks(chain, stacks));
   const { ofChain, samples } = await takenSteps(code.spec(), chain, violation.event, yieldNow);
   const sourceOf = code.sources();
+  const readers: KnownReaders = new Map();
   const steps = chain.flatMap((entry) => {
     const step = ofChain.get(entry);
     if (step === undefined || (entry.rank ?? 0) >= MAX_STEPS) return [];
-    const lines = executedLines(step, subsystem, sourceOf);
+    const lines = executedLines(step, subsystem, sourceOf, readers);
     return [{ at: entry.at, node: step.node, isEvidence: entry.isEvidence === true, lines }];
   });
   const lines = rankLines(
     steps,
-    samples.map((step) => executedLines(step, subsystem, sourceOf)),
+    samples.map((step) => executedLines(step, subsystem, sourceOf, readers)),
   );
   return withLines(lines);
 }

@@ -9,16 +9,18 @@ const SMALL_RANGE = 2 ** 21;
  * A seeded stream of random numbers. All distributions are exact: it uses integer arithmetic and rejection sampling.
  */
 export class Stream {
-  /** The next multiple of 2^-32 in [0, 1). */
-  private next: () => number;
+  private seed: string;
+  /** Null until the first draw. A run opens many streams that it never draws from, and seeding is slow. */
+  private generator: (() => number) | null = null;
 
   constructor(seed: string) {
-    this.next = alea(seed);
+    this.seed = seed;
   }
 
   /** Reseeds the stream. */
   restart(seed: string): void {
-    this.next = alea(seed);
+    this.seed = seed;
+    this.generator = null;
   }
 
   /** Returns a uniform integer in `[min, max]`. The range may hold at most 2^53 integers. */
@@ -79,6 +81,12 @@ export class Stream {
       }
     }
     return order;
+  }
+
+  /** Returns the next multiple of 2^-32 in [0, 1). */
+  private next(): number {
+    this.generator ??= alea(this.seed);
+    return this.generator();
   }
 
   private rejectBiased(min: number, range: number, first: number): number {
