@@ -1,6 +1,6 @@
 import type { DirectoryEntry, Volume } from '../volume.ts';
 import { BLOCK } from './file-content.ts';
-import { creationOf, inodesOf, isContentChange } from './history.ts';
+import { creationOf, inodesOf, isContentChange, syncedPositions } from './history.ts';
 import type { History, PlacedChange, Step } from './history.ts';
 import type { Survival } from './survival.ts';
 
@@ -186,14 +186,12 @@ class Transaction {
     const links = named.flatMap(({ node, names }) =>
       names.map((entry): PlacedChange => ({ ...place, change: { kind: 'link', ...entry, node } })),
     );
-    const syncedBefore = new Map<number, number>();
-    for (const [position, records] of history.syncs)
-      for (const { node } of position <= committedAt ? records : [])
-        syncedBefore.set(node, Math.max(position, syncedBefore.get(node) ?? 0));
+    const syncs = syncedPositions(history);
     return {
       changes: [...inOrder, ...unlinks, ...links],
       boundsOf(file) {
-        const synced = wholes.get(file) ?? syncedBefore.get(file) ?? history.first;
+        // A sync that does not log its file still flushes the data from before the commit.
+        const synced = wholes.get(file) ?? Math.min(committedAt, syncs.get(file) ?? history.first);
         const committed = Math.max(committedAt, synced);
         const cutAt = Math.max(committed, inodes.get(file)?.position ?? 0);
         return {

@@ -98,6 +98,30 @@ describe('for generated sequences', () => {
       expect(losing).toEqual([]);
     },
   );
+
+  it.each([...FILE_SYSTEMS, 'posix'] as const)(
+    '%s keeps data that was synced long after its write',
+    (rules) => {
+      const losing = sequences.filter(({ before, steps }) =>
+        outcomes(rules, { before: `${before}; put z Y`, steps: `put z Z; ${steps}; fsync z` }, 4).some(
+          (found) => !found.endsWith('z=Z'),
+        ),
+      );
+      expect(losing).toEqual([]);
+    },
+  );
+
+  it.each(FILE_SYSTEMS)(
+    '%s keeps a new file that was synced, whatever came before and after the sync',
+    (rules) => {
+      const losing = sequences.filter(({ before, steps }) =>
+        [`put z Z; ${steps}; fsync z`, `put z Z; fsync z; ${steps}`].some((all) =>
+          outcomes(rules, { before, steps: all }, 4).some((found) => !found.endsWith('z=Z')),
+        ),
+      );
+      expect(losing).toEqual([]);
+    },
+  );
 });
 
 describe('the note on a loss', () => {
