@@ -15,6 +15,7 @@ export const O = {
   NONBLOCK: 0x800,
   /** Part of `O_SYNC` too. */
   DSYNC: 0x1000,
+  SYNC: 0x10_1000,
   DIRECTORY: 0x4000,
   NOFOLLOW: 0x8000,
   PATH: 0x20_0000,

@@ -39,7 +39,8 @@ function withOpenFile<R>(path: string, flags: number, action: (descriptor: numbe
 function writeBytes(descriptor: number, data: Uint8Array, position: number | null): number {
   if (isStdoutOrStderr(descriptor)) return writeToLog(descriptor, data);
   const count = files().writePart(descriptor, data, position);
-  if (files().isSynchronous(descriptor)) fsyncNow(descriptor);
+  const scope = files().syncScopeOf(descriptor);
+  if (scope !== null) fsyncNow(descriptor, scope);
   return count;
 }
 

@@ -48,6 +48,8 @@ export class Disk extends FileStore {
   private last: JournalEntry | null = null;
   /** The sequence number of the newest journal entry. A write-back does not reset it. */
   private position = 0;
+  /** The journal position at which each inode's latest background sync began, since the last write-back. */
+  private readonly syncBegan = new Map<number, number>();
   /** When the next write-back is due, and the program whose timer triggers it; null if everything is durable. */
   private writeBack: { readonly due: Micros; readonly kernel: Kernel } | null = null;
 
@@ -146,6 +148,7 @@ export class Disk extends FileStore {
   sync(inode: number, done: () => void, scope: SyncScope = 'all'): void {
     this.kernel.hasSynced = true;
     const upTo = this.position;
+    this.syncBegan.set(inode, upTo);
     this.publishImage('save');
     const finish = (): void => {
       this.record({ kind: 'synced', node: inode, upTo, scope });
@@ -157,7 +160,8 @@ export class Disk extends FileStore {
 
   override failsSyncOf(inode: number): boolean {
     const file = this.kernel.out.disk.failsSyncs === true ? this.volume.file(inode) : undefined;
-    const writes = file === undefined ? [] : discardingWrites({ ...this.image, last: this.last }, file);
+    if (file === undefined) return false;
+    const writes = discardingWrites({ ...this.image, last: this.last }, file, this.syncBegan.get(inode) ?? 0);
     for (const write of writes) this.change(write);
     return writes.length > 0;
   }
@@ -218,6 +222,7 @@ export class Disk extends FileStore {
 
   private makeAllDurable(): void {
     this.last = null;
+    this.syncBegan.clear();
     this.image = { durable: this.volume.copy(), last: null };
     this.kernel.out.keep(this.image);
   }

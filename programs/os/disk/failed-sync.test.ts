@@ -34,6 +34,21 @@ it('rejects an asynchronous sync', async () => {
   });
 });
 
+it('keeps the data of an earlier sync that is still in progress', async () => {
+  await simulate(1, async (world) => {
+    await world.start('app', program('./testing/file-user.ts'));
+    const file = await world.call('app', 'call', 'open', 'data', 'w');
+    await world.call('app', 'call', 'write', file, 'old');
+    await world.inject({ kind: 'diskSlow', node: 'app', latency: [500_000, 500_000], for: 1_000_000 });
+    await world.call('app', 'startSync', file);
+    await world.sleep('100ms');
+    await world.inject({ kind: 'syncError', node: 'app', for: 1_000_000 });
+    await world.call('app', 'call', 'write', file, 'new');
+    expect(await world.call('app', 'call', 'fsync', file)).toBe('EIO');
+    expect(await world.call('app', 'read', 'data')).toBe('old\0\0\0');
+  });
+});
+
 it('syncs the data once the fault is over', async () => {
   await simulate(1, async (world) => {
     const file = await withUnsyncedData(world);

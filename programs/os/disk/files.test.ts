@@ -4,7 +4,17 @@ import { expect, it, vi } from 'vitest';
 import { inProgram } from '../../node/testing/in-program.ts';
 import { systemError } from './system-error.ts';
 
-const { O_APPEND, O_CREAT, O_RDWR, O_TRUNC } = constants;
+const { O_APPEND, O_CREAT, O_DSYNC, O_RDWR, O_SYNC, O_TRUNC } = constants;
+
+it.each([
+  ['O_SYNC', O_SYNC, 'all'],
+  ['O_DSYNC', O_DSYNC, 'data'],
+  ['neither', 0, null],
+])('knows what a write syncs in a file that was opened with %s', (_name, flag, scope) =>
+  inProgram(({ files }) => {
+    expect(files.syncScopeOf(files.openFile('a', O_CREAT | O_RDWR | flag, 0o644))).toBe(scope);
+  }),
+);
 
 it('traces each operation once, unless tracing is off', () =>
   inProgram(({ files: traced, kernel }) => {

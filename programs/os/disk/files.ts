@@ -235,9 +235,11 @@ export class Files {
     store.sync(node.id, finish, scope);
   }
 
-  /** Whether the file was opened with `O_SYNC`. */
-  isSynchronous(descriptor: number): boolean {
-    return (this.getOpenFile('write', descriptor).flags & O_SYNC) !== 0;
+  /** What each write to a file syncs, because of `O_SYNC` or `O_DSYNC`. Null if it was opened with neither. */
+  syncScopeOf(descriptor: number): SyncScope | null {
+    const flags = this.getOpenFile('write', descriptor).flags & O_SYNC;
+    // On Linux, the bits of `O_SYNC` include that of `O_DSYNC`.
+    return flags === O_SYNC ? 'all' : flags === 0 ? null : 'data';
   }
 
   /** The inode of a descriptor. */

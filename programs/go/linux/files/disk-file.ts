@@ -57,9 +57,10 @@ export class DiskFile extends Description {
   override transfer(use: DiskUse, attempt: () => number): Pending {
     const call = onDisk(use, attempt);
     if (use !== 'change' || (this.flags & O.DSYNC) === 0) return call;
+    const scope = (this.flags & O.SYNC) === O.SYNC ? 'all' : 'data';
     return (done) =>
       call((count) =>
-        count <= 0 ? done(count) : this.sync('data')((result) => done(result < 0 ? result : count)),
+        count <= 0 ? done(count) : this.sync(scope)((result) => done(result < 0 ? result : count)),
       );
   }
 

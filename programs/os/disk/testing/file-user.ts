@@ -40,6 +40,11 @@ export async function syncData(path: string): Promise<void> {
   await file.datasync().finally(() => file.close());
 }
 
+/** Starts to sync a file in the background, without waiting for the result. */
+export function startSync(descriptor: number): void {
+  fs.fsync(descriptor, () => {});
+}
+
 /** The content of a file. */
 export function read(path: string): Promise<string> {
   return readFile(path, 'utf8');
