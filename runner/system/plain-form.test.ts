@@ -1,8 +1,9 @@
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { sampleViolation } from '../../reports/testing/sample.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { SystemInput, TraceHeader } from '../../sim/index.ts';
+import { scriptedProgram } from '../../sim/testing/scripted-process.ts';
 import { asLoaded } from '../testing/loaded-system.ts';
 import { isSystemConfiguration, plainForm } from './plain-form.ts';
 import { withKeysSet } from './set-keys.ts';
@@ -94,6 +95,42 @@ it('generates only the parts that a scenario asks for and does not state', () =>
   expect(requests.map(({ at }) => at)).toEqual(
     [8 * SECOND, ...generated.requests.map(({ at }) => at)].sort((a, b) => a - b),
   );
+});
+
+describe('a service whose workload has fast clients in some seeds', () => {
+  const workload = {
+    key: 'own',
+    requests: (_random, { isIntense }) => [{ at: 0, node: 'a', body: isIntense ? 'fast' : 'slow' }],
+  };
+  const service = defineSystem({
+    nodes: { a: scriptedProgram({ isDatabase: true }) },
+    properties: [{ ...always('holds', () => true), workload }],
+  });
+  const habits = { delays: [], syncing: [] };
+  service.service.calibrate({ start: 7, serviceTime: 1, starts: true, phases: new Map(), habits });
+  const serviceForm = plainForm(asLoaded(service), '/');
+  const seeds = Array.from({ length: 30 }, (_, seed) => seed);
+  const clientsOf = (scenario: Parameters<typeof inputOf>[0]) =>
+    new Set(seeds.map((seed) => serviceForm.inputOf(scenario, seed, UNCHANGED).plan.requests[0].body));
+
+  it('keeps its runs if a key is set', () => {
+    const changed = withKeysSet(
+      serviceForm.plainest,
+      [{ key: 'ackDelay', value: '1ms' }],
+      UNCHANGED,
+      serviceForm,
+    );
+    for (const seed of seeds) {
+      const plain = service.generate(seed);
+      const expected = { ...plain, profile: { ...plain.profile, ackDelay: 1000 } };
+      expect(serviceForm.inputOf(changed, seed, UNCHANGED)).toEqual(expected);
+    }
+  });
+
+  it('has them in a scenario file only if that generates all', () => {
+    expect(clientsOf({ ...TITLE, generate: ['requests'] })).toEqual(new Set(['slow']));
+    expect(clientsOf({ ...TITLE, generate: ['all'] })).toEqual(new Set(['slow', 'fast']));
+  });
 });
 
 it.each([

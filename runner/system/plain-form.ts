@@ -26,6 +26,7 @@ import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { pathFrom } from '../files/system-path.ts';
 import { callUserCode, generatedInput, simplerInputs } from './own-inputs.ts';
 import {
+  generates,
   inputOf,
   jsonSchemaOf,
   objectivesIn,
@@ -85,14 +86,14 @@ export function plainForm(
     propertiesOf: (scenario) => properties(objectivesIn(scenario, system)),
     propertiesIn: ({ objectives }) => properties(objectives),
     required(scenario) {
-      const { requests = [], generate = [] } = scenario;
-      const listsFaults = scenario !== plainest && !generate.includes('faults');
+      const { requests = [] } = scenario;
+      const listsFaults = scenario !== plainest && !generates(scenario, 'faults');
       const notRequired = new Set([
         ...BUILT_IN.map(({ id }) => id),
         ...(loaded.programSupport?.optionalProperties(listsFaults) ?? []),
       ]);
       // A scenario without requests cannot exercise their delivery.
-      if (scenario !== plainest && requests.length === 0 && !generate.includes('requests'))
+      if (scenario !== plainest && requests.length === 0 && !generates(scenario, 'requests'))
         notRequired.add(REQUESTS_DELIVERED);
       // A scenario that lists its faults may deliberately stop a deployment halfway.
       if (listsFaults) notRequired.add(DEPLOYMENT_COMPLETES);

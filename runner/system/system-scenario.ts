@@ -67,6 +67,9 @@ const anything: Schema<Plain> = {
 /** The parts of a run that a seed can generate where a file does not state them. */
 const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
 
+/** Generates every part as a run without a file does, with a service's calibration and the newest default faults. */
+const ALL = 'all';
+
 /**
  * The keys that a scenario file must not have together with `steps` (an explicit order of events), because
  * they would have no effect.
@@ -160,8 +163,8 @@ const FIELDS = [
   optional('properties', propertyList, 'The properties to check. Default: all.'),
   optional(
     'generate',
-    listOf(oneOf(GENERATED), 'parts of a run', { distinct: true }),
-    'What the seed generates, without the calibration of a service. Default: nothing but delays and timeouts.',
+    listOf(oneOf([...GENERATED, ALL]), 'parts of a run', { distinct: true }),
+    "What the seed generates. Only `all` gives the runs that the system has without a file, which change with a service's speed and with releases. Default: nothing but delays and timeouts.",
   ),
   SHRUNK_WITH,
 ] as const;
@@ -236,16 +239,19 @@ export function jsonSchemaOf({ settings = {} }: DefinedSystem): object {
 
 /** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */
 export function withAllGenerated(scenario: SystemScenario, system: DefinedSystem): SystemScenario {
-  const { chaos, recovery, maxRecovery, maxClockJump } = (system.service?.uncalibrated ?? system).generate(
-    0,
-  ).span;
+  const { chaos, recovery, maxRecovery, maxClockJump } = (system.forFiles ?? system).generate(0).span;
   const durations = {
     duration: [chaos, chaos] as const,
     recovery,
     ...ifDefined('maxRecovery', maxRecovery),
     ...ifDefined('maxClockJump', maxClockJump),
   };
-  return { ...scenario, summary: scenario.name, generate: GENERATED, ...durations };
+  return { ...scenario, summary: scenario.name, generate: [ALL], ...durations };
+}
+
+/** Whether a scenario leaves a part of its runs to the seed. */
+export function generates({ generate = [] }: SystemScenario, part: (typeof GENERATED)[number]): boolean {
+  return generate.includes(ALL) || generate.includes(part);
 }
 
 /** Returns a scenario's values for the system's own settings. */
@@ -295,14 +301,16 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
   const chaos = drawn('duration', scenario.duration) || SCENARIO_DEFAULTS.duration;
   const objectives = objectivesIn(scenario, system);
   const isGenerated = generate.length > 0 || system.settings !== undefined;
-  // Ignore the calibration, so that a file keeps its plan when the service gets faster or slower.
-  const generator = system.service?.uncalibrated ?? system;
+  const generatesAll = generate.includes(ALL);
+  const generator = generatesAll ? system : (system.forFiles ?? system);
   const generated = isGenerated ? generator.generate(seed, chaos, statedIn(scenario, system)) : null;
   const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
-    generated !== null && generate.includes(part) ? of(generated) : null;
+    generated !== null && generates(scenario, part) ? of(generated) : null;
+  const whole = generatesAll ? generated : null;
   return {
     seed,
     profile: {
+      ...timingOf(whole?.profile ?? {}),
       ...timingOf(scenario),
       ...ifDefined('diskModel', diskModelOf(scenario, system)),
       network: {
@@ -333,11 +341,12 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
       ),
     },
     span: {
-      chaos: chaos + extraDurationOf(scenario, system),
+      chaos: (whole?.span.chaos ?? chaos) + extraDurationOf(scenario, system),
       recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
       ...ifDefined('maxRecovery', scenario.maxRecovery),
       ...ifDefined('maxClockJump', scenario.maxClockJump),
     },
+    ...ifDefined('calibration', whole?.calibration),
     ...(scenario.steps !== undefined && { order: scenario.steps }),
     ...(generated?.settings !== undefined && { settings: generated.settings }),
     ...(objectives !== undefined && { objectives }),

@@ -60,11 +60,16 @@ export function recoveryNeededBy(properties: readonly PropertyWithWorkload[]): M
   return Math.max(0, ...properties.map(({ recovery = 0 }) => recovery));
 }
 
+/** Whether the workloads of a seed have fast clients. */
+export function isIntenseSeed(seed: number | string): boolean {
+  return streams(seed).stream('generate/intensity').chance(INTENSE_SHARE);
+}
+
 /** Returns the input with the requests of the properties' workloads added to its plan. */
 export function withWorkloads(
   input: SystemInput,
   properties: readonly PropertyWithWorkload[],
-  run: Pick<WorkloadRun, 'nodes' | 'habits'>,
+  run: Pick<WorkloadRun, 'nodes' | 'habits' | 'isIntense'>,
 ): SystemInput {
   const all = properties.flatMap(({ workload }) => workload ?? []);
   const needsQuiet = recoveryNeededBy(properties) > 0;
@@ -74,11 +79,10 @@ export function withWorkloads(
     .filter(({ key }, at) => all.findIndex((other) => other.key === key) === at)
     .toSorted((a, b) => Number(a.repeats ?? false) - Number(b.repeats ?? false));
   const random = streams(input.seed);
-  const isIntense = random.stream('generate/intensity').chance(INTENSE_SHARE);
   let planned = input.plan.requests.filter(({ at }) => !needsQuiet || at < chaos);
   for (const workload of workloads) {
     const stream = random.stream(`generate/workload/${workload.key}`);
-    planned = [...planned, ...workload.requests(stream, { ...run, chaos, planned, isIntense })];
+    planned = [...planned, ...workload.requests(stream, { ...run, chaos, planned })];
   }
   const profile = workloads.length === 0 ? input.profile : { ...input.profile, maxOpenCalls: MAX_OPEN_CALLS };
   return { ...input, profile, plan: { ...input.plan, requests: planned.toSorted((a, b) => a.at - b.at) } };

@@ -14,7 +14,7 @@ import {
 import { differingDefaults, settingsOf, smallerSettings } from '../input/settings.ts';
 import type { Settings, StatedSettings } from '../input/settings.ts';
 import type { SystemInput } from '../input/system-input.ts';
-import { recoveryNeededBy, withWorkloads } from '../input/workload.ts';
+import { isIntenseSeed, recoveryNeededBy, withWorkloads } from '../input/workload.ts';
 import { deliveryOfRequests } from '../invariants/delivery.ts';
 import { completionOfDeployment } from '../invariants/deployment-steps.ts';
 import { withKnownHooks } from '../invariants/known-hooks.ts';
@@ -54,6 +54,9 @@ import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service
 const MAX_RECOVERY = 60 * MINUTE;
 /** How far such a wait may then move the clocks ahead. */
 const MAX_CLOCK_JUMP = 24 * HOUR;
+
+/** A scenario file keeps its plan when its service gets faster or slower, and when Lockstep gains default faults. */
+const FOR_FILE = { calibration: null, isForFile: true };
 
 /**
  * Defines a system: nodes, workload, faults and properties. Export it by default to run it with
@@ -98,10 +101,10 @@ export function defineSystem(
   let onBuild: ((nodes: ConfiguredSystem['specs']) => void) | null = null;
   let currentCalibration: Calibration | null = null;
   // Generates a seed's input in stages, each of which takes the result of the one before. A null
-  // `calibration` skips `asService` and the stages of the startup. `length` is that of the chaos phase, in
-  // microseconds.
+  // `calibration` skips `asService` and the stages of the startup. `isForFile` leaves out the defaults that
+  // would change the plans of stored scenario files. `length` is that of the chaos phase, in microseconds.
   const draw = (
-    calibration: Calibration | null,
+    { calibration, isForFile }: { readonly calibration: Calibration | null; readonly isForFile: boolean },
     seed: number | string,
     length = chaos,
     stated: StatedSettings = {},
@@ -136,8 +139,15 @@ export function defineSystem(
       system,
       faults,
     );
-    const withRequests = withWorkloads(deployed, properties, { nodes: system.nodes, habits: known });
+    const withRequests = withWorkloads(deployed, properties, {
+      nodes: system.nodes,
+      habits: known,
+      isIntense: !isForFile && isIntenseSeed(seed),
+    });
     const { servers, databases } = system;
+    const restartsAll = isForFile
+      ? namesFault(definition.faults, 'restartAll')
+      : hasRestartsOfAll(definition.faults);
     const ofService = {
       servers,
       databases,
@@ -145,7 +155,7 @@ export function defineSystem(
       general: faults,
       connecting: known.connecting ?? [],
       outageTargets: hasPowerOutages(definition.faults) ? [...known.syncing, ...(known.changing ?? [])] : [],
-      instances: hasRestartsOfAll(definition.faults) ? system.instances : [],
+      instances: restartsAll ? system.instances : [],
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };
@@ -166,7 +176,10 @@ export function defineSystem(
     };
   };
   const generate: DefinedSystem['generate'] = (...given) =>
-    own.applyGenerator(draw(currentCalibration, ...given));
+    own.applyGenerator(draw({ calibration: currentCalibration, isForFile: false }, ...given));
+  const forFiles: Pick<DefinedSystem, 'generate'> = {
+    generate: (...given) => own.applyGenerator(draw(FOR_FILE, ...given)),
+  };
   const sampleRequests = PROBE_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
   const ofRequests =
     sampleRequests.length > 0
@@ -235,11 +248,11 @@ export function defineSystem(
     ...(isService && {
       service: {
         sample: () =>
-          own.applyGenerator({ ...draw(null, 'calibration', MINUTE), profile: SLOWEST_DATA_CENTER }),
+          own.applyGenerator({ ...draw(FOR_FILE, 'calibration', MINUTE), profile: SLOWEST_DATA_CENTER }),
         calibrate: (calibration) => {
           currentCalibration = calibration;
         },
-        uncalibrated: { generate: (...given) => own.applyGenerator(draw(null, ...given)) },
+        uncalibrated: forFiles,
       },
     }),
     ...(definition.settings !== undefined && {
@@ -264,6 +277,7 @@ export function defineSystem(
       observe: (input) => findingsObserver((view) => definition.findings?.(view, input.settings ?? {})),
     }),
     generate,
+    forFiles,
     *simplify(input) {
       yield* own.simpler(input);
       for (const values of smallerSettings(settings, input.settings ?? {}))

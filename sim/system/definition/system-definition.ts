@@ -183,6 +183,8 @@ export interface DefinedSystem {
   readonly diskModel?: DiskModel;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramProfile): void;
+  /** The generator for scenario files, whose plans depend on neither the system's speed nor the release. Default: the system's own. */
+  readonly forFiles?: Pick<DefinedSystem, 'generate'>;
   /** Present for a service: a system with a database or an HTTP client. */
   readonly service?: {
     /**
