@@ -132,6 +132,15 @@ it('warns of a query that has never succeeded', () => {
   ]);
 });
 
+it('warns of a query that has succeeded only on another database', () => {
+  const world = new MockWorld(uncheckedInvariants());
+  recordQuery(world.start(ANN).running, 'the state', 'select 1', null);
+  recordQuery(world.start(DB).running, 'the state', 'select 1', 'there is no table');
+  expect(world.end().warnings()).toEqual([
+    'the query for the state of db never succeeded: there is no table',
+  ]);
+});
+
 it('quotes what the server has logged during a request with a 5xx response', () => {
   const response = { method: 'GET', url: 'http://db:80/a', status: 500 };
   const world = new MockWorld(serverErrors()).exchange(ANN, {}, null).exchange(ANN, {}, { status: 499 });

@@ -16,6 +16,7 @@ function member(watched: object) {
   const kernel = { now: 0, nodes: [], note: (note: unknown) => notes.push(note) };
   const files = { disk: { trace: (action: () => unknown) => actions.push(action()) } };
   const protocol = new MongoMemberProtocol({ kernel, files }, new AdminClient(server), {
+    members: ['db'],
     database: 'shop',
     invariants: {},
     ...watched,

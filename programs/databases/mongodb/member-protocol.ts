@@ -13,6 +13,8 @@ import type { MongodbQuery } from './query.ts';
 
 /** The queries that properties run after each write. */
 export interface WatchedCollections {
+  /** The members of the replica set. */
+  readonly members: readonly string[];
   readonly database: string | undefined;
   readonly state: MongodbQuery | undefined;
   readonly invariants: Readonly<Record<string, MongodbQuery>>;
@@ -81,7 +83,7 @@ export class MongoMemberProtocol implements ServerProtocol {
     if (!this.isStale || this.admin.leadOver(clockOf(this.program)) >= QUERY_TIMEOUT) return;
     this.isStale = false;
     this.retryAt = Infinity;
-    const { state, invariants } = this.watched;
+    const { members, state, invariants } = this.watched;
     const documents = state === undefined ? undefined : await this.select(state, 'all');
     if (Array.isArray(documents)) this.state = documents;
     if (documents !== undefined)
@@ -90,11 +92,18 @@ export class MongoMemberProtocol implements ServerProtocol {
         'the state',
         state,
         Array.isArray(documents) ? null : (documents?.message ?? NO_PRIMARY),
+        members,
       );
     for (const [description, query] of Object.entries(invariants)) {
       const found = await this.select(query, MAX_SHOWN_ROWS);
       // The notes report every other failure of an invariant's query.
-      recordQuery(this.program, `the invariant '${description}'`, query, found === null ? NO_PRIMARY : null);
+      recordQuery(
+        this.program,
+        `the invariant '${description}'`,
+        query,
+        found === null ? NO_PRIMARY : null,
+        members,
+      );
       const isMissing = Array.isArray(found) && found.length === 0 && !(await this.exists(query.collection));
       const result = isMissing
         ? { cause: 'missing' as const, message: `there is no collection ${query.collection}` }

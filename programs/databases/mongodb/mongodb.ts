@@ -117,7 +117,12 @@ export function mongodb(options: MongodbOptions = {}): ProgramProcess {
             program.kernel.after(attempt * STEP_UP.micros, () => enqueue(() => stepUp(admin)));
         }
         if (others.length === 0) program.admin = dataAccess(server, enqueue);
-        return new MongoMemberProtocol(program, admin, { database, state, invariants });
+        return new MongoMemberProtocol(program, admin, {
+          members: membersFor(program),
+          database,
+          state,
+          invariants,
+        });
       },
     });
     nodes = loaded;

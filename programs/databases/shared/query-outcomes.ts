@@ -1,6 +1,6 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
 
-/** A query of a database's `state` or `invariants` that has not succeeded on any node. */
+/** A query of a database's `state` or `invariants` that has never succeeded. */
 export interface FailingQuery {
   /** What the query is for, such as `the state`. */
   readonly purpose: string;
@@ -11,16 +11,17 @@ export interface FailingQuery {
 /** The last failure of each query, or null once it has succeeded, by the node list of its world. */
 const worlds = new WeakMap<readonly string[], Map<string, FailingQuery | null>>();
 
-/** Records the outcome of a query. The members of a cluster share it, because only their primary has to run it. */
+/** Records the outcome of a query. The `members` of a cluster share it, because only their primary has to run it. */
 export function recordQuery(
   { kernel, name }: RunningProgram,
   purpose: string,
   query: unknown,
   problem: string | null,
+  members: readonly string[] = [name],
 ): void {
   const outcomes = worlds.get(kernel.nodes) ?? new Map<string, FailingQuery | null>();
   worlds.set(kernel.nodes, outcomes);
-  const key = JSON.stringify([purpose, query]);
+  const key = JSON.stringify([members, purpose, query]);
   if (outcomes.get(key) !== null)
     outcomes.set(key, problem === null ? null : { purpose, node: name, problem });
 }
