@@ -220,8 +220,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     if (lastJump !== null && !lastJump.checked.includes(property)) {
       if (BUILT_IN.some(({ id }) => id === property))
         this.recordViolation(lastJump.stall.property, lastJump.stall.violation);
-      else if (this.tallyOf(property).info.kind === 'eventually')
-        this.tallyOf(property).undecided ??= `after the clocks were moved ahead, ${found.seen}`;
+      else this.tallyOf(property).undecided ??= `after the clocks were moved ahead, ${found.seen}`;
       return;
     }
     const tally = this.tallyOf(property);

@@ -8,7 +8,6 @@ import type { Moment } from './loss-window.ts';
 import {
   Interruptions,
   formatOperationRequest,
-  contentOf,
   eventsOf,
   formatOperation,
   hangs,
@@ -16,6 +15,7 @@ import {
   isAcknowledged,
   timeoutHint,
   trackOperations,
+  wordsOf,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
@@ -37,7 +37,7 @@ export interface ConfirmedIsKeptOptions extends QuietOptions {
   readonly inOrder?: boolean;
   /**
    * The promise of a store that syncs or saves periodically: a crash may take the writes that were acknowledged within
-   * this time before it. Time in a pause, a disk fault or a sync does not count. Default: none.
+   * this time before it. Time in which the crashed node had a pause, a disk fault or a sync does not count. Default: none.
    */
   readonly mayLose?: Duration;
 }
@@ -130,7 +130,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       const checkKey = (
         reading: Operation,
         all: readonly Write[],
-        mayHaveExpired: boolean,
+        earlier: Outstanding | undefined,
       ): ViolationDetail | null => {
         const acknowledgedWrites = all.filter(
           (each): each is Acknowledged =>
@@ -140,8 +140,8 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           ({ operation, acknowledged }) => window.excuseOf({ ...operation, acknowledged }) === null,
         );
         const isRead = wasRead(reading);
-        const tokens = new Set(isRead ? contentOf(reading).split(/[^\w-]+/) : []);
-        const found = all.filter(({ value }) => tokens.has(value));
+        const words = wordsOf(reading);
+        const found = isRead ? all.filter(({ value }) => words.has(value)) : [];
         /** Returns the write among some that the read contradicts, if any. */
         const lostAmong = (some: readonly Acknowledged[]): Acknowledged | undefined => {
           const replacing = ({ operation }: Write): Acknowledged | undefined =>
@@ -150,7 +150,16 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           return (found[0] && replacing(found[0])) ?? some.at(-1);
         };
         if (required.length > 0) report.exercise(CONFIRMED_IS_KEPT);
-        if (mayHaveExpired && isRead && found.length === 0) return null;
+        // A value that was not missing before a jump of the clocks may have expired through it.
+        if (wait.hasJumped && earlier?.needsExpiry !== true && isRead && found.length === 0) {
+          const wasNeverRead = earlier !== undefined && required.length > 0;
+          if (wasNeverRead)
+            report.undecided?.(
+              CONFIRMED_IS_KEPT,
+              `after the clocks were moved ahead, ${formatOperation(reading)}`,
+            );
+          return null;
+        }
         const lost = lostAmong(required);
         if (lost === undefined) {
           const tolerated = isRead ? lostAmong(acknowledgedWrites) : undefined;
@@ -183,9 +192,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         const keys = key === undefined || !write.has('key') ? [...writes.values()] : [writes.get(key) ?? []];
         const name = `${reading.node} ${key}`;
         const earlier = failed.get(name);
-        // A value that could not be read before a jump of the clocks may have expired through it.
-        const mayHaveExpired = wait.hasJumped && earlier?.needsExpiry !== true;
-        const [violation] = keys.flatMap((all) => checkKey(reading, all, mayHaveExpired) ?? []);
+        const [violation] = keys.flatMap((all) => checkKey(reading, all, earlier) ?? []);
         if (violation === undefined) {
           // Another property may have repeated the write since, which does not bring the lost one back.
           const isRewritten =

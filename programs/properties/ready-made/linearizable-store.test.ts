@@ -7,8 +7,8 @@ import { MockWorld } from '../testing/mock-world.ts';
 import { linearizableStore } from './linearizable-store.ts';
 
 const store = linearizableStore({ write: 'set', read: 'get' });
-const set = (value: string) => ({ call: 'set', with: ['key1', value] });
-const GET = { call: 'get', with: ['key1'] };
+const set = (value: string) => ({ call: 'set', with: ['key1001', value] });
+const GET = { call: 'get', with: ['key1001'] };
 
 /** A world in which `value1` has been acknowledged, and the write of `value2` has got this response. */
 const afterWrites = (response: unknown = { result: true }): MockWorld =>
@@ -18,18 +18,19 @@ it('is violated by a stale read, and cites the write that it misses', () => {
   expect(afterWrites().exchange(BOB, GET, { result: 'value1' }).violation).toMatchObject({
     node: BOB,
     others: [ANN],
-    expected: 'nothing older than set("key1", "value2")',
-    seen: 'get("key1") returns "value1"',
+    expected: 'nothing older than set("key1001", "value2")',
+    seen: 'get("key1001") returns "value1"',
   });
 });
 
 it.each([
   [{ status: 200, body: { item: 'value2' } }, 'holds'],
+  [{ status: 200, body: 'OK\nvalue2' }, 'holds'],
   [{ status: 404 }, 'is violated'],
   [{ result: null }, 'is violated'],
   [{ status: 421, body: 'not the leader' }, 'is not exercised'],
   [{ error: 'ECONNREFUSED' }, 'is not exercised'],
-  [{ result: 'value9' }, 'is not exercised'],
+  [{ result: 'value9' }, 'is violated'],
 ])('with the response %j to a read, it %s', (response, verdict) => {
   const { violation, exercised } = afterWrites().exchange(BOB, GET, response);
 
@@ -42,7 +43,7 @@ it('lets a failed write take effect late, but not be undone', () => {
 
   expect(world.violation).toBeNull();
   expect(world.exchange(BOB, GET, { result: 'value1' }).violation?.expected).toBe(
-    'nothing older than get("key1") returns "value2"',
+    'nothing older than get("key1001") returns "value2"',
   );
 });
 
@@ -56,6 +57,12 @@ it('accepts the value of a write that its client has abandoned', () => {
   const world = afterWrites({ error: ABANDONED });
 
   expect(world.exchange(BOB, GET, { result: 'value2' }).violation).toBeNull();
+});
+
+it.each(['two words', 'value9'])("accepts %j under a key that is not its workload's", (result) => {
+  const world = new MockWorld(store).exchange(ANN, { call: 'set', with: ['key1', 'value1'] });
+
+  expect(world.exchange(BOB, { call: 'get', with: ['key1'] }, { result }).violation).toBeNull();
 });
 
 it('is undecided if a response has several values', () => {

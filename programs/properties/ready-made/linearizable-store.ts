@@ -7,13 +7,13 @@ import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { responseKind } from '../responses.ts';
 import {
   Interruptions,
-  contentOf,
   eventsOf,
   formatOperation,
   formatOperationRequest,
   hasResponse,
   isAcknowledged,
   trackOperations,
+  wordsOf,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
@@ -40,6 +40,15 @@ const MAX_REQUESTS = 800;
 /** The keys of other workloads begin at 1. */
 const FIRST_KEY = 1001;
 
+/** The most keys of a run. */
+const MAX_KEYS = 4;
+
+/** The keys that only this property's workload writes. */
+const OWN_KEYS = new Set(Array.from({ length: MAX_KEYS }, (_, offset) => `key${FIRST_KEY + offset}`));
+
+/** The form of the values that ready-made workloads write. */
+const VALUE = /^value\d+-*$/;
+
 /** The most operations that a violation cites. */
 const MAX_EVIDENCE = 3;
 
@@ -48,7 +57,8 @@ const NOT_FOUND = 404;
 /**
  * Linearizability: every read returns the latest write, as if there were a single copy of the data. A write that fails or
  * gets no response may take effect at any later time. A read counts if it is acknowledged or gets the status 404. Assumes
- * a store without expiry that is empty at first, and responses that contain at most one value.
+ * a store without expiry that is empty at first, and responses that contain at most one value. Without `{key}`, only
+ * ready-made workloads may write.
  *
  * ```ts
  * properties: [linearizableStore({ write: 'set', read: 'get' })],
@@ -106,14 +116,16 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           ],
         };
       };
-      const onRead = (reading: Operation, id: number): void => {
+      const onRead = (reading: Operation, id: number, key: string): void => {
         const isAnswered =
           isAcknowledged(reading) || (reading.response as HttpResponse | null)?.status === NOT_FOUND;
-        const values = isAnswered ? [...new Set(contentOf(reading).match(/\bvalue\d+-*/g))] : [];
+        const values = isAnswered ? [...wordsOf(reading)].filter((word) => VALUE.test(word)) : [];
         if (values.length > 1) report.undecided?.(ID, 'the response to a read has several values');
         // Another workload may have written the value with a request of its own.
-        if (!isAnswered || values.length > 1 || values.some((value) => !written.has(value)))
-          return void watch.fail(id);
+        const isForeign = values.some((value) => !written.has(value)) && !OWN_KEYS.has(key);
+        // The system's own requests may have written a value of another form.
+        const isOpaque = values.length === 0 && key !== '' && !OWN_KEYS.has(key);
+        if (!isAnswered || values.length > 1 || isForeign || isOpaque) return void watch.fail(id);
         if (values.length > 0) report.exercise(ID);
         if (watch.ok(id, values[0] ?? null) === 'not-linearizable') report.violate(ID, violationBy(reading));
       };
@@ -129,7 +141,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
             value === undefined ? { kind: 'get', key } : { kind: 'put', key, value },
           );
           operations.set(id, operation);
-          if (value === undefined) return () => onRead(operation, id);
+          if (value === undefined) return () => onRead(operation, id, key);
           written.add(value);
           return () => {
             if (responseKind(operation.response) === NOT_MADE) watch.fail(id);
@@ -157,7 +169,7 @@ function steadyWorkload(
       const [writers, readers] = [write.targetNodes(run, at), read.targetNodes(run, at)];
       const [gap, keys, writeChance] = [
         random.pick(MEAN_GAPS),
-        random.pick([1, 2, 4]),
+        random.pick([1, 2, MAX_KEYS]),
         random.pick([0.2, 0.5]),
       ];
       const requests: TimedRequest[] = [];

@@ -7,7 +7,7 @@ import type { ConfirmedIsKeptOptions } from './confirmed-is-kept.ts';
 
 const LOST = { kind: 'lost', fileSystems: ['ext4'] };
 const SYNC = [{ kind: 'fsync' }, { kind: 'fsync-done' }];
-const PAUSE = { kind: 'pause', node: 'other' };
+const PAUSE = { kind: 'pause', node: 'ann' };
 
 type History = (world: MockWorld) => unknown;
 
@@ -104,6 +104,11 @@ describe('a store that syncs', () => {
       'a power loss during a pause',
       (world) => powerLossAt(5)(world.at(0.5).emit('onFault', PAUSE, false)),
       true,
+    ],
+    [
+      'a power loss during the pause of another node',
+      (world) => powerLossAt(5)(world.at(0.5).emit('onFault', { ...PAUSE, node: 'bob' }, false)),
+      false,
     ],
     [
       'a power loss long after a pause',

@@ -17,13 +17,21 @@ const DISK_FAULTS: ReadonlySet<Fault['kind']> = new Set(['diskSlow', 'diskFull',
 
 const KILL_HINT = "faults: ['kill']";
 
+/** The time for which a node has been unable to save its data. */
+interface Stalls {
+  /** The time in pauses, during which the kernel writes nothing back. */
+  readonly paused: Micros;
+  /** The time in which no new sync could complete. It includes the pauses. */
+  readonly blocked: Micros;
+}
+
+const NO_STALLS: Stalls = { paused: 0, blocked: 0 };
+
 /** A moment of a run. */
 export interface Moment {
   readonly now: Micros;
-  /** The time without pauses, during which the kernel writes nothing back. */
-  readonly awake: Micros;
-  /** The time without all periods in which no new sync could complete. */
-  readonly running: Micros;
+  /** The stalls so far, by the name of the node. */
+  readonly stalls: ReadonlyMap<string, Stalls>;
   /** The event in which the last completed sync began, or -1. */
   readonly syncedFrom: number;
 }
@@ -37,6 +45,7 @@ export interface AcknowledgedWrite {
 /** The end of a program, or a power loss that has taken changes of files. */
 interface Interruption extends Moment {
   readonly kind: 'exit' | 'power loss';
+  readonly node: string;
   readonly event: number;
   /** The age up to which it may take an acknowledged write, or null if it may take none. */
   readonly window: Micros | null;
@@ -60,12 +69,13 @@ export class LossWindow implements Monitor<ProcessTypes> {
   private readonly interruptions: Interruption[] = [];
   private readonly stoppedAt = new Map<NodeIndex, Moment>();
   private readonly paused = new Set<string>();
-  private readonly diskFaults = new Set<Fault>();
+  /** The disk faults in progress, with their nodes. */
+  private readonly diskFaults = new Map<Fault, string>();
   /** The number of each node's syncs that are in progress. */
   private readonly syncing = new Map<NodeIndex, number>();
   /** The event in which each node has begun its latest sync. */
   private readonly syncBegan = new Map<NodeIndex, number>();
-  private last: Moment = { now: 0, awake: 0, running: 0, syncedFrom: -1 };
+  private last: Moment = { now: 0, stalls: new Map(), syncedFrom: -1 };
   private hasSynced = false;
   /** False once a power loss shows that the run names no disk model. Its stored verdict and texts must not change. */
   private hasDiskModel = true;
@@ -77,18 +87,26 @@ export class LossWindow implements Monitor<ProcessTypes> {
 
   /** The current moment. Every change of `paused`, `diskFaults` or `syncing` is preceded by a call. */
   mark(): Moment {
-    const { now } = this.view;
-    const awake = this.paused.size > 0 ? 0 : now - this.last.now;
-    const running = this.diskFaults.size + this.syncing.size > 0 ? 0 : awake;
-    const { last } = this;
-    return (this.last = { ...last, now, awake: last.awake + awake, running: last.running + running });
+    const { view, last } = this;
+    const elapsed = view.now - last.now;
+    const syncing = Array.from(this.syncing.keys(), (node) => view.name(node));
+    const stalls = new Map(last.stalls);
+    for (const node of new Set([...this.paused, ...this.diskFaults.values(), ...syncing])) {
+      const { paused, blocked } = stalls.get(node) ?? NO_STALLS;
+      stalls.set(node, {
+        paused: paused + (this.paused.has(node) ? elapsed : 0),
+        blocked: blocked + elapsed,
+      });
+    }
+    return (this.last = { ...last, now: view.now, stalls });
   }
 
   onFault(fault: Fault, ended: boolean): void {
     this.mark();
     // A longer pause replaces an earlier one, whose end is not reported.
     if (fault.kind === 'pause') this.paused[ended ? 'delete' : 'add'](fault.node);
-    if (DISK_FAULTS.has(fault.kind)) this.diskFaults[ended ? 'delete' : 'add'](fault);
+    if (ended) this.diskFaults.delete(fault);
+    else if (DISK_FAULTS.has(fault.kind) && 'node' in fault) this.diskFaults.set(fault, fault.node);
   }
 
   onStop(node: NodeIndex): void {
@@ -114,11 +132,12 @@ export class LossWindow implements Monitor<ProcessTypes> {
 
   /** Describes why a write may be lost, as in `400 ms before a power loss`, with that age. Null if it must be kept. */
   excuseOf(write: AcknowledgedWrite): { readonly age: Micros; readonly when: string } | null {
-    const clock = this.stated === null ? 'awake' : 'running';
-    const excusing = this.after(write).filter(
-      (each) =>
-        each.window !== null && each[clock] - write.acknowledged[clock] <= each.window * (1 + TOLERANCE),
-    );
+    const stall = this.stated === null ? 'paused' : 'blocked';
+    const excusing = this.after(write).filter((each) => {
+      const workingTime = ({ now, stalls }: Moment): Micros => now - (stalls.get(each.node)?.[stall] ?? 0);
+      const age = workingTime(each) - workingTime(write.acknowledged);
+      return each.window !== null && age <= each.window * (1 + TOLERANCE);
+    });
     const found = excusing.find(({ kind }) => kind === 'power loss') ?? excusing[0];
     return found === undefined ? null : { age: ageAt(found, write), when: formatAge(found, write) };
   }
@@ -169,7 +188,13 @@ export class LossWindow implements Monitor<ProcessTypes> {
   private interrupt(node: NodeIndex): Moment {
     const moment = this.mark();
     this.syncing.delete(node);
-    this.interruptions.push({ ...moment, kind: 'exit', event: this.view.events, window: this.stated });
+    this.interruptions.push({
+      ...moment,
+      kind: 'exit',
+      node: this.view.name(node),
+      event: this.view.events,
+      window: this.stated,
+    });
     return moment;
   }
 
@@ -179,7 +204,13 @@ export class LossWindow implements Monitor<ProcessTypes> {
     const unsynced = this.hasDiskModel ? WRITTEN_BACK : Infinity;
     const window = this.stated ?? (this.hasSynced ? null : unsynced);
     const moment = this.stoppedAt.get(node) ?? this.mark();
-    this.interruptions.push({ ...moment, kind: 'power loss', event: this.view.events, window });
+    this.interruptions.push({
+      ...moment,
+      kind: 'power loss',
+      node: this.view.name(node),
+      event: this.view.events,
+      window,
+    });
   }
 }
 

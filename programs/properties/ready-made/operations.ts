@@ -131,6 +131,11 @@ export function contentOf(operation: Operation): string {
   return JSON.stringify(body ?? result) ?? 'nothing';
 }
 
+/** Returns the words in a response's body or function result. An escape such as `\n` is no part of a word. */
+export function wordsOf(operation: Operation): ReadonlySet<string> {
+  return new Set(contentOf(operation).split(/(?:\\(?:u[\da-f]{4}|.)|[^\w-])+/));
+}
+
 /** Formats an operation with its outcome: `get("key1") returns "value2"`. */
 export function formatOperation(operation: Operation): string {
   const { status, error } = outcomeOf(operation);

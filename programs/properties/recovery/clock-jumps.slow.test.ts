@@ -87,24 +87,26 @@ describe('a deadline in data', () => {
 });
 
 describe('what a jump of the clocks causes', () => {
-  it('is no loss, if it is an expired value', async () => {
+  it('leaves durability undecided, if it is an expired value', async () => {
     const store = `const data = {};
       export const set = (key, value) => void (data[key] = value);
       export function get(key) { if (isBlocked()) throw new Error('locked'); return age() < 5 ? data[key] : null; }`;
     const properties = [confirmedIsKept({ write: 'set', read: 'get' })];
-    const { violation, warnings } = await runOf({ nodes: { app: blockedFor(10, store) }, properties });
-    expect(violation).toBeNull();
-    expect(warnings.join()).toContain('confirmed-is-kept held only after all clocks were moved ahead');
+    const run = await runOf({ nodes: { app: blockedFor(10, store) }, properties });
+    expect(run.violation).toBeNull();
+    expect(run.properties.find(({ id }) => id === 'confirmed-is-kept')?.undecided).toMatch(
+      /^after the clocks were moved ahead, get\(.* returns null/,
+    );
   });
 
-  it('violates no invariant', async () => {
+  it('leaves an invariant undecided', async () => {
     const young = always<{ isOld: boolean }>(
       'nothing expires',
       (world) => world.state('app')?.isOld !== true,
     );
-    expect(
-      (await runOf({ nodes: { app: blockedFor(10) }, properties: [...asks, young] })).violation,
-    ).toBeNull();
+    const run = await runOf({ nodes: { app: blockedFor(10) }, properties: [...asks, young] });
+    expect(run.violation).toBeNull();
+    expect(run.properties.find(({ id }) => id === 'nothing-expires')?.undecided).toContain('moved ahead');
   });
 
   it('is reported as the stall, if it is a crash', async () => {
