@@ -23,6 +23,8 @@ interface Item {
   readonly step: ChainStep;
   /** What the plan asks for, without the outcome. */
   readonly label: string;
+  /** The item's response, or the messages that it has dropped. */
+  readonly outcome: string | undefined;
   /** The kind of a fault, or `request`. */
   readonly kind: string;
   readonly nodes: readonly string[];
@@ -60,7 +62,7 @@ export function withPlan(
     const words = [fired?.words ?? base.words, outcome ?? []].flat().join('; ');
     const nodes = fault === undefined ? [node ?? []].flat() : nodesOfFault(fault);
     const kind = fault === undefined ? 'request' : faultKey(fault);
-    return { step: { ...base, ...fired, words, planned: label }, label, kind, nodes, own };
+    return { step: { ...base, ...fired, words, planned: label }, label, outcome, kind, nodes, own };
   });
   const single = items.filter(({ own }) => own && (own.node !== null || own.isEvidence)).slice(-UNGROUPED);
   const groups = grouped(
@@ -128,7 +130,8 @@ function stepOfGroup(group: Group): ChainStep {
   const isEqual = group.every(({ step, label }) => label === first.label && step.node === node);
   const nodes = [...new Set(group.flatMap((item) => item.nodes))].join(', ');
   const planned = `${group.length} × ${isEqual ? first.label : `${first.kind}${nodes && ` at ${nodes}`}`}`;
-  const words = `${planned}; the last at ${moment(group.at(-1)?.step.at ?? at)}`;
+  const last = group.at(-1) ?? first;
+  const words = [`${planned}; the last at ${moment(last.step.at)}`, last.outcome ?? []].flat().join(' ');
   return {
     n,
     at,

@@ -7,21 +7,24 @@ import type { ResourceUse } from './trace-fields.ts';
 /** The maximum number of changes of resources that are candidates for a chain. */
 const MAX_HISTORY = 12;
 
-/** Matches a name in a sentence: a quoted word, a word with a digit, a path, or a noun with its number. */
+/** Matches a name in a sentence: a short quoted text, a word with a digit, a path, or a noun with its number. */
 const NAME =
-  /(?<=["'])[\w./:-]{3,}(?=["'])|\b[a-z][\w:-]*\d[\w:-]*|(?<!\S)\/[\w./-]*\w|\b[a-z]{3,} \d+\b(?![.,:]\d)/gi;
+  /(?<!\w)(["'])([\p{L}\d_./:@ -]{3,40})\1|\b[a-z][\w:-]*\d[\w:-]*|(?<!\S)\/[\w./-]*\w|\b[a-z]{3,} \d+\b(?![.,:]\d)/giu;
 
 /**
  * Returns a pattern for each thing that a violation names, such as `job-7`, `"orders"` or `letter 99`, apart from the
  * nodes. The last one also matches `letter:99` and `{"letter":99}`.
  */
 export function namesIn({ message, expected, seen }: Violation, nodes: readonly string[]): readonly RegExp[] {
-  const names = Array.from(`${seen}; ${expected}; ${message}`.matchAll(NAME), ([name]) =>
-    name.replace(/\W+$/, ''),
+  const names = Array.from(`${seen}; ${expected}; ${message}`.matchAll(NAME), ([name, , quoted]) =>
+    (quoted ?? name).replace(/[^\p{L}\w]+$/u, ''),
   );
   return [...new Set(names)]
     .filter((name) => name !== '' && !nodes.includes(name))
-    .map((name) => new RegExp(`(?<!\\w)${name.replaceAll('.', '\\.').replace(' ', 's?\\W+')}(?!\\w)`, 'i'));
+    .map(
+      (name) =>
+        new RegExp(`(?<!\\w)${name.replaceAll('.', '\\.').replace(/ (?=\d+$)/, 's?\\W+')}(?!\\w)`, 'i'),
+    );
 }
 
 /**

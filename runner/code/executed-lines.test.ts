@@ -69,3 +69,20 @@ it('leaves out the reads of a step that behaves differently when they are watche
     state.peers === STATE.peers && out.save(1);
   expect(linesOf(onStep)).toEqual(['onStep saves: effect']);
 });
+
+it('tells the reads of two functions apart, although their steps share the known readers', () => {
+  const readers = new Map();
+  const sourceOf = (frame: string) => ({ file: functionOf(frame) ?? '', line: 1 });
+  const readerOf = (repeat: TakenStep['repeat']) =>
+    executedLines(
+      { node: 'a', timers: [], state: STATE, input: null, repeat },
+      undefined,
+      sourceOf,
+      readers,
+    )[0]?.file;
+  const onVote = (state: typeof STATE) => state.term;
+  const onAppend = (state: typeof STATE) => state.term;
+
+  expect(readerOf(onVote)).toContain('onVote');
+  expect(readerOf(onAppend)).toContain('onAppend');
+});

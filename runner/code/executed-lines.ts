@@ -119,7 +119,10 @@ function callersOf(callee: (...args: never[]) => unknown, limit: number): readon
 
 /** Identifies the callers of a function without formatting a stack trace, which is most of a stack trace's cost. */
 function positionOfCallers(callee: (...args: never[]) => unknown, limit: number): string {
-  const { prepareStackTrace, stackTraceLimit } = Error;
+  const usual = {
+    prepareStackTrace: Reflect.get(Error, 'prepareStackTrace'),
+    stackTraceLimit: Error.stackTraceLimit,
+  };
   const holder = { stack: '' };
   Error.stackTraceLimit = limit;
   Error.prepareStackTrace = (_error, sites) =>
@@ -127,7 +130,7 @@ function positionOfCallers(callee: (...args: never[]) => unknown, limit: number)
   Error.captureStackTrace(holder, callee);
   // V8 calls `prepareStackTrace` when the stack is first read.
   const position = holder.stack;
-  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  Object.assign(Error, usual);
   return position;
 }
 
