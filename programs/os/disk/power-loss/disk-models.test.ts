@@ -122,6 +122,24 @@ describe('for generated sequences', () => {
       expect(losing).toEqual([]);
     },
   );
+
+  it.each([...FILE_SYSTEMS, 'posix'] as const)(
+    '%s loses nothing once every file and folder is synced',
+    (rules) => {
+      const losing = sequences.filter(({ before, steps }, seed) => {
+        const whole = describeVolume(imageAfter({ before: `${before}; ${steps}`, steps: '' }).durable);
+        const paths = ['.', ...(whole.match(/(?<!\S)[^ =]+(?==|\/(?:\+\d+)?(?!\S))/g) ?? [])];
+        const syncs = streams(seed)
+          .stream('order')
+          .shuffle(paths)
+          .map((path) => `fsync ${path}`);
+        return outcomes(rules, { before, steps: [steps, ...syncs].join('; ') }, 4).some(
+          (found) => found !== whole,
+        );
+      });
+      expect(losing).toEqual([]);
+    },
+  );
 });
 
 describe('the note on a loss', () => {
