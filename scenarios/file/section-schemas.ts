@@ -89,7 +89,7 @@ export const clusterSchema = record('the cluster: { nodes, spares, config, … }
   optional(
     'spares',
     countRange(0, 20),
-    'Additional nodes with blank disks. They are off until a `start`, and become members after a `join`. Default 0.',
+    'Additional nodes with blank disks. They are off until a `start`, and then become members through a `join`, discovery or a bootstrap. Default 0.',
   ),
   optional(
     'preferredLeaders',
