@@ -60,6 +60,9 @@ const MAX_VALUES: Partial<Record<Option, number>> = {
   IP_TTL: 255,
 };
 
+/** The smallest sizes that Linux gives a buffer, in bytes. */
+const MIN_BUFFERS: Partial<Record<Option, number>> = { SO_RCVBUF: 2304, SO_SNDBUF: 4608 };
+
 /** Returns the value of an option, or a negated errno. */
 export function getOption(
   process: LinuxProcess,
@@ -100,8 +103,9 @@ export function setOption(
   if (!(option in socket.options)) return ERRNO.ENOPROTOOPT;
   const max = MAX_VALUES[option];
   if (max !== undefined && (value < 1 || value > max)) return ERRNO.EINVAL;
+  const minBytes = MIN_BUFFERS[option];
   // Linux doubles the size of a buffer.
-  socket.options[option as IntegerOption] = option.endsWith('BUF') ? 2 * value : value;
+  socket.options[option as IntegerOption] = minBytes === undefined ? value : Math.max(minBytes, 2 * value);
   socket.applyOptions();
   return 0;
 }
