@@ -18,7 +18,7 @@ function testResult(
     outcome: { kind: 'passed' },
     output: [],
     refused: [],
-    missing: [],
+    lacks: [],
     schedule,
     virtualMicros: 2000,
     realMs: 1,
@@ -50,13 +50,14 @@ const tested = (...tests: readonly TestResult[]): PackageResult => ({
 
 const [PASSED, NOT_RUN] = [
   testResult('TestOk', 'passed'),
-  testResult('TestGit', 'not-run', {}, { cause: 'needs git' }),
+  testResult('TestGit', 'not-run', { outcome: CHECK }, { cause: 'needs git' }),
 ];
 const ALL = tested(
   PASSED,
   testResult('TestFlaky', 'failed', { outcome: CHECK }, { failedSeeds: [3, 8] }),
   testResult('TestLeak', 'failed', { outcome: LEAK }, { failedSeeds: [1, 2, 3, 4, 5, 6], runs: 6 }),
   testResult('TestWatch', 'passed', { refused: ['the system call inotify_init1'] }),
+  testResult('TestQuery', 'passed', {}, { after: ['TestOk'] }),
   testResult('TestLong', 'skipped'),
   NOT_RUN,
 );
@@ -109,6 +110,7 @@ it('has a JUnit case for each test, with the command that replays a failure', ()
     'held',
     'failure',
     'failure',
+    'held',
     'held',
     'skipped',
     'skipped',

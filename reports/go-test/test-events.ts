@@ -12,7 +12,7 @@ export interface TestEvent {
   /** In seconds of real time. */
   readonly Elapsed?: number;
   /** Lockstep's own field, on the last event of a test. */
-  readonly Lockstep?: Pick<TestResult, 'status' | 'runs' | 'failedSeeds' | 'cause' | 'replay' | 'native'> & {
+  readonly Lockstep?: Omit<TestResult, 'name' | 'shown' | 'realMs'> & {
     readonly hash: string;
   };
 }

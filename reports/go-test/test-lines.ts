@@ -7,10 +7,13 @@ import type { PackageResult, TestResult, TestRun } from './test-results.ts';
 /** The most seeds that a failure lists, and the most tests that a cause lists. */
 const MAX_LISTED = 5;
 
-const ALWAYS_FAILS = [
-  '  A test that fails with every seed may depend on an earlier one, because each runs alone.',
-  '  With --native, it is also run alone by `go test`.',
-];
+const ALWAYS_FAILS = '  With --native, a test that fails with every seed is also run by `go test`.';
+
+const NATIVE_RESULTS = {
+  passed: 'it passes with go test',
+  failed: 'it also fails with go test',
+  'not-run': 'go test could not run it',
+} as const;
 
 const STATUSES = { failed: 'failed', passed: 'passed', skipped: 'skipped', 'not-run': 'not run' } as const;
 
@@ -32,7 +35,14 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
       ...(test.status === 'failed' ? [paint.red(failureTitle(test)), ...failureDetails(test), ''] : []),
     ]),
     ...groupedLines(tests, 'NOT RUN', (test) => test.cause, isVerbose).map((line) => paint.yellow(line)),
+    ...tests.flatMap(excusedFailure),
     ...groupedLines(tests, 'NOTE', refusalIn, isVerbose),
+    ...groupedLines(
+      tests,
+      'NOTE',
+      ({ after }) => after && `runs after ${listed(after)}, because it fails alone`,
+      isVerbose,
+    ),
     `${label}  ${importPath}  ${tests.length === 0 ? 'no tests to run' : formatCounts(tests)} (${duration(realMs)})`,
   ];
 }
@@ -52,7 +62,7 @@ export function verdictLines(packages: readonly PackageResult[], paint: Paint): 
     ...(unbuilt === 0 ? [] : [`${formatCount(unbuilt, 'package')} cannot be built`]),
   ];
   const isUnclear = tests.some((test) => failsAlways(test) && test.runs > 1 && test.native === undefined);
-  return ['', `${paint.bold(label)}  ${parts.join('; ')}`, ...(isUnclear ? ALWAYS_FAILS : [])];
+  return ['', `${paint.bold(label)}  ${parts.join('; ')}`, ...(isUnclear ? [ALWAYS_FAILS] : [])];
 }
 
 /** The first line of a failure: the test, and its failed seeds. */
@@ -63,7 +73,7 @@ export function failureTitle({ name, runs, failedSeeds }: TestResult): string {
 
 /** The indented details of a failure, which end with the command that replays it. */
 export function failureDetails(test: TestResult): readonly string[] {
-  const { shown, native, replay } = test;
+  const { shown, native, nativeOutput = [], replay } = test;
   const { outcome, refused } = shown;
   if (outcome.kind !== 'failed') return [];
   return [
@@ -71,12 +81,16 @@ export function failureDetails(test: TestResult): readonly string[] {
     ...outcome.details,
     '',
     ...(refused.length === 0 ? [] : [`note    it has used ${refused.join(', ')}, which is not simulated`]),
-    ...(native === undefined
-      ? []
-      : [`native  it ${native === 'passed' ? 'passes' : 'also fails'} with go test`]),
+    ...(native === undefined ? [] : [`native  ${NATIVE_RESULTS[native]}`]),
+    ...nativeOutput.map((line) => `          ${line}`),
     `run     ${formatRun(shown)}`,
     `replay  ${replay}`,
   ].map((line) => `    ${line}`.trimEnd());
+}
+
+/** The failure of a test that is not run. It is shown because what the test lacks need not be its cause. */
+function excusedFailure({ name, status, shown: { outcome } }: TestResult): readonly string[] {
+  return status === 'not-run' && outcome.kind === 'failed' ? [`    ${name}: ${outcome.summary}`] : [];
 }
 
 function failsAlways({ status, runs, failedSeeds }: TestResult): boolean {

@@ -15,7 +15,7 @@ export type TestFailureKind =
 /** How one run of a Go test has ended. */
 export type TestOutcome =
   | { readonly kind: 'passed' | 'skipped' }
-  /** The flag `-skip` has excluded the test. */
+  /** The patterns have excluded the test, or all its subtests. */
   | { readonly kind: 'excluded' }
   /** The run has no verdict. */
   | { readonly kind: 'stopped'; readonly cause: string }
@@ -28,7 +28,7 @@ export type TestOutcome =
       readonly details: readonly string[];
     };
 
-/** One run of a Go test, in a process of its own. */
+/** One run of a Go test, in a new process. */
 export interface TestRun {
   readonly seed: Seed;
   readonly outcome: TestOutcome;
@@ -36,8 +36,11 @@ export interface TestRun {
   readonly output: readonly string[];
   /** The parts of Linux that the test has called, and that are not simulated. */
   readonly refused: readonly string[];
-  /** The hosts, commands and system files that the test has looked for, and that the simulated machine lacks. */
-  readonly missing: readonly string[];
+  /**
+   * The parts of Linux, hosts, commands and system files that the simulated machine lacks, and that the test has asked for
+   * between its beginning and its first failure.
+   */
+  readonly lacks: readonly string[];
   /** How the seed has scheduled the goroutines. */
   readonly schedule: string;
   readonly virtualMicros: Micros;
@@ -56,10 +59,14 @@ export interface TestResult {
   readonly shown: TestRun;
   /** For a test that is not run: what it needs. */
   readonly cause?: string | undefined;
+  /** The earlier tests that have run in its process, because it fails without them. */
+  readonly after?: readonly string[];
   /** The command that repeats `shown`. */
   readonly replay: string;
   /** The result of `go test`, if that was run. */
-  readonly native?: 'passed' | 'failed';
+  readonly native?: 'passed' | 'failed' | 'not-run';
+  /** The end of the output of `go test`, unless it has passed. */
+  readonly nativeOutput?: readonly string[];
   readonly realMs: number;
 }
 

@@ -1,110 +1,50 @@
-import type { GoBuild } from '../../programs/go/compile/build.ts';
-import type { TestPackage } from '../../programs/go/tests/test-packages.ts';
 import type { TestResult, TestRun } from '../../reports/go-test/test-results.ts';
-import type { Seed } from '../../reports/index.ts';
-import { CommandError, asCommandError } from '../host/command-error.ts';
-import type { Host } from '../host/host.ts';
-import type { Interrupt } from '../host/interrupt.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Progress } from '../host/progress.ts';
+import { listTests } from './list-tests.ts';
 import { runNatively } from './native-run.ts';
-import { alternativesOf } from './run-patterns.ts';
-import type { TestPool } from './test-job.ts';
-import { binaryArguments, replayCommandOf } from './test-request.ts';
-import type { GoTestRequest } from './test-request.ts';
+import { neededPredecessors, passesSometimes } from './predecessors.ts';
+import { TestProgress } from './test-progress.ts';
+import { replayCommandOf, runPatternOf } from './test-request.ts';
+import { MAIN, passes, runTest, settingsOf } from './test-runs.ts';
+import type { BuiltPackage, RunningPackage, Test } from './test-runs.ts';
 import { TestTally } from './test-tally.ts';
 
-/** The functions that `go test` runs without `-bench`. */
-const TEST_NAME = /^(?:Test|Fuzz|Example)[\p{L}\p{N}_]*$/u;
-
-/** The name under which a failure outside all tests is reported. */
-const MAIN = 'TestMain';
-
-/** A package whose tests are built, and what runs them. */
-export interface BuiltPackage {
-  readonly request: GoTestRequest;
-  readonly testPackage: TestPackage;
-  /** How a command names the package. */
-  readonly target: string;
-  readonly build: GoBuild;
-  readonly pool: TestPool;
-  readonly host: Host;
-  readonly interrupt: Interrupt;
-}
-
-interface Test {
-  readonly name: string;
-  /** The value of `-run` that selects it alone. */
-  readonly pattern: string;
-  readonly tally: TestTally;
-}
+/** The fields of a failure that is not caused by what the simulation lacks. */
+const REAL_FAILURE = { status: 'failed', cause: undefined } as const;
 
 /**
- * Runs each selected test of a package with each seed, in a process of its own. After `forMs`, it starts no further seed,
- * but every test gets the first.
+ * Runs each selected test of a package with each seed, in a process of its own. A test that passes only after earlier ones
+ * shares its process with those. After `forMs`, it starts no further seed, but every test gets the first.
  *
  * @throws {CommandError} if it is interrupted, a failure does not repeat, or Lockstep itself fails
  */
 export async function testPackage(built: BuiltPackage, forMs: number | null): Promise<readonly TestResult[]> {
-  const tests = await listTests(built);
-  if (!tests.some(({ name }) => name === MAIN)) await runSeeds(built, tests, forMs);
-  const results: TestResult[] = [];
-  for (const test of tests) {
-    const result = await resultOf(built, test);
-    if (result !== null) results.push(result);
-  }
-  return results;
-}
-
-function runOnce(
-  built: BuiltPackage,
-  name: string | null,
-  selection: string,
-  seed: Seed,
-  keepsOutput: boolean,
-): Promise<TestRun> {
-  const { request, build, testPackage: folders, pool } = built;
-  const { env, timeout, checksLeaks } = request;
-  const invocation = {
-    name,
-    seed,
-    args: [selection, ...binaryArguments(request)],
-    env,
-    timeout,
-    checksLeaks,
-  };
-  const activity = `${name ?? MAIN} of ${folders.importPath} with seed ${seed}`;
-  return pool.run({ build, folders, invocation, keepsOutput }, activity).catch((error: unknown) => {
-    throw asCommandError(error).withNote(`That was in ${activity}.`);
-  });
-}
-
-/** Asks the binary for the tests that `-run` selects. If it fails even then, the only test is that failure. */
-async function listTests(built: BuiltPackage): Promise<readonly Test[]> {
-  const { run, seeds, failsFast } = built.request;
-  const patterns = new Map<string, string[]>();
-  for (const { tests, subtests } of alternativesOf(run)) {
-    const seed = 'only' in seeds ? seeds.only : seeds.from;
-    const listing = await runOnce(built, null, `-test.list=${tests || '.'}`, seed, true);
-    const refusal = listing.output.find((line) =>
-      /^(?:testing: invalid regexp|flag provided but not)/.test(line),
-    );
-    if (refusal !== undefined) throw new CommandError('usage', refusal.replace('-test.list', '-run'));
-    if (listing.outcome.kind !== 'passed') {
-      const tally = new TestTally(failsFast);
-      tally.add(0, listing);
-      return [{ name: MAIN, pattern: run || '.', tally }];
+  const running = { ...built, progress: new TestProgress(built.host) };
+  try {
+    const tests = await listTests(running);
+    const deadline = forMs === null ? null : built.host.clock() + forMs;
+    if (!tests.some(({ name }) => name === MAIN))
+      do await runSeeds(running, tests, deadline);
+      while (await restartDependentTests(running, tests));
+    const results: TestResult[] = [];
+    for (const test of tests) {
+      const result = await resultOf(running, test);
+      if (result !== null) results.push(result);
     }
-    for (const name of listing.output.filter((line) => TEST_NAME.test(line) && line !== MAIN))
-      patterns.set(name, [...(patterns.get(name) ?? []), `^${name}$${subtests}`]);
+    return results;
+  } finally {
+    running.progress.end();
   }
-  return Array.from(patterns, ([name, own]) => ({
-    name,
-    pattern: own.join('|'),
-    tally: new TestTally(failsFast),
-  }));
 }
 
-async function runSeeds(built: BuiltPackage, tests: readonly Test[], forMs: number | null): Promise<void> {
-  const { request, host, pool, interrupt } = built;
+/** Runs the seeds that the tests have not started yet. */
+async function runSeeds(
+  built: RunningPackage,
+  tests: readonly Test[],
+  deadline: number | null,
+): Promise<void> {
+  const { request, host, pool, interrupt, progress } = built;
   const { seeds, keepsOutput, failsFast } = request;
   const rounds = 'only' in seeds ? 1 : seeds.to - seeds.from + 1;
   const began = host.clock();
@@ -113,65 +53,97 @@ async function runSeeds(built: BuiltPackage, tests: readonly Test[], forMs: numb
     for (let round = 0; round < rounds && tests.some(({ tally }) => !tally.isOver); round += 1)
       for (const test of tests) {
         if (
-          (round > 0 && forMs !== null && host.clock() - began >= forMs) ||
+          (round > 0 && deadline !== null && host.clock() >= deadline) ||
           (failsFast && tests.some(isFinal))
         )
           return;
-        if (!test.tally.isOver) yield [test, round];
+        if (test.tally.isOver || test.started > round) continue;
+        test.started += 1;
+        yield [test, round];
       }
   }
-  const total = Number.isFinite(rounds) ? rounds * tests.length : null;
-  const progress = host.progress.work({ total, forMs, what: `runs of ${built.target}`, atMost: true });
+  const left = tests.reduce((sum, { tally, started }) => sum + (tally.isOver ? 0 : rounds - started), 0);
+  const plan = {
+    total: Number.isFinite(rounds) ? left : null,
+    forMs: deadline === null ? null : Math.max(1, deadline - began),
+    what: `runs of ${built.target}`,
+    atMost: true,
+  };
   const queue = pending();
   let [done, failures] = [0, 0];
   // An error in one of these loops closes the queue for all.
-  const work = async (): Promise<void> => {
-    for (const [{ name, pattern, tally }, round] of queue) {
+  const work = async (update: Progress['update']): Promise<void> => {
+    for (const [test, round] of queue) {
       const seed = 'only' in seeds ? seeds.only : seeds.from + round;
-      const run = await runOnce(built, name, `-test.run=${pattern}`, seed, keepsOutput && round === 0);
-      tally.add(round, run);
+      const run = await runTest(built, test, seed, keepsOutput && round === 0);
+      test.tally.add(round, run);
       [done, failures] = [done + 1, failures + Number(run.outcome.kind === 'failed')];
-      progress.update({ done, failures, elapsedMs: host.clock() - began });
+      update({ done, failures, elapsedMs: host.clock() - began });
       await interrupt.yieldNow({ now: run.virtualMicros, events: 0 });
     }
   };
-  await Promise.all(Array.from({ length: pool.size }, work)).finally(() => progress.end());
+  await progress.measure(plan, (update) =>
+    Promise.all(Array.from({ length: pool.size }, () => work(update))),
+  );
 }
 
-async function resultOf(built: BuiltPackage, { name, pattern, tally }: Test): Promise<TestResult | null> {
-  const {
-    request,
-    target,
-    host,
-    interrupt,
-    testPackage: { importPath },
-  } = built;
-  const found = tally.result();
-  if (found === null) return null;
-  const replay = replayCommandOf(request, target, pattern, found.shown.seed);
+/** Gives each test that fails only for lack of earlier ones a new start after those. Returns whether there is one. */
+async function restartDependentTests(built: RunningPackage, tests: readonly Test[]): Promise<boolean> {
+  const earlier: Test[] = [];
+  let hasRestarted = false;
+  for (const test of tests) {
+    if (test.predecessors === null && test.tally.mayLackSetup) {
+      const needed = await neededPredecessors(
+        earlier,
+        test.tally.result()?.failedSeeds ?? [],
+        (predecessors, seed) => passes(built, { ...test, predecessors }, seed),
+      );
+      test.predecessors = needed ?? [];
+      if (needed !== null) {
+        test.tally = new TestTally(built.request.failsFast);
+        test.started = 0;
+        hasRestarted = true;
+      }
+    }
+    if (test.tally.canPrecede || (test.predecessors ?? []).length > 0) earlier.push(test);
+  }
+  return hasRestarted;
+}
+
+async function resultOf(built: RunningPackage, test: Test): Promise<TestResult | null> {
+  const { request, target, host, interrupt } = built;
+  const { name, pattern, tally } = test;
+  const tallied = tally.result();
+  if (tallied === null) return null;
+  // A test that passes with any seed does not need what it lacks. The replay of its failure must fail too.
+  const isFlaky =
+    name !== MAIN &&
+    tally.mayBeFlaky &&
+    (await passesSometimes(tallied.failedSeeds, (seed) => passes(built, test, seed)));
+  const found = isFlaky ? { ...tallied, ...REAL_FAILURE } : tallied;
+  const settings = settingsOf(built, test);
+  const replay = replayCommandOf(settings, target, pattern, found.shown.seed);
   const shown =
-    found.status === 'failed' && name !== MAIN
-      ? await repeated(built, name, pattern, found.shown)
-      : found.shown;
-  const result = { ...found, name, replay, shown };
+    found.status === 'failed' && name !== MAIN ? await repeated(built, test, found.shown) : found.shown;
+  const after = (test.predecessors ?? []).map((each) => each.name);
+  const result = { ...found, name, replay, shown, ...(after.length > 0 && { after }) };
   if (!request.runsNatively || found.failedSeeds.length < found.runs) return result;
-  const native = await runNatively(request, { importPath, pattern }, host, interrupt);
+  const selected = { importPath: built.testPackage.importPath, pattern: runPatternOf(settings, pattern) };
+  const native = await runNatively(request, selected, host, interrupt);
   // What the simulation lacks is not the cause of a failure that also happens without it.
-  return native === 'failed'
-    ? { ...result, native, status: 'failed', cause: undefined }
-    : { ...result, native };
+  return { ...result, ...native, ...(native.native === 'failed' && REAL_FAILURE) };
 }
 
 /** Repeats a failed run, to check that its command will replay it, and to get its output. */
-async function repeated(built: BuiltPackage, name: string, pattern: string, run: TestRun): Promise<TestRun> {
+async function repeated(built: RunningPackage, test: Test, run: TestRun): Promise<TestRun> {
   const { outcome, seed, hash } = run;
   const isSlow = outcome.kind === 'failed' && outcome.failure === 'runaway';
   if (isSlow || 'only' in built.request.seeds) return run;
-  const again = await runOnce(built, name, `-test.run=${pattern}`, seed, built.request.keepsOutput);
+  const again = await runTest(built, test, seed, built.request.keepsOutput);
   if (again.hash === hash) return again;
   throw new CommandError(
     'nondeterminism',
-    `${name} with seed ${seed} has had the hash ${hash}, and then ${again.hash}`,
+    `${test.name} with seed ${seed} has had the hash ${hash}, and then ${again.hash}`,
     {
       notes: ['If no file of the module has changed meanwhile, this is a bug in Lockstep.'],
     },

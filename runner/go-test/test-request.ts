@@ -16,6 +16,8 @@ export interface TestSettings {
   readonly tags: readonly string[];
   readonly short: boolean;
   readonly skip: string | null;
+  /** The value of `--with`: a pattern for the tests that run in the process of each selected one. */
+  readonly companions: string | null;
   readonly count: number;
   readonly parallel: number;
   readonly timeout: Micros;
@@ -52,6 +54,11 @@ export function sharedFlags({ tags, short, skip, parallel }: TestSettings): read
   ];
 }
 
+/** The value of `-run` for the process of the test that `pattern` selects. */
+export function runPatternOf({ companions }: TestSettings, pattern: string): string {
+  return companions === null ? pattern : `${companions}|${pattern}`;
+}
+
 /** The arguments of a test binary, after the one that selects its tests. */
 export function binaryArguments({
   short,
@@ -71,10 +78,11 @@ export function binaryArguments({
 
 /** The command that repeats one run. `target` names the package, and `pattern` is the test's value of `-run`. */
 export function replayCommandOf(settings: TestSettings, target: string, pattern: string, seed: Seed): string {
-  const { folder, count, timeout, checksLeaks, env, args } = settings;
+  const { folder, companions, count, timeout, checksLeaks, env, args } = settings;
   const words = [
     ...(folder === '.' ? [] : ['-C', folder]),
     ...[target, '-run', pattern, '--seed', String(seed), '-v'],
+    ...(companions === null ? [] : ['--with', companions]),
     ...sharedFlags(settings),
     ...(count === 1 ? [] : [`-count=${count}`]),
     ...(timeout === DEFAULT_TIMEOUT ? [] : [`-timeout=${timeout / 1000}ms`]),

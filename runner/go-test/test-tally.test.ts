@@ -12,15 +12,15 @@ const RUNS = {
   stop: { outcome: { kind: 'stopped', cause: 'needs a deep recursion' } },
   fail: { outcome: failed('check') },
   timeout: { outcome: failed('timeout') },
-  'pass-refused': { outcome: { kind: 'passed' }, refused: ['the system call clone'] },
-  'fail-refused': { outcome: failed('check'), refused: ['the system call clone'] },
-  'skip-missing': { outcome: { kind: 'skipped' }, missing: ['the command git'] },
+  'pass-refused': { outcome: { kind: 'passed' }, lacks: ['the system call clone'] },
+  'fail-refused': { outcome: failed('check'), lacks: ['the system call clone'] },
+  'skip-missing': { outcome: { kind: 'skipped' }, lacks: ['the command git'] },
 };
 
 function resultOf(kinds: readonly string[], order = [...kinds.keys()]): ReturnType<TestTally['result']> {
   const tally = new TestTally(false);
   for (const at of order)
-    tally.add(at, { seed: at + 1, refused: [], missing: [], realMs: 1, ...RUNS[kinds[at]] } as TestRun);
+    tally.add(at, { seed: at + 1, lacks: [], realMs: 1, ...RUNS[kinds[at]] } as TestRun);
   return tally.result();
 }
 

@@ -3,6 +3,9 @@ import type { TestFailureKind, TestResult, TestRun } from '../../reports/go-test
 /** The failures that cost so much CPU time that a test gets no further seeds. */
 const SLOW_FAILURES: readonly TestFailureKind[] = ['timeout', 'runaway'];
 
+/** The failures after which a test gets a try with its predecessors. Those would only hide a leak. */
+const SETUP_FAILURES: readonly TestFailureKind[] = ['check', 'panic', 'deadlock', 'exit'];
+
 /** The causes that are clearer than the name of their system call. */
 const CAUSES: Readonly<Record<string, string>> = { 'the system call clone': 'another process' };
 
@@ -22,9 +25,28 @@ export class TestTally {
     this.failsFast = failsFast;
   }
 
-  /** Whether a run has failed. */
-  get hasFailed(): boolean {
-    return this.failedSeeds.length > 0;
+  /** Whether other tests can follow in its process: it has passed, and its first failure has not ended the process. */
+  get canPrecede(): boolean {
+    const { passed, failed } = this.first;
+    return (
+      passed !== undefined &&
+      (failed?.outcome.kind !== 'failed' || ['check', 'leak'].includes(failed.outcome.failure))
+    );
+  }
+
+  /** Whether every run has failed, in a way that the lack of an earlier test's setup can cause. */
+  get mayLackSetup(): boolean {
+    const result = this.result();
+    if (result?.status !== 'failed' || this.failedSeeds.length < this.runs) return false;
+    const { outcome } = result.shown;
+    return outcome.kind === 'failed' && SETUP_FAILURES.includes(outcome.failure);
+  }
+
+  /** Whether the test counts as not run only because no seed has passed, and further seeds are affordable. */
+  get mayBeFlaky(): boolean {
+    const { failed } = this.first;
+    const isSlow = failed?.outcome.kind !== 'failed' || SLOW_FAILURES.includes(failed.outcome.failure);
+    return !isSlow && this.result()?.status === 'not-run';
   }
 
   /** Adds the run at a position, counted from 0. */
@@ -65,6 +87,6 @@ export class TestTally {
   }
 }
 
-function lacksOf({ refused, missing }: TestRun): readonly string[] {
-  return [...refused.map((what) => CAUSES[what] ?? what), ...missing];
+function lacksOf({ lacks }: TestRun): readonly string[] {
+  return lacks.map((what) => CAUSES[what] ?? what);
 }

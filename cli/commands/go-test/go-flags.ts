@@ -28,7 +28,7 @@ const INSTEAD: readonly (readonly [flags: RegExp, hint: string])[] = [
 ];
 
 /** The options of Lockstep that take a value, which may begin with a dash. */
-const OWN_WITH_VALUE = /^--(?:env|seeds|for|jobs|junit)$/;
+const OWN_WITH_VALUE = /^--(?:env|with|seeds|for|jobs|junit)$/;
 
 /**
  * Rewrites the flags of `go test`, such as `-run=X` and `-v`, as the options of the command. Each argument after `-args`

@@ -32,6 +32,7 @@ export const GO_TEST: Subcommand<GoTestCommand> = {
   options: [
     ['--run <REGEXP>', 'run only the tests and subtests that match'],
     ['--skip <REGEXP>', 'leave out the tests and subtests that match'],
+    ['--with <REGEXP>', 'also run the tests that match in the process of each test'],
     ['--short', 'tell long tests to shorten their run'],
     ['--tags <TAG,TAG>', 'build tags'],
     ['--timeout <TIME>', 'the virtual time that one test may take (default: 10m)'],

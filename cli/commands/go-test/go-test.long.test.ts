@@ -52,6 +52,11 @@ describe('go test', { timeout: 600_000 }, () => {
       TestLong: 'skipped',
       TestArchitecture: 'failed',
       TestCases: 'failed',
+      TestUnreachable: 'failed',
+      TestFlakyWithLookup: 'failed',
+      TestOpen: 'passed',
+      TestAfterOpen: 'passed',
+      TestGosched: 'failed',
       ExampleAccount_Balance: 'passed',
     });
   });
@@ -89,6 +94,23 @@ describe('go test', { timeout: 600_000 }, () => {
     expect(stdout).toContain(`hash ${hash}`);
   });
 
+  it('replays a flaky failure as one, although the test has looked for something that is not simulated', () => {
+    expect(shell(tests['TestFlakyWithLookup'].replay).status).toBe(1);
+  });
+
+  it('runs a test after the earlier one that it needs, and prints a command that replays both', () => {
+    const { replay, hash } = tests['TestAfterOpen'];
+
+    expect(tests['TestAfterOpen']).toMatchObject({ after: ['TestOpen'], runs: 20 });
+    expect(shell(`${replay} --jobs 1`).stdout).toMatch(new RegExp(`PASS: TestOpen [^]*hash ${hash}`));
+  });
+
+  it('continues with -failfast after a test that has only lacked an earlier one', () => {
+    const { stdout } = goTest("-run 'Open|Example' -failfast --seeds 1..3 --jobs 1");
+
+    expect(stdout).toContain('PASSED  3 passed, in 9 runs');
+  });
+
   it('passes a leak unless asked, and selects by subtest, -skip and a build tag', () => {
     const { status, stdout } = goTest(
       "-run 'Leak|Tagged|Panic|Cases/good' -skip Panic -tags slow -json --seed 1",
@@ -99,10 +121,16 @@ describe('go test', { timeout: 600_000 }, () => {
   });
 
   it('exits with 4 if no test has run', () => {
-    const { status, stdout } = goTest("-run 'Command|Long' -short --seed 1");
+    const { status, stdout } = goTest("-run 'Command|Long|Cases/none' -short --seed 1");
 
     expect(stdout).toContain('NOTHING TESTED  1 skipped, 1 not run');
     expect(status).toBe(4);
+  });
+
+  it('does not take a native build that fails for a test that fails', () => {
+    const { stdout } = goTest('-run Arch --seed 1 --native --env GOFLAGS=-unknown');
+
+    expect(stdout).toMatch(/native +go test could not run it\n.*unknown/);
   });
 
   it('has a line and a JUnit suite for each package, and says what fails natively', () => {
@@ -113,7 +141,7 @@ describe('go test', { timeout: 600_000 }, () => {
 
     expect(status).toBe(1);
     expect(stdout).toMatch(
-      /WebAssembly\n\n +native +it passes with go test\n[^]*: why\n[^]*native +it also fails/,
+      /WebAssembly\n\n +native +it passes with go test\n[^]*: why\n[^]*native +it also fails with go test\n +--- FAIL: TestCases/,
     );
     expect(stdout.match(/^(?:ok|FAIL|\?) +\S+ +\S+ \S+/gm)).toEqual([
       'FAIL  example.com/suite  2 failed,',

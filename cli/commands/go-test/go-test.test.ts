@@ -60,7 +60,7 @@ describe('the arguments of go test', () => {
 
   it('come back from the command that replays a run', () => {
     const line =
-      '-C sub -tags a,b -short -skip B -count 2 -parallel 9 -timeout 90s --leaks --env A=b -args -x';
+      '-C sub -tags a,b -short -skip B --with C -count 2 -parallel 9 -timeout 90s --leaks --env A=b -args -x';
     const request = requestOf(...line.split(' '));
     const replay = replayCommandOf(request, './a', 'TestA', 7).replace(/.* go test /, '');
 

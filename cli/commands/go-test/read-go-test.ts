@@ -40,6 +40,7 @@ export function readGoTest({
     folder: pathValue('-C', text('C') ?? '.'),
     run: text('run') ?? '',
     skip: text('skip') || null,
+    companions: text('with') || null,
     short: own['short'] === true,
     tags: (text('tags') ?? '').split(/[,\s]+/).filter((tag) => tag !== ''),
     count: integerValue('-count', text('count') ?? '1', 1, MAX_COUNT),

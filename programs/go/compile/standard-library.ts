@@ -75,7 +75,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     ['const randomizeScheduler = raceenabled', 'const randomizeScheduler = true'],
     prepend('func park_m(gp *g)', 'gp.waitsince = resumedAt'),
     prepend('func runqput(pp *p, gp *g, next bool)', 'becameRunnable()'),
-    prepend('func Gosched()', 'pointOfGosched()'),
+    prepend('func Gosched()', 'if pointOfGosched() { return }'),
     append('newg.goid = pp.goidcache', 'newg.priority, steering.lastGoroutine = 0, newg.goid'),
     // This is the end of `newproc`, which the statement `go` calls.
     ['})\n}\n\n// Create a new g in state', `}); ${POINT}\n}\n\n// Create a new g in state`],
@@ -112,7 +112,10 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     prepend('func (rw *RWMutex) RUnlock()', 'noteReleased(&rw.w, true)'),
     ['rw.w.Lock()', `rw.w.mu.Lock(); noteHeld(&rw.w, ${CALLER}, false)`],
   ],
-  'testing/testing.go': [prepend('func (c *common) Fail()', 'hostTestFailed()')],
+  'testing/testing.go': [
+    prepend('func (c *common) Fail()', 'hostTestFailed()'),
+    ['\tfn(t)\n', '\thostTestBegins(); fn(t)\n'],
+  ],
   'syscall/syscall_linux.go': ['entersyscall', 'exitsyscall'].map((name) => [
     `runtime_${name} runtime.${name}`,
     `runtime_${name} runtime.noSystemCallTransition`,

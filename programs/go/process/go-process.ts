@@ -43,6 +43,8 @@ export interface ProcessOptions {
   readonly onLine?: (stream: OutputStream, line: string) => void;
   /** If set, a successful exit waits this long, and then lists the goroutines with their leaks marked. */
   readonly leakGrace?: Micros;
+  /** Called before the function of a test or subtest. */
+  readonly onTestBegin?: () => void;
   /** Called when a test is marked as failed. */
   readonly onTestFailure?: () => void;
 }
@@ -163,6 +165,7 @@ export class GoProcess {
         listing: (subject) => listings.setSubject(subject),
         wantsCallers: (number) => Number(callStacks.wants(number)),
         callers: (counters, count) => Number(callStacks.setCounters(memory.slice(counters >>> 0, 8 * count))),
+        testBegins: () => this.options.onTestBegin?.(),
         testFailed: () => this.options.onTestFailure?.(),
         leakGrace: () => (this.options.leakGrace ?? 0) * 1000,
         decide: (address, goroutine) =>

@@ -9,9 +9,15 @@ function schedulerOf(seed: number): Scheduler {
   return new Scheduler(streams(seed).stream('test'));
 }
 
+function schedulerInTest(seed: number): Scheduler {
+  const scheduler = schedulerOf(seed);
+  scheduler.beginTest();
+  return scheduler;
+}
+
 /** The schedulers of the seeds whose strategy fits. */
-function schedulersWith(fits: (strategy: Strategy) => boolean): readonly Scheduler[] {
-  return SEEDS.map(schedulerOf).filter(({ strategy }) => fits(strategy));
+function schedulersWith(fits: (strategy: Strategy) => boolean, create = schedulerOf): readonly Scheduler[] {
+  return SEEDS.map(create).filter(({ strategy }) => fits(strategy));
 }
 
 /** The decisions for a number of points. With `isIdle`, the process waits before each of them. */
@@ -32,6 +38,11 @@ it('seeds choose among priorities and three rates of random switches, with stall
   expect(new Set(SEEDS.map((seed) => JSON.stringify(schedulerOf(seed).strategy))).size).toBe(8);
 });
 
+it('seeds give a test priorities that are redrawn too, and a program never', () => {
+  expect(schedulersWith(({ redraws }) => redraws, schedulerInTest)).not.toEqual([]);
+  expect(schedulersWith(({ redraws }) => redraws)).toEqual([]);
+});
+
 it('demotes goroutines only if they run by priorities', () => {
   for (const scheduler of SEEDS.map(schedulerOf))
     expect(decisionsOf(scheduler, 1000).some(({ demotes }) => demotes)).toBe(
@@ -39,12 +50,12 @@ it('demotes goroutines only if they run by priorities', () => {
     );
 });
 
-it('switches less often in a long run, and as at first after a restart', () => {
+it('switches less often in a long run, and as at first when a test begins', () => {
   const [scheduler] = schedulersWith(({ switchPeriod }) => switchPeriod === 1);
 
   expect(decisionsOf(scheduler, 1_000_000).at(-1).switchPeriod).toBeGreaterThan(10);
-  scheduler.restart();
-  expect(scheduler.decide(0).switchPeriod).toBe(1);
+  scheduler.beginTest();
+  expect(scheduler.decide(0).switchPeriod).toBe(scheduler.strategy.switchPeriod);
 });
 
 describe('stalls', () => {
@@ -52,9 +63,8 @@ describe('stalls', () => {
     expect(SEEDS.flatMap((seed) => pausesIn(decisionsOf(schedulerOf(seed), 4000)))).toEqual([]);
   });
 
-  it('are few and short after a restart', () => {
-    for (const scheduler of schedulersWith(({ stalls }) => stalls)) {
-      scheduler.restart();
+  it('are few and short in a test', () => {
+    for (const scheduler of schedulersWith(({ stalls }) => stalls, schedulerInTest)) {
       const pauses = pausesIn(decisionsOf(scheduler, 1000));
       expect(pauses.length).toBeGreaterThan(3);
       expect(pauses.length).toBeLessThan(30);

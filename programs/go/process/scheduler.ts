@@ -8,6 +8,8 @@ import type { Micros, Stream } from '../../../sim/index.ts';
 export interface Strategy {
   /** The mean number of points between two random switches at first, or 0 to run the goroutine of the highest priority. */
   readonly switchPeriod: number;
+  /** Whether a random switch only gives its goroutine a new random priority, so that it may wait for long. */
+  readonly redraws: boolean;
   /** Whether a few goroutines stall, as on a busy machine. */
   readonly stalls: boolean;
 }
@@ -25,6 +27,15 @@ export interface Decision {
 
 const SWITCH_PERIODS = [0, 0, 0, 1, 3, 10];
 
+/**
+ * A test has far fewer points in which to meet a race, so it switches more often. Redrawn priorities already delay
+ * goroutines, and stalls would cancel those delays out.
+ */
+const TEST_STRATEGIES: readonly Strategy[] = [
+  ...[0, 1, 2].map((switchPeriod) => ({ switchPeriod, redraws: false, stalls: true })),
+  ...[1, 2, 3].map((switchPeriod) => ({ switchPeriod, redraws: true, stalls: false })),
+];
+
 /** The longest stall. */
 export const MAX_STALL = 8 * MILLISECOND;
 
@@ -33,6 +44,9 @@ const THINNING = { points: 10_000, max: 32 };
 
 /** The points at the start of a process that have no stall, so that a small server listens as soon as it has started. */
 const STARTUP_POINTS = 5000;
+
+/** The points by which the gap before a test's first stall may be longer than the shortest. */
+const FIRST_STALL_SPREAD = 32;
 
 /** The bounds of the longest gap between two stalls, or between two demotions. */
 const GAP = { min: 16, max: 100_000 };
@@ -48,8 +62,9 @@ const MAX_GRANT = 1024;
 const COMPUTING = { slice: 4096, nanos: 50, level: 2_000_000 };
 
 /** Describes a strategy for reports. */
-export function formatStrategy({ switchPeriod, stalls }: Strategy): string {
-  const switches = switchPeriod === 0 ? 'switches by priorities' : 'random switches';
+export function formatStrategy({ switchPeriod, redraws, stalls }: Strategy): string {
+  const random = redraws ? 'switches by changing priorities' : 'random switches';
+  const switches = switchPeriod === 0 ? 'switches by priorities' : random;
   return stalls
     ? `${switches}, and stalls of up to ${MAX_STALL / MILLISECOND} ms`
     : `${switches}, and no stalls`;
@@ -60,12 +75,13 @@ export function formatStrategy({ switchPeriod, stalls }: Strategy): string {
  *
  * Priorities follow Burckhardt et al., "A Randomized Scheduler with Probabilistic Guarantees of Finding Bugs" (2010).
  * That algorithm demotes a goroutine at a few points of a run whose length is known. Here it is not, so the gaps
- * between demotions grow with the points so far, and so do those between stalls.
+ * between demotions grow with the points so far, and so do those between stalls. Redrawn priorities follow the
+ * basic algorithm of Yuan et al., "Partial Order Aware Concurrency Sampling" (2018).
  */
 export class Scheduler {
-  readonly strategy: Strategy;
+  strategy: Strategy;
   private readonly random: Stream;
-  /** The points since the start, or since `restart`. */
+  /** The points since the start, or since `beginTest`. */
   private points = 0;
   private nextStall: number;
   private nextDemotion: number;
@@ -75,15 +91,16 @@ export class Scheduler {
 
   constructor(random: Stream) {
     this.random = random;
-    this.strategy = { switchPeriod: random.pick(SWITCH_PERIODS), stalls: random.chance(0.5) };
+    this.strategy = { switchPeriod: random.pick(SWITCH_PERIODS), redraws: false, stalls: random.chance(0.5) };
     this.nextStall = STARTUP_POINTS + this.nextAfter(this.strategy.stalls, STARTUP_POINTS);
     this.nextDemotion = this.nextAfter(this.strategy.switchPeriod === 0);
   }
 
-  /** Makes switches, demotions and stalls as frequent as they can be again, because the code of interest begins. */
-  restart(): void {
+  /** Draws the strategy of a test, and makes switches, demotions and stalls as frequent as they can be again. */
+  beginTest(): void {
+    this.strategy = this.random.pick(TEST_STRATEGIES);
     this.points = 0;
-    this.nextStall = this.nextAfter(this.strategy.stalls);
+    this.nextStall = this.nextAfter(this.strategy.stalls, FIRST_STALL_SPREAD);
     this.nextDemotion = this.nextAfter(this.strategy.switchPeriod === 0);
   }
 

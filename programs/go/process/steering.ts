@@ -11,7 +11,12 @@ const FIELDS = {
   demotes: 16,
   lastGoroutine: 24,
   untilSwitch: 32,
+  redraws: 40,
+  skipsGosched: 48,
 } as const;
+
+/** The calls of `Gosched` that a test makes during a pause before it counts as spinning. */
+const YIELDS_BEFORE_SPIN = 8;
 
 /** Connects Go's runtime to the {@link Scheduler} of its process. */
 export class Steering {
@@ -24,6 +29,10 @@ export class Steering {
   private granted = 0;
   /** The number of goroutines that pause. */
   private paused = 0;
+  /** The calls of `Gosched` that need not wait for the latest pause. */
+  private freeYields = 0;
+  /** Whether a test has begun. Its calls of `Gosched` do not always let the others run first. */
+  private isInTest = false;
   /** Whether a pause is ending. The process has then not been idle. */
   private isWaking = false;
   /** The functions that wake the goroutines which wait for the end of another's pause. */
@@ -53,9 +62,12 @@ export class Steering {
     this.granted = points;
     memory.setInt64(address + FIELDS.untilDecision, points);
     memory.setInt64(address + FIELDS.switchPeriod, switchPeriod);
+    memory.setInt64(address + FIELDS.redraws, Number(this.strategy.redraws));
+    memory.setInt64(address + FIELDS.skipsGosched, Number(this.isInTest));
     memory.setInt64(address + FIELDS.demotes, Number(demotes));
     if (pause === 0) return false;
     this.paused += 1;
+    if (this.isInTest) this.freeYields = YIELDS_BEFORE_SPIN;
     this.kernel.after(pause, () => {
       this.paused -= 1;
       this.isWaking = true;
@@ -70,8 +82,13 @@ export class Steering {
    * be spinning for a lock that the pausing goroutine holds. Its spin would count as computing, and lengthen later pauses.
    */
   awaitsPause(wake: () => void): boolean {
-    if (this.paused > 0) this.yielded.push(wake);
-    return this.paused > 0;
+    if (this.paused === 0) return false;
+    if (this.freeYields === 0) {
+      this.yielded.push(wake);
+      return true;
+    }
+    this.freeYields -= 1;
+    return false;
   }
 
   /** Called before Go is resumed. */
@@ -79,9 +96,10 @@ export class Steering {
     if (this.paused === 0 && !this.isWaking) this.scheduler.wasIdle();
   }
 
-  /** See {@link Scheduler.restart}. It takes effect at the next point. */
-  restart(): void {
-    this.scheduler.restart();
+  /** See {@link Scheduler.beginTest}. It takes effect at the next point. */
+  beginTest(): void {
+    this.isInTest = true;
+    this.scheduler.beginTest();
     if (this.address === null) return;
     this.granted = 0;
     for (const field of [FIELDS.untilDecision, FIELDS.untilSwitch])

@@ -61,6 +61,10 @@ export class RunningTest implements UnsettledRun {
   private process: GoProcess | null = null;
   /** The last goroutine that had been created when the test began; null until then. */
   private lastBefore: number | null = null;
+  /** What the process has been refused before the test began, which cannot excuse a failure of the test. */
+  private refusedBefore: readonly string[] = [];
+  /** See {@link TestRun.lacks}. It is null until the test has failed. */
+  private lacks: readonly string[] | null = null;
   private list: GoroutineList = { goroutines: [], hasTimers: true };
 
   constructor(binary: TestBinary, invocation: TestInvocation) {
@@ -100,7 +104,7 @@ export class RunningTest implements UnsettledRun {
   /** Runs the test. `drive` steps it to its end. */
   async run(drive: (test: this) => Promise<void>): Promise<Omit<TestRun, 'realMs'>> {
     await this.node.load();
-    const outcome = await drive(this).then(() => this.outcome(), stoppedBy);
+    const outcome = this.outcome(await drive(this).then(() => null, causeOfStop));
     const { process } = this;
     const output = [...this.output, ...(process?.output.crash ?? [])];
     const hash = createHash('sha256').update(this.world.result().hash);
@@ -109,8 +113,8 @@ export class RunningTest implements UnsettledRun {
       seed: this.invocation.seed,
       outcome,
       output,
-      refused: [...(process?.linux.refused ?? [])],
-      missing: [...(process?.linux.missing ?? [])],
+      refused: [...new Set([...this.refusedBefore, ...(process?.linux.refused ?? [])])],
+      lacks: this.lacks ?? this.lacksSoFar(),
       schedule: process === null ? '' : formatStrategy(process.steering.strategy),
       virtualMicros: this.view.now,
       hash: hash.digest('hex').slice(0, 16),
@@ -118,14 +122,24 @@ export class RunningTest implements UnsettledRun {
   }
 
   private start(): object {
+    const announcement = `=== RUN   ${this.invocation.name}`;
+    let isAnnounced = false;
     const process = this.binary.createProcess({
       ...(this.invocation.checksLeaks && { leakGrace: LEAK_GRACE }),
-      onTestFailure: () => void this.failedAt.push(this.output.length),
+      onTestFailure: () => {
+        this.failedAt.push(this.output.length);
+        this.lacks ??= this.lacksSoFar();
+      },
+      // Package testing passes dozens of points after its announcement. An example has only the announcement.
+      onTestBegin: () => {
+        if (isAnnounced) process.steering.beginTest();
+        isAnnounced = false;
+      },
       onLine: (_stream, line) => {
         this.output.push(withOriginalNames(line));
-        if (this.lastBefore !== null || !line.startsWith('=== RUN')) return;
-        this.lastBefore = process.steering.lastGoroutine;
-        process.steering.restart();
+        if (this.lastBefore !== null || !line.endsWith(announcement)) return;
+        isAnnounced = true;
+        this.begin(process);
       },
     });
     this.process = process;
@@ -133,13 +147,28 @@ export class RunningTest implements UnsettledRun {
     return {};
   }
 
-  private outcome(): TestOutcome {
+  /** Separates the test from what its process has done before. */
+  private begin({ steering, linux }: GoProcess): void {
+    this.lastBefore = steering.lastGoroutine;
+    this.lacks = null;
+    this.refusedBefore = [...linux.refused];
+    linux.refused.clear();
+    linux.missing.clear();
+    steering.beginTest();
+  }
+
+  private lacksSoFar(): readonly string[] {
+    return this.process === null ? [] : [...this.process.linux.refused, ...this.process.linux.missing];
+  }
+
+  private outcome(stoppedBy: string | null): TestOutcome {
     const { output, failedAt, list, process } = this;
     const crash = process?.output.crash ?? [];
     return outcomeOf({
       name: this.invocation.name,
       output,
       failedAt,
+      stoppedBy,
       exitCode: process?.linux.running.termination.exitCode ?? null,
       panic: crash.length === 0 ? null : new GoPanic(crash),
       violation: this.world.result().violation,
@@ -151,9 +180,9 @@ export class RunningTest implements UnsettledRun {
   }
 }
 
-/** The outcome of a run that has used something without which the simulation cannot go on. */
-function stoppedBy(error: unknown): TestOutcome {
+/** Names what a run has used, if the simulation cannot go on without it. */
+function causeOfStop(error: unknown): string {
   if (!(error instanceof ImpureProcessError) || error instanceof BoundaryError) throw error;
   const [, what = error.message] = / uses (.*), which is not simulated/.exec(error.message) ?? [];
-  return { kind: 'stopped', cause: `needs ${what}` };
+  return `needs ${what}`;
 }

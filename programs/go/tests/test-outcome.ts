@@ -14,6 +14,8 @@ export interface EndedTest {
   readonly output: readonly string[];
   /** For each call of `t.Fail`, the number of lines that had been printed. */
   readonly failedAt: readonly number[];
+  /** Why the simulation could not go on; null if it could. */
+  readonly stoppedBy: string | null;
   /** Null if the process still ran when its time was over. */
   readonly exitCode: number | null;
   readonly panic: GoPanic | null;
@@ -40,9 +42,11 @@ const INTERNAL_WAIT = /^(?:chan |select|sync\.)/;
 
 /** Decides how a run of a test has ended. */
 export function outcomeOf(ended: EndedTest): TestOutcome {
-  const { name, output, exitCode, panic, violation } = ended;
+  const { name, output, stoppedBy, exitCode, panic, violation } = ended;
   const says = (verdict: string): boolean =>
     output.some((line) => line.includes(`--- ${verdict}: ${name} (`));
+  if (stoppedBy !== null)
+    return ended.failedAt.length > 0 ? failedCheck(ended) : { kind: 'stopped', cause: stoppedBy };
   const isTimeout = exitCode === null || panic?.message.startsWith('test timed out') === true;
   if (violation !== null && panic === null) {
     const kind = violation.property === 'assertions-hold' ? 'assertion' : 'runaway';
@@ -66,14 +70,7 @@ export function outcomeOf(ended: EndedTest): TestOutcome {
       ...titled('output:', excerptOf(ended)),
     ]);
   }
-  if (says('FAIL')) {
-    const [at = output.length] = ended.failedAt;
-    return failed(
-      'check',
-      output[messageBefore(output, at)]?.trim() ?? 'The test has failed.',
-      excerptOf(ended),
-    );
-  }
+  if (says('FAIL')) return failedCheck(ended);
   const hasEnded = says('PASS') || says('SKIP');
   const hasBegun = output.some((line) => line.startsWith('=== RUN'));
   if (exitCode !== 0 || (hasBegun && !hasEnded)) {
@@ -81,11 +78,17 @@ export function outcomeOf(ended: EndedTest): TestOutcome {
     return failed('exit', `The process has exited with code ${exitCode} ${when} the test.`, excerptOf(ended));
   }
   if (name === null) return { kind: 'passed' };
+  // Go also warns after a test that has passed, if the patterns select none of its subtests.
+  const isExcluded = output.some((line) => line.endsWith('testing: warning: no tests to run'));
   if (!hasEnded)
-    return output.some((line) => line.includes('no tests to run'))
-      ? { kind: 'excluded' }
-      : { kind: 'stopped', cause: 'TestMain does not run it' };
-  return leaksOf(ended) ?? { kind: says('PASS') ? 'passed' : 'skipped' };
+    return isExcluded ? { kind: 'excluded' } : { kind: 'stopped', cause: 'TestMain does not run it' };
+  return leaksOf(ended) ?? { kind: isExcluded ? 'excluded' : says('PASS') ? 'passed' : 'skipped' };
+}
+
+function failedCheck(ended: EndedTest): TestOutcome {
+  const { output, failedAt } = ended;
+  const message = output[messageBefore(output, failedAt[0] ?? output.length)];
+  return failed('check', message?.trim() ?? 'The test has failed.', excerptOf(ended));
 }
 
 function failed(failure: TestFailureKind, summary: string, details: readonly string[]): TestOutcome {

@@ -5,8 +5,8 @@ import type { LinuxProcess } from '../linux-process.ts';
 /** The results of a lookup, as `overlay/net/names.go` numbers them. */
 const [FOUND, UNKNOWN, SERVER_DOWN] = [0, 1, 2];
 
-/** The names that no real name server knows (RFC 6761), and those that are no host names. */
-const RESERVED_NAME = /(?:^|\.)(?:invalid|test|example)$|[^\w.-]|^$/;
+/** The names that no public name server knows: reserved ones (RFC 6761), those without a domain, and invalid ones. */
+const RESERVED_NAME = /(?:^|\.)(?:invalid|test|example)$|[^\w.-]|^[^.]*$/;
 
 /** The host functions of `overlay/net/names.go`. */
 export function nameImports({

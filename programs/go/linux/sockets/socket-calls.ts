@@ -13,6 +13,9 @@ import { UnixDatagramSocket } from './unix-datagram-socket.ts';
 import { UnixNames } from './unix-names.ts';
 import { UnixSocket } from './unix-socket.ts';
 
+/** The addresses for documentation (RFC 5737), which no real machine reaches either. */
+const RESERVED_ADDRESS = /^(?:192\.0\.2|198\.51\.100|203\.0\.113)\./;
+
 const SOCK_RAW = 3;
 /** Go tries Multipath TCP for each listener, and falls back to TCP. */
 const IPPROTO_MPTCP = 262;
@@ -90,8 +93,7 @@ export function socketCalls(process: LinuxProcess): Calls {
     connect(descriptor, address, size) {
       const socket = socketOf(descriptor);
       const result = socket.connect(addressAt(socket, address, size));
-      if (result === ERRNO.ENETUNREACH)
-        process.missing.add(`a route to ${addressAt(socket, address, size).host}`);
+      if (result === ERRNO.ENETUNREACH) noteMissingRoute(process, addressAt(socket, address, size).host);
       if (result !== ERRNO.EINPROGRESS || (socket.flags & O.NONBLOCK) !== 0) return result;
       return socket.transfer('none', () =>
         streamOf(descriptor).state === 'connecting' ? ERRNO.EAGAIN : socket.takeError(),
@@ -120,4 +122,8 @@ export function socketCalls(process: LinuxProcess): Calls {
       setOption(process, socketOf(descriptor), level, name, memory.slice(value, size)),
     ...messageCalls(process, socketOf),
   };
+}
+
+function noteMissingRoute({ missing }: LinuxProcess, host: string): void {
+  if (!RESERVED_ADDRESS.test(host)) missing.add(`a route to ${host}`);
 }

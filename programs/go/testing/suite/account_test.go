@@ -2,11 +2,13 @@ package suite
 
 import (
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 )
@@ -79,6 +81,35 @@ func TestArchitecture(t *testing.T) {
 func TestCases(t *testing.T) {
 	t.Run("good", func(t *testing.T) {})
 	t.Run("bad", func(t *testing.T) { t.Error(os.Getenv("REASON")) })
+}
+
+func init() { os.ReadFile("/proc/self/cgroup") }
+
+func TestUnreachable(t *testing.T) {
+	net.Dial("tcp", "node2:7000")
+	net.Dial("tcp", "192.0.2.1:80")
+	t.Error("this has another cause")
+	os.ReadFile("/proc/self/stat")
+}
+
+func TestFlakyWithLookup(t *testing.T) {
+	os.ReadFile("/proc/self/stat")
+	TestFlaky(t)
+}
+
+var shared *Account
+
+func TestOpen(t *testing.T) { shared = new(Account) }
+
+func TestAfterOpen(t *testing.T) { shared.Deposit(1) }
+
+func TestGosched(t *testing.T) {
+	var hasRun atomic.Bool
+	go func() { hasRun.Store(true) }()
+	runtime.Gosched()
+	if !hasRun.Load() {
+		t.Error("the other goroutine has not run yet")
+	}
 }
 
 func ExampleAccount_Balance() {

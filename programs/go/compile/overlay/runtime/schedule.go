@@ -16,6 +16,8 @@ var steering = struct {
 	demotes       int64 // 1 if the last decision has given its goroutine the lowest priority
 	lastGoroutine uint64
 	untilSwitch   int64
+	redraws       int64 // 1 if a random switch gives its goroutine a new priority, and lets the priorities decide
+	skipsGosched  int64 // 1 if half of the calls of Gosched return at once
 }{untilDecision: never, switchPeriod: never, untilSwitch: never}
 
 // lowestPriority is below that of every other goroutine. Drawn priorities are positive.
@@ -47,16 +49,17 @@ func schedulingPoint() {
 }
 
 // pointOfGosched waits for another goroutine's pause, or else counts as many points, because a switch takes that much
-// longer than an atomic operation.
+// longer than an atomic operation. It returns true if the caller continues, as it would with an idle processor.
 //
 //go:yeswritebarrierrec
-func pointOfGosched() {
+func pointOfGosched() bool {
 	if gp := getg(); canSwitch(gp) && hostAwaitsPause(unsafe.Pointer(gp)) {
 		gopark(nil, nil, waitReasonPreempted, traceBlockPreempted, 1)
-		return
+		return false
 	}
 	steering.untilDecision -= 31
 	schedulingPoint()
+	return steering.skipsGosched != 0 && cheaprandn(2) == 0
 }
 
 func canSwitch(gp *g) bool { return gp == gp.m.curg && canPreemptM(gp.m) && panicking.Load() == 0 }
@@ -81,24 +84,25 @@ func actAtPoint() {
 	if steering.untilSwitch > 0 {
 		return
 	}
-	pp := gp.m.p.ptr()
-	switches := pp.runqhead != pp.runqtail
-	if usesPriorities() {
-		steering.untilSwitch = never
-		switches = switches && priorityOf(pp.runq[mostUrgent(pp)].ptr()) > priorityOf(gp)
-	} else {
+	steering.untilSwitch = never
+	if steering.switchPeriod != 0 {
 		steering.untilSwitch = 1 + int64(cheaprandn(uint32(2*steering.switchPeriod-1)))
+		gp.priority = 0
 	}
-	if switches {
+	pp := gp.m.p.ptr()
+	if pp.runqhead == pp.runqtail {
+		return
+	}
+	if !usesPriorities() || priorityOf(pp.runq[mostUrgent(pp)].ptr()) > priorityOf(gp) {
 		mcall(goyield_m)
 	}
 }
 
-func usesPriorities() bool { return steering.switchPeriod == 0 }
+func usesPriorities() bool { return steering.switchPeriod == 0 || steering.redraws != 0 }
 
 // becameRunnable makes the next point compare the priorities again.
 func becameRunnable() {
-	if usesPriorities() {
+	if steering.switchPeriod == 0 {
 		steering.untilSwitch = 0
 	}
 }

@@ -6,3 +6,8 @@ package testing
 //
 //go:wasmimport process testFailed
 func hostTestFailed()
+
+// hostTestBegins tells the host that the function of a test or subtest is called next.
+//
+//go:wasmimport process testBegins
+func hostTestBegins()
