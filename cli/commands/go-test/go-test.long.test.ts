@@ -111,6 +111,13 @@ describe('go test', { timeout: 600_000 }, () => {
     expect(stdout).toContain('PASSED  3 passed, in 9 runs');
   });
 
+  it('shows a TestMain only the goroutines that a test has really left behind', () => {
+    expect(testsIn(goTest('./counted -json --jobs 1').stdout)).toMatchObject({
+      TestJoined: { status: 'passed' },
+      TestAbandoned: { status: 'failed' },
+    });
+  });
+
   it('passes a leak unless asked, and selects by subtest, -skip and a build tag', () => {
     const { status, stdout } = goTest(
       "-run 'Leak|Tagged|Panic|Cases/good' -skip Panic -tags slow -json --seed 1",
@@ -146,8 +153,9 @@ describe('go test', { timeout: 600_000 }, () => {
     expect(stdout.match(/^(?:ok|FAIL|\?) +\S+ +\S+ \S+/gm)).toEqual([
       'FAIL  example.com/suite  2 failed,',
       'FAIL  example.com/suite/broken  cannot be',
+      '?     example.com/suite/counted  no tests',
       '?     example.com/suite/empty  no test',
     ]);
-    expect(readFileSync(junit, 'utf8').match(/<testsuite |<failure|<error/g)).toHaveLength(6);
+    expect(readFileSync(junit, 'utf8').match(/<testsuite |<failure|<error/g)).toHaveLength(7);
   });
 });

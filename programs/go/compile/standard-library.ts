@@ -94,6 +94,8 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
       'hostTimerSet(float64(when - resumedAt))',
     ),
   ],
+  // Linux has no goroutine for the host's events, so checks for leaks must not see it.
+  'runtime/traceback.go': [[' || f.funcID == abi.FuncID_handleAsyncEvent', '']],
   // Databases take their page size from here, and that of WebAssembly is 64 KiB.
   'runtime/runtime.go': [
     ['Getpagesize() int { return int(physPageSize) }', 'Getpagesize() int { return 4096 }'],
@@ -113,6 +115,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     ['rw.w.Lock()', `rw.w.mu.Lock(); noteHeld(&rw.w, ${CALLER}, false)`],
   ],
   'testing/testing.go': [
+    prepend('func (m *M) Run() (code int)', 'defer settle()'),
     prepend('func (c *common) Fail()', 'hostTestFailed()'),
     ['\tfn(t)\n', '\thostTestBegins(); fn(t)\n'],
   ],
