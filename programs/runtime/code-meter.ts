@@ -14,7 +14,7 @@ export interface CodeMeter {
    * the file's name in reports, and that index.
    */
   add(file: string, pointsOf: (name: string, first: number) => readonly CodePoint[]): number;
-  /** Adds a point for each function and `catch` block of a module. Returns null if it cannot be parsed. */
+  /** Adds a point for each function and `catch` block of a module. Returns null if it cannot be parsed, which the report says. */
   instrument(file: string, text: string): InstrumentedText | null;
   readonly probes: {
     /** Records that the current run has reached a point. */

@@ -73,6 +73,16 @@ it.each([
     }),
 );
 
+it('traces a short write with the number of bytes that it was given', () =>
+  inProgram(({ files }) => {
+    const fd = files.openFile('a', O_CREAT | O_RDWR, 0o644);
+    const actions: unknown[] = [];
+    vi.spyOn(files.disk, 'trace').mockImplementation((action) => void actions.push(action().did));
+    vi.spyOn(files.disk, 'isFull', 'get').mockReturnValue(true);
+    files.writePart(fd, Buffer.alloc(5000), null);
+    expect(actions).toStrictEqual([{ kind: 'write', file: '/a', size: 4096, requested: 5000 }]);
+  }));
+
 it('follows at most 40 symlinks in a path, as Linux does', () =>
   inProgram(({ files }) => {
     files.makeLink('.', 'link');
