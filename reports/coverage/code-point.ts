@@ -5,6 +5,7 @@
  * - `true`, `false`: the condition of a branch has this outcome.
  * - `operand-false`, `operand-true`: an operand decides its `&&` or its `||`.
  * - `equal`, `off-by-one`: the sides of an ordering comparison are equal, or are the nearest pair with the other result.
+ * - `unparsed`: nothing. The point stands for a file that could not be parsed, and its text is the parser's message.
  */
 export type PointKind =
   | 'function'
@@ -16,7 +17,8 @@ export type PointKind =
   | 'operand-false'
   | 'operand-true'
   | 'equal'
-  | 'off-by-one';
+  | 'off-by-one'
+  | 'unparsed';
 
 /** Something in the code under test that a run can reach. Points refer to each other by their index in one list. */
 export interface CodePoint {

@@ -23,7 +23,8 @@ export function countedPoints({ points, counts: { runs, byOthers } }: CodeCovera
   const counted = new Map<number, CountedPoint>();
   const excluded: CountedPoint[] = [];
   for (const [index, point] of points.entries()) {
-    const { owner } = point;
+    const { kind, owner } = point;
+    if (kind === 'unparsed') continue;
     const isCalled = (runs[owner] ?? 0) > 0;
     if (!isCalled && points[owner]?.isUnreferenced === true) continue;
     const withRuns = { ...point, index, runs: runs[index] ?? 0 };

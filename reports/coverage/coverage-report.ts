@@ -4,7 +4,7 @@ import type { Cell, Column } from '../terminal/columns.ts';
 import type { Paint } from '../terminal/paint.ts';
 import type { PointKind } from './code-point.ts';
 import { grouped } from './coverage-summary.ts';
-import type { CoverageSummary, CoverageTotals, ListedPoint, ReachedShare } from './coverage-summary.ts';
+import type { CoverageSummary, ListedPoint, ReachedShare } from './coverage-summary.ts';
 
 /** The paths of the files that `--coverage` writes. */
 export interface CoverageFiles {
@@ -26,6 +26,7 @@ const LABELS: Readonly<Record<PointKind, string>> = {
   'operand-true': 'operand never true',
   equal: 'never equal',
   'off-by-one': 'never off by one',
+  unparsed: 'not measured',
 };
 
 /**
@@ -33,7 +34,7 @@ const LABELS: Readonly<Record<PointKind, string>> = {
  * A `short` report lists only the entries that stand for the most code.
  */
 export function coverageReport(summary: CoverageSummary, length: 'short' | 'full', paint: Paint): string[] {
-  const { missed, excluded } = summary;
+  const { missed, excluded, unparsed = [] } = summary;
   const isFull = length === 'full';
   const section = (title: string, points: readonly ListedPoint[], rowOf: RowOf): string[] =>
     points.length === 0 ? [] : ['', paint.bold(title), ...listLines(points, rowOf, isFull, paint)];
@@ -43,6 +44,9 @@ export function coverageReport(summary: CoverageSummary, length: 'short' | 'full
   const functionRow: RowOf = (point) => [point.function, sizeOf(point)];
   return [
     `${paint.bold('Code coverage')}  ${formatTotals(summary)}`,
+    ...unparsed.map(
+      ({ file, reason }) => `  ${LABELS.unparsed}: ${paint.cyan(file)} could not be parsed (${reason})`,
+    ),
     ...pathTable(summary, paint),
     ...section('Functions that no run has called', uncalled, functionRow),
     ...section('Catch blocks that no run has entered', handlers, (point) => [`in ${point.text}`, '']),
@@ -65,9 +69,9 @@ export function coverageFileLines({ report, lcov }: CoverageFiles, paint: Paint)
   return facts(rows, paint.dim, 'copied');
 }
 
-function formatTotals({ outcomes, functions, catchBlocks }: CoverageTotals): string {
+function formatTotals({ outcomes, functions, catchBlocks, unparsed }: CoverageSummary): string {
   if (functions.total === 0 && catchBlocks === undefined)
-    return 'nothing was measured: the nodes have no code outside packages';
+    return `nothing was measured${unparsed === undefined ? ': the nodes have no code outside packages' : ''}`;
   const handled = catchBlocks === undefined ? '' : `, ${formatShare(catchBlocks)} catch blocks`;
   const called = `${formatShare(functions)} functions${handled}`;
   return outcomes.total === 0

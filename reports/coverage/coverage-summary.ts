@@ -42,6 +42,8 @@ export interface CoverageSummary extends CoverageTotals {
   readonly missed: readonly ListedPoint[];
   /** The functions that do not count, because only the setup or a property has called them. */
   readonly excluded: readonly ListedPoint[];
+  /** The files that do not count, because they could not be parsed. Absent if there are none. */
+  readonly unparsed?: readonly { readonly file: string; readonly reason: string }[];
 }
 
 /** Summarises the coverage of some runs. */
@@ -63,12 +65,16 @@ export function coverageSummary(coverage: CodeCoverage): CoverageSummary {
     return outer?.runs === 0 ? outermost(outer) : point.index;
   };
   const missed = all.filter(({ runs }) => runs === 0);
+  const unparsed = coverage.points
+    .filter(({ kind }) => kind === 'unparsed')
+    .map(({ file, text }) => ({ file, reason: text }));
   return {
     ...totalsOf(all),
     folders: byPath(all, ({ file }) => posix.dirname(file)),
     files: byPath(all, ({ file }) => file),
     missed: listed(grouped(missed, outermost)),
     excluded: listed(grouped(excluded, ({ owner }) => owner)),
+    ...(unparsed.length > 0 && { unparsed }),
   };
 }
 

@@ -53,6 +53,11 @@ export const systemOf = (call: string) =>
 export default systemOf('parse');
 `,
   'crashing.ts': `import { systemOf } from './programs.ts';\nexport default systemOf('crash');\n`,
+  'unparsed.ts': `import { always, defineSystem, program } from 'lockstep';
+const a = program('./service/returns.cjs');
+export default defineSystem({ nodes: { a }, faults: [], properties: [always('it holds', () => true)] });
+`,
+  'service/returns.cjs': 'exports.work = () => 1;\nreturn;\n',
   'service/app.ts': `import { idle } from 'idle';
 import built from './built.cjs';
 
@@ -204,6 +209,16 @@ describe('a system of programs', () => {
     ]);
     expect(read(coverage.written.report)).toContain('2 of 7 functions, 1 of 2 catch blocks');
     expect(hash).toBe((await ofSystem('./programs.ts')).hash);
+  });
+
+  it('has a file named that runs, but cannot be parsed', async () => {
+    const { coverage } = await ofSystem('./unparsed.ts', '--coverage');
+    const reason = "A 'return' statement can only be used within a function body.";
+    expect(coverage.unparsed).toEqual([{ file: 'service/returns.cjs', reason }]);
+    expect(read(coverage.written.report)).toBe(
+      `Code coverage  nothing was measured\n  not measured: service/returns.cjs could not be parsed (${reason})\n`,
+    );
+    expect(read(coverage.written.lcov)).toBe('');
   });
 
   it('fails at the column that its source has', async () => {

@@ -39,15 +39,17 @@ class ProgramMeter implements CodeMeter {
   }
 
   instrument(file: string, text: string): InstrumentedText | null {
-    try {
-      this.add(file, (name, first) => {
+    this.add(file, (name, first) => {
+      try {
         const { points, ...instrumented } = instrumentProgram(name, text, first, this.locatorOf(file, text));
         this.texts.set(file, instrumented);
         return points;
-      });
-    } catch (error) {
-      if (!(error instanceof SyntaxError)) throw error;
-    }
+      } catch (error) {
+        if (!(error instanceof SyntaxError)) throw error;
+        const reason = error.message.replace(`${name}: `, '');
+        return [{ kind: 'unparsed', file: name, line: 1, text: reason, owner: first }];
+      }
+    });
     return this.texts.get(file) ?? null;
   }
 
