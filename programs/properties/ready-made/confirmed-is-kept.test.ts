@@ -111,3 +111,28 @@ it.each([false, true])(
     expect(world.end().violation !== null).toBe(isRewritten);
   },
 );
+
+it.each([
+  [
+    50,
+    'a, since set("k", "a") was acknowledged',
+    'A later write may have destroyed the value: set("k", "b") fails: ENOSPC',
+  ],
+  [
+    5,
+    'a, since set("k", "a") was acknowledged 5 s before a power loss',
+    'If the store syncs only periodically',
+  ],
+])(
+  'blames a failed rewrite for a lost value, unless a power loss after %i s explains it',
+  (seconds, expected, remedy) => {
+    const world = worldWith({ mayLose: '1s' })
+      .exchange(ANN, set('a'))
+      .exchange(ANN, set('b'), { error: 'ENOSPC' })
+      .at(seconds)
+      .note(ANN, { kind: 'lost', fileSystems: [] });
+    const { violation } = world.at(90).exchange(ANN, GET, { result: '' }).end();
+    expect(violation?.expected).toBe(expected);
+    expect(violation?.remedy).toContain(remedy);
+  },
+);

@@ -4,7 +4,7 @@ import type { Duration } from '../../runtime/duration.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import { LossWindow } from './loss-window.ts';
-import type { Moment } from './loss-window.ts';
+import type { LossDescription, Moment } from './loss-window.ts';
 import {
   Interruptions,
   formatOperationRequest,
@@ -166,11 +166,9 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           if (tolerated !== undefined) warnOf(tolerated);
           return null;
         }
-        const {
-          when,
-          cause,
-          remedy: hint,
-        } = window.describe({ ...lost.operation, acknowledged: lost.acknowledged });
+        const failedLater = found.length === 0 ? failedWriteAfter(lost, all, reading) : [];
+        const described = window.describe({ ...lost.operation, acknowledged: lost.acknowledged });
+        const { when, cause, remedy: hint } = blamingFailedWrite(described, failedLater[0]);
         const remedy = timeoutHint(reading) ?? hint;
         return {
           node: reading.node,
@@ -180,6 +178,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           seen: formatOperation(reading),
           evidence: [
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
+            ...eventsOf(...failedLater),
             ...interruptions.since(lost.operation),
           ],
           ...(cause !== undefined && { cause }),
@@ -242,4 +241,23 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       };
     },
   };
+}
+
+/** The last write of a key that has failed between a lost one and the read, if any. */
+function failedWriteAfter(lost: Write, all: readonly Write[], reading: Operation): readonly Operation[] {
+  return all
+    .map(({ operation }) => operation)
+    .filter(
+      (each) => each.requestEvent > lost.operation.responseEvent && each.responseEvent < reading.requestEvent,
+    )
+    .filter((each) => !isAcknowledged(each))
+    .slice(-1);
+}
+
+/** A crash does not explain the loss of data that was long written back, but a failed rewrite does. */
+function blamingFailedWrite(described: LossDescription, failed: Operation | undefined): LossDescription {
+  if (failed === undefined || (described.remedy !== undefined && described.cause === undefined))
+    return described;
+  const remedy = `A later write may have destroyed the value: ${formatOperation(failed)}`;
+  return { ...described, when: '', remedy };
 }
