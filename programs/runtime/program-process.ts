@@ -36,8 +36,10 @@ import type { StartNote } from './termination.ts';
 import { checkHeap } from './watchdog/watchdog.ts';
 import { withAbandonedRequests } from './windows/abandoned-requests.ts';
 import { handlerMicros, withAckDelay, withLatencies } from './windows/latencies.ts';
+import { withLongOutage } from './windows/long-outage.ts';
 import { withPowerOutage } from './windows/power-outage.ts';
 import { withRestartOfAll } from './windows/restart-all.ts';
+import { withStallsUnderLoad } from './windows/stalls-under-load.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
@@ -182,6 +184,8 @@ export function createProgramProcess(
           withPowerOutage,
           withRestartOfAll,
           withAbandonedRequests,
+          withStallsUnderLoad,
+          withLongOutage,
           withKillInGap,
           withLatencies,
           withAckDelay,

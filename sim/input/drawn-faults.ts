@@ -110,6 +110,7 @@ export function sparesClients(stated: StatedFaults = {}): boolean {
   return !isList(stated);
 }
 
-function isList(stated: StatedFaults): stated is readonly StatedFault[] {
+/** Whether a system lists its kinds of fault, and so gets none that a later release adds. */
+export function isList(stated: StatedFaults | undefined): stated is readonly StatedFault[] {
   return Array.isArray(stated);
 }

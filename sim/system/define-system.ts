@@ -7,6 +7,7 @@ import {
   drawnFaults,
   hasPowerOutages,
   hasRestartsOfAll,
+  isList,
   namesFault,
   serviceFaults,
   sparesClients,
@@ -156,6 +157,8 @@ export function defineSystem(
       connecting: known.connecting ?? [],
       outageTargets: hasPowerOutages(definition.faults) ? [...known.syncing, ...(known.changing ?? [])] : [],
       instances: restartsAll ? system.instances : [],
+      delays: known.delays,
+      hasNewDefaults: !isForFile && !isList(definition.faults),
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };

@@ -1,6 +1,7 @@
-import { MILLISECOND, SECOND, descriptorOf, streams } from '../../../sim/index.ts';
+import { MILLISECOND, SECOND, streams } from '../../../sim/index.ts';
 import type { ServiceChoices, SystemInput, TimedFault, TimedRequest } from '../../../sim/index.ts';
 import { formatTarget, isFetch } from '../requests/requests.ts';
+import { endingWith } from './last-faults.ts';
 import { hasTurn } from './turns.ts';
 
 /** How often one kind of request is abandoned. It exceeds the 10 connections that most pools have. */
@@ -10,10 +11,7 @@ const MAX_KINDS = 3;
 /** The share of the fault phase, at its end, in which requests are abandoned. */
 const LAST_SHARE = 0.25;
 
-/**
- * In some runs, clients abandon many HTTP requests while their handlers run. That comes last, and without other faults,
- * because a restart would return whatever has leaked.
- */
+/** In some runs, the faults end with clients that abandon many HTTP requests while their handlers run. */
 export function withAbandonedRequests(input: SystemInput, choices: ServiceChoices): SystemInput {
   const { calibration, kinds, general, repeatable } = choices;
   const { seed, plan, span } = input;
@@ -48,16 +46,5 @@ export function withAbandonedRequests(input: SystemInput, choices: ServiceChoice
     },
   );
   if (faults.length === 0) return input;
-  const earlier = plan.faults.filter(
-    ({ at, fault }) =>
-      descriptorOf(fault).scope === 'versions' || at + (('for' in fault ? fault.for : null) ?? SECOND) < from,
-  );
-  return {
-    ...input,
-    plan: {
-      ...plan,
-      faults: [...earlier, ...faults.filter(({ at }) => at < span.chaos)].sort((a, b) => a.at - b.at),
-      requests: [...plan.requests, ...added].sort((a, b) => a.at - b.at),
-    },
-  };
+  return endingWith(input, { from, faults: faults.filter(({ at }) => at < span.chaos), requests: added });
 }

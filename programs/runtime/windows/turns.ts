@@ -3,7 +3,7 @@ import type { Stream } from '../../../sim/index.ts';
 const TURNS_IN_A_ROUND = 6;
 
 /** The remainder of the numeric seeds that have each fault. Silent connections have the remainder 5. */
-const TURNS = { restartAll: 0, powerOutage: 3, abandon: 4 };
+const TURNS = { restartAll: 0, stalls: 1, longOutage: 2, powerOutage: 3, abandon: 4 };
 
 /** Whether a seed is one of the sixth that has a fault. Numeric seeds take turns, so that a short range has each. */
 export function hasTurn(fault: keyof typeof TURNS, seed: number | string, stream: Stream): boolean {

@@ -1,3 +1,4 @@
+import type { Micros } from '../../clock/micros.ts';
 import type { Calibration } from '../../input/calibration.ts';
 import type { FaultOption } from '../../input/drawn-faults.ts';
 import type { SystemInput } from '../../input/system-input.ts';
@@ -22,6 +23,10 @@ export interface ServiceChoices {
   readonly outageTargets?: readonly string[];
   /** The groups of nodes that run the same program and may restart together. Default: none. */
   readonly instances?: readonly (readonly string[])[];
+  /** The delays of the programs' timers that may be timeouts. Default: none. */
+  readonly delays?: readonly Micros[];
+  /** Whether the run gets the defaults of this release. A list of faults and a scenario file keep theirs. Default: false. */
+  readonly hasNewDefaults?: boolean;
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
