@@ -24,7 +24,7 @@ const SEEDS = Array.from({ length: 30 }, (_, index) => index + 1);
 
 it('starts requests and faults when the service is ready, apart from faults during start-up', async () => {
   const system = slowService(true);
-  const before = system.generate(1);
+  const before = system.generate(3);
   await loadPrograms(system);
   const inputs = SEEDS.map((seed) => system.generate(seed));
   const { start = 0 } = inputs[0]?.calibration ?? {};
@@ -44,7 +44,7 @@ it('starts requests and faults when the service is ready, apart from faults duri
     expect.arrayContaining(['reset', 'dns']),
   );
   // Scenario files with `generate` take this path.
-  expect(system.service?.uncalibrated.generate(1).plan.requests).toEqual(before.plan.requests);
+  expect(system.service?.uncalibrated.generate(3).plan.requests).toEqual(before.plan.requests);
 });
 
 it('limits the request rate for a serial service, and allows a higher one for a concurrent service', async () => {
