@@ -29,6 +29,22 @@ describe('doneAtLeastOnce', () => {
     });
   });
 
+  it.each([
+    [2, true],
+    [31, false],
+  ])(
+    'with a power loss %i s after a lost job, names the faults for a periodic sync: %s',
+    (seconds, isNamed) => {
+      const world = worldWith(3600)
+        .note(ANN, done('other'))
+        .at(seconds)
+        .note(ANN, { kind: 'lost', fileSystems: [] });
+      const { violation } = world.end();
+      expect(violation).not.toBeNull();
+      expect(violation?.remedy?.includes("faults: ['kill']") === true).toBe(isNamed);
+    },
+  );
+
   it('points out that no program calls done()', () => {
     expect(worldWith().note(ANN, { kind: 'owns' }).end().violation?.remedy).toMatch(
       /^No program has called done\('a'\)/,

@@ -1,6 +1,8 @@
 import type { PropertyWithWorkload, ViolationDetail, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { assertionNote } from '../../node/assert/assertion-notes.ts';
+import { LossWindow } from './loss-window.ts';
+import type { Moment } from './loss-window.ts';
 import {
   Interruptions,
   formatOperationRequest,
@@ -68,7 +70,8 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
       const time = new QuietTimer(view, report, quiet);
       const interruptions = new Interruptions(view);
       const requested = new Set<string>();
-      const submitted = new Map<string, Operation>();
+      const window = new LossWindow(view, null);
+      const submitted = new Map<string, { readonly operation: Operation; readonly acknowledged: Moment }>();
       const done = new Set<string>();
       /** For each job, how often another property has submitted it again before it was done. */
       const repeats = new Map<string, number>();
@@ -76,24 +79,26 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
         id,
         quiet,
         outstanding() {
-          const [job, operation] = [...submitted].find(([each]) => !done.has(each)) ?? [];
-          if (operation === undefined) return null;
+          const [job, accepted] = [...submitted].find(([each]) => !done.has(each)) ?? [];
+          if (accepted === undefined) return null;
+          const { operation, acknowledged } = accepted;
+          const remedy =
+            done.size === 0 && repeats.size === 0
+              ? `No program has called done('${job}') of lockstep/assert, for this job or another.`
+              : window.hintForJob({ ...operation, acknowledged });
           const violation = (waited: string): ViolationDetail => ({
             node: operation.node,
             message: 'A job that was accepted is not done.',
             expected: `${job} is done, since ${formatOperationRequest(operation)} was acknowledged`,
             seen: `not done after ${waited} without faults and new jobs`,
             evidence: [...eventsOf(operation), ...interruptions.since(operation)],
-            ...(done.size === 0 &&
-              repeats.size === 0 && {
-                remedy: `No program has called done('${job}') of lockstep/assert, for this job or another.`,
-              }),
+            ...(remedy !== undefined && { remedy }),
           });
           return { subject: operation, isOverdue: true, violation };
         },
       });
       return {
-        parts: [interruptions],
+        parts: [interruptions, window],
         ...trackOperations(view, (operation) => {
           const job = submit.fieldsOf(operation.request)?.job;
           if (job === undefined) return null;
@@ -103,7 +108,10 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
           }
           requested.add(job);
           time.restart();
-          return () => void (isAcknowledged(operation) && submitted.set(job, operation));
+          return () =>
+            void (
+              isAcknowledged(operation) && submitted.set(job, { operation, acknowledged: window.mark() })
+            );
         }),
         onNote(_node, observed) {
           const note = assertionNote(observed);

@@ -181,6 +181,13 @@ export class LossWindow implements Monitor<ProcessTypes> {
     };
   }
 
+  /** The hint for a job that a power loss may have taken before the kernel wrote it back. Undefined if there was none. */
+  hintForJob(write: AcknowledgedWrite): string | undefined {
+    const loss = this.after(write).find(({ kind }) => kind === 'power loss');
+    if (loss === undefined || ageAt(loss, write) > WRITTEN_BACK) return undefined;
+    return `It was acknowledged ${formatAge(loss, write)}. If the queue syncs only periodically, test it without power loss: ${KILL_HINT}.`;
+  }
+
   private after({ requestEvent }: AcknowledgedWrite): readonly Interruption[] {
     return this.interruptions.filter(({ event }) => event >= requestEvent);
   }
