@@ -2,6 +2,8 @@ import type { RedisSession } from './redis-copy.ts';
 
 /** The hash that has a {@link CopyRecord} for the number of each database that is a copy. */
 export const REGISTRY_KEY = 'lockstep:copies';
+/** Earlier versions record a copy in the copy itself: this key holds its name. */
+export const MARKER_KEY = 'lockstep:copy';
 const HEARTBEAT_MS = 1000;
 /** A killed run may have used a copy for this long after its last heartbeat. */
 const HEARTBEAT_MARGIN_S = 5;
@@ -16,6 +18,8 @@ while count < 256 and not redis.pcall('SELECT', count).err do
     home = count
     for _, index in ipairs(redis.call('HKEYS', '${REGISTRY_KEY}')) do records[index] = redis.call('HGET', '${REGISTRY_KEY}', index) end
   end
+  local marker = redis.pcall('GET', '${MARKER_KEY}')
+  if type(marker) == 'string' then records[tostring(count)] = records[tostring(count)] or cjson.encode({ name = marker }) end
   count = count + 1
 end
 local function isTaken(index) return tonumber(index) == home or records[tostring(index)] ~= nil end`;
@@ -39,15 +43,16 @@ return index`;
 const HEARTBEAT = `${READ_REGISTRY}
 for index, json in pairs(records) do
   local name = cjson.decode(json).name
-  redis.call('SELECT', home)
-  if name:find(ARGV[1], 1, true) == 1 then redis.call('HSET', '${REGISTRY_KEY}', index, cjson.encode({ name = name, seenAt = tonumber(ARGV[2]) })) end
+  if name:find(ARGV[1], 1, true) == 1 then
+    redis.call('SELECT', home)
+    redis.call('HSET', '${REGISTRY_KEY}', index, cjson.encode({ name = name, seenAt = tonumber(ARGV[2]) }))
+  end
 end`;
 
 /** Removes the record `ARGV[2]` of database `ARGV[1]`, and its keys. Returns 0, and keeps the keys, if one has been used within `ARGV[3]` seconds. */
 const RELEASE = `${READ_REGISTRY}
 if not records[ARGV[1]] or cjson.decode(records[ARGV[1]]).name ~= ARGV[2] then return 1 end
-redis.call('SELECT', home)
-redis.call('HDEL', '${REGISTRY_KEY}', ARGV[1])
+if home and redis.call('SELECT', home) then redis.call('HDEL', '${REGISTRY_KEY}', ARGV[1]) end
 redis.call('SELECT', ARGV[1])
 for _, key in ipairs(tonumber(ARGV[3]) > 0 and redis.call('KEYS', '*') or {}) do
   local idle = redis.pcall('OBJECT', 'IDLETIME', key)
@@ -58,8 +63,8 @@ return 1`;
 
 interface CopyRecord {
   readonly name: string;
-  /** When the copy's run was last alive, in seconds since 1970 on its machine. */
-  readonly seenAt: number;
+  /** When the copy's run was last alive, in seconds since 1970 on its machine. A marker does not tell. */
+  readonly seenAt?: number;
 }
 
 const seconds = (): number => Math.floor(Date.now() / 1000);
@@ -103,7 +108,7 @@ export class RedisRegistry {
     const kept: string[] = [];
     for (const [index, text] of Object.entries(JSON.parse(json) as Record<string, string>)) {
       const { name, seenAt } = JSON.parse(text) as CopyRecord;
-      const minIdle = wasKilled ? seconds() - seenAt - HEARTBEAT_MARGIN_S : 0;
+      const minIdle = wasKilled && seenAt !== undefined ? seconds() - seenAt - HEARTBEAT_MARGIN_S : 0;
       if (matches(name) && (await this.session.evaluate(RELEASE, index, name, `${minIdle}`)) === 0)
         kept.push(index);
     }
