@@ -20,14 +20,20 @@ socket.once('data', (reply) => process.stdout.write(reply, () => process.exit())
  * Records the requests of injectors that the agent does not know, such as serverless-http. Each assigns a socket to a
  * response before it calls the application. That call cannot be delayed, so the process blocks while the hub reads the data.
  */
-export function recordOtherInjectors(hubPort: number, readVariables: () => NodeJS.ProcessEnv): void {
-  const call = <Name extends 'begin' | 'end'>(name: Name, ...[argument]: Parameters<RecorderApi[Name]>) => {
-    const input = encodeFrame({ id: 0, name, argument });
-    const { stdout } = spawnSync(process.execPath, ['-e', RELAY, String(hubPort)], { input, env: {} });
-    const reply = new FrameReader().take(stdout)[0]?.header;
-    return (reply as { readonly result: Awaited<ReturnType<RecorderApi[Name]>> } | undefined)?.result;
-  };
+export function recordOtherInjectors(
+  hubPort: number,
+  readVariables: () => NodeJS.ProcessEnv,
+  reportLoss: RecorderApi['lost'],
+): void {
   const record = (request: IncomingMessage, response: ServerResponse): void => {
+    const call = <Name extends 'begin' | 'end'>(name: Name, ...[argument]: Parameters<RecorderApi[Name]>) => {
+      const input = encodeFrame({ id: 0, name, argument });
+      const { stdout, error } = spawnSync(process.execPath, ['-e', RELAY, `${hubPort}`], { input, env: {} });
+      const reply = error === undefined ? new FrameReader().take(stdout)[0]?.header : undefined;
+      if (reply === undefined)
+        reportLoss(`${request.method} ${request.url} (${error?.message ?? 'its report has got no reply'})`);
+      return (reply as { readonly result: Awaited<ReturnType<RecorderApi[Name]>> } | undefined)?.result;
+    };
     intercepted.add(request);
     const sent = collectRequest(request);
     const begun = call('begin', { ...sent(), variables: readVariables() });

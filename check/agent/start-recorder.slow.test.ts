@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { openGateway } from '../../programs/api/sandbox.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { eventually } from '../in-place/testing/eventually.ts';
 import { RequestCollector } from '../record/request-collector.ts';
 import { bundleAgent } from './bundle-agent.ts';
 
@@ -68,8 +69,7 @@ it('records requests, also with a streamed response, and the variables of the co
   expect(collector.variables).toMatchObject({ OUTER: 'a', INNER: 'b' });
 });
 
-it('records the requests of an unknown injector, once each', async () => {
-  const { requests } = await recorded(`
+const INJECTOR = `
     import { once } from 'node:events';
     import { ServerResponse, createServer } from 'node:http';
     import { PassThrough, Readable } from 'node:stream';
@@ -82,7 +82,18 @@ it('records the requests of an unknown injector, once each', async () => {
       response.assignSocket(socket);
       application(request, response);
       await once(response, 'finish');
-    }
+    }`;
+
+it('reports a request of an unknown injector that it cannot record', async () => {
+  const { collector } = await recorded(`${INJECTOR}
+    process.execPath = './missing';
+    await inject('/lost', echo);`);
+  await eventually(() => collector.losses.length > 0);
+  expect(collector.losses).toEqual(['PUT /lost (spawnSync ./missing ENOENT)']);
+});
+
+it('records the requests of an unknown injector, once each', async () => {
+  const { requests } = await recorded(`${INJECTOR}
     await inject('/function', echo);
     await inject('/server', (...pair) => createServer(echo).emit('request', ...pair));`);
   expect(requests).toEqual([

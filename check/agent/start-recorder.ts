@@ -27,7 +27,7 @@ export function start({ hubPort, envFileList, observesStart }: RecorderSettings)
   });
   requests.install();
   installFrameworkHooks(requests);
-  recordOtherInjectors(hubPort, readVariables);
+  recordOtherInjectors(hubPort, readVariables, (description) => void hub.call('lost', description));
   listEnvFiles(envFileList);
   // Older test runners start a worker for each processor. The sandbox has already changed `availableParallelism`.
   patch(os, 'cpus', (_self, _args, cpus) => (cpus() as unknown[]).slice(0, 1));

@@ -105,6 +105,9 @@ export async function recordTests(
         }
         const requests = await collector.requests();
         const notes = notesOn(requests, sandbox.ports().refused);
+        const [lossNote] = collector.losses.map(
+          (first, _, { length }) => `the recording lacks ${formatCount(length, 'request')}, such as ${first}`,
+        );
         ignoreFolderOf(logPath);
         writeFileWhole(logPath, stripVTControlCharacters(log));
         const isInterrupted = interrupt.signal.aborted;
@@ -125,7 +128,7 @@ export async function recordTests(
             `no HTTP request was recorded from '${line}' (${outcome.failure ?? 'exit code 0'})`,
             {
               notes: [
-                ...notes,
+                ...notes.concat(lossNote ?? []),
                 ...lastLines(outcome.output),
                 `The whole output is in ${relative(directory, logPath)}.`,
               ],
@@ -142,7 +145,7 @@ export async function recordTests(
           options(forTests).env as Variables,
           variables,
         );
-        const cutShort = whyCutShort(outcome, hasSummary());
+        const cutShort = lossNote ?? whyCutShort(outcome, hasSummary());
         const recording = {
           command,
           exitCode: outcome.exitCode,

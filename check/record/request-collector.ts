@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net';
+import { readerOf } from '../../experiments/state/stores.ts';
 import type { Snapshot, TestServer } from '../../programs/api/sandbox.ts';
 import { Channel } from '../agent/messages/channel.ts';
 import type { Listener, RecorderApi } from '../agent/messages/messages.ts';
@@ -30,6 +31,8 @@ export class RequestCollector implements RecorderApi {
   readonly listeners: Listener[] = [];
   /** The first value that each variable had in a process that served a request. */
   readonly variables: Record<string, string> = {};
+  /** The requests that could not be recorded, each with the reason. */
+  readonly losses: string[] = [];
   /** Called with each report. */
   onReport: () => void = () => {};
   private readonly servers: ReadonlyMap<string, TestServer>;
@@ -75,6 +78,10 @@ export class RequestCollector implements RecorderApi {
     this.listeners.push(listener);
   }
 
+  lost(description: string): void {
+    this.losses.push(description);
+  }
+
   begin({ variables }: Parameters<RecorderApi['begin']>[0]): ReturnType<RecorderApi['begin']> {
     return this.withSnapshots((before) => {
       for (const [name, value] of Object.entries(variables)) this.variables[name] ??= String(value);
@@ -113,7 +120,9 @@ export class RequestCollector implements RecorderApi {
     return this.queue.run(async () => {
       this.reports += 1;
       this.onReport();
-      const all = [...this.servers].map(async ([node, server]) => [node, await server.snapshot()] as const);
+      const all = [...this.servers].map(
+        async ([node, server]) => [node, await server.snapshot(readerOf)] as const,
+      );
       return handle(await Promise.all(all).catch(() => null));
     });
   }

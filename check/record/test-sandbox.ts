@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
+import { readerOf } from '../../experiments/state/stores.ts';
 import { Sandbox, createServerFolder, discardMail, openGateway } from '../../programs/api/sandbox.ts';
 import type { Gateway, HasTestServer, TestServer } from '../../programs/api/sandbox.ts';
 import { bundleAgent } from '../agent/bundle-agent.ts';
@@ -58,7 +59,7 @@ export async function inTestSandbox<T>(
       gateways.set(server.kind, await gatewayTo((client) => server.accept(client)));
       if (
         ['postgres', 'mariadb'].includes(server.kind) &&
-        Object.keys((await server.snapshot())().tables).length === 0
+        Object.keys((await server.snapshot(readerOf))().tables).length === 0
       )
         empty.push(node);
     }

@@ -1,3 +1,4 @@
+import type { OpenReader } from '../../programs/databases/shared/contents/test-server.ts';
 import type { Admin } from '../../programs/runtime/admin.ts';
 import { SEQUENCES } from '../flow/step.ts';
 import type { Snapshot, Tables } from '../flow/step.ts';
@@ -173,6 +174,18 @@ export function storeOf(admin: Admin, node: string, clock: () => number): Store 
       return new MockStore(admin, node);
   }
 }
+
+/** Reads a database of a recording. Its sessions are temporary, or are borrowed from the tests. */
+export const readerOf: OpenReader = (admin) => {
+  const store =
+    admin.kind === 'postgres'
+      ? new PostgresStore({ ...admin, mayBePooled: true })
+      : storeOf(admin, admin.kind, Date.now);
+  return async () => {
+    const { [SEQUENCES]: sequences = '{}', ...tables } = await store.read();
+    return { tables, sequences: JSON.parse(sequences) as Record<string, string> };
+  };
+};
 
 const expandRow = (row: Row): Row => expandJson(row) as Row;
 

@@ -141,6 +141,8 @@ export interface Listener {
 export interface RecorderApi extends Pick<HubApi, 'end'> {
   begin(request: RequestLine & { readonly variables: NodeJS.ProcessEnv }): ReturnType<HubApi['begin']>;
   listening(listener: Listener): void;
+  /** Reports a request that could not be recorded, with the reason. */
+  lost(description: string): void;
 }
 
 /**

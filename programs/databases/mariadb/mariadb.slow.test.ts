@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect as connectReally, createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
+import { readerOf } from '../../../experiments/state/stores.ts';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { migration } from '../../deployment/migration.ts';
 import { connect } from '../../node/net/net.ts';
@@ -143,13 +144,13 @@ it('names a repeated SQL error in the report of a failure', async () => {
 it('has a test server whose snapshots restore every kind of value', async () => {
   await db.load();
   const server = (await (db as typeof db & HasTestServer).testServer()) as TestServer;
-  expect(Object.keys((await server.snapshot())().tables)).toEqual(['accounts', 'transfers']);
+  expect(Object.keys((await server.snapshot(readerOf))().tables)).toEqual(['accounts', 'transfers']);
   const gateway = createServer((client) => server.accept(client)).listen(0, '127.0.0.1');
   await once(gateway, 'listening');
   const socket = connectReally((gateway.address() as AddressInfo).port, '127.0.0.1');
   onTestFinished(() => (socket.destroy(), gateway.close(), server.close()));
   const query = await logIn(socket, 'ann', 'bank_test');
-  const snapshot = async () => (await server.snapshot())();
+  const snapshot = async () => (await server.snapshot(readerOf))();
   await query('delete from transfers');
   await query(
     'create table `it``s` (id bigint, name text, flags bit(9), ratio float, twice int as (flags * 2))',

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
+import { readerOf } from '../../../experiments/state/stores.ts';
 import { refillStatements } from '../shared/contents/refill.ts';
 import { exchange } from '../shared/contents/test-server.ts';
 import type { HasTestServer, TestServer } from '../shared/contents/test-server.ts';
@@ -48,7 +49,7 @@ it('accepts any password and database name, and takes snapshots that can be rest
       "insert into `it``s` (id, name, bytes, flags) values (9007199254740993, 'é''\\\\', x'00ff', 257), (2, null, null, null)",
     ),
   );
-  const contents = (await server.snapshot())();
+  const contents = (await server.snapshot(readerOf))();
   expect(JSON.parse(contents.tables['it`s'] ?? '')).toEqual([
     { id: '9007199254740993', name: "é'\\", bytes: { hex: '00FF' }, flags: { hex: '0101' } },
     { id: '2', name: null, bytes: null, flags: null },
@@ -56,8 +57,8 @@ it('accepts any password and database name, and takes snapshots that can be rest
 
   await send(encodeQuery('begin'));
   await send(encodeQuery('delete from `it``s` where id = 2'));
-  expect((await server.snapshot())()).not.toEqual(contents);
+  expect((await server.snapshot(readerOf))()).not.toEqual(contents);
   await send(encodeQuery('commit'));
   for (const statement of refillStatements(contents)) await send(encodeQuery(statement));
-  expect((await server.snapshot())()).toEqual(contents);
+  expect((await server.snapshot(readerOf))()).toEqual(contents);
 });

@@ -2,7 +2,6 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
-import { readMariadbRows } from '../shared/contents/refill.ts';
 import {
   TEST_SERVER,
   backendFor,
@@ -11,7 +10,7 @@ import {
   shareUnchanged,
   startServer,
 } from '../shared/contents/test-server.ts';
-import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import type { OpenReader, Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { BULK_WORK } from '../shared/deadline.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { findInstallation } from './installation.ts';
@@ -30,10 +29,8 @@ import { quoteIdentifier } from './template.ts';
 type Row = Readonly<Record<string, unknown>>;
 
 const COLUMNS = `
-  select table_name as tbl, column_name as name, data_type as type from information_schema.columns
-  where table_schema = database() and is_generated = 'NEVER'
-    and table_name in (select table_name from information_schema.tables where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED'))
-  order by table_name, ordinal_position`;
+  select table_name, column_name, column_type from information_schema.columns
+  where table_schema = database() order by table_name, ordinal_position`;
 
 /**
  * A real MariaDB server for a project's own tests. Every database name in a login is redirected to the node's
@@ -77,7 +74,7 @@ export class MariadbTestServer implements TestServer {
     client.on('data', readLogin);
   }
 
-  async snapshot(): Promise<Snapshot> {
+  async snapshot(open: OpenReader): Promise<Snapshot> {
     if (this.isStale) {
       this.isStale = false;
       const session = connect(this.socket).on('error', () => {});
@@ -86,7 +83,7 @@ export class MariadbTestServer implements TestServer {
           this.contents,
           await this.supervisor
             .deadline(TEST_SERVER, 'has not returned its contents', BULK_WORK)
-            .limit(this.read(session)),
+            .limit(this.read(session, open)),
         );
       } catch (error) {
         this.isStale = true;
@@ -103,7 +100,7 @@ export class MariadbTestServer implements TestServer {
     this.supervisor.close();
   }
 
-  private async read(session: Socket): Promise<DatabaseContents> {
+  private async read(session: Socket, open: OpenReader): Promise<DatabaseContents> {
     const send = async (request: Buffer): Promise<readonly Row[]> => {
       const response = await exchange(session, request, (bytes) =>
         parseResponse(parsePackets(bytes).packets),
@@ -121,23 +118,15 @@ export class MariadbTestServer implements TestServer {
       'set session transaction isolation level read uncommitted',
     ])
       await send(encodeQuery(statement));
-    const columns = await send(encodeQuery(COLUMNS));
-    const names = [...new Set(columns.map(({ tbl }) => String(tbl)))];
-    const tables: (readonly [string, string])[] = [];
-    for (const table of names) {
-      const own = columns
-        .filter(({ tbl }) => tbl === table)
-        .map(({ name, type }) => ({ name: String(name), type: String(type) }));
-      tables.push([table, await readMariadbRows((text) => send(encodeQuery(text)), table, own)]);
-    }
-    const catalog = JSON.stringify(columns);
+    const data = await open({ kind, query: (statement) => send(encodeQuery(statement)) })();
+    const catalog = JSON.stringify(await send(encodeQuery(COLUMNS)));
     let schema = this.schemas.get(catalog);
     if (schema === undefined) {
       schema = 'set foreign_key_checks = 0;\n';
-      for (const table of names)
+      for (const table of Object.keys(data.tables))
         schema += `${String((await send(encodeQuery(`show create table ${quoteIdentifier(table)}`)))[0]?.['Create Table'])};\n`;
       this.schemas.set(catalog, schema);
     }
-    return { kind, database, schema, tables: Object.fromEntries(tables), sequences: {} };
+    return { kind, database, schema, ...data };
   }
 }

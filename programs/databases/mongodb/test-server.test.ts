@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { readerOf } from '../../../experiments/state/stores.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { connectTo } from '../shared/testing/local-socket.ts';
 import { MessageReader, bson, encodeCommand } from './protocol.ts';
@@ -60,7 +61,7 @@ it('reads the collections again only after a response to a client, or after a fa
   expect(server.isInTransaction).toBe(false);
   const { Long, BSONRegExp } = bson();
   const cursor = (...firstBatch: object[]) => ({ cursor: { id: Long.ZERO, firstBatch } });
-  const tables = async () => (await server.snapshot())().tables;
+  const tables = async () => (await server.snapshot(readerOf))().tables;
   responses.push(
     { databases: [{ name: 'shop' }] },
     cursor({ name: 'a', type: 'collection' }, { name: 'b', type: 'view' }),

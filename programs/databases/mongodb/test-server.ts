@@ -12,9 +12,8 @@ import {
   shareUnchanged,
   startServer,
 } from '../shared/contents/test-server.ts';
-import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import type { OpenReader, Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
-import { listCollections, readCollections } from './collections.ts';
 import { encodeCommand, parseMessage } from './protocol.ts';
 import { findMongod } from './template.ts';
 
@@ -80,23 +79,11 @@ export class MongodbTestServer implements TestServer {
     client.pipe(backendFor(client, this.socket, () => (this.isStale = true)));
   }
 
-  async snapshot(): Promise<Snapshot> {
+  async snapshot(open: OpenReader): Promise<Snapshot> {
     if (this.isStale) {
       this.isStale = false;
-      const tables = await this.inSession(async (admin) => {
-        const collections = (await listCollections(admin)).filter(({ type }) => type === 'collection');
-        return readCollections(
-          admin,
-          collections.map(({ namespace }) => namespace),
-        );
-      });
-      this.contents = shareUnchanged(this.contents, {
-        kind: this.kind,
-        database: '',
-        schema: '',
-        tables,
-        sequences: {},
-      });
+      const data = await this.inSession((admin) => open(admin)());
+      this.contents = shareUnchanged(this.contents, { kind: this.kind, database: '', schema: '', ...data });
     }
     const contents = this.contents as DatabaseContents;
     return () => contents;

@@ -1,4 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
+import { readerOf } from '../../../experiments/state/stores.ts';
 import { emptyTemplate } from './testing/empty-template.ts';
 import { logIn, logOut } from './testing/real-client.ts';
 
@@ -8,7 +9,7 @@ it('takes snapshots of the database that was used last, as its only open transac
   const server = await (await emptyTemplate()).testServer();
   onTestFinished(() => server.close());
   const open = (user: string) => logIn((client) => server.accept(client), { user, database: '' });
-  const contents = async () => (await server.snapshot())();
+  const contents = async () => (await server.snapshot(readerOf))();
   const seen = async () => [(await contents()).tables, server.isInTransaction];
   const empty = { kind: 'postgres', database: '', schema: '', tables: {}, sequences: {} };
   expect(await contents()).toEqual(empty);
@@ -19,7 +20,7 @@ it('takes snapshots of the database that was used last, as its only open transac
   const first = await contents();
   expect(first).toMatchObject({ database: 'shop', tables: rows(1), sequences: { 'public.t_n_seq': '1' } });
   expect(first.schema).toMatch(/^[^\\]*CREATE TABLE public\.t [^\\]*$/);
-  expect((await server.snapshot()).others?.size).toBe(0);
+  expect((await server.snapshot(readerOf)).others?.size).toBe(0);
   await ann.query('begin; insert into t values (2)');
   expect(await seen()).toEqual([rows(1, 2), false]);
   await bob.query('begin');

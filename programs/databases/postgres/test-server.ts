@@ -2,11 +2,9 @@ import { execFile } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { POSTGRES_SEQUENCES } from '../shared/contents/contents.ts';
 import type { DatabaseContents } from '../shared/contents/contents.ts';
-import { postgresRowsExpression } from '../shared/contents/refill.ts';
 import { TEST_SERVER, shareUnchanged, startServer } from '../shared/contents/test-server.ts';
-import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import type { OpenReader, Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { BULK_WORK, serverTimeout } from '../shared/deadline.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { ServerKind } from '../shared/server-supervisor.ts';
@@ -31,15 +29,11 @@ import type { Query } from './test-connection.ts';
  */
 const INITIAL = 'lockstep_initial';
 
-/** A query that returns `[name, columns, types]` for each user table. */
-const CATALOG = `
-  select coalesce(json_agg(json_build_array(name, columns, types) order by name), '[]') from (
-    select c.oid::regclass::text as name, json_agg(attname order by attnum) as columns,
-      string_agg(format_type(atttypid, atttypmod), ',' order by attnum) as types
-    from pg_class c join pg_attribute on attrelid = c.oid and attnum > 0 and not attisdropped and attgenerated = ''
-    where relkind = 'r' and relpersistence <> 't' and c.oid >= 16384
-      and not exists (select from pg_depend where objid = c.oid and deptype = 'e')
-    group by 1) tables`;
+/** A query whose result changes with the columns of any table. */
+const COLUMNS = `
+  select coalesce(string_agg(concat_ws(' ', c.oid::regclass, attname, format_type(atttypid, atttypmod)), ',' order by c.oid::regclass::text, attnum), '')
+  from pg_class c join pg_attribute on attrelid = c.oid and attnum > 0 and not attisdropped
+  where relkind = 'r' and relpersistence <> 't' and c.oid >= 16384`;
 
 /** A real PostgreSQL server for a project's own tests. Users and databases are created on demand. */
 export class PostgresTestServer implements TestServer {
@@ -53,7 +47,11 @@ export class PostgresTestServer implements TestServer {
    */
   private readonly stale = new Set([INITIAL]);
   private readonly connections = new Set<TestConnection>();
-  /** Schema dumps, by the result of {@link CATALOG}. */
+  /** The readers by database and columns. They are kept, because each reads only the tables that have changed. */
+  private readonly readers = new Map<string, ReturnType<OpenReader>>();
+  /** The session through which the running snapshot reads. */
+  private query: Query | undefined;
+  /** Schema dumps, by the result of {@link COLUMNS}. */
   private readonly schemas = new Map<string, string>();
   /**
    * The database that has last served a client, apart from `others`. A snapshot looks it up when it is
@@ -83,8 +81,6 @@ export class PostgresTestServer implements TestServer {
       await own.query(`create database ${INITIAL} template ${quoteIdentifier(data.database)}`);
     });
     for (const name of server.others) server.stale.add(name);
-    // Take the first snapshot now, because a database with an open session cannot be copied.
-    await server.snapshot();
     return server;
   }
 
@@ -100,14 +96,14 @@ export class PostgresTestServer implements TestServer {
     });
   }
 
-  async snapshot(): Promise<Snapshot> {
+  async snapshot(open: OpenReader): Promise<Snapshot> {
     for (const database of [...this.stale]) {
       this.stale.delete(database);
       try {
-        const now = await (this.borrowable(database)?.borrow((query) => this.read(query, database)) ??
+        const now = await (this.borrowable(database)?.borrow((query) => this.read(query, database, open)) ??
           this.inSession(database, async (session) => {
             await session.query('begin isolation level repeatable read');
-            return this.read((statement) => session.query(statement), database);
+            return this.read((statement) => session.query(statement), database, open);
           }));
         this.contents.set(database, shareUnchanged(this.contents.get(database), now));
       } catch (error) {
@@ -182,20 +178,18 @@ export class PostgresTestServer implements TestServer {
     }
   }
 
-  private async read(query: Query, database: string): Promise<DatabaseContents> {
-    const catalog = String(await query(CATALOG));
-    const selects = (JSON.parse(catalog) as readonly (readonly [string, string[]])[]).map(
-      ([name, columns]) => `select ${quoteLiteral(name)}, ${postgresRowsExpression(name, columns)}`,
-    );
-    const all = `select json_object_agg(name, rows) from (${selects.join(' union all ')}) tables (name, rows)`;
-    const tables = JSON.parse(selects.length === 0 ? '{}' : String(await query(all))) as Record<
-      string,
-      string
-    >;
-    const sequences = JSON.parse(String(await query(POSTGRES_SEQUENCES))) as Record<string, string>;
-    const schema = this.schemas.get(catalog) ?? (selects.length === 0 ? '' : await this.dumpSchema(database));
-    this.schemas.set(catalog, schema);
-    return { kind: this.kind, database: database === INITIAL ? '' : database, schema, tables, sequences };
+  private async read(query: Query, database: string, open: OpenReader): Promise<DatabaseContents> {
+    const columns = String(await query(COLUMNS));
+    const key = `${database} ${columns}`;
+    this.query = query;
+    const read =
+      this.readers.get(key) ??
+      open({ kind: this.kind, query: async (statement) => [{ value: await this.query?.(statement) }] });
+    this.readers.set(key, read);
+    const data = await read();
+    const schema = this.schemas.get(columns) ?? (columns === '' ? '' : await this.dumpSchema(database));
+    this.schemas.set(columns, schema);
+    return { kind: this.kind, database: database === INITIAL ? '' : database, schema, ...data };
   }
 
   /** Returns the database's schema as SQL, or an empty string if `pg_dump` is not installed. */

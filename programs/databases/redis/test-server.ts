@@ -1,7 +1,9 @@
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import type { DatabaseContents, RedisRow } from '../shared/contents/contents.ts';
+import { Transform } from 'node:stream';
+import type { TransformCallback } from 'node:stream';
+import type { DatabaseContents } from '../shared/contents/contents.ts';
 import {
   TEST_SERVER,
   backendFor,
@@ -10,39 +12,13 @@ import {
   shareUnchanged,
   startServer,
 } from '../shared/contents/test-server.ts';
-import type { Snapshot, TestServer } from '../shared/contents/test-server.ts';
+import type { OpenReader, Snapshot, TestServer } from '../shared/contents/test-server.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { findRedisServer } from './installation.ts';
 import { credentialsIn } from './login.ts';
 import { ErrorReply, encodeCommand, parseValue, textIn } from './protocol.ts';
 
-/**
- * A Lua script that returns a line `DB KEY DUMP EXPIRY` for each key, with key and dump in hexadecimal.
- * Servers before version 7 only report the remaining time to live.
- */
-const ALL_KEYS = `
-local function hex(text) return (text:gsub('.', function(c) return string.format('%02x', c:byte()) end)) end
-local lines = {}
-for db = 0, 15 do
-  redis.call('SELECT', db)
-  for _, key in ipairs(redis.call('KEYS', '*')) do
-    local expiry = redis.pcall('PEXPIRETIME', key)
-    if type(expiry) ~= 'number' then
-      expiry = redis.call('PTTL', key)
-      if expiry >= 0 then expiry = expiry + ARGV[1] end
-    end
-    lines[#lines + 1] = string.format('%d %s %s %.0f', db, hex(key), hex(redis.call('DUMP', key)), expiry)
-  end
-end
-return table.concat(lines, '\\n')`;
-
-const ASTERISK = 0x2a;
-
-/** The default user accepts any password, but only if it is named. So it replaces the user of each login. */
-function withDefaultUser(command: Buffer, args: readonly string[]): Buffer {
-  const { at, values } = credentialsIn(args) ?? { at: 0, values: [] };
-  return values.length === 0 ? command : encodeCommand(args.toSpliced(at, values.length, 'default', 'any'));
-}
+const [ASTERISK, LINE_FEED] = [0x2a, 0x0a];
 
 /** A real Redis server for a project's own tests. */
 export class RedisTestServer implements TestServer {
@@ -57,6 +33,8 @@ export class RedisTestServer implements TestServer {
     command: '"$programs" --port 0 --unixsocket "$PWD/socket" --save ""',
   });
   private readonly socket = join(this.supervisor.folder, 'socket');
+  /** The users that clients have created or changed. */
+  private readonly users = new Set<string>();
   private contents: DatabaseContents | undefined;
 
   static async start(): Promise<TestServer> {
@@ -67,49 +45,55 @@ export class RedisTestServer implements TestServer {
 
   accept(client: Socket): void {
     const backend = backendFor(client, this.socket, () => {});
-    let unread: Buffer = Buffer.alloc(0);
-    client
-      .on('end', () => backend.end())
-      .on('data', (data) => {
-        for (unread = Buffer.concat([unread, data]); unread.length > 0;) {
-          // An inline command is passed on as it is.
-          const next = unread[0] === ASTERISK ? parseValue(unread, 0) : { value: [], end: unread.length };
-          if (next === null) return;
-          if (!(next.end > 0)) return void client.destroy();
-          backend.write(withDefaultUser(unread.subarray(0, next.end), [next.value].flat().map(String)));
-          unread = unread.subarray(next.end);
-        }
-      });
+    let chunks: Buffer[] = [];
+    const transform = (chunk: Buffer, _encoding: string, done: TransformCallback): void => {
+      chunks.push(chunk);
+      // Any other chunk ends inside a command, so more data follow.
+      if (chunk.at(-1) !== LINE_FEED) return done();
+      const commands: Buffer[] = [];
+      let unread = Buffer.concat(chunks);
+      while (unread.length > 0) {
+        // An inline command is passed on as it is.
+        const next = unread[0] === ASTERISK ? parseValue(unread, 0) : { value: [], end: unread.length };
+        if (next === null) break;
+        if (!(next.end > 0)) return void client.destroy();
+        commands.push(this.withKnownUser(unread.subarray(0, next.end), [next.value].flat().map(String)));
+        unread = unread.subarray(next.end);
+      }
+      chunks = [unread];
+      done(null, Buffer.concat(commands));
+    };
+    client.pipe(new Transform({ transform })).pipe(backend);
   }
 
-  async snapshot(): Promise<Snapshot> {
-    const session = connect(this.socket).on('error', () => {});
-    const request = encodeCommand(['EVAL', ALL_KEYS, '0', String(Date.now())]);
-    const { value } = await this.supervisor
-      .deadline(TEST_SERVER, 'has not responded')
-      .limit(exchange(session, request, (bytes) => parseValue(bytes, 0)))
-      .finally(() => session.destroy());
-    if (value instanceof ErrorReply) throw new Error(value.message);
-    const keys = (textIn(value).match(/.+/g) ?? []).sort().map((line) => {
-      const [db, key = '', dump = '', expiry] = line.split(' ');
-      const row: RedisRow = {
-        dump: Buffer.from(dump, 'hex').toString('base64'),
-        expiresAt: Number(expiry) < 0 ? null : Number(expiry),
-      };
-      return [`${db}:${Buffer.from(key, 'hex').toString('latin1')}`, JSON.stringify([row])] as const;
-    });
-    const now = {
-      kind: this.kind,
-      database: '',
-      schema: '',
-      tables: Object.fromEntries(keys),
-      sequences: {},
-    } as const;
-    const contents = (this.contents = shareUnchanged(this.contents, now));
+  async snapshot(open: OpenReader): Promise<Snapshot> {
+    const evaluate = async (script: string, argument: string): Promise<string> => {
+      const session = connect(this.socket).on('error', () => {});
+      const request = encodeCommand(['EVAL', script, '0', argument]);
+      const { value } = await this.supervisor
+        .deadline(TEST_SERVER, 'has not responded')
+        .limit(exchange(session, request, (bytes) => parseValue(bytes, 0)))
+        .finally(() => session.destroy());
+      if (value instanceof ErrorReply) throw new Error(value.message);
+      return textIn(value);
+    };
+    const data = await open({ kind: this.kind, evaluate })();
+    const contents = shareUnchanged(this.contents, { kind: this.kind, database: '', schema: '', ...data });
+    this.contents = contents;
     return () => contents;
   }
 
   close(): void {
     this.supervisor.close();
+  }
+
+  /** The default user accepts any password, but only if it is named. So it replaces each user that no client has created. */
+  private withKnownUser(command: Buffer, args: readonly string[]): Buffer {
+    const [name = '', action = '', created = ''] = args;
+    if (/^acl$/i.test(name) && /^setuser$/i.test(action)) this.users.add(created);
+    const login = credentialsIn(args);
+    return login === null || this.users.has(login.values.at(-2) ?? 'default')
+      ? command
+      : encodeCommand(args.toSpliced(login.at, login.values.length, 'default', 'any'));
   }
 }

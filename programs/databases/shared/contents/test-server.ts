@@ -2,6 +2,7 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import type { Admin } from '../../../runtime/admin.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import type { ServerSupervisor } from '../server-supervisor.ts';
 import type { DatabaseContents } from './contents.ts';
@@ -16,6 +17,9 @@ export interface Snapshot {
   readonly others?: ReadonlyMap<string, DatabaseContents>;
 }
 
+/** Returns a function that reads the data of the database to which `admin` leads. */
+export type OpenReader = (admin: Admin) => () => Promise<Pick<DatabaseContents, 'tables' | 'sequences'>>;
+
 /** A temporary server outside the simulation, with the real clock, for a project's own tests. It accepts any user and password. */
 export interface TestServer {
   readonly kind: DatabaseContents['kind'];
@@ -24,8 +28,11 @@ export interface TestServer {
   /** Whether a client has an open transaction whose rows a snapshot lacks. */
   readonly isInTransaction: boolean;
   accept(client: Socket): void;
-  /** Takes a snapshot. Unchanged contents keep their object identity. Rejects if a table stays locked. */
-  snapshot(): Promise<Snapshot>;
+  /**
+   * Takes a snapshot. Unchanged contents keep their object identity. Rejects if a table stays locked. Calls must not
+   * overlap, and the first must precede all clients, because PostgreSQL cannot copy a database that is being read.
+   */
+  snapshot(open: OpenReader): Promise<Snapshot>;
   close(): void;
 }
 
