@@ -39,9 +39,14 @@ function interceptInject(requests: Requests, inject: AnyFunction): AnyFunction {
         Reflect.get(Object(options) as object, 'payloadAsStream') === true
       )
         return inject(dispatch, options, ...rest);
+      // An injected request stays open after its body, and so must its copy: hapi 18 takes the `close` for an abort.
+      const asInjected: Dispatch = (request, response) => {
+        Reflect.set(Reflect.get(request, '_readableState') as object, 'autoDestroy', false);
+        return (dispatch as Dispatch)(request, response);
+      };
       const intercepted = new Proxy(dispatch, {
         apply: (_dispatch, _server, [request, response]: [IncomingMessage, ServerResponse]) =>
-          requests.intercept(request, response, dispatch as Dispatch, holdInjection),
+          requests.intercept(request, response, asInjected, holdInjection),
       });
       return inject(intercepted, options, ...rest);
     },

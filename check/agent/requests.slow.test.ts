@@ -163,6 +163,17 @@ describe('the patches of libraries', () => {
     },
   );
 
+  it('keep the copy of an injected request open after its body', async () => {
+    await tests.run(({ require }: Tools) =>
+      require<Injector>('@hapi/shot/lib').inject((request, response) => {
+        const respond = () => response.end(JSON.stringify({ isClosed: request.closed }));
+        if (request.method === 'PUT') respond();
+        else request.resume().on('end', () => setImmediate(respond));
+      }, {}),
+    );
+    expect(await tests.copy(() => null)).toEqual({ isClosed: false });
+  });
+
   it.each(['hono/dist/cjs/hono-base.js', 'hono/esm.js'])('intercept the fetch of %s', async (file) => {
     const post = async ({ require }: Tools, library: string, path: string) => {
       const app = new (await require<Promise<HonoModule>>(library)).Hono();

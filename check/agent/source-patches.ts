@@ -27,6 +27,7 @@ const HOOKS = "URL[Symbol.for('lockstep.in-place')]";
 const HONO = /[\\/]hono[\\/]dist[\\/](?:cjs[\\/])?hono-base\.js(?:\?|$)/;
 
 const VITEST_SPY = /[\\/]@vitest[\\/]spy[\\/]dist[\\/]index\.js(?:\?|$)/;
+const SINON = /[\\/]sinon[\\/](?:lib[\\/]sinon[\\/]stub|pkg[\\/]sinon[\w-]*)\.c?js(?:\?|$)/;
 const STUB = `(${HOOKS}?.stub ?? ((_stub, use) => use()))`;
 const reportRoute = (path: string): string => `${HOOKS}?.route(() => ({ path: ${path} })); $&`;
 
@@ -77,6 +78,12 @@ const PATCHES = [
     file: VITEST_SPY,
     find: /(?<![\w.])((?:config\.)?once(?:Mock)?Implementations)\.shift\(\)/,
     insert: `${STUB}($1, () => $&)`,
+  },
+  // A stub of sinon may have a behaviour for each of its calls.
+  {
+    file: SINON,
+    find: /(?<=stubInstance\.behaviors\[)stubInstance\.callCount/,
+    insert: `${STUB}(stubInstance, () => $&)`,
   },
   // An interceptor of nock is removed when it has matched.
   {
@@ -129,7 +136,10 @@ export function patchLibraries(hooks: LibraryHooks): void {
     return typeof content === 'string' ? source : Buffer.from(source);
   });
   // A hook for ES modules starts a thread, which loads the agent too, and has no parent port.
-  if ((isMainThread || parentPort !== null) && ('VITEST' in process.env || isInstalled('hono')))
+  if (
+    (isMainThread || parentPort !== null) &&
+    ('VITEST' in process.env || ['hono', 'sinon'].some(isInstalled))
+  )
     registerModuleHook();
 }
 
@@ -139,7 +149,7 @@ function isInstalled(name: string): boolean {
 }
 
 function registerModuleHook(): void {
-  const patches = PATCHES.filter(({ file }) => file === HONO || file === VITEST_SPY).map(
+  const patches = PATCHES.filter(({ file }) => [HONO, VITEST_SPY, SINON].includes(file)).map(
     ({ file, find, insert }) => `[${String(file)}, ${String(find)}, ${JSON.stringify(insert)}]`,
   );
   const hooks = `export async function load(url, context, next) {

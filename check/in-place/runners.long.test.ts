@@ -12,7 +12,7 @@ const PACKAGES = [
   ...['jest@30.5.2', 'mocha@11', 'vitest@3', 'supertest@7', 'express@5.3.0'],
   ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
   ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13', 'koa-route@3', 'bluebird@3'],
-  ...['nock@14', 'express4@npm:express@4', 'passport@0.4', 'passport-stub@1'],
+  ...['nock@14', 'express4@npm:express@4', 'passport@0.4', 'passport-stub@1', 'sinon@22'],
 ];
 const INSTALLED = clientFolder('in-place-runners');
 const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
@@ -172,6 +172,10 @@ const ONCE = "shop.login.userOf = (globalThis.vi ?? jest).fn(() => null).mockRet
 it.each([
   [JEST, ONCE],
   [`vitest ${VITEST}`, ONCE],
+  ...["require('sinon')", "(await import('sinon'))"].map((sinon) => [
+    'mocha shop.test.js',
+    `${sinon}.stub(shop.login, 'userOf').returns(null).onFirstCall().returns('ann');`,
+  ]),
   [`node ${VITEST_4} ${VITEST}`, ONCE],
   [
     'mocha shop.test.js',
