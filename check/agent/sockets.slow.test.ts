@@ -12,6 +12,11 @@ const tests = new AgentProcess({
       await send();
     };`,
     'route.js': "exports.handle = (send) => require('./store.js').save(send);",
+    'logger.js': 'exports.logged = (send) => ({ then: (resolve) => send().then(resolve) });',
+    'logged-route.js': `exports.handle = async (send) => {
+      await require('./logger.js').logged(send);
+      await require('./logger.js').logged(send);
+    };`,
   },
 });
 const PG = '/node_modules/pg/lib/connection.js';
@@ -70,26 +75,39 @@ describe('a connection to a database', () => {
     expect(await tests.run(connectWith, PG, [{}])).toMatch(/^thrown: .*must be specified/);
   });
 
-  it("has the user's source lines while they are wanted, also across callbacks", async () => {
-    await tests.run(open, (await echoServer()).port, 'a', PG);
-    const handle = ({ require, kept: { socket } }: Tools) =>
-      new Promise(
-        (done) =>
-          void require<{ handle(send: () => unknown): Promise<void> }>('./route.js')
-            .handle(() => new Promise((resolve) => socket.once('data', resolve).write('a')))
-            .then(() => done()),
-      );
-    for (const isOn of [true, false]) {
-      await tests.agent.call('findSources', isOn);
-      await tests.copy(handle);
-    }
-    const stacks = tests.frames
-      .slice(2)
-      .map(({ stack }) =>
-        stack.map((line) => line.slice(tests.folder.length + 1)).filter((line) => !line.startsWith('server')),
-      );
-    expect(stacks).toEqual([['store.js:2', 'route.js:1'], ['store.js:3', 'route.js:1'], [], []]);
-  });
+  it.each([
+    ['callbacks', './route.js', ['store.js:2', 'route.js:1'], ['store.js:3', 'route.js:1']],
+    [
+      'the then of a query',
+      './logged-route.js',
+      ['logger.js:1', 'logged-route.js:2'],
+      ['logger.js:1', 'logged-route.js:3'],
+    ],
+  ])(
+    "has the user's source lines while they are wanted, also across %s",
+    async (_name, route, first, second) => {
+      await tests.run(open, (await echoServer()).port, 'a', PG);
+      const handle = ({ require, kept: { socket } }: Tools, file: string) =>
+        new Promise(
+          (done) =>
+            void require<{ handle(send: () => unknown): Promise<void> }>(file)
+              .handle(() => new Promise((resolve) => socket.once('data', resolve).write('a')))
+              .then(() => done()),
+        );
+      for (const isOn of [true, false]) {
+        await tests.agent.call('findSources', isOn);
+        await tests.copy(handle, route);
+      }
+      const stacks = tests.frames
+        .slice(2)
+        .map(({ stack }) =>
+          stack
+            .map((line) => line.slice(tests.folder.length + 1))
+            .filter((line) => !line.startsWith('server')),
+        );
+      expect(stacks).toEqual([first, second, [], []]);
+    },
+  );
 
   it.each([
     ['the tests use tedious', open, '/node_modules/tedious/index.js'],

@@ -58,16 +58,25 @@ const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate'
 
 /** The source lines of the user's scripts in this process. */
 export const sources = new SourceLines(isUserFile);
-/** The user's lines that have led to each continuation. A request may have several chains of them at once. */
+
+/** A source line on a stack, with the script, the position and the name of its function. */
+interface Frame {
+  readonly line: string;
+  readonly file: string;
+  readonly start: string;
+  readonly name: string;
+}
+
+/** The user's frames that have led to each continuation. A request may have several chains of them at once. */
 const origins = new WeakMap<
   object,
-  { readonly context: RequestContext; readonly lines: readonly string[] }
+  { readonly context: RequestContext; readonly frames: readonly Frame[] }
 >();
 const hook = createHook({
   init(_id, type, _trigger, resource: object) {
     const context = CONTINUATIONS.has(type) ? contexts.getStore() : undefined;
-    const lines = context === undefined ? undefined : linesFor(context);
-    if (context !== undefined && lines !== undefined) origins.set(resource, { context, lines });
+    const frames = context === undefined ? undefined : framesFor(context);
+    if (context !== undefined && frames !== undefined) origins.set(resource, { context, frames });
   },
 });
 let isFinding = false;
@@ -85,31 +94,42 @@ export function findSources(isOn: boolean): void {
 
 /** Returns the user's lines that have led to the running code of a request, the innermost first. */
 export function locate(context: RequestContext): readonly string[] {
-  return isFinding ? (linesFor(context) ?? context.stack) : [];
+  return isFinding ? (framesFor(context)?.map(({ line }) => line) ?? context.stack) : [];
 }
 
-/** Returns the user's lines on the current stack, or else those that have led to the running continuation. */
-function linesFor(context: RequestContext): readonly string[] | undefined {
-  const lines = callSites(MAX_FRAMES)
-    .map((site) => ({
-      file: fileOf(site),
-      line: site.getLineNumber() ?? 0,
-      column: site.getColumnNumber() ?? 0,
-    }))
-    .flatMap((position) => (isUserFile(position.file) ? (sources.lineAt(position) ?? []) : []));
+/** Returns the user's frames on the current stack and their callers, or else those that have led to the running continuation. */
+function framesFor(context: RequestContext): readonly Frame[] | undefined {
+  const frames = callSites(MAX_FRAMES).flatMap((site) => {
+    const [file, line, column] = [fileOf(site), site.getLineNumber() ?? 0, site.getColumnNumber() ?? 0];
+    const source = isUserFile(file) ? sources.lineAt({ file, line, column }) : null;
+    const start = `${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
+    return source === null ? [] : { line: source, file, start, name: site.getFunctionName() ?? '' };
+  });
   const origin = origins.get(executionAsyncResource());
-  const inherited = origin?.context === context ? origin.lines : undefined;
-  if (lines.length === 0) return inherited;
+  const inherited = origin?.context === context ? origin.frames : undefined;
+  const outermost = frames.at(-1);
+  if (outermost === undefined) return inherited;
   // The callers of a query create their own promises before it is sent. They must not displace its line.
-  if (!endsWith(context.stack, lines)) context.stack = lines;
-  if (inherited === undefined) return lines;
-  // V8 shows only the callers that await a function directly. The others are known from before its last `await`.
-  const outermost = lines.at(-1)?.replace(/\d+$/, '') ?? '';
-  const known = inherited.findLastIndex((line) => line.startsWith(outermost));
-  const whole = known < 0 ? lines : [...lines, ...inherited.slice(known + 1)];
-  return endsWith(inherited, whole) ? inherited : whole;
+  if (!endsWith(context.stack, linesOf(frames))) context.stack = linesOf(frames);
+  if (inherited === undefined) return frames;
+  const whole = [...frames, ...callersOf(outermost, inherited)].slice(0, MAX_FRAMES);
+  return endsWith(linesOf(inherited), linesOf(whole)) ? inherited : whole;
 }
 
+/**
+ * Finds the callers of a frame among those that have led to its continuation, because V8 shows only the callers that
+ * await a function directly. An `await` calls the `then` of a query itself. Any other function either resumes, or is a
+ * callback that its own file has passed on.
+ */
+function callersOf({ file, start, name }: Frame, inherited: readonly Frame[]): readonly Frame[] {
+  if (/\bthen$/.test(name)) return inherited;
+  const resumed = inherited.findIndex((frame) => frame.file === file && frame.start === start);
+  return inherited.slice(
+    (resumed < 0 ? inherited.findLastIndex((frame) => frame.file === file) : resumed) + 1,
+  );
+}
+
+const linesOf = (frames: readonly Frame[]): readonly string[] => frames.map(({ line }) => line);
 const endsWith = (stack: readonly string[], callers: readonly string[]): boolean =>
   `,${stack.join()}`.endsWith(`,${callers.join()}`);
 

@@ -51,6 +51,7 @@ it.each([
   ['charge at shop.js', 'shop.js:6', [2, 6, 10, 13, 9], [2, 4, 7, 10, 13, 9]],
   ['charge at shop.js', 'shop.js:6', [2, 6, 10, 13, 9], [2, 4, 7, 10]],
   ['handle at shop.js', 'shop.js:10', [2, 4, 7, 10, 13, 9], [2, 4, 11]],
+  ['charge at shop.js', 'shop.js:6', [2, 6, 3], [4, 7, 3]],
   ['POST /orders', null, [2, 4], [2, 4]],
   ['POST /orders', null, [], []],
 ])('puts a cause into %s, at %s, for the stacks %j and %j', (name, location, first, second) => {
@@ -60,6 +61,13 @@ it.each([
     id: `half-done in ${name} (a)`,
     location,
   });
+});
+
+it('puts an ignored commit into the function that commits, and not into its caller or the wrapper of the driver', () => {
+  const directory = temporaryProject({ 'shop.js': SHOP });
+  const { defect, ...finding } = halfDone(join(directory, 'shop.js'), [], [2, 6, 10], [2, 4, 11]);
+  const cause = new Causes(directory).of({ ...finding, defect: { ...defect, mechanism: 'ignored-commit' } });
+  expect(causeId(cause)).toBe('ignored-commit in notify at shop.js');
 });
 
 it.each([

@@ -45,21 +45,18 @@ export class Causes {
 
   /**
    * The function of a cause is the innermost one that contains both calls of the defect: its callers reach both from
-   * one line. Without source lines or such a function, the route stands for it, which no other route can share.
+   * one line. For an ignored commit, it is the one that commits, whoever has begun the transaction. Without source lines
+   * or such a function, the route stands for it, which no other route can share.
    */
   of(finding: CheckFinding): Cause {
     const { functions, directory } = this;
     const { mechanism, tables, calls } = finding.defect;
     const [first = [], second = []] = calls.map(({ stack }) => stack);
-    const common = first
-      .map((line) => functions.at(line))
-      .findLast((each) => {
-        const [one, other] = [first, second].map((stack) =>
-          stack.find((line) => functions.at(line) === each),
-        );
-        return other !== undefined && one !== other;
-      });
-    const line = first.find((each) => functions.at(each) === common);
+    const line =
+      mechanism === 'ignored-commit'
+        ? second.find((each) => !first.includes(each))
+        : this.fork(first, second);
+    const common = line === undefined ? undefined : functions.at(line);
     const location = line === undefined ? null : relative(directory, line);
     if (typeof common?.name === 'string')
       return { mechanism, tables, name: common.name, file: relative(directory, common.file), location };
@@ -82,5 +79,21 @@ export class Causes {
       return isElsewhere ? [] : [tables.split(', ')];
     });
     return covering.length > 0 && cause.tables.every((table) => covering.flat().includes(table));
+  }
+
+  /**
+   * Returns the line of the first stack in the outermost function that the second passes at another line. A helper that
+   * has called back is also far out in one stack, so the lesser of a function's two depths counts.
+   */
+  private fork(first: readonly string[], second: readonly string[]): string | undefined {
+    const [ones = [], others = []] = [first, second].map((stack) =>
+      stack.map((line) => this.functions.at(line)),
+    );
+    const forks = first.flatMap((line, at) => {
+      const other = others.indexOf(ones[at]);
+      const isFork = ones.indexOf(ones[at]) === at && other >= 0 && second[other] !== line;
+      return isFork ? { line, depth: Math.min(at, other) } : [];
+    });
+    return forks.sort((a, b) => a.depth - b.depth).at(-1)?.line;
   }
 }
