@@ -1,4 +1,6 @@
 import { Session } from 'node:inspector';
+import type { Profiler } from 'node:inspector';
+import type { RunFile } from './messages/messages.ts';
 import { isUserFile, sources } from './stacks.ts';
 
 let session: Session | undefined;
@@ -7,20 +9,22 @@ let session: Session | undefined;
  * Returns the user's source files of which a function has run since the last call. The first call makes V8 count the calls
  * of functions, which slows the process down.
  */
-export function takeRunFiles(): readonly string[] {
+export function takeRunFiles(): readonly RunFile[] {
   if (session === undefined) {
     session = new Session();
     session.connect();
     session.post('Profiler.enable');
     session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: false });
   }
-  let urls: readonly string[] = [];
+  let scripts: readonly Profiler.ScriptCoverage[] = [];
   // A session in the same thread responds synchronously.
   session.post('Profiler.takePreciseCoverage', (error, coverage) => {
-    if (error === null)
-      urls = coverage.result.flatMap(({ url, functions }) =>
-        functions.some(({ ranges }) => (ranges[0]?.count ?? 0) > 0) ? url : [],
-      );
+    if (error === null) scripts = coverage.result.filter(({ url }) => isUserFile(url));
   });
-  return urls.filter(isUserFile).flatMap((url) => sources.filesOf(url));
+  return scripts.flatMap(({ url, functions: all }) => {
+    const functions = all.flatMap(({ functionName, ranges }) =>
+      (ranges[0]?.count ?? 0) > 0 ? functionName : [],
+    );
+    return functions.length === 0 ? [] : sources.filesOf(url).map((path) => ({ path, functions }));
+  });
 }

@@ -11,7 +11,7 @@ import { NOTHING_ACCEPTED, ROUTES, check, sending } from '../testing/check-in-me
 import type { MemoryRoutes } from '../testing/memory-service.ts';
 import { commitAll } from '../testing/repository.ts';
 import { inVirtualTime } from '../testing/virtual-time.ts';
-import { changedFiles } from './changes.ts';
+import { Changes, changedFiles } from './changes.ts';
 
 it("lists the branch's own changes, committed or not, from the folder of a service", () => {
   const root = temporaryProject({
@@ -35,7 +35,7 @@ it("lists the branch's own changes, committed or not, from the folder of a servi
     'api/outer.js': '',
   });
   rmSync(join(root, 'api/gone.js'));
-  expect(changedFiles('main', join(root, 'api'), 'out').toSorted()).toEqual([
+  expect([...changedFiles('main', join(root, 'api'), 'out').keys()].toSorted()).toEqual([
     '../shared/größe.js',
     'gone.js',
     'new file.js',
@@ -43,6 +43,41 @@ it("lists the branch's own changes, committed or not, from the folder of a servi
   ]);
   for (const ref of ['none', '--all'])
     expect(() => changedFiles(ref, root, 'out')).toThrow('Git finds no common commit');
+});
+
+const SHOP = `const limit = 1;
+class Shop {
+  sell() {
+    charge();
+    ship();
+  }
+  refund() {
+    repay();
+  }
+  start() {
+    listen();
+  }
+}
+const shop = { refund() {} };
+`;
+
+it.each([
+  ['a line of a function', 'charge', 'chargeTwice', ['sell']],
+  ['the last statement of a function', '    ship();\n', '', ['sell']],
+  ['the head of a function', 'sell()', 'sell(item)', ['sell', 'refund']],
+  ['a constant', '= 1', '= 2', ['sell', 'refund']],
+  ['a function with a namesake', 'repay', 'repayTwice', ['sell', 'refund']],
+  ['a function that no request runs', 'listen', 'listenTwice', ['sell', 'refund']],
+])('attributes a change of %s', (_name, old, changed, routes) => {
+  const directory = realpathSync(temporaryProject({ 'shop.js': SHOP }));
+  commitAll(directory);
+  writeTree(directory, { 'shop.js': SHOP.replace(old, changed) });
+  const changes = new Changes(changedFiles('HEAD', directory, 'out'), directory);
+  for (const name of ['sell', 'refund'])
+    changes.observe(name, [{ path: join(directory, 'shop.js'), functions: [name] }]);
+  changes.observe('other', []);
+  changes.conclude();
+  expect(['sell', 'refund', 'other'].filter((route) => changes.affects(route))).toEqual(routes);
 });
 
 describe('a check with --since', () => {
@@ -55,7 +90,10 @@ describe('a check with --since', () => {
     const routes: MemoryRoutes = Object.fromEntries(
       Object.entries(ROUTES).map(([name, route]) => [
         name,
-        (context) => (context.service.runFiles.push(join(directory, `${name}.js`)), route(context)),
+        (context) => (
+          context.service.runFiles.push({ path: join(directory, `${name}.js`), functions: [] }),
+          route(context)
+        ),
       ]),
     );
     const tests = sending('GET /report', 'POST /add/likes', 'POST /orders', 'POST /forbidden', 'POST /likes');

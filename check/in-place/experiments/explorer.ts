@@ -22,7 +22,7 @@ import type { Budget, Work } from '../budget/budget.ts';
 import type { Changes } from '../budget/changes.ts';
 import { SURVEY_COST, probeCost } from '../budget/costs.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
-import type { RequestLine } from '../../agent/messages/messages.ts';
+import type { RequestLine, RunFile } from '../../agent/messages/messages.ts';
 import { Confirmations } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
@@ -158,7 +158,7 @@ export class Explorer implements RequestListener {
     return !isMeantToRead(line) || this.countVisit(`${this.guessRoute(line)} files`) <= MAX_SAMPLED_READS;
   }
 
-  observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null {
+  observe(workspace: object, observation: Observation, files?: readonly RunFile[]): Visit | null {
     const history: History = this.histories.get(workspace) ?? { steps: [], kinds: new Map() };
     this.histories.set(workspace, history);
     const step = this.remember(history, observation);
