@@ -30,3 +30,18 @@ export function defectOf(
     calls: calls.map(({ shape, stack }) => ({ shape, stack })),
   };
 }
+
+/** Describes a defect of the code that begins and ends the transaction of a call, whatever its tables are. */
+export function inTransaction(mechanism: Mechanism, calls: readonly Call[], at: number): Defect {
+  const isOwn = (call: Call): boolean => call.connection === calls[at]?.connection;
+  const start = calls.findLastIndex((call, index) => index < at && isOwn(call) && !call.isInTransaction);
+  const own = calls.slice(start + 1).filter(isOwn);
+  return own[0]?.isInTransaction === true
+    ? defectOf(
+        mechanism,
+        [],
+        own[0],
+        own.find(({ isInTransaction }) => !isInTransaction),
+      )
+    : defectOf(mechanism);
+}

@@ -6,8 +6,7 @@ import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
 import { middlewareAlias } from './aliases.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';
-import { defectOf } from './defect.ts';
-import type { Defect, Mechanism } from './defect.ts';
+import { defectOf, inTransaction } from './defect.ts';
 import { describeAll, differencesOf } from './differences.ts';
 import type { Difference } from './differences.ts';
 import { areSame } from './effects.ts';
@@ -187,21 +186,6 @@ export function evaluateInterruption(
       [...described.values()],
     ),
   ];
-}
-
-/** Describes a defect of the code that begins and ends the transaction of a call, whatever its tables are. */
-function inTransaction(mechanism: Mechanism, calls: readonly Call[], at: number): Defect {
-  const isOwn = (call: Call): boolean => call.connection === calls[at]?.connection;
-  const start = calls.findLastIndex((call, index) => index < at && isOwn(call) && !call.isInTransaction);
-  const own = calls.slice(start + 1).filter(isOwn);
-  return own[0]?.isInTransaction === true
-    ? defectOf(
-        mechanism,
-        [],
-        own[0],
-        own.find(({ isInTransaction }) => !isInTransaction),
-      )
-    : defectOf(mechanism);
 }
 
 /** Returns the last write that stays, and the first write or commit among the calls from `undone` on. */

@@ -302,3 +302,19 @@ it.each([1, 2])(
     );
   },
 );
+
+it.each([
+  ['ignored-commit', []],
+  ['race', [call('A', 'begin', { isInTransaction: true }), call('A', 'commit')]],
+])(
+  'gives a success after a rejected commit the mechanism %s, by whether it is retried',
+  (mechanism, retry) => {
+    const calls = [
+      call('A', 'begin', { isInTransaction: true }),
+      call('A', 'commit', { isError: true }),
+      ...retry,
+    ];
+    const seen = outcome(BOTH, count('wallets', 'coins', 1), { calls });
+    expect(evaluate({ ...lostUpdate('wallets', 'coins'), seen })?.defect.mechanism).toBe(mechanism);
+  },
+);

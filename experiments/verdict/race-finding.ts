@@ -1,9 +1,11 @@
+import { isSuccess } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';
-import { defectOf } from './defect.ts';
+import { defectOf, inTransaction } from './defect.ts';
+import type { Defect } from './defect.ts';
 import type { Difference } from './differences.ts';
 import type { Evidence } from './evidence.ts';
 import { responsesOf } from './finding.ts';
@@ -73,7 +75,7 @@ export function raceFinding(
   const write = later.find(({ writes }) => writes.some((table) => differing.includes(table))) ?? later[0];
   const wrong = differences?.map(({ table }) => table) ?? write?.writes;
   return {
-    defect: kind === 'race' ? defectOf(kind, wrong, read, write) : defectOf(kind),
+    defect: kind === 'race' ? (ignoredCommit(outcome) ?? defectOf(kind, wrong, read, write)) : defectOf(kind),
     id,
     ...(alias !== undefined && { alias }),
     kind,
@@ -91,6 +93,17 @@ export function raceFinding(
     }),
     trigger: { schedule },
   };
+}
+
+/** Describes the defect of a request that has reported success although the server has rejected its last commit. */
+function ignoredCommit({ calls, statuses }: Outcome): Defect | undefined {
+  for (const name of ['A', 'B'] as const) {
+    const own = calls.filter(({ by }) => by === name);
+    const at = own.findLastIndex(({ ends }) => ends === 'commit');
+    if (own[at]?.isError === true && isSuccess(statuses[name]))
+      return inTransaction('ignored-commit', own, at);
+  }
+  return undefined;
 }
 
 /** Finds the reads that return what they would before the other request, and not what they would after it. */
