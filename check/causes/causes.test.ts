@@ -112,6 +112,7 @@ it('joins the causes of one function that share a table, and no others', () => {
     mechanism: 'race',
     name: 'sell',
     file: '',
+    location: null,
     tables,
   }));
   expect(widened(all[0], [...all, { ...all[0], name: 'buy', tables: ['a', 'y'] }]).tables).toEqual([
@@ -119,5 +120,16 @@ it('joins the causes of one function that share a table, and no others', () => {
     'b',
     'c',
     'd',
+  ]);
+});
+
+it('joins the causes of a function that start at one line, although their tables differ', () => {
+  const at = (line: number, table: string) =>
+    ({ mechanism: 'race', name: 'join', file: 'a.js', location: `a.js:${line}`, tables: [table] }) as const;
+  const all = [at(1, 'teams'), at(1, 'users'), at(2, 'mails')];
+  expect(all.map((cause) => widened(cause, all).tables)).toEqual([
+    ['teams', 'users'],
+    ['teams', 'users'],
+    ['mails'],
   ]);
 });

@@ -23,15 +23,19 @@ export function causeId(cause: Cause): string {
   return `${nameOf(cause)}${file && ` at ${file}`}${tables.length === 0 ? '' : ` (${tables.join(', ')})`}`;
 }
 
-/** Gives a cause the tables of those among `all` that have its mechanism and its function, and share a table with it. */
+/** Gives a cause the tables of those among `all` that have its mechanism and its function, and share a table or a line with it. */
 export function widened(cause: Cause, all: readonly Cause[]): Cause {
   const siblings = all.filter((other) => nameOf(other) === nameOf(cause) && other.file === cause.file);
-  const tables = new Set(cause.tables);
+  const joined = new Set([cause]);
   // A Set also iterates over the items that are added meanwhile.
-  for (const table of tables)
-    for (const each of siblings.flatMap((other) => (other.tables.includes(table) ? other.tables : [])))
-      tables.add(each);
-  return { ...cause, tables: [...tables].sort() };
+  for (const { tables, location } of joined)
+    for (const other of siblings)
+      if (
+        other.tables.some((table) => tables.includes(table)) ||
+        (location !== null && other.location === location)
+      )
+        joined.add(other);
+  return { ...cause, tables: [...new Set([...joined].flatMap(({ tables }) => tables))].sort() };
 }
 
 /** Finds the causes of findings in the sources of a project. */
