@@ -39,7 +39,7 @@ it('seeds with the default faults find a term that decreases, and the failure sh
 it('the stored failure of a seed decreases a term', () => {
   const { output } = lockstep('--scenario', scenarioFile('term-decreases'), '--no-shrink', '--out', out);
 
-  expect(output).toContain('raft3 has overwritten its durable term 3 with 2.');
+  expect(output).toContain('raft2 has overwritten its durable term 3 with 2.');
 });
 
 it.each(['two-leaders', 'term-decreases'])('the faults of %s do no harm without the fast path', (name) => {
