@@ -141,3 +141,18 @@ it.each([
   expect(search).toMatchObject({ best });
   expect(search.effort.events > effort.events).toBe(isMeasured);
 });
+
+it('drops the requests after the violation, if the search has ended before it could', async () => {
+  const late = { at: 2.5 * SECOND, node: 'server', body: 'late' };
+  const start = { ...START, plan: { ...START.plan, requests: [...requests, late] } };
+  const search = shrinking(
+    {
+      search: (best: object) => ({ best, next: null, attempts: 0 }),
+      withPlanOf: (_candidate: SystemInput, input: SystemInput) => input,
+    },
+    start,
+  );
+  await search.reduce(yieldNow, NO_HELPERS);
+  await search.makeRobust(yieldNow, NO_HELPERS);
+  expect(search.best).toMatchObject({ file: 'noise write read' });
+});

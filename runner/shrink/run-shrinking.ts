@@ -67,6 +67,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   private readonly candidates: Candidates<C, T>;
   /** The shrinker. It is null until the original failure has been reproduced from its scenario alone. */
   private shrinker: Shrinker<C, Violation> | null = null;
+  /** The shrinker's result without the items after its violation, which a search that ran out of its budget can leave. */
+  private trimmed: Failing<C, Violation> | null = null;
   /** The more robust variant that replaces the shrinker's result, or null until robustness has been measured. */
   private robust: (Failing<C, Violation> & { readonly robustness: Robustness }) | null = null;
   /** A cache for {@link RunShrinking.best}: the failure that it was last computed for, and the resulting run. */
@@ -88,7 +90,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   get best(): ShrunkRun<PreparedRun> | ShrinkObstacle {
     const { shrinker, robust } = this;
     if (shrinker === null) return this.effort.runs === 0 ? 'not-started' : 'not-reproduced';
-    const best = robust ?? shrinker.best;
+    const best = robust ?? this.trimmed ?? shrinker.best;
     const file = this.files.get(best.candidate);
     if (file === undefined) return 'not-writable';
     // Preparing a run can take as long as executing it, and this getter is called after each candidate.
@@ -123,12 +125,20 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
 
   async makeRobust(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
     const { candidates } = this;
-    const shrunk = this.shrinker?.best;
-    if (shrunk === undefined || !this.files.has(shrunk.candidate) || candidates.withPlanOf === undefined)
+    const found = this.shrinker?.best;
+    if (found === undefined || !this.files.has(found.candidate) || candidates.withPlanOf === undefined)
       return;
+    const whole = candidates.inputOf(found.candidate);
+    if (whole.order !== undefined) return;
+    const candidateOf = candidates.withPlanOf.bind(candidates, found.candidate);
+    const reached = untilViolation(whole, found.failure);
+    if (reached !== whole) {
+      const candidate = candidateOf(reached);
+      const failure = await this.tryAlone(candidate, yieldNow);
+      this.trimmed = failure && { candidate, failure };
+    }
+    const shrunk = this.trimmed ?? found;
     const start = candidates.inputOf(shrunk.candidate);
-    if (start.order !== undefined) return;
-    const candidateOf = candidates.withPlanOf.bind(candidates, shrunk.candidate);
     const usable = isCopyable(shrunk.candidate) ? helpers : NO_HELPERS;
     const fails = (inputs: readonly SystemInput[]): AsyncIterable<boolean> =>
       this.failures(inputs.map(candidateOf), yieldNow, usable);
@@ -136,6 +146,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
       const candidate = this.robust === null ? shrunk.candidate : candidateOf(input);
       const failure = this.robust === null ? shrunk.failure : await this.tryAlone(candidate, yieldNow);
       if (failure === null) break;
+      // A variant that fails before its last item would have items that no report can show.
+      if (this.robust !== null && untilViolation(input, failure) !== input) continue;
       this.robust = { candidate, failure, robustness };
     }
     if (this.robust === null || this.robust.candidate === shrunk.candidate) return;
@@ -151,7 +163,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     const { best, candidates } = this;
     if (this.shrinker === null || typeof best === 'string') return null;
     const passing = this.passed.map((candidate) => candidates.specOf(candidate));
-    const failing = candidates.specOf((this.robust ?? this.shrinker.best).candidate);
+    const failing = candidates.specOf((this.robust ?? this.trimmed ?? this.shrinker.best).candidate);
     return nearestPass(failing, passing, best.prepared.vocabulary, yieldNow);
   }
 
@@ -223,6 +235,17 @@ function isCopyable(candidate: unknown): boolean {
   } catch {
     return false;
   }
+}
+
+/** Returns the input without the faults and requests after a violation, or the input itself if it has none. */
+function untilViolation(input: SystemInput, { atMicros }: Violation): SystemInput {
+  const { plan } = input;
+  const isReached = ({ at }: { readonly at: number }): boolean => at <= atMicros;
+  if (plan.faults.every(isReached) && plan.requests.every(isReached)) return input;
+  return {
+    ...input,
+    plan: { ...plan, faults: plan.faults.filter(isReached), requests: plan.requests.filter(isReached) },
+  };
 }
 
 /** Returns variants of the input, each without one of its last faults or requests. */
