@@ -37,7 +37,7 @@ export function reportedRun<T extends ProcessTypes>(
   reportOptions: ReportOptions,
   sink?: TraceSink,
 ): ReportedRun {
-  const timeline = new FailureTimeline(reportOptions.vocabulary ?? vocabularyOf(spec.words));
+  const timeline = new FailureTimeline(reportOptions.vocabulary ?? vocabularyOf(spec.words), spec.plan);
   const world = createWorld({
     ...spec,
     trace: {

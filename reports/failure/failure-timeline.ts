@@ -1,4 +1,4 @@
-import type { TraceEvent, Violation } from '../../sim/index.ts';
+import type { FaultPlan, TraceEvent, Violation } from '../../sim/index.ts';
 import type { FinalNodeState } from '../run/final-node-state.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { causalChain } from './causal-chain.ts';
@@ -45,17 +45,21 @@ export class FailureTimeline {
   private readonly vocabulary: Vocabulary;
   private readonly faults: TraceEvent[] = [];
   private readonly planned: TraceEvent[] = [];
+  /** The times of the plan's requests that have not arrived yet, the latest first. Null if it has none. */
+  private readonly dueRequests: number[] | null;
   private events: TraceEvent[] = [];
   private notable: TraceEvent[] = [];
 
-  constructor(vocabulary: Vocabulary) {
+  /** The plan tells its requests from those with which a property probes. A run with a fixed order has them in its steps. */
+  constructor(vocabulary: Vocabulary, { requests }: Pick<FaultPlan, 'requests'> = { requests: [] }) {
     this.vocabulary = vocabulary;
+    this.dueRequests = requests.length === 0 ? null : requests.map(({ at }) => at).sort((a, b) => b - a);
   }
 
   /** Records the next event of the run. */
   add(event: TraceEvent): void {
     if (event.e === 'fault' || event.e === 'recovery') this.faults.push(event);
-    if (isFromPlan(event)) this.planned.push(event);
+    if (isFromPlan(event) && !this.isProbe(event)) this.planned.push(event);
     this.events.push(event);
     if (this.events.length < 2 * EVENTS_KEPT) return;
     this.notable = [...this.notable, ...this.events.slice(0, EVENTS_KEPT).filter(isNotable)].slice(
@@ -84,6 +88,14 @@ export class FailureTimeline {
       faultCount: this.faults.length,
       nodeStates,
     };
+  }
+
+  /** A request without a sender is a property's own if the plan has none that is due. Otherwise it uses that one up. */
+  private isProbe({ from, t }: TraceEvent): boolean {
+    if (from !== null || this.dueRequests === null) return false;
+    if ((this.dueRequests.at(-1) ?? Infinity) > t) return true;
+    this.dueRequests.pop();
+    return false;
   }
 
   /** Returns the kept events, preceded by the faults and notable events before the oldest of them. */

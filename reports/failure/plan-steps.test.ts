@@ -10,8 +10,8 @@ type Fields = Readonly<Record<string, unknown>>;
 type Event = readonly [t: number, e: string, fields: Fields];
 
 /** Returns the reported steps of a run that fails at node `ann`, each as `time node description`. */
-function stepsOf(events: readonly Event[], isShrunk = true): string[] {
-  const timeline = new FailureTimeline(plainVocabulary);
+function stepsOf(events: readonly Event[], isShrunk = true, plan?: object): string[] {
+  const timeline = new FailureTimeline(plainVocabulary, plan);
   for (const [i, [t, e, fields]] of events.entries()) timeline.add({ n: i + 1, t, e, ...fields });
   const end = { event: events.length, atMicros: events.at(-1)?.[0] ?? 0 };
   const { chain } = timeline.context({ ...sampleViolation, node: 'ann', others: [], ...end }, [], {
@@ -109,6 +109,15 @@ describe('the faults and requests of a shrunk plan', () => {
     expect(stepsOf([asked(1, 'cid', 1, 'write'), ...ticks, last])[0]).toMatch(
       /^1 cid receives request write/,
     );
+  });
+
+  it('do not include the requests with which a property has probed for a recovery', () => {
+    const probes = [2, 3, 4, 5].map((id) => asked(id, 'cid', id, 'probe'));
+    const plan = { requests: [{ at: 1 }, { at: 900 }] };
+    expect(stepsOf([asked(1, 'cid', 1, 'write'), ...probes, last], true, plan)).toEqual([
+      '1 cid receives request write from the workload',
+      '900 ann receives request read from the workload',
+    ]);
   });
 
   it('give the outcome of the last one in a group', () => {

@@ -141,7 +141,7 @@ async function contextOf(
   yieldNow: YieldNow,
 ): Promise<FailureContext | null> {
   if (violation === null) return null;
-  const timeline = new FailureTimeline(prepared.vocabulary);
+  const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const { nodeStates, analysis, stacks } = await guarded(file, () =>
     prepared.trace(
       () => undefined,

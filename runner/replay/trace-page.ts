@@ -80,7 +80,7 @@ export async function repeatedRun(
   { prepared }: OpenTrace,
   yieldNow: YieldNow,
 ): Promise<ShownRun | null> {
-  const timeline = new FailureTimeline(prepared.vocabulary);
+  const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const onEvent = (event: TraceEvent): void => {
     timeline.add(event);
   };
@@ -120,7 +120,7 @@ export async function runFromTraceEvents(
   { prepared }: OpenTrace,
   yieldNow: YieldNow,
 ): Promise<ShownRun> {
-  const timeline = new FailureTimeline(prepared.vocabulary);
+  const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const recorder = new RunRecorder({}, prepared.vocabulary);
   let virtualMicros = 0;
   for (const event of eventsOf(trace)) {

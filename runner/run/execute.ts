@@ -262,7 +262,7 @@ async function tracedRun(
   const path = fileOf(prepared, execution, 'trace.jsonl');
   const file = new OutputFile(resolve(execution.host.directory, path));
   try {
-    const timeline = new FailureTimeline(prepared.vocabulary);
+    const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
     const onLine = (line: string): void => {
       file.write(`${line}\n`);
     };

@@ -90,7 +90,7 @@ async function explain(
   const input = { ...generated, profile: { ...generated.profile, network }, plan: { faults: [], requests } };
   const run = { ...input, scenario: 'test', properties: system.properties, configuration: {}, words };
   const prepared = preparedRun({ ...run, spec: () => system.build(input) }, host);
-  const timeline = new FailureTimeline(prepared.vocabulary);
+  const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const outcome = await prepared.trace(
     () => undefined,
     (event) => {
