@@ -63,7 +63,10 @@ export function expectWholeScreen(
     .split('\n')
     .map((line) => JSON.parse(line) as TraceEvent);
   const items = faults.length + requests.length;
-  expect(countShown(rowsOf(text), events), text).toBe(items);
+  // After the plan's requests, a property may send its own, and those can be steps too.
+  const probes = events.filter(({ from }) => from === null).slice(requests.length);
+  const others = events.filter((event) => !probes.includes(event));
+  expect(countShown(rowsOf(text), others), text).toBe(items);
   expect(text.split('\n').length, text).toBeLessThanOrEqual(40);
   return items;
 }
