@@ -158,7 +158,7 @@ export function defineSystem(
       outageTargets: hasPowerOutages(definition.faults) ? [...known.syncing, ...(known.changing ?? [])] : [],
       instances: restartsAll ? system.instances : [],
       delays: known.delays,
-      hasNewDefaults: !isForFile && !isList(definition.faults),
+      hasFinalFaults: !isForFile && !isList(definition.faults),
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };

@@ -12,10 +12,10 @@ const LENGTH_PERCENT = [35, 65] as const;
  */
 export function withLongOutage(
   input: SystemInput,
-  { calibration, databases, kinds, hasNewDefaults }: ServiceChoices,
+  { calibration, databases, kinds, hasFinalFaults }: ServiceChoices,
 ): SystemInput {
   const { seed, span } = input;
-  if (hasNewDefaults !== true || calibration?.starts !== true || !kinds.includes('kill')) return input;
+  if (hasFinalFaults !== true || calibration?.starts !== true || !kinds.includes('kill')) return input;
   const phase = span.chaos - calibration.start;
   const stream = streams(seed).stream('generate/long-outage');
   if (databases.length === 0 || phase < SECOND || !hasTurn('longOutage', seed, stream)) return input;

@@ -9,7 +9,7 @@ import { withStallsUnderLoad } from './stalls-under-load.ts';
 
 const work = { node: 'app', body: { call: 'work' } };
 const choices = {
-  hasNewDefaults: true,
+  hasFinalFaults: true,
   chaos: 62 * SECOND,
   repeatable: [work],
   delays: [100 * MILLISECOND, 10 * SECOND],
@@ -41,7 +41,7 @@ it('repeats only a request that the fault phase has more than once', () => {
 });
 
 it.each<ServiceChanges>([
-  { hasNewDefaults: false },
+  { hasFinalFaults: false },
   { general: ['crash'] },
   { repeatable: [] },
   { chaos: 3 * SECOND, delays: [] },

@@ -25,8 +25,8 @@ export interface ServiceChoices {
   readonly instances?: readonly (readonly string[])[];
   /** The delays of the programs' timers that may be timeouts. Default: none. */
   readonly delays?: readonly Micros[];
-  /** Whether the run gets the defaults of this release. A list of faults and a scenario file keep theirs. Default: false. */
-  readonly hasNewDefaults?: boolean;
+  /** Whether the faults may end with stalls or a long outage. Those of a list or a scenario file do not. Default: false. */
+  readonly hasFinalFaults?: boolean;
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
