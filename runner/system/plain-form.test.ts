@@ -97,6 +97,16 @@ it('generates only the parts that a scenario asks for and does not state', () =>
   );
 });
 
+it('generates the parts of a scenario with a `generate` that replaces that of the system', () => {
+  const requests = [{ at: 5, node: 'b', body: 'own' }];
+  const wrapped = {
+    ...system,
+    generate: (seed: number) => ({ ...system.generate(seed), plan: { faults: [], requests } }),
+  };
+  const { plan } = inputOf({ ...TITLE, generate: ['requests'] }, 1, wrapped);
+  expect(plan.requests).toEqual(requests);
+});
+
 describe('a service whose workload has fast clients in some seeds', () => {
   const workload = {
     key: 'own',

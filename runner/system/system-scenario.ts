@@ -237,9 +237,19 @@ export function jsonSchemaOf({ settings = {} }: DefinedSystem): object {
   return schemaWith(settings).jsonSchema();
 }
 
+/** Generates an input whose plan depends on neither the system's speed nor the release. */
+function generateForFile(
+  system: DefinedSystem,
+  seed: Seed,
+  chaos?: number,
+  stated?: StatedSettings,
+): SystemInput {
+  return (system.service?.uncalibrated ?? system).generate(seed, chaos, stated, true);
+}
+
 /** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */
 export function withAllGenerated(scenario: SystemScenario, system: DefinedSystem): SystemScenario {
-  const { chaos, recovery, maxRecovery, maxClockJump } = (system.forFiles ?? system).generate(0).span;
+  const { chaos, recovery, maxRecovery, maxClockJump } = generateForFile(system, 0).span;
   const durations = {
     duration: [chaos, chaos] as const,
     recovery,
@@ -302,8 +312,10 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
   const objectives = objectivesIn(scenario, system);
   const isGenerated = generate.length > 0 || system.settings !== undefined;
   const generatesAll = generate.includes(ALL);
-  const generator = generatesAll ? system : (system.forFiles ?? system);
-  const generated = isGenerated ? generator.generate(seed, chaos, statedIn(scenario, system)) : null;
+  const stated = statedIn(scenario, system);
+  const generateInput = (): SystemInput =>
+    generatesAll ? system.generate(seed, chaos, stated) : generateForFile(system, seed, chaos, stated);
+  const generated = isGenerated ? generateInput() : null;
   const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
     generated !== null && generates(scenario, part) ? of(generated) : null;
   const whole = generatesAll ? generated : null;

@@ -178,11 +178,10 @@ export function defineSystem(
       ...(objectives !== undefined && { objectives }),
     };
   };
-  const generate: DefinedSystem['generate'] = (...given) =>
-    own.applyGenerator(draw({ calibration: currentCalibration, isForFile: false }, ...given));
-  const forFiles: Pick<DefinedSystem, 'generate'> = {
-    generate: (...given) => own.applyGenerator(draw(FOR_FILE, ...given)),
-  };
+  const generate: DefinedSystem['generate'] = (seed, length, stated, isForFile = false) =>
+    own.applyGenerator(
+      draw(isForFile ? FOR_FILE : { calibration: currentCalibration, isForFile }, seed, length, stated),
+    );
   const sampleRequests = PROBE_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
   const ofRequests =
     sampleRequests.length > 0
@@ -255,7 +254,7 @@ export function defineSystem(
         calibrate: (calibration) => {
           currentCalibration = calibration;
         },
-        uncalibrated: forFiles,
+        uncalibrated: { generate: (seed, length, stated) => generate(seed, length, stated, true) },
       },
     }),
     ...(definition.settings !== undefined && {
@@ -280,7 +279,6 @@ export function defineSystem(
       observe: (input) => findingsObserver((view) => definition.findings?.(view, input.settings ?? {})),
     }),
     generate,
-    forFiles,
     *simplify(input) {
       yield* own.simpler(input);
       for (const values of smallerSettings(settings, input.settings ?? {}))

@@ -183,8 +183,6 @@ export interface DefinedSystem {
   readonly diskModel?: DiskModel;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramProfile): void;
-  /** The generator for scenario files, whose plans depend on neither the system's speed nor the release. Default: the system's own. */
-  readonly forFiles?: Pick<DefinedSystem, 'generate'>;
   /** Present for a service: a system with a database or an HTTP client. */
   readonly service?: {
     /**
@@ -223,9 +221,10 @@ export interface DefinedSystem {
   nodesOf?(input: SystemInput): readonly string[];
   /**
    * Generates the input of a run from a seed, as JSON. `chaos` overrides the duration of fault injection, in
-   * microseconds; `stated` has a scenario's values for the system's settings.
+   * microseconds; `stated` has a scenario's values for the system's settings. `isForFile` leaves out the default
+   * faults that would change the plans of stored scenario files.
    */
-  generate(seed: number | string, chaos?: Micros, stated?: StatedSettings): SystemInput;
+  generate(seed: number | string, chaos?: Micros, stated?: StatedSettings, isForFile?: boolean): SystemInput;
   /** The candidates of the custom shrinker; see {@link SystemDefinition.simplify}. */
   simplify(input: SystemInput): Iterable<SystemInput>;
   /**
