@@ -29,7 +29,9 @@ export function clientObserver(
   return {
     watches: [
       (view) => {
-        const waits = new ClientWaits(view, terms ?? ANY_CLIENT, hasPlannedRequests);
+        const waits = new ClientWaits(view, terms ?? ANY_CLIENT, hasPlannedRequests, {
+          countsSegments: false,
+        });
         const faults = new FaultPeriods(view, terms ?? ANY_CLIENT);
         monitors = { view, waits, faults };
         return { parts: [waits, faults] };

@@ -4,6 +4,7 @@ import { manualWorld } from '../testing/manual-world.ts';
 import { ANY_CLIENT, ClientWaits, joined, outagesIn, waitedIn } from './client-waits.ts';
 
 const [ANN, BOB] = [0, 1];
+const PROGRAMS = { ...ANY_CLIENT, operationIn: (note: unknown) => note as never };
 const asked = (client: number, from: number, until: number, isServed = until < Infinity): ClientWait => {
   return { client, what: '', from, after: 0, until, isServed };
 };
@@ -79,10 +80,10 @@ describe('the recording of waits', () => {
 
   it('counts the operations that programs report by their outcome, and none of their messages', () => {
     const { view } = manualWorld({ now: 1 });
-    const waits = new ClientWaits(view, { ...ANY_CLIENT, operationIn: (note) => note as never }, false);
+    const waits = new ClientWaits(view, PROGRAMS, false);
     for (const id of [1, 2, 3]) waits.onNote?.(2, { id, status: 'begun' });
     waits.onNote?.(3, { id: 1, status: 'begun' });
-    waits.onSend?.(4);
+    waits.onSend?.(2);
     view.now = 7;
     waits.onNote?.(2, { id: 1, status: 'failed' });
     waits.onNote?.(2, { id: 2, status: 'served' });
@@ -92,6 +93,29 @@ describe('the recording of waits', () => {
       { client: 2, until: 7, isServed: true },
       { client: 2, until: Infinity },
     ]);
+  });
+
+  it('counts the messages of a program until it reports an operation, and then forgets them', () => {
+    const { view } = manualWorld({ now: 1 });
+    const waits = new ClientWaits(view, PROGRAMS, false);
+    for (const node of [2, 3, 4]) waits.onSend?.(node);
+    waits.onDeliver?.(0, 2);
+    view.now = 7;
+    waits.onDeliver?.(0, 4);
+    for (const node of [2, 3]) waits.onNote?.(node, { id: 1, status: 'begun' });
+    waits.onDeliver?.(0, 3);
+    expect(waits.all).toMatchObject([
+      { client: 4, from: 1, until: 7, isServed: true },
+      { client: 2, from: 7, until: Infinity },
+      { client: 3, from: 7, until: Infinity },
+    ]);
+    expect(waits.servedFrom).toBe(7);
+  });
+
+  it('counts no message of a program if only operations are wanted', () => {
+    const waits = new ClientWaits(manualWorld({ now: 1 }).view, PROGRAMS, false, { countsSegments: false });
+    waits.onSend?.(2);
+    expect(waits.all).toEqual([]);
   });
 
   it('counts only planned requests that a running client has really sent', () => {

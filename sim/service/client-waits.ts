@@ -27,8 +27,8 @@ export interface ClientTerms {
   /** The name of the fault that a note records, where a node such as a mock service injects faults itself. */
   faultIn?(this: void, note: unknown): string | undefined;
   /**
-   * What a note reports of an operation. Returns undefined for other notes. With this function, a run whose plan has
-   * no requests counts these operations, and no messages: a received TCP segment is not a served request.
+   * What a note reports of an operation. Returns undefined for other notes. In a run whose plan has no
+   * requests, a node that reports operations is judged by these, and not by its messages.
    */
   operationIn?(this: void, note: unknown): ReportedOperation | undefined;
 }
@@ -50,6 +50,16 @@ export interface Span {
   readonly until: Micros;
 }
 
+interface ClientWaitsOptions {
+  /** Called when a wait begins and when it ends. */
+  readonly changed?: (wait: ClientWait) => void;
+  /**
+   * Whether the messages of a program that reports no operations count as requests and responses. They show when its
+   * server is silent, but not whether a request has succeeded. Default: true.
+   */
+  readonly countsSegments?: boolean;
+}
+
 /**
  * Records the requests of clients, and how long each waits. A request whose client goes down is discarded: it
  * counts as neither served nor failed.
@@ -69,6 +79,8 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   private readonly waiting = new Map<NodeIndex, ClientWait>();
   /** The pending waits for reported operations, by node and id. */
   private readonly operations = new Map<string, ClientWait>();
+  /** The clients that have reported an operation. Their messages do not count. */
+  private readonly reporting = new Set<NodeIndex>();
   /** The clients whose process has exited, and which therefore send no requests. */
   private readonly ended = new Set<NodeIndex>();
   private readonly changed: (wait: ClientWait) => void;
@@ -82,13 +94,13 @@ export class ClientWaits implements Monitor<ProcessTypes> {
 
   /**
    * `hasPlannedRequests` specifies whether the plan contains the clients' requests. Otherwise, each message
-   * from a non-member counts as a request. `changed` is called when a wait begins and when it ends.
+   * from a non-member counts as a request.
    */
   constructor(
     view: WorldView<ProcessTypes>,
     terms: ClientTerms,
     hasPlannedRequests: boolean,
-    changed: (wait: ClientWait) => void = () => undefined,
+    { changed = () => undefined, countsSegments = true }: ClientWaitsOptions = {},
   ) {
     this.view = view;
     this.terms = terms;
@@ -105,9 +117,9 @@ export class ClientWaits implements Monitor<ProcessTypes> {
         this.onStop(node);
         if (!runs) this.ended.add(node);
       };
-    if (arePlanned || operationIn !== undefined) return;
+    if (arePlanned || (operationIn !== undefined && !countsSegments)) return;
     this.onSend = (from) => {
-      if (!view.isMember(from) && !this.waiting.has(from))
+      if (!view.isMember(from) && !this.waiting.has(from) && !this.reporting.has(from))
         this.waiting.set(from, this.begin(from, '', view.now));
     };
     this.onDeliver = (_from, to) => {
@@ -154,10 +166,21 @@ export class ClientWaits implements Monitor<ProcessTypes> {
   }
 
   private onOperation(node: NodeIndex, { id, status }: ReportedOperation): void {
+    if (!this.reporting.has(node)) this.forgetMessagesOf(node);
     const key = `${node} ${id}`;
     const wait = this.operations.get(key);
     if (status === 'begun') this.operations.set(key, this.begin(node, '', this.view.now));
     else if (wait !== undefined && this.operations.delete(key)) this.end(wait, status === 'served');
+  }
+
+  /** Discards what a client has sent before its first operation, such as the handshake of its connection. */
+  private forgetMessagesOf(node: NodeIndex): void {
+    this.reporting.add(node);
+    this.waiting.delete(node);
+    this.servedFrom = Infinity;
+    for (const wait of this.known)
+      if (wait.client === node) this.known.delete(wait);
+      else if (wait.isServed) this.servedFrom = Math.min(this.servedFrom, wait.until);
   }
 
   private begin(client: NodeIndex, what: string, from: Micros): ClientWait {
