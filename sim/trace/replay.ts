@@ -131,8 +131,11 @@ const EVENT_FIELDS: ReadonlySet<string> = new Set([
   ...['timer', 'why', 'position', 'fault', 'down', 'request'],
 ]);
 
+/** The keys of the effects that only inform a reader, and that earlier versions did not write. */
+const INFORMATIONAL_KEYS = ['did', 'since', 'stack', 'discarded'];
+
 /**
- * Returns the part of an event that a replay compares. It omits local actions, and fields that a later
+ * Returns the part of an event that a replay compares. It omits informational effects, and fields that a later
  * version or a tool has added.
  */
 function comparableFields(event: TraceEvent): object {
@@ -142,7 +145,7 @@ function comparableFields(event: TraceEvent): object {
       if (!EVENT_FIELDS.has(name)) return [];
       if (name !== 'effects' || !Array.isArray(value)) return [[name, value]];
       const effects = (value as readonly object[]).filter(
-        (effect) => !('did' in effect || 'since' in effect || 'stack' in effect),
+        (effect) => !INFORMATIONAL_KEYS.some((key) => key in effect),
       );
       return effects.length === 0 ? [] : [[name, effects]];
     });

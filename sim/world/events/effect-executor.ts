@@ -91,9 +91,10 @@ export class EffectExecutor<T extends ProcessTypes> {
     const { recorder } = this.world;
     for (let i = 0; recorder !== null && i < list.length; i += 1) {
       const [op, target = missing('operand'), body] = [list.op[i], list.target[i], list.body[i]];
-      if (op === NOTE) recorder.effect({ note: body });
+      if (op === NOTE) recorder.effect({ note: body, discarded: true });
       else if (op === LOCAL_ACTION) recorder.effect(body as TracedAction & Readonly<Record<string, unknown>>);
-      else if (op === SEND) recorder.effect({ send: recorder.name(target), message: body, fate: 'sent' });
+      else if (op === SEND)
+        recorder.effect({ send: recorder.name(target), message: body, fate: 'sent', discarded: true });
     }
     list.clear();
   }
