@@ -117,6 +117,13 @@ describe('what a jump of the clocks causes', () => {
   });
 });
 
+it('waits for a timer that a busy system can reach, and so sees the violation that follows it', async () => {
+  const leased = blockedFor(11, 'export const ask = () => !isBlocked(); setTimeout(() => {}, 660_000);');
+  const young = always<{ isOld: boolean }>('nothing expires', (world) => world.state('app')?.isOld !== true);
+  const { violation } = await runOf({ nodes: { app: leased }, properties: [...asks, young] });
+  expect(violation?.property).toBe('nothing-expires');
+});
+
 describe('a wait ends soon', () => {
   const faults = [{ at: SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }] as const;
   const ask = { node: 'app', body: { call: 'ask' } };

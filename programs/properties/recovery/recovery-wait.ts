@@ -62,6 +62,8 @@ interface Stall {
   readonly expiries: AwaitedExpiries;
   /** The last time at which the system had something to wait for; -Infinity if never. */
   pendingAt: Micros;
+  /** The last time at which an expiry was pending that the wait can reach without a jump; at first, `since`. */
+  reachableAt: Micros;
   retryAt: Micros;
   readonly search: DeadlineSearch;
   /** The time of the verdict, once it is known. It leaves the last retry time for its response. */
@@ -194,8 +196,10 @@ export class RecoveryWait {
       this.cost - stall.costBefore < HIDDEN_DEADLINE.events;
     const isQuiet = now - stall.pendingAt >= REACTION_TIME && !mayHaveHiddenDeadline;
     const isAtBound = this.cost >= this.maxCost || now + DEFAULT_TIMEOUT >= limit;
+    if (outstanding.needsExpiry !== true && expiries.some((expiry) => this.canReach(expiry, stall)))
+      stall.reachableAt = now;
     const isExpensive =
-      this.cost - stall.costBefore >= HIDDEN_DEADLINE.events && now - stall.since >= REACTION_TIME;
+      this.cost - stall.costBefore >= HIDDEN_DEADLINE.events && now - stall.reachableAt >= REACTION_TIME;
     const pending = {
       expiries: expiries.filter(({ due }) => due < limit),
       hasWork: work !== null,
@@ -229,6 +233,16 @@ export class RecoveryWait {
     // Checks become rarer, from one a second to one in ten seconds.
     const interval = Math.min(10, 1 + Math.floor((now - stall.since) / MINUTE)) * SECOND;
     this.schedule(Math.min(now + interval, stall.verdictAt ?? limit - responseTime));
+  }
+
+  /**
+   * Whether the wait's events last until an expiry, at their rate so far. Waiting is then better than a jump, after
+   * which the violations of other properties are undecided.
+   */
+  private canReach({ kind, due }: Expiry, { since, costBefore }: Stall): boolean {
+    const { now } = this.view;
+    const rate = (this.cost - costBefore) / Math.max(now - since, SECOND);
+    return kind !== 'interval' && due < this.limit && this.cost + rate * (due - now) < this.maxCost;
   }
 
   /** Takes the next step in the search for a hidden deadline. Returns false if it has not begun, or is over. */
@@ -274,6 +288,7 @@ export class RecoveryWait {
       costBefore: this.cost,
       expiries,
       pendingAt: -Infinity,
+      reachableAt: now,
       retryAt: now,
       search: new DeadlineSearch(this.jumps),
       verdictAt: null,
