@@ -25,6 +25,7 @@ it.each([
   ['select "a;\\";", \'b;c\';; --', ['select "a;\\";", \'b;c\'']],
   ['/*!999999\\- x */ /*M!1 a */;', ['/*M!1 a */']],
   ['delimiter $$\nbegin a; end$$ select 1$$', ['begin a; end', 'select 1']],
+  ['delimiter //\nselect t.*///*!1 a*///b', ['select t.*', '/*!1 a*/', 'b']],
   ['select delimiter x; delimiter  // ignored\na//b', ['select delimiter x', 'a', 'b']],
 ])('splits %j', (sql, texts) => {
   expect(statementsIn(sql).map(({ text }) => text)).toEqual(texts);

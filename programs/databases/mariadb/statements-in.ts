@@ -20,6 +20,7 @@ export function statementsIn(sql: string): readonly SourceStatement[] {
   let begin: number | null = null;
   let [line, counted] = [1, 0];
   let at = 0;
+  let isInExecutableComment = false;
   const end = (): void => {
     if (begin === null) return;
     line += sql.slice(counted, begin).split('\n').length - 1;
@@ -35,9 +36,15 @@ export function statementsIn(sql: string): readonly SourceStatement[] {
     } else if (sql.startsWith(delimiter, at)) {
       end();
       at += delimiter.length;
+    } else if (sql[at] === '*' && !isInExecutableComment) {
+      // It closes no comment, and a delimiter such as `//` may follow it directly.
+      begin ??= at;
+      at += 1;
     } else {
       const { kind, text } = tokenAt(sql, at, MARIADB);
-      if (kind !== 'gap' || EXECUTABLE_COMMENT.test(text)) begin ??= at;
+      const opensComment = kind === 'gap' && EXECUTABLE_COMMENT.test(text);
+      isInExecutableComment = opensComment || (isInExecutableComment && text !== '*/');
+      if (kind !== 'gap' || opensComment) begin ??= at;
       // A delimiter such as `$$` may follow a word directly, and is then a part of it.
       at += kind === 'word' && text.includes(delimiter) ? text.indexOf(delimiter) : text.length;
     }
