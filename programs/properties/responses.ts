@@ -91,6 +91,11 @@ export function isServed(response: unknown): boolean | null {
   );
 }
 
+/** Whether the client has abandoned the request. */
+export function isAbandoned(response: unknown): boolean {
+  return responseKind(response) === ABANDONED_KIND;
+}
+
 /** Classifies a response for the run summary, for example by its HTTP status or error code. */
 export function responseKind(response: unknown): string {
   if (typeof response !== 'object' || response === null) return 'a value';

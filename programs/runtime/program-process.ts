@@ -14,7 +14,7 @@ import { digestOfSegment } from '../os/tcp/digest.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import { assertionsHold } from '../properties/assertions.ts';
 import { defaultProperties } from '../properties/default-properties.ts';
-import { isServed, responseProperties } from '../properties/responses.ts';
+import { isAbandoned, isServed, responseProperties } from '../properties/responses.ts';
 import { blackholeFamilies } from '../properties/silent-connections.ts';
 import { serviceFaultIn } from '../services/service-faults.ts';
 import { registerStarted, setProgram } from './current.ts';
@@ -171,6 +171,7 @@ export function createProgramProcess(
     // Until the code is loaded, it may have assertions.
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
     isServed,
+    isAbandoned,
     runsAfter,
     faultIn: serviceFaultIn,
     operationIn,

@@ -204,11 +204,12 @@ export function defineSystem(
   const formatters = { ...program?.words, ...definition.words };
   const { scenarios, knownBugs } = definition;
   const { isServed: isServedAsStated } = definition;
-  // A request that was never sent, or that its client has abandoned, counts against no objective.
+  // A request that its client has abandoned counts against no objective.
   const isServed =
     isServedAsStated === undefined
       ? program?.isServed
-      : (response: unknown) => (program?.isServed?.(response) === null ? null : isServedAsStated(response));
+      : (response: unknown) =>
+          program?.isAbandoned?.(response) === true ? null : isServedAsStated(response);
   const clientTerms =
     isServed === undefined
       ? undefined

@@ -5,6 +5,7 @@ import { isServed } from '../../properties/responses.ts';
 import { observedRun, programWith } from '../../testing/observed-run.ts';
 import { loadPrograms } from '../load-programs.ts';
 import { httpClient } from '../program.ts';
+import { TOO_MANY_CALLS } from '../requests/open-calls.ts';
 import { UPGRADE, generatedInputs, isolationAt } from '../testing/service-inputs.ts';
 import { withAbandonedRequests } from './abandoned-requests.ts';
 
@@ -58,6 +59,12 @@ it('lets the handler start, even if the connection is new, and counts the reques
   expect(responses).toMatchObject([{ error: 'the client has abandoned the request' }]);
   expect(isServed(responses[0])).toBeNull();
   expect(system.clientTerms?.isServed(responses[0])).toBeNull();
+});
+
+it("leaves a request that was never sent to the system's own `isServed`", () => {
+  const unsent = { error: TOO_MANY_CALLS };
+  expect(isServed(unsent)).toBeNull();
+  expect(service({ isServed: () => false }).clientTerms?.isServed(unsent)).toBe(false);
 });
 
 it.each<[SystemParts['faults'], boolean]>([

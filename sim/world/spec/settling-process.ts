@@ -61,6 +61,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
    * Default: every response counts.
    */
   isServed?(this: void, answer: unknown): boolean | null;
+  /** Whether a response says that the client has abandoned its request, which no system's `isServed` then judges. */
+  isAbandoned?(this: void, response: unknown): boolean;
   /**
    * Whether one of the process's notes shows that it has started (true) or exited (false). Returns undefined
    * for other notes.
