@@ -123,8 +123,9 @@ function missedGoalLines(summary: CampaignSummary): string[] {
   const more = idle.length - REQUIRED_NAMED;
   return [
     'required, but never exercised:',
-    ...idle.slice(0, REQUIRED_NAMED).flatMap(({ id }) => {
-      return wrapped(`${id}: ${sentences.get(id) ?? ''}`, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);
+    ...idle.slice(0, REQUIRED_NAMED).flatMap(({ id, exemption }) => {
+      const text = exemption === undefined ? sentences.get(id) : `It does not apply with ${exemption}.`;
+      return wrapped(`${id}: ${text ?? ''}`, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);
     }),
     ...(more > 0 ? [`  and ${count(more)} more`] : []),
   ];

@@ -8,6 +8,7 @@ import {
   leadersAreSteady,
   leaseAllowsForLoss,
   leaseSlack,
+  livenessExemptions,
   progressWithin,
 } from './bounds.ts';
 import { context } from './testing/builders.ts';
@@ -21,6 +22,14 @@ it('derives the deadlines from the settings', () => {
     ),
   ).toEqual([4_100, 1_952, 65, 123, 69]);
   expect(leaderReturnsWithin(patched(context, { 'options.voteGuard': 'known-leader' }))).toBe(4_500_000);
+});
+
+it('names each timeout that is too short for liveness, with its minimum', () => {
+  const hasty = patched(context, { 'options.electionTimeout': 50_000, 'options.leaderLeaseTimeout': 60_000 });
+  expect(livenessExemptions(hasty)).toEqual([
+    'electionTimeout 50 ms (it needs 52 ms)',
+    'leaderLeaseTimeout 60 ms (it needs 64 ms)',
+  ]);
 });
 
 const patient = patched(context, { 'options.electionTimeout': 1e7, 'options.leaderLeaseTimeout': 1e7 });

@@ -1,4 +1,5 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
+import { durationOfMicros, percentage } from '../../sim/format/text/number-format.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { ClusterContext } from './cluster.ts';
 
@@ -95,33 +96,46 @@ export function everywhereWithin(context: ClusterContext): Micros {
   return entryWithin(context) + heartbeatInterval + longestTransit(context) + applyDelay;
 }
 
-/**
- * Returns whether liveness properties apply with these settings: the timeouts are long enough, and the
- * network and the disks keep up. Otherwise they cannot be expected; for example, a leader cannot hold a lease
- * that is shorter than a round trip.
- */
+/** Returns whether liveness properties apply with these settings; see {@link livenessExemptions}. */
 export function isLivenessChecked(context: ClusterContext): boolean {
-  const { network, disk } = context.profile;
-  return (
-    areTimeoutsSufficient(context) &&
-    network.loss <= WORKING_LOSS &&
-    network.bandwidth === undefined &&
-    disk.latency[1] <= SLOW_SAVE
-  );
+  return livenessExemptions(context).length === 0;
 }
 
 /**
- * Returns whether the timeouts are long enough for the network and the disks: an election has time for ten
- * round trips, and a heartbeat is acknowledged within the lease.
+ * Names the settings with which liveness cannot be expected: timeouts that are too short, and a network or disks
+ * that do not keep up.
  */
+export function livenessExemptions(context: ClusterContext): readonly string[] {
+  const { network, disk } = context.profile;
+  return [
+    ...insufficientTimeouts(context),
+    ...(network.loss > WORKING_LOSS ? [`loss ${percentage(network.loss)}`] : []),
+    ...(network.bandwidth === undefined ? [] : ['limited bandwidth']),
+    ...(disk.latency[1] > SLOW_SAVE ? [`disk latency up to ${durationOfMicros(disk.latency[1])}`] : []),
+  ];
+}
+
+/** Returns whether the timeouts are long enough for the network and the disks. */
 export function areTimeoutsSufficient(context: ClusterContext): boolean {
-  const { electionTimeout, heartbeatInterval, leaderLeaseTimeout } = context.options;
+  return insufficientTimeouts(context).length === 0;
+}
+
+/**
+ * Names the timeouts that are too short for the network and the disks. An election needs time for ten round trips,
+ * and a heartbeat must be acknowledged within the lease.
+ */
+export function insufficientTimeouts(context: ClusterContext): readonly string[] {
   const roundTrip = longestRoundTrip(context);
   const saves = 4 * context.profile.disk.latency[1];
-  return (
-    2 * electionTimeout >= 10 * roundTrip + saves &&
-    leaderLeaseTimeout >= heartbeatInterval + roundTrip + saves
-  );
+  const minima = [
+    ['electionTimeout', (10 * roundTrip + saves) / 2],
+    ['leaderLeaseTimeout', context.options.heartbeatInterval + roundTrip + saves],
+  ] as const;
+  return minima
+    .filter(([key, min]) => context.options[key] < min)
+    .map(
+      ([key, min]) => `${key} ${durationOfMicros(context.options[key])} (it needs ${durationOfMicros(min)})`,
+    );
 }
 
 /**

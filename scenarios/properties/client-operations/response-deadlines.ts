@@ -1,7 +1,7 @@
 import type { LogIndex } from '../../../core/raft/index.ts';
 import { missing } from '../../../sim/errors/missing.ts';
 import { asMember } from '../../raft-cluster/types.ts';
-import { entryWithin, leaderReturnsWithin, isLivenessChecked } from '../bounds.ts';
+import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../bounds.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { inheritedBacklog, lastIndexOf } from '../log-reading.ts';
@@ -85,7 +85,9 @@ export class ResponseDeadlines {
     const longest = Math.ceil(timeout * (1 + MAX_DRIFT));
     this.bound = leaderReturnsWithin(context) + leaderLeaseTimeout + 2 * electionTimeout + longest;
     this.minProgress = Math.floor(this.bound / (SLACK * entryWithin(context)));
-    this.isChecked = isLivenessChecked(context);
+    const exemptions = livenessExemptions(context);
+    this.isChecked = exemptions.length === 0;
+    if (!this.isChecked) report.exempt?.('answered', exemptions.join(', '));
   }
 
   onRequest(node: number, id: number, kind: string): void {

@@ -97,6 +97,15 @@ describe('a cluster that serves no client operation', () => {
     }
   });
 
+  it('names the timeouts that are too short for the network', () => {
+    const options = { ...context.options, leaderLeaseTimeout: 60_000 };
+    const b = ask(cluster({ options }), timedOut, 3 * LONG);
+    b.end();
+    expect(b.violations.map(({ detail }) => detail)).toMatchObject([
+      { remedy: expect.stringContaining('raise leaderLeaseTimeout 60 ms') },
+    ]);
+  });
+
   it('fails the run even with more voters than the other liveness properties support', () => {
     const b = new MonitorFixture(serving(context), 11, 1).startAll(11).startWith(11, idle);
     for (let i = 0; i < 4; i += 1) b.request(11, { kind: 'operation', op: 'get', key: 0 });

@@ -5,7 +5,13 @@ import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
 import { asClient, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import { memberNodes } from '../../facts/members.ts';
-import { SLOW_SAVE, leaderReturnsWithin, leaseAllowsForLoss, areTimeoutsSufficient } from '../bounds.ts';
+import {
+  SLOW_SAVE,
+  leaderReturnsWithin,
+  leaseAllowsForLoss,
+  areTimeoutsSufficient,
+  insufficientTimeouts,
+} from '../bounds.ts';
 import { isKeptFromLeader } from '../balancer-of.ts';
 import type {
   ClusterFamily,
@@ -211,6 +217,7 @@ class ServingMonitor implements ClusterMonitor {
       message: `No client has been served for ${this.waited} µs of waiting, although no fault is active and a majority is running.${this.obstacleHints()}`,
       expected: `an operation served within ${this.bound} µs of waiting`,
       seen: `${failures} failed operations: ${reasons.join(', ')}`,
+      ...this.timeoutHint(),
     });
   }
 
@@ -225,6 +232,7 @@ class ServingMonitor implements ClusterMonitor {
       message: `Only ${served} of ${total} ${what} were served while no fault was active and a majority ran.${this.obstacleHints()}`,
       expected: 'at least one of four served',
       seen: `not served: ${reasons.map(([why, times]) => `${times} × ${why}`).join(', ')}${what === 'writes' ? '; a write whose outcome is unknown may have taken effect' : ''}`,
+      ...this.timeoutHint(),
     });
   }
 
@@ -268,6 +276,13 @@ class ServingMonitor implements ClusterMonitor {
   private isWaiting(): boolean {
     for (const client of this.open.values()) if (!isKeptFromLeader(this.view, client)) return true;
     return false;
+  }
+
+  private timeoutHint(): { readonly remedy?: string } {
+    const timeouts = insufficientTimeouts(this.context);
+    return timeouts.length === 0
+      ? {}
+      : { remedy: `For this network and these disks, raise ${timeouts.join(' and ')}.` };
   }
 
   private obstacleHints(): string {

@@ -1,7 +1,7 @@
 import { leaseUntil } from '../../../core/raft/index.ts';
 import { asMember, isBlank } from '../../raft-cluster/types.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { entryWithin, leaderReturnsWithin, isLivenessChecked } from '../bounds.ts';
+import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../bounds.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../cluster.ts';
 import { inheritedBacklog, describeMembers, lastIndexOf, isActiveAs } from '../log-reading.ts';
 import type { Connectivity } from '../connectivity.ts';
@@ -55,7 +55,9 @@ export class LeaderLiveness {
     this.connectivity = connectivity;
     this.bound = leaderReturnsWithin(context);
     this.perEntry = entryWithin(context);
-    this.isChecked = isLivenessChecked(context);
+    const exemptions = livenessExemptions(context);
+    this.isChecked = exemptions.length === 0;
+    if (!this.isChecked) report.exempt?.('leader-returns', exemptions.join(', '));
   }
 
   /**
