@@ -81,7 +81,8 @@ export function describeInput(event: TraceEvent, vocabulary: Vocabulary): string
     case 'deliver':
       return `receives ${copy}${vocabulary.payload(event['message'])} from ${text('from')}`;
     case 'request': {
-      const received = `receives ${copy}request ${vocabulary.payload(event['body'])}`;
+      // A system's label may already begin with the word.
+      const received = `receives ${copy}request ${vocabulary.payload(event['body']).replace(/^request /, '')}`;
       if (event['from'] !== null) return `${received} from ${text('from')}`;
       return vocabulary.request?.(event['body']) ?? `${received} from the workload`;
     }

@@ -52,6 +52,14 @@ describe('the summary of a campaign', () => {
     expect(text).toMatch(/^VACUOUS .* required, but never exercised: leader-returns: Once a majority works/);
   });
 
+  it('names the settings that exempt a required property', () => {
+    const summary = summaryOf(() => false, ['leader-returns']);
+    const properties = summary.properties.map((each) => ({ ...each, exemption: 'loss 20 %' }));
+    expect(linesOf({ ...summary, properties }).join('\n')).toContain(
+      'leader-returns: It does not apply with loss 20 %.',
+    );
+  });
+
   it('does not list unexercised properties after a failure', () => {
     expect(linesOf(summaryOf(() => true, ['leader-returns'])).join('\n')).not.toContain('required, but');
   });
@@ -99,6 +107,22 @@ describe('the summary of a campaign', () => {
       '  why        npm run sim -- why out/chaos-3/shrunk/trace.jsonl',
       '  keep       npm run sim -- --seed 7 --scenario out/chaos-3/scenario.yaml --keep',
     ]);
+  });
+
+  it('counts the requests of a shrunk run that had no faults', () => {
+    const summary = summaryOf((seed) => seed === 3);
+    const [before, after] = [sampleShrunk.before, sampleShrunk.after].map((size) => ({
+      ...size,
+      faults: 0,
+      nodes: 3,
+    }));
+    const failures = summary.failures.map((failure) => ({
+      ...failure,
+      shrunk: { ...sampleShrunk, before, after },
+    }));
+    expect(linesOf({ ...summary, failures })).toContain(
+      'one-leader-per-term  seed 3, shrunk to 2 requests of 100',
+    );
   });
 
   it('does not mention nodes if shrinking removed none', () => {

@@ -73,8 +73,9 @@ export function robustnessLines({ robustness }: ShrunkReport): string[] {
 /** Summarises the result of shrinking in one line. It mentions nodes only if some were removed. */
 export function shrunkLine({ before, after }: ShrunkReport): string {
   const of = (from: number, to: number, noun: string): string => `${formatCount(to, noun)} of ${count(from)}`;
-  const faults = `shrunk to ${of(before.faults, after.faults, 'fault')}`;
-  return after.nodes === before.nodes ? faults : `${faults} and ${of(before.nodes, after.nodes, 'node')}`;
+  const hadOnlyRequests = before.faults === 0 && before.requests > 0;
+  const plan = `shrunk to ${hadOnlyRequests ? of(before.requests, after.requests, 'request') : of(before.faults, after.faults, 'fault')}`;
+  return after.nodes === before.nodes ? plan : `${plan} and ${of(before.nodes, after.nodes, 'node')}`;
 }
 
 /** How many runs shrinking took, how long, and why it ended. */
