@@ -29,7 +29,7 @@ export function clientObserver(
   return {
     watches: [
       (view) => {
-        const waits = new ClientWaits(view, terms ?? ANY_CLIENT, hasPlannedRequests, {
+        const waits = new ClientWaits(view, terms ?? ANY_CLIENT, hasPlannedRequests, undefined, {
           countsSegments: false,
         });
         const faults = new FaultPeriods(view, terms ?? ANY_CLIENT);

@@ -113,7 +113,9 @@ describe('the recording of waits', () => {
   });
 
   it('counts no message of a program if only operations are wanted', () => {
-    const waits = new ClientWaits(manualWorld({ now: 1 }).view, PROGRAMS, false, { countsSegments: false });
+    const waits = new ClientWaits(manualWorld({ now: 1 }).view, PROGRAMS, false, undefined, {
+      countsSegments: false,
+    });
     waits.onSend?.(2);
     expect(waits.all).toEqual([]);
   });

@@ -50,16 +50,6 @@ export interface Span {
   readonly until: Micros;
 }
 
-interface ClientWaitsOptions {
-  /** Called when a wait begins and when it ends. */
-  readonly changed?: (wait: ClientWait) => void;
-  /**
-   * Whether the messages of a program that reports no operations count as requests and responses. They show when its
-   * server is silent, but not whether a request has succeeded. Default: true.
-   */
-  readonly countsSegments?: boolean;
-}
-
 /**
  * Records the requests of clients, and how long each waits. A request whose client goes down is discarded: it
  * counts as neither served nor failed.
@@ -94,13 +84,16 @@ export class ClientWaits implements Monitor<ProcessTypes> {
 
   /**
    * `hasPlannedRequests` specifies whether the plan contains the clients' requests. Otherwise, each message
-   * from a non-member counts as a request.
+   * from a non-member counts as a request. `changed` is called when a wait begins and when it ends. Without
+   * `countsSegments`, the messages of a program never count: they show when its server is silent, but not whether a
+   * request has succeeded.
    */
   constructor(
     view: WorldView<ProcessTypes>,
     terms: ClientTerms,
     hasPlannedRequests: boolean,
-    { changed = () => undefined, countsSegments = true }: ClientWaitsOptions = {},
+    changed: (wait: ClientWait) => void = () => undefined,
+    { countsSegments = true } = {},
   ) {
     this.view = view;
     this.terms = terms;

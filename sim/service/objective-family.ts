@@ -31,13 +31,11 @@ export function objectiveFamily(
     properties,
     monitor(view, report, selected) {
       const watches: ObjectiveWatch[] = [];
-      const waits = new ClientWaits(view, terms, requests !== null, {
-        changed(wait) {
-          for (const watch of watches) {
-            if (isPending(wait)) watch.onWaitStart?.(wait);
-            else watch.onWaitEnd?.(wait);
-          }
-        },
+      const waits = new ClientWaits(view, terms, requests !== null, (wait) => {
+        for (const watch of watches) {
+          if (isPending(wait)) watch.onWaitStart?.(wait);
+          else watch.onWaitEnd?.(wait);
+        }
       });
       const faults = new FaultPeriods(view, terms);
       const add = <B>(

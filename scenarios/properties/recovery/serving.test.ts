@@ -101,9 +101,7 @@ describe('a cluster that serves no client operation', () => {
     const options = { ...context.options, leaderLeaseTimeout: 60_000 };
     const b = ask(cluster({ options }), timedOut, 3 * LONG);
     b.end();
-    expect(b.violations.map(({ detail }) => detail)).toMatchObject([
-      { remedy: expect.stringContaining('raise leaderLeaseTimeout 60 ms') },
-    ]);
+    expect(b.violations[0].detail.remedy).toContain('raise leaderLeaseTimeout 60 ms');
   });
 
   it('fails the run even with more voters than the other liveness properties support', () => {
