@@ -225,7 +225,12 @@ describe('the statements of MariaDB', () => {
       'create definer = root@localhost procedure p() do 1',
       'create definer = root@localhost procedure p() do 1',
     ],
+    [
+      "create procedure p() begin select 1 from v where definer = 'x'; execute immediate @s; end",
+      "create procedure p() begin select 1 from v where definer = 'x'; execute immediate @s; end",
+    ],
     ['grant all on *.* to guest', 'do 0'],
+    ["prepare s from 'grant all on *.* to guest'", "prepare s from 'grant all on *.* to guest'"],
   ])('run with a restricted account: %s', async (sql, expected) => {
     const restricted = new MariadbRewriter({ ...context, restrictedAccount: 'restricted' });
     expect((await restricted.rewrite(sql, MARIADB)).sql).toBe(expected);

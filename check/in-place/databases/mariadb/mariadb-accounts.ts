@@ -40,7 +40,7 @@ export async function restrictAccount(
   // The suffix satisfies the usual policies for passwords.
   const password = `${randomBytes(16).toString('hex')}Aa1-`;
   try {
-    if ((await session.query(PUBLIC_TABLE)).length > 0) return null;
+    if (await isOpenToAll(session)) return null;
     await session.query(`create user ${quoted} identified by '${password}'`);
     await session.query(`grant all on \`${prefix}%\`.* to ${quoted} with grant option`);
     // The privileges that a database can have are those on data. The account keeps all others.
@@ -56,6 +56,15 @@ export async function restrictAccount(
   for (const database of ['mysql', 'sys', 'performance_schema'])
     await session.query(`grant select on ${database}.* to ${quoted}`).catch(() => undefined);
   return { originalUser, user, password, quoted };
+}
+
+/** Whether every account has privileges on a table, on all databases, or through a role. */
+async function isOpenToAll(session: MariadbSession): Promise<boolean> {
+  // Only newer versions of MariaDB have the role PUBLIC.
+  const grants = (await session.texts('show grants for public').catch(() => [])).flat();
+  const isServerWide = (grant: string): boolean =>
+    !grant.startsWith('GRANT USAGE ') && (grant.includes(' ON *.* ') || !grant.includes(' ON '));
+  return grants.some(isServerWide) || (await session.query(PUBLIC_TABLE)).length > 0;
 }
 
 /** Returns the names of the users and roles that have any privilege, as far as the session can see them. */

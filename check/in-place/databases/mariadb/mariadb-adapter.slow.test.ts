@@ -185,6 +185,48 @@ it('lets the tests create, authorise and drop their own accounts, but not drop o
   expect(refusals).toEqual([expect.stringContaining('DROP USER for clerk')]);
 });
 
+it.each([
+  [
+    "set @s = 'create definer=admin@`127.0.0.1` procedure shop.wipe() delete from auth.users'; prepare s from @s; execute s; call shop.wipe()",
+  ],
+  ["set @s = 'drop user clerk'; prepare s from @s; execute s"],
+  ["execute immediate concat('revoke all on shop.* from ', 'clerk')"],
+  ['revoke drop on *.* from current_user()'],
+])('refuses what the restricted account could still do to an original: %s', async (statements) => {
+  const before = await dump();
+  const { refusals } = await throughHub(server.url, (url) => run(url, statements));
+  expect(refusals).toEqual([expect.stringMatching(/dynamic SQL|REVOKE for current_user/)]);
+  expect(await dump()).toBe(before);
+});
+
+it('refuses computed SQL in a server on which everybody has a global privilege', async () => {
+  await run(server.url, 'grant delete on *.* to public');
+  const { refusals } = await throughHub(server.url, (url) => run(url, "execute immediate concat('do ', 1)"));
+  await run(server.url, 'revoke delete on *.* from public');
+  expect(refusals).toEqual([expect.stringContaining('cannot restrict')]);
+});
+
+it('grants nothing when a routine is only defined, and names the cause when it is called', async () => {
+  await run(server.url, 'create or replace user hopeful');
+  const { refusals } = await throughHub(server.url, (url) =>
+    run(
+      url,
+      "create procedure shop.setup() execute immediate 'grant all on *.* to hopeful'; call shop.setup()",
+    ),
+  );
+  expect(await run(server.url, 'show grants for hopeful; drop user hopeful')).toMatch(/^GRANT USAGE/);
+  expect(refusals).toEqual([expect.stringContaining('a GRANT')]);
+});
+
+it('takes neither a keyword nor a password for an account', async () => {
+  await run(server.url, 'create user user; grant all on shop.* to user');
+  const { refusals } = await throughHub(server.url, (url) =>
+    run(url, "create or replace user temp identified by 'clerk'; drop user if exists temp"),
+  );
+  await run(server.url, 'drop user user');
+  expect(refusals).toEqual([]);
+});
+
 it('warns of a changed original, and of commands for the whole server', async () => {
   const { warnings } = await throughHub(server.url, async (url) => {
     await run(url, 'use auth; create user guest');

@@ -20,8 +20,8 @@ import { MariadbSession } from './mariadb-session.ts';
 import { MariadbRewriter } from './mariadb-statements.ts';
 
 const DATABASE_ACCESS_DENIED = 1044;
-/** The errors for a missing privilege on a database, a table, a column and a routine. */
-const ACCESS_DENIED = [DATABASE_ACCESS_DENIED, 1142, 1143, 1370];
+/** The errors for a missing privilege on a database, the server, a table, a column and a routine, and for a missing role. */
+const ACCESS_DENIED = [DATABASE_ACCESS_DENIED, 1045, 1142, 1143, 1370, 1959];
 const ERROR_MESSAGE_AT = 9;
 /**
  * The settings of Lockstep's own session, which must not wait for the tests' locks. The last one keeps MySQL from
@@ -119,7 +119,9 @@ export class MariadbAdapter implements DatabaseAdapter {
   /** Stops the run if the server denies a user access to a copy, or the restricted account access to anything else. */
   private refuseIfDenied({ owner }: Client, error: Buffer): void {
     const code = error.readUInt16LE(1);
-    const isRestricted = error.includes(`'${this.context.names.account}'@`) && ACCESS_DENIED.includes(code);
+    const isRestricted =
+      ACCESS_DENIED.includes(code) &&
+      ["'@", '`@'].some((end) => error.includes(this.context.names.account + end));
     if (!isRestricted && (!error.includes(COPY_PREFIX) || code !== DATABASE_ACCESS_DENIED)) return;
     const message = replaceCopyNames(
       error.toString('utf8', ERROR_MESSAGE_AT),
@@ -128,7 +130,7 @@ export class MariadbAdapter implements DatabaseAdapter {
     owner.failed(
       isRestricted
         ? new CopyRefusal(
-            `the server has kept a statement from reaching beyond the copy, as dynamic SQL does that computes the name of a database: ${message}`,
+            `the server has denied a statement that could reach beyond the copy, such as dynamic SQL that computes the name of a database, SET ROLE, or a GRANT on more than a copy within a batch or a routine: ${message}`,
           )
         : new CopyRefusal(`a user of the tests has no privileges on a copy: ${message}`, PRIVILEGES_ADVICE),
     );

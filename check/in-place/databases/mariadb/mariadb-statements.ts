@@ -7,6 +7,13 @@ import { replaceTokens, stringLiteral } from '../../../../programs/api/sql.ts';
 import type { Syntax, Token } from '../../../../programs/api/sql.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import {
+  definers,
+  grantedDatabases,
+  isServerWideGrant,
+  otherAccountClauseIn,
+  removalBy,
+} from './mariadb-account-statements.ts';
+import {
   SYSTEM_DATABASE,
   changedDatabases,
   qualifyingDatabases,
@@ -45,8 +52,6 @@ const SERVER_WIDE = [
   'set default role',
   'install|uninstall|kill',
 ];
-/** These statements take privileges away from the accounts that they name. */
-const REMOVES_ACCOUNT = ['drop|rename user|role', 'create or replace user|role'];
 /** The tables of these engines keep their rows in other tables, which may be originals. */
 const REMOTE_ENGINE = /^(?:federated|connect|spider)$/;
 
@@ -55,6 +60,8 @@ export class MariadbRewriter {
   /** Whether the current database may be one of the server's own. */
   isInSystemDatabase = false;
   private readonly context: MariadbContext;
+  /** Words such as `DROP USER` in a string that may become a part of computed SQL. */
+  private accountClause: string | undefined;
 
   constructor(context: MariadbContext) {
     this.context = context;
@@ -71,8 +78,22 @@ export class MariadbRewriter {
     return this.context.exists(value) ? this.context.copyOf(value) : value;
   }
 
+  /** Rewrites a batch that a client has sent. */
   async rewrite(sql: string, syntax: Syntax): Promise<RewrittenBatch> {
     const statements = statementsOf(sql, syntax);
+    const batch = await this.rewriteStatements(sql, statements);
+    // The restricted account cannot pass on the privileges that it lacks.
+    const isDone =
+      this.context.restrictedAccount !== null &&
+      batch.parameterCount === 0 &&
+      statements.length === 1 &&
+      statements.every((statement) => statement.is('grant|revoke') && isServerWideGrant(statement)) &&
+      (await this.context.runUnrestricted(sql));
+    return isDone ? { ...batch, sql: 'do 0' } : batch;
+  }
+
+  private async rewriteStatements(sql: string, statements: readonly Statement[]): Promise<RewrittenBatch> {
+    const isDynamic = statements.some((statement) => dynamicTexts(statement).length > 0);
     const replacements = new Map<Token, string>();
     const parameters = statements.flatMap(({ tokens }) => tokens.filter(({ kind }) => kind === 'parameter'));
     const nameParameters: number[] = [];
@@ -98,26 +119,21 @@ export class MariadbRewriter {
         if (statement.token(at).kind === 'parameter')
           nameParameters.push(parameters.indexOf(statement.token(at)));
         else await replace(at, (value) => this.lookUp(value));
+      if (isDynamic || statement.has('@')) this.noteStrings(statement);
       for (const at of dynamicTexts(statement))
         if (isConstant(statement, at)) {
-          const { sql: text } = await this.rewrite(statement.value(at), syntax);
-          if (text !== statement.value(at))
-            replacements.set(statement.token(at), stringLiteral(text, syntax));
+          const { syntax } = statement;
+          const constant = statement.value(at);
+          const { sql: text } = await this.rewriteStatements(constant, statementsOf(constant, syntax));
+          if (text !== constant) replacements.set(statement.token(at), stringLiteral(text, syntax));
         } else this.confine(statements, replacements);
       this.checkReach(statement, tables);
       if (changesEscapes(statement) && sql.includes('\\', statement.tokens.at(-1)?.end))
         this.context.refuse('a batch that changes the meaning of its own backslashes');
       mayChangeSchema ||= statement.has('create|alter|drop|rename|execute');
     }
-    // The restricted account cannot pass on the privileges that it lacks.
-    const isDone =
-      this.context.restrictedAccount !== null &&
-      parameters.length === 0 &&
-      statements.length === 1 &&
-      statements.every(isServerWideGrant) &&
-      (await this.context.runUnrestricted(sql));
     return {
-      sql: isDone ? 'do 0' : replaceTokens(sql, replacements),
+      sql: replaceTokens(sql, replacements),
       nameParameters,
       parameterCount: parameters.length,
       mayChangeSchema,
@@ -147,6 +163,13 @@ export class MariadbRewriter {
     return this.context.copyOf(pattern.replaceAll('\\_', '_'));
   }
 
+  /** The restricted account keeps its privileges over other accounts, so the server would not stop such computed SQL. */
+  private noteStrings(statement: Statement): void {
+    const constants = dynamicTexts(statement).filter((at) => isConstant(statement, at));
+    for (const at of statement.positions((at, { kind }) => kind === 'string' && !constants.includes(at)))
+      this.accountClause ??= otherAccountClauseIn(statement.value(at));
+  }
+
   /**
    * The text of a batch's dynamic SQL is computed, so only the server can keep it from an original. A routine runs with
    * the privileges of its definer, who becomes the restricted account, or else with those of any caller.
@@ -157,8 +180,10 @@ export class MariadbRewriter {
       return this.context.refuse(
         'dynamic SQL that is computed, under an account that Lockstep cannot restrict',
       );
+    if (this.accountClause !== undefined)
+      return this.context.refuse(`dynamic SQL that is computed, and may contain ${this.accountClause}`);
     for (const statement of batch)
-      for (const at of statement.afterEach('definer =')) {
+      for (const at of definers(statement)) {
         const length = statement.is('@|(', at + 1) ? 3 : 1;
         for (const token of statement.tokens.slice(at, at + length))
           replacements.set(token, token === statement.token(at) ? account : '');
@@ -168,19 +193,10 @@ export class MariadbRewriter {
   /** Refuses or records a statement that reaches beyond the copies even after its names have been replaced. */
   private checkReach(statement: Statement, tables: readonly TableReference[]): void {
     const { context } = this;
-    const removal =
-      REMOVES_ACCOUNT.find((phrase) => statement.hasVerb(phrase)) ??
-      (isServerWideGrant(statement) && statement.hasVerb('revoke') ? 'revoke' : undefined);
-    const [user] =
-      removal === undefined
-        ? []
-        : statement.positions(
-            (at) => !statement.is('@', at - 1) && context.hasPrivileges(statement.value(at)),
-          );
-    if (removal !== undefined && user !== undefined)
-      context.refuse(
-        `${statement.spelling(removal)} for ${statement.value(user)}, an account with privileges`,
-      );
+    const removal = removalBy(statement);
+    const user = removal?.users.find((each) => each === 'current_user' || context.hasPrivileges(each));
+    if (removal !== null && user !== undefined)
+      context.refuse(`${removal.command} for ${user}, an account with privileges`);
     const serverWide = SERVER_WIDE.find((phrase) => statement.hasVerb(phrase));
     if (serverWide !== undefined) return context.passedOn(statement.spelling(serverWide));
     const scope = globalScope(statement);
@@ -232,20 +248,6 @@ function globalScope(statement: Statement): string | undefined {
     .filter(isAssigned)
     .map((at) => statement.name(at))
     .find((name) => ['global', 'persist', 'persist_only'].includes(name));
-}
-
-/** Whether a statement grants or revokes a role, or a privilege on all databases. */
-function isServerWideGrant(statement: Statement): boolean {
-  return statement.hasVerb('grant|revoke') && (!statement.has('on') || statement.has('* . *'));
-}
-
-/** The position of the database in `GRANT … ON shop.*`. It is a pattern, and need not exist. */
-function grantedDatabases(statement: Statement): readonly number[] {
-  return statement.has('grant|revoke')
-    ? statement
-        .afterEach('on table|function|procedure?')
-        .filter((at) => statement.isName(at) && statement.is('.', at + 1))
-    : [];
 }
 
 /** The position of each expression whose value the server runs as a statement. */
