@@ -135,6 +135,7 @@ export class RedisAdapter implements DatabaseAdapter {
           guard.warn(
             `Redis database ${index} held the copy of a killed run, and is left as it is, because it has been used since`,
           );
+        await registry.forgetIfStale(original);
         const isUsers = !(await registry.isTaken(original));
         if (isUsers) await guard.watch(`Redis database ${original}`, checksumReader(session, original));
         const inherited = parent?.index ?? (isUsers && !this.flushed.has(owner.parent) ? original : null);

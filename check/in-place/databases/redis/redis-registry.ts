@@ -7,6 +7,8 @@ export const MARKER_KEY = 'lockstep:copy';
 const HEARTBEAT_MS = 1000;
 /** A killed run may have used a copy for this long after its last heartbeat. */
 const HEARTBEAT_MARGIN_S = 5;
+/** The age from which a record is stale, even if its run was on another machine. */
+const STALE_AFTER_S = 60;
 
 /**
  * Lua code that sets `count` to the number of databases, `home` to that of the registry, and `records` to its fields.
@@ -61,6 +63,14 @@ end
 redis.call('FLUSHDB')
 return 1`;
 
+/** Removes the record of database `ARGV[1]` if its time is before `ARGV[2]`, and keeps the keys. */
+const FORGET = `${READ_REGISTRY}
+local seenAt = records[ARGV[1]] and cjson.decode(records[ARGV[1]]).seenAt
+if seenAt and seenAt < tonumber(ARGV[2]) then
+  redis.call('SELECT', home)
+  redis.call('HDEL', '${REGISTRY_KEY}', ARGV[1])
+end`;
+
 interface CopyRecord {
   readonly name: string;
   /** When the copy's run was last alive, in seconds since 1970 on its machine. A marker does not tell. */
@@ -87,6 +97,11 @@ export class RedisRegistry {
   /** Whether a database holds the registry or a copy, and so is none of the user's. */
   async isTaken(index: number): Promise<boolean> {
     return (await this.session.evaluate(`${READ_REGISTRY} return isTaken(${index}) and 1 or 0`)) === 1;
+  }
+
+  /** Gives a database back to the user if the run that has claimed it was killed, also on another machine. */
+  async forgetIfStale(index: number): Promise<void> {
+    await this.session.evaluate(FORGET, `${index}`, `${seconds() - STALE_AFTER_S}`);
   }
 
   /**
