@@ -114,15 +114,35 @@ describe('what a jump of the clocks causes', () => {
       "export const ask = () => !isBlocked(); setInterval(() => { if (age() > 10) throw new Error('late'); }, 1000);";
     const { violation } = await runOf({ nodes: { app: blockedFor(10, watchdog) }, properties: asks });
     expect(violation?.property).toBe('answers-in-the-end');
+    expect(violation?.clues).toContainEqual({
+      label: 'clocks',
+      lines: ['moved ahead by 15 min, after which a program failed'],
+    });
   });
 });
 
-it('waits for a timer that a busy system can reach, and so sees the violation that follows it', async () => {
-  const leased = blockedFor(11, 'export const ask = () => !isBlocked(); setTimeout(() => {}, 660_000);');
-  const young = always<{ isOld: boolean }>('nothing expires', (world) => world.state('app')?.isOld !== true);
-  const { violation } = await runOf({ nodes: { app: leased }, properties: [...asks, young] });
-  expect(violation?.property).toBe('nothing-expires');
+it('waits for the backoffs of a busy store, instead of jumping over the first', async () => {
+  const store = `const data = {};
+    let isVisible = false;
+    export const set = (key, value) => void (data[key] = value);
+    export const get = (key) => (isVisible ? data[key] : null);
+    setTimeout(() => setTimeout(() => (isVisible = true), 400_000), 300_000);`;
+  const properties = [confirmedIsKept({ write: 'set', read: 'get' })];
+  expect((await runOf({ nodes: { app: blockedFor(0, store) }, properties })).violation).toBeNull();
 });
+
+it.each(['setTimeout', 'setInterval'])(
+  'waits for a %s that a busy system can reach, and so sees the violation that follows it',
+  async (timer) => {
+    const leased = blockedFor(11, `export const ask = () => !isBlocked(); ${timer}(() => {}, 660_000);`);
+    const young = always<{ isOld: boolean }>(
+      'nothing expires',
+      (world) => world.state('app')?.isOld !== true,
+    );
+    const { violation } = await runOf({ nodes: { app: leased }, properties: [...asks, young] });
+    expect(violation?.property).toBe('nothing-expires');
+  },
+);
 
 describe('a wait ends soon', () => {
   const faults = [{ at: SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }] as const;

@@ -196,8 +196,7 @@ export class RecoveryWait {
       this.cost - stall.costBefore < HIDDEN_DEADLINE.events;
     const isQuiet = now - stall.pendingAt >= REACTION_TIME && !mayHaveHiddenDeadline;
     const isAtBound = this.cost >= this.maxCost || now + DEFAULT_TIMEOUT >= limit;
-    if (outstanding.needsExpiry !== true && expiries.some((expiry) => this.canReach(expiry, stall)))
-      stall.reachableAt = now;
+    if (expiries.some((expiry) => this.canReach(expiry, stall))) stall.reachableAt = now;
     const isExpensive =
       this.cost - stall.costBefore >= HIDDEN_DEADLINE.events && now - stall.reachableAt >= REACTION_TIME;
     const pending = {
@@ -239,10 +238,10 @@ export class RecoveryWait {
    * Whether the wait's events last until an expiry, at their rate so far. Waiting is then better than a jump, after
    * which the violations of other properties are undecided.
    */
-  private canReach({ kind, due }: Expiry, { since, costBefore }: Stall): boolean {
+  private canReach({ due }: Expiry, { since, costBefore }: Stall): boolean {
     const { now } = this.view;
     const rate = (this.cost - costBefore) / Math.max(now - since, SECOND);
-    return kind !== 'interval' && due < this.limit && this.cost + rate * (due - now) < this.maxCost;
+    return due < this.limit && this.cost + rate * (due - now) < this.maxCost;
   }
 
   /** Takes the next step in the search for a hidden deadline. Returns false if it has not begun, or is over. */
@@ -260,7 +259,9 @@ export class RecoveryWait {
     if (step.kind === 'jump' && checked !== null) {
       const violation = outstanding.violation(this.waited);
       this.overdue ??= violation.seen;
-      this.report.moveClocks?.({ by: step.by, checked, stall: { property: id, violation } });
+      // This violation is reported only if the jump makes a program fail.
+      const ifFatal = withJumpClue(violation, jumps.total + step.by, 'after which a program failed');
+      this.report.moveClocks?.({ by: step.by, checked, stall: { property: id, violation: ifFatal } });
       stall.search.recordJump(now, step.by);
       // The jump itself takes up to a second.
       stall.retryAt = now + 2 * SECOND;
@@ -305,11 +306,7 @@ export class RecoveryWait {
     const { view, report, waited } = this;
     const { id, quiet } = this.property;
     const found = outstanding.violation(waited);
-    const jump = {
-      label: 'clocks',
-      lines: [`moved ahead by ${durationOfMicros(this.jumps.total)}, without effect`],
-    };
-    const violation = this.hasJumped ? { ...found, clues: [...(found.clues ?? []), jump] } : found;
+    const violation = this.hasJumped ? withJumpClue(found, this.jumps.total, 'without effect') : found;
     // A longer wait is suggested only if something is left to wait for, or if the events have run out.
     const isSettled = hasExpired || (outstanding.isOverdue && work === null && this.cost < this.maxCost);
     if (isSettled && expiry === undefined && view.latestEnd !== undefined) {
@@ -332,6 +329,11 @@ export class RecoveryWait {
         : `the property quiet: '${minutes}min'`;
     report.violate(id, withHint(violation, `The wait ${ending}. To wait longer, give ${setting}.`));
   }
+}
+
+function withJumpClue(violation: ViolationDetail, total: Micros, outcome: string): ViolationDetail {
+  const jump = { label: 'clocks', lines: [`moved ahead by ${durationOfMicros(total)}, ${outcome}`] };
+  return { ...violation, clues: [...(violation.clues ?? []), jump] };
 }
 
 function withHint(violation: ViolationDetail, hint: string | undefined): ViolationDetail {
