@@ -248,6 +248,7 @@ it.each([
     undefined,
   ],
   ['an older shrunk scenario', { name: 'own-shrunk' }, undefined],
+  ['an older one that was renamed', { summary: 'holds as in own, seed 3: it does not' }, undefined],
 ])('chooses the disk model of %s', (_name, keys, model) => {
   expect(inputOf(read(keys), 1, { ...system, diskModel: 'posix' }).profile.diskModel).toBe(model);
 });

@@ -14,7 +14,7 @@ import {
 } from '../../sim/format/scenario/scenario-keys.ts';
 import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
 import { settingField, statedValue } from '../../sim/format/scenario/setting-schema.ts';
-import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
+import { SHRUNK_WITH, storedFailure } from '../../sim/format/scenario/shrunk-with.ts';
 import { stepSchema } from '../../sim/format/scenario/step-schemas.ts';
 import type { Seed } from '../../sim/format/seed.ts';
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
@@ -294,11 +294,9 @@ function extraDurationOf({ name, seed }: SystemScenario, { programs }: DefinedSy
 }
 
 /** A shrunk scenario that names no disk model is older than the models, and keeps the rules that it was shrunk with. */
-function diskModelOf(
-  { diskModel, shrunkWith, name }: SystemScenario,
-  system: DefinedSystem,
-): DiskModel | undefined {
-  return diskModel ?? (shrunkWith !== undefined || isShrunk(name) ? undefined : system.diskModel);
+function diskModelOf(scenario: SystemScenario, system: DefinedSystem): DiskModel | undefined {
+  const wasShrunk = isShrunk(scenario.name) || storedFailure(scenario) !== null;
+  return scenario.diskModel ?? (wasShrunk ? undefined : system.diskModel);
 }
 
 /** The input that follows from a scenario and a seed. */
