@@ -1,4 +1,4 @@
-import { FAILED_ASSERTION, PROGRAM_ENDED } from '../../sim/index.ts';
+import { PROGRAM_ENDED } from '../../sim/index.ts';
 import type { Finding, NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
@@ -92,11 +92,12 @@ function findingsOf(all: readonly Exits[]): readonly Finding[] {
     .map((exits) => {
       const { node, key, times, isUncaught, error } = exits;
       return {
-        kind: isAssertion(exits) ? FAILED_ASSERTION : PROGRAM_ENDED,
+        kind: PROGRAM_ENDED,
         key,
         subjects: [node],
         text: `${node} ${formatExits(exits)}: ${error.message}${error.place === null ? '' : ` (${error.place})`}`,
         ...(isUncaught && { times }),
+        ...(isAssertion(exits) && { isAssertion: true }),
       };
     });
 }

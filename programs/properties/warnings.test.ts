@@ -105,10 +105,10 @@ describe('the exits of a program', () => {
       attentionOf(seed, started().exit(ANN, 1, thrown(message)).findings().findings ?? []),
     );
     const { remarks } = later.reduce(mergeAttention, first);
-    expect(remarks?.map(({ kind, runs }) => `${kind} in ${runs}`)).toEqual([
-      'program-ended in 2',
-      'failed-assertion in 1',
-      'program-ended in 1',
+    expect(remarks).toMatchObject([
+      { kind: 'program-ended', runs: 2 },
+      { kind: 'program-ended', runs: 1, isAssertion: true },
+      { kind: 'program-ended', runs: 1 },
     ]);
   });
 

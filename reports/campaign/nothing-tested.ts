@@ -1,4 +1,4 @@
-import { FAILED_ASSERTION, PROGRAM_ENDED } from '../../sim/index.ts';
+import { PROGRAM_ENDED } from '../../sim/index.ts';
 import type { AttemptKind, Attempts, Finding } from '../../sim/index.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Evidence, ProgramEvidence } from './evidence.ts';
@@ -59,19 +59,19 @@ export function mayBeChance({ attempts, programs }: Evidence): boolean {
  * `nothingTested`). If the runs tested something, it returns all findings, beginning with those about single
  * runs that tested nothing and about program exits.
  */
-export function withoutRepeatedRemarks<R extends Pick<Finding, 'kind' | 'text'>>(
+export function withoutRepeatedRemarks<R extends Pick<Finding, 'kind' | 'text' | 'isAssertion'>>(
   remarks: readonly R[],
   evidence: Evidence,
 ): readonly R[] {
-  const rank = ({ kind }: R): number => -[PROGRAM_ENDED, FAILED_ASSERTION, NOTHING_TESTED].indexOf(kind);
+  const rank = ({ kind, isAssertion }: R): number =>
+    -[kind === PROGRAM_ENDED, isAssertion === true, kind === NOTHING_TESTED].lastIndexOf(true);
   if (nothingTested(evidence).length === 0) return remarks.toSorted((a, b) => rank(a) - rank(b));
   const reportedNodes = evidence.programs.filter(neverRuns).map(({ node }) => `${node} `);
   return remarks.filter(
     ({ kind, text }) =>
       kind !== NOTHING_TESTED &&
       kind !== 'unanswered' &&
-      ((kind !== PROGRAM_ENDED && kind !== FAILED_ASSERTION) ||
-        !reportedNodes.some((name) => text.startsWith(name))),
+      (kind !== PROGRAM_ENDED || !reportedNodes.some((name) => text.startsWith(name))),
   );
 }
 

@@ -122,6 +122,7 @@ const service = served.extend({
 const absence = z.strictObject({ server: z.string().min(1), times: z.int().min(1), ms: z.number().min(0) });
 const remark = {
   key: z.string().min(1).optional(),
+  isAssertion: z.literal(true).optional(),
   kind: z.string().min(1),
   text: z.string().min(1),
   times: z.int().min(1).optional(),

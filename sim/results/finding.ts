@@ -17,10 +17,11 @@ export interface Finding {
   readonly remedy?: string;
   /** Number of occurrences. If set, a campaign cites the run with the most; otherwise the first. */
   readonly times?: number;
+  /** Set if it reports a failed assertion of a program. Summaries list it before other exits. */
+  readonly isAssertion?: true;
 }
 
-/** The kinds of the findings that a program has exited: by a failed assertion, or by any other error. */
-export const FAILED_ASSERTION = 'failed-assertion';
+/** The kind of the finding that a program has exited with an error. */
 export const PROGRAM_ENDED = 'program-ended';
 
 /** The kind of the finding that a property is undecided. */
