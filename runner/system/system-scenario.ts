@@ -244,7 +244,8 @@ function generateForFile(
   chaos?: number,
   stated?: StatedSettings,
 ): SystemInput {
-  return (system.service?.uncalibrated ?? system).generate(seed, chaos, stated, true);
+  const generate = (): SystemInput => (system.service?.uncalibrated ?? system).generate(seed, chaos, stated);
+  return system.forFile?.(generate) ?? generate();
 }
 
 /** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */

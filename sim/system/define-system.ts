@@ -178,10 +178,19 @@ export function defineSystem(
       ...(objectives !== undefined && { objectives }),
     };
   };
-  const generate: DefinedSystem['generate'] = (seed, length, stated, isForFile = false) =>
+  let isInFile = false;
+  const generate: DefinedSystem['generate'] = (...given) =>
     own.applyGenerator(
-      draw(isForFile ? FOR_FILE : { calibration: currentCalibration, isForFile }, seed, length, stated),
+      draw(isInFile ? FOR_FILE : { calibration: currentCalibration, isForFile: false }, ...given),
     );
+  const forFile = (generateInputOfFile: () => SystemInput): SystemInput => {
+    isInFile = true;
+    try {
+      return generateInputOfFile();
+    } finally {
+      isInFile = false;
+    }
+  };
   const sampleRequests = PROBE_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
   const ofRequests =
     sampleRequests.length > 0
@@ -255,7 +264,7 @@ export function defineSystem(
         calibrate: (calibration) => {
           currentCalibration = calibration;
         },
-        uncalibrated: { generate: (seed, length, stated) => generate(seed, length, stated, true) },
+        uncalibrated: { generate: (...given) => forFile(() => generate(...given)) },
       },
     }),
     ...(definition.settings !== undefined && {
@@ -280,6 +289,7 @@ export function defineSystem(
       observe: (input) => findingsObserver((view) => definition.findings?.(view, input.settings ?? {})),
     }),
     generate,
+    forFile,
     *simplify(input) {
       yield* own.simpler(input);
       for (const values of smallerSettings(settings, input.settings ?? {}))

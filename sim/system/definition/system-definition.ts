@@ -221,10 +221,14 @@ export interface DefinedSystem {
   nodesOf?(input: SystemInput): readonly string[];
   /**
    * Generates the input of a run from a seed, as JSON. `chaos` overrides the duration of fault injection, in
-   * microseconds; `stated` has a scenario's values for the system's settings. `isForFile` leaves out the default
-   * faults that would change the plans of stored scenario files.
+   * microseconds; `stated` has a scenario's values for the system's settings.
    */
-  generate(seed: number | string, chaos?: Micros, stated?: StatedSettings, isForFile?: boolean): SystemInput;
+  generate(seed: number | string, chaos?: Micros, stated?: StatedSettings): SystemInput;
+  /**
+   * Calls `generate`, during which the system leaves out what would change the plans of stored scenario files. That
+   * also reaches it through a wrapper.
+   */
+  forFile?(generate: () => SystemInput): SystemInput;
   /** The candidates of the custom shrinker; see {@link SystemDefinition.simplify}. */
   simplify(input: SystemInput): Iterable<SystemInput>;
   /**
