@@ -14,16 +14,24 @@ import type { Fetch } from './source-patches.ts';
 import { BOUND_CALLBACK } from './stacks.ts';
 import { useStub } from './stubs.ts';
 
-/** Intercepts the `inject` of Fastify and hapi, and the `request` and `fetch` of Hono, and follows their routers. */
-export function installFrameworkHooks(requests: Requests): void {
+/**
+ * Intercepts the `inject` of Fastify and hapi, and the `request` and `fetch` of Hono, and follows their routers. Returns
+ * a function that tells whether such an `inject` has been loaded.
+ */
+export function installFrameworkHooks(requests: Requests): () => boolean {
+  let hasInject = false;
   patchLibraries({
-    inject: (inject) => interceptInject(requests, inject),
+    inject(inject) {
+      hasInject = true;
+      return interceptInject(requests, inject);
+    },
     fetch: (request, fetch) =>
       liveContext() === undefined ? interceptFetch(requests, request, fetch) : fetch(request),
     route: watchRouter,
     stub: useStub,
     bind: (callback) => AsyncResource.bind(callback, BOUND_CALLBACK),
   });
+  return () => hasInject;
 }
 
 /**

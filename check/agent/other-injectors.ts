@@ -16,15 +16,19 @@ const RELAY = `const socket = require('node:net').connect(Number(process.argv[1]
 process.stdin.pipe(socket, { end: false });
 socket.once('data', (reply) => process.stdout.write(reply, () => process.exit()));`;
 
+interface RecorderParts {
+  readonly hubPort: number;
+  readonly readVariables: () => NodeJS.ProcessEnv;
+  /** Whether the agent intercepts the `inject` of Fastify or hapi in this process. */
+  readonly hasInject: () => boolean;
+  readonly reportLoss: RecorderApi['lost'];
+}
+
 /**
  * Records the requests of injectors that the agent does not know, such as serverless-http. Each assigns a socket to a
  * response before it calls the application. That call cannot be delayed, so the process blocks while the hub reads the data.
  */
-export function recordOtherInjectors(
-  hubPort: number,
-  readVariables: () => NodeJS.ProcessEnv,
-  reportLoss: RecorderApi['lost'],
-): void {
+export function recordOtherInjectors({ hubPort, readVariables, hasInject, reportLoss }: RecorderParts): void {
   const record = (request: IncomingMessage, response: ServerResponse): void => {
     const call = <Name extends 'begin' | 'end'>(name: Name, ...[argument]: Parameters<RecorderApi[Name]>) => {
       const input = encodeFrame({ id: 0, name, argument });
@@ -45,6 +49,13 @@ export function recordOtherInjectors(
       if (begun !== undefined) call('end', { id: begun.id, exchange });
     });
   };
+  const reportIfMissed = (request: IncomingMessage, response: ServerResponse): void => {
+    const line = `${request.method} ${request.url}`;
+    response.once('finish', () => {
+      if (!intercepted.has(request))
+        reportLoss(`${line} (it reached its handler in a way that Lockstep does not intercept)`);
+    });
+  };
   // Some injectors give the response a stand-in for its request, which is then the stream that was created last.
   let lastStream: unknown;
   patch(EventEmitter, 'init', (emitter, args, init) => {
@@ -54,9 +65,10 @@ export function recordOtherInjectors(
   patch<ServerResponse>(ServerResponse.prototype, 'assignSocket', (response, args, assign) => {
     const request = (response.req.url === undefined ? Object(lastStream) : response.req) as IncomingMessage;
     // The sockets of servers, and the responses of Fastify's and hapi's `inject`, have these fields.
-    const isKnown = 'server' in Object(args[0]) || '_lightMyRequest' in response || '_shot' in response;
-    if (!isKnown && request.url !== undefined && !intercepted.has(request) && liveContext() === undefined)
-      record(request, response);
+    const isKnown =
+      'server' in Object(args[0]) || (hasInject() && ('_lightMyRequest' in response || '_shot' in response));
+    if (request.url !== undefined && !intercepted.has(request) && liveContext() === undefined)
+      (isKnown ? reportIfMissed : record)(request, response);
     return assign(...args);
   });
 }

@@ -92,6 +92,32 @@ it('reports a request of an unknown injector that it cannot record', async () =>
   expect(collector.losses).toEqual(['PUT /lost (spawnSync ./missing ENOENT)']);
 });
 
+it('records the requests of a known injector whose module was not patched', async () => {
+  const { requests } = await recorded(`${INJECTOR}
+    ServerResponse.prototype._shot = {};
+    await inject('/function', echo);`);
+  expect(requests).toMatchObject([{ line: 'PUT /function' }]);
+});
+
+it("reports a server's request that bypasses it, and one that gets no response", async () => {
+  const { collector } = await recorded(`
+    import { once } from 'node:events';
+    import { createServer, request } from 'node:http';
+    const server = createServer(({ socket }) => socket.destroy());
+    server.on('checkContinue', (_request, response) => response.end());
+    await once(server.listen(0, '127.0.0.1'), 'listening');
+    const post = (path, headers) =>
+      request({ host: '127.0.0.1', port: server.address().port, method: 'POST', path, headers, agent: false }).end();
+    await once(post('/expects', { expect: '100-continue' }), 'response');
+    await once(post('/closed'), 'error');
+    server.close().closeAllConnections();`);
+  await eventually(() => collector.losses.length === 2);
+  expect(collector.losses).toEqual([
+    'POST /expects (it reached its handler in a way that Lockstep does not intercept)',
+    'POST /closed (its connection was closed before the response had ended)',
+  ]);
+});
+
 it('records the requests of an unknown injector, once each', async () => {
   const { requests } = await recorded(`${INJECTOR}
     await inject('/function', echo);

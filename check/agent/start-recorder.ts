@@ -26,8 +26,9 @@ export function start({ hubPort, envFileList, observesStart }: RecorderSettings)
     end: (ended) => hub.call('end', ended),
   });
   requests.install();
-  installFrameworkHooks(requests);
-  recordOtherInjectors(hubPort, readVariables, (description) => void hub.call('lost', description));
+  const hasInject = installFrameworkHooks(requests);
+  const reportLoss = (description: string): void => void hub.call('lost', description);
+  recordOtherInjectors({ hubPort, readVariables, hasInject, reportLoss });
   listEnvFiles(envFileList);
   // Older test runners start a worker for each processor. The sandbox has already changed `availableParallelism`.
   patch(os, 'cpus', (_self, _args, cpus) => (cpus() as unknown[]).slice(0, 1));

@@ -37,7 +37,7 @@ export class RequestCollector implements RecorderApi {
   onReport: () => void = () => {};
   private readonly servers: ReadonlyMap<string, TestServer>;
   /** The requests in progress. The id of each is the position of its first report among all reports. */
-  private readonly open = new Map<number, Begun>();
+  private readonly open = new Map<number, { readonly line: string; readonly begun: Begun }>();
   /** The answered requests. `from` and `to` are values of `reports`, not times. */
   private readonly ended: {
     readonly from: number;
@@ -82,20 +82,25 @@ export class RequestCollector implements RecorderApi {
     this.losses.push(description);
   }
 
-  begin({ variables }: Parameters<RecorderApi['begin']>[0]): ReturnType<RecorderApi['begin']> {
+  begin({ method, path, variables }: Parameters<RecorderApi['begin']>[0]): ReturnType<RecorderApi['begin']> {
     return this.withSnapshots((before) => {
       for (const [name, value] of Object.entries(variables)) this.variables[name] ??= String(value);
       const inTransaction = [...this.servers.values()].some((server) => server.isInTransaction);
-      this.open.set(this.reports, { time: Date.now(), before, inTransaction });
+      this.open.set(this.reports, {
+        line: `${method} ${path}`,
+        begun: { time: Date.now(), before, inTransaction },
+      });
       return { id: this.reports, isWatched: true };
     });
   }
 
   end({ id, exchange }: Parameters<RecorderApi['end']>[0]): Promise<void> {
     return this.withSnapshots((after) => {
-      const begun = this.open.get(id);
+      const { line, begun } = this.open.get(id) ?? {};
       this.open.delete(id);
-      if (begun === undefined || exchange === null) return;
+      if (begun === undefined) return;
+      if (exchange === null)
+        return this.lost(`${line} (its connection was closed before the response had ended)`);
       const { request: sent, status, responseHeaders, body } = exchange;
       const request = {
         ...begun,
