@@ -105,9 +105,10 @@ export class Statement {
     return this.startsOf(phrase).length > 0;
   }
 
-  /** Whether a verb can stand at a position: at the start, or after the keywords that open a block. */
+  /** Whether a verb can stand at a position: at the start, after the keywords that open a block, or after `SET STATEMENT … FOR`. */
   canBegin(at: number): boolean {
-    return at === 0 || this.is('begin|atomic|loop|row|do|then|else', at - 1);
+    if (at === 0 || this.is('begin|atomic|loop|row|do|then|else', at - 1)) return true;
+    return this.is('for', at - 1) && this.has('set statement') && this.afterEach('for')[0] === at;
   }
 
   /** Whether a phrase occurs where a verb can stand. */

@@ -236,6 +236,27 @@ describe('the statements of MariaDB', () => {
     expect((await restricted.rewrite(sql, MARIADB)).sql).toBe(expected);
   });
 
+  const runInSession = async (batches: readonly string[]): Promise<void> => {
+    const restricted = new MariadbRewriter({ ...context, restrictedAccount: 'restricted' });
+    for (const sql of batches) await restricted.rewrite(sql, MARIADB);
+  };
+
+  it.each([
+    ["create procedure run(q text) execute immediate q; call run('drop user clerk')"],
+    ['create procedure p() execute immediate @s', "set @s = 'drop user clerk'"],
+    ['set statement max_statement_time = 9 for drop user clerk'],
+  ])('are refused if they may drop an account indirectly: %s', async (...batches) => {
+    await expect(runInSession(batches)).rejects.toThrow('DROP USER');
+  });
+
+  it.each([
+    ["set @s = if(1, 'ALTER TABLE users DROP role', 'do 0')"],
+    ["insert into actions values (@id, 'Drop user')"],
+    ["set @label = 'Revoke access'"],
+  ])('may be followed by computed SQL: %s', async (sql) => {
+    await expect(runInSession([sql, 'prepare s from @s'])).resolves.toBeUndefined();
+  });
+
   it('are refused if computed SQL would run with the privileges of any caller', async () => {
     const restricted = new MariadbRewriter({ ...context, restrictedAccount: 'restricted' });
     const sql = 'create procedure p() sql security invoker begin do 1; execute immediate @s; end';

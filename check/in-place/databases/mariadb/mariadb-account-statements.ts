@@ -5,7 +5,8 @@ const REMOVALS = ['drop|rename user|role', 'create or replace user|role'];
 /** The keywords that can precede a `DEFINER` clause. Elsewhere, `definer` is a column. */
 const DEFINER = 'create|alter|replace|undefined|merge|temptable definer =';
 /** Matches the text of a statement that can use or remove another account. */
-const OTHER_ACCOUNT = /\bdefiner\s*=|\b(?:drop|rename|replace)\s+(?:user|role)\b|^\s*revoke\b/i;
+const OTHER_ACCOUNT =
+  /\bdefiner\s*=|^\s*(?:(?:drop|rename|create\s+or\s+replace)\s+(?:user|role)\b|revoke(?=\s.*\b(?:on|from)\b))/is;
 
 /** The accounts that lose privileges through a statement. */
 export interface Removal {

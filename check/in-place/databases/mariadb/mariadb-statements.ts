@@ -62,6 +62,8 @@ export class MariadbRewriter {
   private readonly context: MariadbContext;
   /** Words such as `DROP USER` in a string that may become a part of computed SQL. */
   private accountClause: string | undefined;
+  /** Whether the session has run or defined computed SQL. */
+  private hasComputedSql = false;
 
   constructor(context: MariadbContext) {
     this.context = context;
@@ -93,7 +95,6 @@ export class MariadbRewriter {
   }
 
   private async rewriteStatements(sql: string, statements: readonly Statement[]): Promise<RewrittenBatch> {
-    const isDynamic = statements.some((statement) => dynamicTexts(statement).length > 0);
     const replacements = new Map<Token, string>();
     const parameters = statements.flatMap(({ tokens }) => tokens.filter(({ kind }) => kind === 'parameter'));
     const nameParameters: number[] = [];
@@ -119,7 +120,6 @@ export class MariadbRewriter {
         if (statement.token(at).kind === 'parameter')
           nameParameters.push(parameters.indexOf(statement.token(at)));
         else await replace(at, (value) => this.lookUp(value));
-      if (isDynamic || statement.has('@')) this.noteStrings(statement);
       for (const at of dynamicTexts(statement))
         if (isConstant(statement, at)) {
           const { syntax } = statement;
@@ -132,6 +132,7 @@ export class MariadbRewriter {
         this.context.refuse('a batch that changes the meaning of its own backslashes');
       mayChangeSchema ||= statement.has('create|alter|drop|rename|execute');
     }
+    this.checkStrings(statements);
     return {
       sql: replaceTokens(sql, replacements),
       nameParameters,
@@ -164,10 +165,14 @@ export class MariadbRewriter {
   }
 
   /** The restricted account keeps its privileges over other accounts, so the server would not stop such computed SQL. */
-  private noteStrings(statement: Statement): void {
-    const constants = dynamicTexts(statement).filter((at) => isConstant(statement, at));
-    for (const at of statement.positions((at, { kind }) => kind === 'string' && !constants.includes(at)))
-      this.accountClause ??= otherAccountClauseIn(statement.value(at));
+  private checkStrings(batch: readonly Statement[]): void {
+    for (const statement of batch.filter(canPassStrings)) {
+      const constants = dynamicTexts(statement).filter((at) => isConstant(statement, at));
+      for (const at of statement.positions((at, { kind }) => kind === 'string' && !constants.includes(at)))
+        this.accountClause ??= otherAccountClauseIn(statement.value(at));
+    }
+    if (this.hasComputedSql && this.accountClause !== undefined)
+      this.context.refuse(`dynamic SQL that is computed, and may contain ${this.accountClause}`);
   }
 
   /**
@@ -180,8 +185,7 @@ export class MariadbRewriter {
       return this.context.refuse(
         'dynamic SQL that is computed, under an account that Lockstep cannot restrict',
       );
-    if (this.accountClause !== undefined)
-      return this.context.refuse(`dynamic SQL that is computed, and may contain ${this.accountClause}`);
+    this.hasComputedSql = true;
     for (const statement of batch)
       for (const at of definers(statement)) {
         const length = statement.is('@|(', at + 1) ? 3 : 1;
@@ -254,6 +258,13 @@ function globalScope(statement: Statement): string | undefined {
 function dynamicTexts(statement: Statement): readonly number[] {
   const prepared = statement.afterEach('prepare').filter((at) => statement.is('from', at + 1));
   return [...prepared.map((at) => at + 2), ...statement.afterEach('execute immediate')];
+}
+
+/** Whether the strings of a statement can reach computed SQL directly, through a variable, or as arguments. */
+function canPassStrings(statement: Statement): boolean {
+  return (
+    statement.hasVerb('set|declare|call') || statement.has('into @') || dynamicTexts(statement).length > 0
+  );
 }
 
 /** Whether the text of dynamic SQL at a position is a single string. */

@@ -126,15 +126,21 @@ it("removes the leftover of an earlier version, but not that of another machine'
   expect(await keyspace()).toBe('db2:keys=1');
 });
 
-it("takes a database for the user's once the record of another machine's run is stale", async () => {
-  await record(3, 'of another machine', 3600);
-  await setIn(3, 'real');
-  const hub = new OpenHub('redis', server.port);
-  const seen = await (await connect(await hub.port())).run('select 3; exists real');
-  await setIn(3, 'added');
-  expect(seen).toEqual(['OK', 1]);
-  expect(await hub.finish()).toEqual([expect.stringContaining('(added)')]);
-});
+it.each([
+  ['copy', 3],
+  ['registry', 1],
+])(
+  "takes the database of a %s for the user's once the record of another machine's run is stale",
+  async (_what, index) => {
+    await record(3, 'of another machine', 3600);
+    await setIn(index, 'real');
+    const hub = new OpenHub('redis', server.port);
+    const seen = await (await connect(await hub.port())).run(`select ${index}; exists real`);
+    await setIn(index, 'added');
+    expect(seen).toEqual(['OK', 1]);
+    expect(await hub.finish()).toEqual([expect.stringContaining('(added)')]);
+  },
+);
 
 it('never claims database 0', async () => {
   for (let index = 1; index < 16; index += 1) await setIn(index, 'taken');

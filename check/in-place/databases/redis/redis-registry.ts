@@ -63,12 +63,14 @@ end
 redis.call('FLUSHDB')
 return 1`;
 
-/** Removes the record of database `ARGV[1]` if its time is before `ARGV[2]`, and keeps the keys. */
+/** Removes the records of or in database `ARGV[1]` whose time is before `ARGV[2]`, and keeps their keys. */
 const FORGET = `${READ_REGISTRY}
-local seenAt = records[ARGV[1]] and cjson.decode(records[ARGV[1]]).seenAt
-if seenAt and seenAt < tonumber(ARGV[2]) then
-  redis.call('SELECT', home)
-  redis.call('HDEL', '${REGISTRY_KEY}', ARGV[1])
+for index, json in pairs(records) do
+  local seenAt = cjson.decode(json).seenAt
+  if (index == ARGV[1] or home == tonumber(ARGV[1])) and seenAt and seenAt < tonumber(ARGV[2]) then
+    redis.call('SELECT', home)
+    redis.call('HDEL', '${REGISTRY_KEY}', index)
+  end
 end`;
 
 interface CopyRecord {
