@@ -10,6 +10,7 @@ import { withKeysSet } from './set-keys.ts';
 import {
   inputOf,
   moduleNamedIn,
+  parseSystemScenario,
   printSystemScenario,
   releaseNamedIn,
   scenarioOf,
@@ -120,6 +121,23 @@ it('keeps the plans of a file if a replaced `generate` calls that of the system'
   const plansOf = (each: typeof base) =>
     Array.from({ length: 10 }, (_, seed) => inputOf({ ...TITLE, generate: ['requests'] }, seed, each).plan);
   expect(plansOf(wrapped)).toEqual(plansOf(base));
+});
+
+it('reads a setting of the system in place of a newer key with the same name', () => {
+  const own = defineSystem({
+    nodes: { a: idle },
+    properties: [always('holds', () => true)],
+    settings: {
+      diskModel: { kind: 'choice', of: ['ssd', 'hdd'], default: 'ssd', summary: 'The disk.' },
+      maxClockJump: { kind: 'duration', default: SECOND, summary: 'The tolerated jump.' },
+    },
+  });
+  const text = JSON.stringify({ ...TITLE, diskModel: 'hdd', maxClockJump: '2s' });
+  const scenario = parseSystemScenario('own.yaml', text, { system: own, properties: ['holds'] });
+  const { settings, profile, span } = inputOf(scenario, 1, own);
+  expect(settings).toEqual({ diskModel: 'hdd', maxClockJump: 2 * SECOND });
+  expect(profile).not.toHaveProperty('diskModel');
+  expect(span).not.toHaveProperty('maxClockJump');
 });
 
 describe('a service whose workload has fast clients in some seeds', () => {

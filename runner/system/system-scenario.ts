@@ -172,10 +172,13 @@ const FIELDS = [
 /** A scenario for a system of the user's own, as its file states it. */
 export type SystemScenario = ValueOf<ReturnType<typeof record<typeof FIELDS>>>;
 
-/** Returns the schema of a scenario file, extended by a system's own settings. */
+/**
+ * Returns the schema of a scenario file, extended by a system's own settings. A setting can be older than a key with the
+ * same name, and then replaces it.
+ */
 function schemaWith(settings: Settings): Schema<SystemScenario> {
   const own = Object.entries(settings).map(([name, setting]) => settingField(name, setting));
-  return record(DOCUMENT.expected, [...FIELDS, ...own]);
+  return record(DOCUMENT.expected, [...FIELDS.filter(({ key }) => !(key in settings)), ...own]);
 }
 
 /** The system and the property ids that a scenario file may refer to. */
@@ -271,6 +274,11 @@ function statedIn(scenario: SystemScenario, { settings = {} }: DefinedSystem): S
   return Object.fromEntries(Object.entries(fields).filter(([key]) => key in settings)) as StatedSettings;
 }
 
+/** Returns a scenario without the values of the system's own settings. */
+function withoutSettings(scenario: SystemScenario, { settings = {} }: DefinedSystem): SystemScenario {
+  return Object.fromEntries(Object.entries(scenario).filter(([key]) => !(key in settings))) as SystemScenario;
+}
+
 /** Returns all nodes that a run of the scenario can have, taking the maximum of each range. */
 function nodesOf(system: DefinedSystem, scenario: SystemScenario): readonly string[] {
   if (system.nodesOf === undefined) return system.nodes;
@@ -301,7 +309,8 @@ function diskModelOf(scenario: SystemScenario, system: DefinedSystem): DiskModel
 }
 
 /** The input that follows from a scenario and a seed. */
-export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
+export function inputOf(withSettings: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
+  const scenario = withoutSettings(withSettings, system);
   const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
   const { clientLatency } = network;
   const random = streams(seed);
@@ -311,7 +320,7 @@ export function inputOf(scenario: SystemScenario, seed: Seed, system: DefinedSys
   const objectives = objectivesIn(scenario, system);
   const isGenerated = generate.length > 0 || system.settings !== undefined;
   const generatesAll = generate.includes(ALL);
-  const stated = statedIn(scenario, system);
+  const stated = statedIn(withSettings, system);
   const generateInput = (): SystemInput =>
     generatesAll ? system.generate(seed, chaos, stated) : generateForFile(system, seed, chaos, stated);
   const generated = isGenerated ? generateInput() : null;
