@@ -60,7 +60,8 @@ function parseBug(text: string): StatedBug {
   const hasString = (value: unknown, key: string): boolean =>
     typeof value === 'object' && value !== null && typeof Reflect.get(value, key) === 'string';
   if (!hasString(bug, 'id')) throw new Error('it must be an object with the string id');
-  const { patches = [], family = [] } = bug as { readonly patches?: unknown; readonly family?: unknown };
+  const stated = bug as { readonly patches?: unknown; readonly family?: unknown };
+  const [patches, family] = [stated.patches ?? [], stated.family ?? []];
   const isPatch = (patch: unknown): boolean =>
     ['file', 'find', 'replace'].every((key) => hasString(patch, key));
   if (!Array.isArray(patches) || !patches.every(isPatch))
