@@ -111,7 +111,7 @@ it('generates the parts of a scenario with a `generate` that replaces that of th
 it('keeps the plans of a file if a replaced `generate` calls that of the system', () => {
   const workload = {
     key: 'own',
-    requests: (_random, { isIntense }) => [{ at: 0, node: 'a', body: isIntense }],
+    requests: (_random, { isIntense }) => [{ at: 0, node: 'a', body: String(isIntense) }],
   };
   const base = defineSystem({
     nodes: { a: scriptedProgram() },
