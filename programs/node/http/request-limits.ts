@@ -17,13 +17,16 @@ interface Limits {
 
 type TimeoutKind = Exclude<keyof Limits, 'listening'>;
 
+/** `HTTPParser.kOnMessageBegin`: the key of one of a parser's callbacks. */
+const ON_MESSAGE_BEGIN = 0;
+
 /** A server's connection, with the fields that Node's HTTP implementation adds to it. */
 export type ServedSocket = Socket & {
   /** The connection's HTTP parser. It is removed when the connection switches to another protocol. */
   readonly parser?: {
     readonly incoming: IncomingMessage | null;
-    /** Returns how long the current request has been arriving, or 0 between requests. */
-    duration?(): number;
+    /** Called at the first byte of each request. Node resets it before it reuses the parser. */
+    [ON_MESSAGE_BEGIN]?: () => void;
   } | null;
 };
 
@@ -54,6 +57,10 @@ export class RequestLimits {
     // requests.
     let part: TimeoutKind | null = 'headersTimeout';
     let last: IncomingMessage | null = null;
+    // The request after which the latest one has begun.
+    let followed: IncomingMessage | null = null;
+    const { parser } = socket;
+    if (parser) parser[ON_MESSAGE_BEGIN] = () => void (followed = parser.incoming);
     let startedAt = kernel.now;
     let timer: Timer | null = null;
     const wait = (next: TimeoutKind | null): void => {
@@ -74,7 +81,7 @@ export class RequestLimits {
       if (!socket.parser) wait(null);
       else if (incoming !== null && (incoming !== last || part === 'requestTimeout')) {
         // The beginning of the next request may have come with the end of this one.
-        const isFollowed = incoming.complete && (socket.parser.duration?.() ?? 0) > 0;
+        const isFollowed = incoming === followed;
         if (isFollowed) startedAt = kernel.now;
         wait(isFollowed ? 'headersTimeout' : incoming.complete ? null : 'requestTimeout');
       } else if (part === null) wait('headersTimeout');
