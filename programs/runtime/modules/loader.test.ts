@@ -24,7 +24,7 @@ const EXPRESSIONS = String.raw`
   import('./waits.mjs')
   import('./star.mjs')
   import('./resolves.mjs')
-  import('./mixed.mjs').then((all) => [Object.keys(all).sort(), all.late])
+  import('./mixed.mjs').then((all) => [Object.keys(all).filter((key) => key !== 'module.exports').sort(), all.late])
   import('./uses-mixed.mjs').then((all) => [all, Object.isExtensible(all)])
   Promise.all(['./lib/a.js', './lib/a.js', 'os', 'node:os', '#os', './star.mjs?a', './star.mjs#a', './st%61r.mjs?b'].map((name) => import(name))).then((all) => all.map((each) => all.indexOf(each)))
   import('./rejects.mjs').catch((first) => import('./rejects.mjs').catch((second) => first === second))
