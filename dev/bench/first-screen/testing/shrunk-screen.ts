@@ -8,7 +8,7 @@ import { expect, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { formatFault, formatFired } from '../../../../sim/format/text/fault.ts';
 import { moment } from '../../../../sim/format/text/number-format.ts';
-import type { ArmableFault, TraceEvent } from '../../../../sim/index.ts';
+import type { ArmableFault, TraceEvent, TraceHeader } from '../../../../sim/index.ts';
 import { MEASURED_BUGS } from '../../known-bugs.ts';
 import type { MeasuredScenario } from '../../known-bugs.ts';
 
@@ -58,13 +58,13 @@ export function expectWholeScreen(
     string,
     unknown[] | undefined
   >;
-  const events = read('shrunk/trace.jsonl')
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line) as TraceEvent);
+  const [header = '', ...lines] = read('shrunk/trace.jsonl').trimEnd().split('\n');
+  const events = lines.map((line) => JSON.parse(line) as TraceEvent);
+  // The file lists an operator's requests among its faults, whereas the plan has them among its requests.
+  const { plan } = JSON.parse(header) as TraceHeader;
   const items = faults.length + requests.length;
   // After the plan's requests, a property may send its own, and those can be steps too.
-  const probes = events.filter(({ from }) => from === null).slice(requests.length);
+  const probes = events.filter(({ from }) => from === null).slice(plan.requests.length);
   const others = events.filter((event) => !probes.includes(event));
   expect(countShown(rowsOf(text), others), text).toBe(items);
   expect(text.split('\n').length, text).toBeLessThanOrEqual(40);
