@@ -5,6 +5,7 @@ import type { Outcome } from '../lab/experiment.ts';
 import type { TableChange } from '../state/stores.ts';
 import type { CheckFinding } from './finding.ts';
 import { evaluateInterruption, evaluateRepetition } from './evaluate-interruption.ts';
+import { HARM } from './harm.ts';
 import { TableRoles } from './table-roles.ts';
 import {
   call,
@@ -252,4 +253,25 @@ it.each([
     { once, twice: once },
   ).flatMap(({ expected, seen }) => [...expected, ...seen]);
   expect(lines.map(({ state }) => /; the response.*/.exec(state)?.[0])).toEqual(shown);
+});
+
+it.each([
+  [200, HARM.confirmedIncomplete],
+  [500, HARM.halfDone],
+])('ranks half of an update by whether its status %i has confirmed it', (status, harm) => {
+  const [title, text] = ['titles', 'texts'].map((table) =>
+    updated(table, { value: 'old' }, { value: 'new' }),
+  );
+  const once = outcome({ A: 200 }, [title, text]);
+  const findings = evaluateInterruption(
+    evidence(subject('POST /posts')),
+    {
+      fault: { kind: 'break-before', at: { shape: '', occurrence: 0 } },
+      times: 1,
+      outcome: outcome({ A: status }, [title]),
+      retried: status === 200 ? null : retry(409, [title]),
+    },
+    { once, twice: once },
+  );
+  expect(findings).toMatchObject([{ kind: 'half-done', harm }]);
 });
