@@ -26,6 +26,8 @@ interface Case {
   readonly seen: Outcome;
   /** The changes of a request that is refused. */
   readonly refused?: TableChange[];
+  /** The changes of the same request to a path that has no route. */
+  readonly unrouted?: TableChange[];
   readonly read?: string[];
   readonly pauseAfter?: Call;
 }
@@ -36,6 +38,7 @@ function evaluate({
   twice,
   seen,
   refused = [],
+  unrouted,
   read = [],
   pauseAfter,
 }: Case): CheckFinding | null {
@@ -57,6 +60,8 @@ function evaluate({
   roles.observe(twice);
   roles.observeRepetition(effects(serial.A), effects(twice), twice, false);
   roles.observeRefusal(effects(outcome({ A: 400 }, refused)));
+  if (unrouted !== undefined)
+    roles.observeUnrouted(effects(serial.A), effects(outcome({ A: 404 }, unrouted)));
   return evaluateRace(evidence(a ?? subject(''), b, roles), {
     outcome: seen,
     serial,
@@ -318,3 +323,9 @@ it.each([
     expect(evaluate({ ...lostUpdate('wallets', 'coins'), seen })?.defect.mechanism).toBe(mechanism);
   },
 );
+
+it("names a race in a middleware's writes without its route, so that all routes share the finding", () => {
+  const race = lostUpdate('quotas', 'balance');
+  expect(evaluate(race)?.alias).toBeUndefined();
+  expect(evaluate({ ...race, unrouted: race.once })?.alias).toBe('race middleware (quotas)');
+});
