@@ -18,7 +18,7 @@ function terminal(columns = 100): { host: CommandHost; written: () => string } {
   const stderr = { isTerminal: true, stream, write: (text: string) => stream.write(text) };
   return {
     host: { ...plain, stderr: { ...stderr, write: (text) => void stream.write(text) } },
-    written: () => (stream.read() as Buffer | null)?.toString() ?? '',
+    written: () => (stream.read(stream.readableLength) as Buffer | null)?.toString() ?? '',
   };
 }
 

@@ -23,7 +23,7 @@ function displayed(quiet = false): {
     at: (ms) => {
       now = ms;
     },
-    written: () => (stream.read() as Buffer | null)?.toString() ?? '',
+    written: () => (stream.read(stream.readableLength) as Buffer | null)?.toString() ?? '',
   };
 }
 
