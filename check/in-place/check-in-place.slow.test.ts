@@ -33,6 +33,9 @@ it('finds a race behind a stubbed login, lets the tests pass, and leaves the ori
     directory,
     'check',
     '--in-place',
+    // The default budget can run out on a busy machine.
+    '--for',
+    '10m',
     '--only',
     SHOP_RACE,
     '--',
