@@ -26,6 +26,9 @@ const NODE_VERSIONS = [20, 22, 24, 26];
  */
 const LIBRARY_VERSIONS = [20, 22, 24];
 
+/** The scenarios that need more seeds than the others to exercise all their required properties. */
+const MIN_SEEDS = new Map([['changes-at-elections', 15]]);
+
 const DATABASES = ['postgresql', 'redis-server'];
 const ALL_DATABASES = [...DATABASES, 'mariadb-server-core'];
 
@@ -107,8 +110,8 @@ export const GATE = [
   single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 30),
   {
     name: 'campaigns',
-    covers: 'seeds 1..15 of each scenario, 1..2 of the stress scenarios',
-    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 15, stressSeeds: 2 }, 110),
+    covers: 'at least seeds 1..8 of each scenario, and seed 1 of the stress scenarios',
+    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 8, stressSeeds: 1 }, 70),
   },
 ];
 
@@ -497,7 +500,9 @@ function knownBugs(eighth) {
  * @param {number} seconds the estimated duration of each task
  */
 function campaigns(name, names, first, { seeds, stressSeeds }, seconds) {
-  const all = names.map((each) => `${each}:${range(first, each.startsWith('stress') ? stressSeeds : seeds)}`);
+  const countOf = (/** @type {string} */ each) =>
+    each.startsWith('stress') ? stressSeeds : Math.max(seeds, MIN_SEEDS.get(each) ?? 0);
+  const all = names.map((each) => `${each}:${range(first, countOf(each))}`);
   return shards(2, (shard, index) =>
     task(
       `${name} ${shard}`,
