@@ -24,6 +24,10 @@ describe('the description of an event', () => {
     [{ e: 'timer', node: 'a', timer: 'x', effects: [{ since: 3 }, { save: 4 }] }, 'timer x fires; saves'],
     [{ e: 'request', node: 'a', from: 'c', id: 1, body: { kind: 'get' } }, 'receives request get from c'],
     [
+      { e: 'request', node: 'a', from: 'c', id: 1, body: { kind: 'request to vote' } },
+      'receives request to vote from c',
+    ],
+    [
       { e: 'request', node: 'a', from: null, id: 1, body: { kind: 'get' } },
       'receives request get from the workload',
     ],

@@ -99,6 +99,11 @@ it.each([
   ['{ "id": "a", "patches": [{ "file": "own.ts", "find": "x" }] }', 'patches must be a list'],
   ['{ "id": "a", "family": 3 }', 'family must be a list'],
   ['{ "id": "a", "patches": [{ "file": "gone.ts", "find": "x", "replace": "" }] }', 'gone.ts: no such file'],
+  // A list may be null, so this file gets as far as its patch.
+  [
+    '{ "id": "a", "family": null, "patches": [{ "file": "own.ts", "find": "§", "replace": "" }] }',
+    '0 matches of §',
+  ],
   // A byte order mark is no mistake, so this file gets as far as its patch.
   ['\ufeff{ "id": "a", "patches": [{ "file": "own.ts", "find": "§", "replace": "" }] }', '0 matches of §'],
 ])("reports the known bug %s as the user's mistake", async (text, message) => {

@@ -1,0 +1,22 @@
+import { expect, it, vi } from 'vitest';
+import { patched } from '../testing/patch.ts';
+import { ResponseDeadlines } from './client-operations/response-deadlines.ts';
+import type { ClusterContext } from './cluster.ts';
+import { LeaderLiveness } from './single-leader/leader-liveness.ts';
+import { context } from './testing/builders.ts';
+import { partial } from './testing/checker-cases.ts';
+
+const CHECKERS = {
+  'leader-returns': (settings: ClusterContext, report: never) =>
+    new LeaderLiveness(settings, partial({}), report, partial({})),
+  answered: (settings: ClusterContext, report: never) =>
+    new ResponseDeadlines(settings, 1, partial({}), report, partial({})),
+};
+
+it.each(Object.entries(CHECKERS))('%s names the settings with which it does not apply', (id, create) => {
+  const exempt = vi.fn();
+  create(context, partial({ exempt }));
+  expect(exempt).not.toHaveBeenCalled();
+  create(patched(context, { 'profile.network.bandwidth': 1000 }), partial({ exempt }));
+  expect(exempt).toHaveBeenCalledExactlyOnceWith(id, 'limited bandwidth');
+});
