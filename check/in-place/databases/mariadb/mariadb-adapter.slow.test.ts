@@ -187,7 +187,7 @@ it('lets the tests create, authorise and drop their own accounts, but not drop o
 
 it.each([
   [
-    "set @s = 'create definer=admin@`127.0.0.1` procedure shop.wipe() delete from auth.users'; prepare s from @s; execute s; call shop.wipe()",
+    "use shop; set @s = 'create definer=admin@`127.0.0.1` procedure wipe() delete from auth.users'; prepare s from @s; execute s; call wipe()",
   ],
   ["set @s = 'drop user clerk'; prepare s from @s; execute s"],
   ["execute immediate concat('revoke all on shop.* from ', 'clerk')"],
