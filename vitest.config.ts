@@ -1,5 +1,4 @@
 import { availableParallelism } from 'node:os';
-import { fileURLToPath } from 'node:url';
 import { setFlagsFromString } from 'node:v8';
 import { configDefaults, defineConfig } from 'vitest/config';
 import type { TestProjectInlineConfiguration } from 'vitest/config';
@@ -53,7 +52,7 @@ function project(
       isolate: false,
       // Node imports the modules itself, which is faster than Vite's module runner. `vi.mock` is not available.
       experimental: { viteModuleRunner: false, nodeLoader: false },
-      environment: fileURLToPath(new URL('dev/vitest/environment.mjs', import.meta.url)),
+      environment: './dev/vitest/environment.mjs',
       // The tests of lint rules share one linter process if they run concurrently.
       maxConcurrency: 200,
       // The timeouts only catch tests that hang. They are generous, because the machine may be slow or busy.
