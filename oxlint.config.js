@@ -92,6 +92,19 @@ const PROGRAMS_IN_AGENT = {
   message: "Every process of the user's tests loads this code, so it must not load programs/.",
 };
 
+/** The folders whose code runs on the simulated machine, which is Linux on every host. */
+const ON_THE_MACHINE = [
+  ...['os', 'node', 'runtime', 'services', 'properties', 'go/linux'].map((folder) => `programs/${folder}`),
+  ...['sqlite', 'redis'].map((database) => `programs/databases/${database}`),
+];
+
+/** The files in those folders that may use what depends on the host: the source of the truth, and real paths. */
+const READS_THE_HOST = [
+  'programs/os/linux/*.ts',
+  'programs/node/fs/path.ts',
+  'programs/runtime/{program,program-options,modules/source-maps}.ts',
+];
+
 /** The layers of `programs/`, each with the folders above it, which it must not import. */
 const LAYERS_ABOVE = {
   os: ['node', 'databases', 'services', 'properties'],
@@ -267,6 +280,11 @@ export default defineConfig({
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_AGENT] }] },
     },
     ...Object.entries(LAYERS_ABOVE).map(([layer, above]) => layerRule(layer, above)),
+    {
+      files: ON_THE_MACHINE.map((folder) => `${folder}/**/*.ts`),
+      excludeFiles: [...TESTS, ...READS_THE_HOST],
+      rules: { 'lockstep/linux-machine': 'error' },
+    },
     {
       files: ['sim/*/**/*.ts'],
       excludeFiles: [...TESTS, 'sim/format/**'],

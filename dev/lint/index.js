@@ -4,6 +4,7 @@ import { exportedDoc } from './exported-doc.js';
 import { allowedImports } from './allowed-imports.js';
 import { fileNames } from './file-names.js';
 import { layers } from './layers.js';
+import { linuxMachine } from './linux-machine.js';
 import { namedResults } from './named-results.js';
 import { noInlineConfig } from './no-inline-config.js';
 
@@ -22,6 +23,7 @@ export default {
     'exported-doc': exportedDoc,
     'allowed-imports': allowedImports,
     layers,
+    'linux-machine': linuxMachine,
     'file-names': fileNames,
     'named-results': namedResults,
     'no-inline-config': noInlineConfig,

@@ -341,3 +341,20 @@ describe.concurrent('imports form no cycle', () => {
     expect(await brokenRules(file, `export { x } from '${source}';`)).toEqual(['no-restricted-imports']);
   });
 });
+
+describe.concurrent('the simulated machine', () => {
+  const USES = [
+    "import { constants } from 'node:fs';\nconstants;",
+    "import { pathToFileURL as urlOf } from 'node:url';\nurlOf('/');",
+    "import system from 'node:os';\nsystem.constants;",
+    "import * as util from 'node:util';\nconst { getSystemErrorName } = util;\ngetSystemErrorName(-1);",
+  ];
+
+  test.each(USES)('may not take from the host: %s', async (code) => {
+    expect(await brokenRules('programs/node/planted.ts', code)).toEqual(['lockstep/linux-machine']);
+  });
+
+  test.each(USES)('leaves the host to the runner: %s', async (code) => {
+    expect(await brokenRules('runner/planted.ts', code)).toEqual([]);
+  });
+});

@@ -1,6 +1,7 @@
 import buffer from 'node:buffer';
 import events from 'node:events';
 import { builtinModules, isBuiltin } from 'node:module';
+import { mergedConstants } from '../os/linux/constants.ts';
 import { nodeSqlite } from '../databases/sqlite/node-sqlite.ts';
 import { ADDON_FINDERS } from '../runtime/addons/known-addons.ts';
 import { addonFinder } from '../runtime/addons/load-addon.ts';
@@ -74,7 +75,7 @@ const MODULES: Readonly<Record<string, (require: Require) => unknown>> = {
   child_process: () => shallowCopy(childProcess),
   cluster: clusterModule,
   console: () => programConsole.get(),
-  constants: () => process.getBuiltinModule('node:constants'),
+  constants: mergedConstants,
   crypto: () => shallowCopy(simulatedCrypto),
   dgram: () => shallowCopy(dgram),
   diagnostics_channel: diagnosticsChannelModule,

@@ -1,4 +1,4 @@
-import { constants } from 'node:os';
+import { osConstants } from '../os/linux/constants.ts';
 
 /**
  * The signals that a plan can send. Each is modelled as a timer of the process, which the world fires when a
@@ -10,7 +10,7 @@ export const SIGNALS = ['SIGTERM', 'SIGKILL'] as const;
 export type Signal = (typeof SIGNALS)[number];
 
 /** The numbers of all Linux signals, by name. Programs on one machine can send most of them to each other. */
-export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = constants.signals;
+export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = osConstants.signals;
 
 /** Signals that do not terminate a program, even without a listener. */
 export const NON_TERMINATING_SIGNALS = ['SIGCHLD', 'SIGCONT', 'SIGPIPE', 'SIGURG', 'SIGUSR1', 'SIGWINCH'];

@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { CommandError } from '../host/command-error.ts';
 import { OutputFile, expectWritable, writeFileWhole } from './output-file.ts';
 
@@ -79,12 +80,9 @@ describe('an output file', () => {
     expect(readdirSync(directory)).toEqual(['file']);
   });
 
-  it.runIf(existsSync('/proc/self'))(
-    'fails instead of retrying forever if the file system refuses new directories',
-    () => {
-      expect(() => new OutputFile('/proc/lockstep/a/b.txt')).toThrow(CommandError);
-    },
-  );
+  it.runIf(ON_LINUX)('fails instead of retrying forever if the file system refuses new directories', () => {
+    expect(() => new OutputFile('/proc/lockstep/a/b.txt')).toThrow(CommandError);
+  });
 
   it('can be checked for writability without creating anything', () => {
     expectWritable(join(directory, 'not/yet/there'));

@@ -1,5 +1,6 @@
-import { appendFileSync, constants } from 'node:fs';
+import { appendFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
 import { simulate } from '../../script/simulate.ts';
@@ -15,7 +16,7 @@ it.each([
     simulate(1, async (world) => {
       const note = vi.spyOn(program().kernel, 'note');
       program().files.write(
-        program().files.openFile('/appendonly.aof', constants.O_CREAT | constants.O_RDWR, 0o644),
+        program().files.openFile('/appendonly.aof', fsConstants.O_CREAT | fsConstants.O_RDWR, 0o644),
         Buffer.from('abc'),
         0,
       );

@@ -1,5 +1,6 @@
-import { closeSync, constants, existsSync, openSync, readSync, readdirSync, statSync } from 'node:fs';
+import { closeSync, existsSync, openSync, readSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { fsConstants } from '../../os/linux/constants.ts';
 import type { SyncNote } from '../../os/disk/files.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { bytesAt } from '../../os/disk/volume.ts';
@@ -41,7 +42,7 @@ export class AppendOnlyFile {
     this.program = program;
     this.fsync = fsync;
     const { files } = program;
-    const { O_CREAT, O_RDWR } = constants;
+    const { O_CREAT, O_RDWR } = fsConstants;
     this.node = files.inodeOf('open', files.openFile(PATH, O_RDWR | O_CREAT, 0o644)).id;
     files.disk.syncNow(files.disk.volume.root.id);
     // A file system does not expose unwritten parts of a file, so the file ends at the first lost byte.

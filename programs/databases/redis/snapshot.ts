@@ -1,9 +1,9 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { bytesAt } from '../../os/disk/volume.ts';
 
 const NAME = 'dump.rdb';
-const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
+const { O_CREAT, O_TRUNC, O_WRONLY } = fsConstants;
 
 /**
  * Reads the RDB snapshot, which a server writes on SIGTERM, from the simulated disk. Returns null if there is

@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import type { Connection } from './connection.ts';
 
@@ -34,7 +34,7 @@ export class Backup {
 
   private write(): void {
     const files = program().files.fork({ isTraced: false });
-    const { O_CREAT, O_TRUNC, O_WRONLY } = constants;
+    const { O_CREAT, O_TRUNC, O_WRONLY } = fsConstants;
     const file = files.openFile(this.path, O_CREAT | O_TRUNC | O_WRONLY, 0o644);
     files.write(file, this.source.content(this.schema), 0);
     files.syncNow(this.path, files.inodeOf('fsync', file));

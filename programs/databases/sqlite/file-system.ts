@@ -1,5 +1,5 @@
-import { constants } from 'node:fs';
 import { posix } from 'node:path';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import type { FileStore } from '../../os/disk/file-store.ts';
 import { unsupported } from '../../node/unsupported/unsupported.ts';
@@ -295,7 +295,7 @@ export class FileSystem {
     library.writeInt(file, 0);
     const path = name ?? this.nextTemporary();
     const isNew = attempt(() => files.find('stat', path)) === null;
-    const { O_CREAT, O_EXCL, O_RDONLY, O_RDWR } = constants;
+    const { O_CREAT, O_EXCL, O_RDONLY, O_RDWR } = fsConstants;
     const access = (flags & OPEN.readOnly) === 0 ? O_RDWR : O_RDONLY;
     const creates = (flags & OPEN.create) === 0 ? 0 : O_CREAT;
     const exclusive = (flags & OPEN.exclusive) === 0 ? 0 : O_EXCL;

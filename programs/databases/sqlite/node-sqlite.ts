@@ -1,4 +1,4 @@
-import { fileURLToPath } from 'node:url';
+import { machinePathOf } from '../../os/linux/file-urls.ts';
 import { setImmediate } from '../../node/timers/timers.ts';
 import { unsupportedFunction } from '../../node/unsupported/unsupported.ts';
 import { Backup } from './backup.ts';
@@ -255,7 +255,7 @@ export function nodeSqlite(): object {
 function pathOf(path: unknown): string {
   const text =
     path instanceof URL
-      ? fileURLToPath(path)
+      ? machinePathOf(path)
       : path instanceof Uint8Array
         ? Buffer.from(path).toString()
         : path;

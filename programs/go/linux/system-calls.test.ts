@@ -6,8 +6,7 @@ import { nameOfCall } from './call-names.ts';
 /** The results in these files follow Linux's manual pages, except where a call is reported as `unsimulated`. */
 const FOLDER = new URL('../testing/transcripts/', import.meta.url);
 
-// The transcripts name errors as the host does.
-describe.runIf(process.platform === 'linux').each(readdirSync(FOLDER))('%s', (file) => {
+describe.each(readdirSync(FOLDER))('%s', (file) => {
   const sections = readFileSync(new URL(file, FOLDER), 'utf8').split(/^# /m).slice(1);
 
   it.each(sections.map((text) => text.trim().split('\n')))('%s', async (_title, ...lines) => {

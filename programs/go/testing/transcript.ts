@@ -1,4 +1,4 @@
-import { getSystemErrorName } from 'node:util';
+import { getSystemErrorName } from '../../os/linux/error-numbers.ts';
 import type { Fault } from '../../../sim/index.ts';
 import { simulate } from '../../script/simulate.ts';
 import { nameOfCall } from '../linux/call-names.ts';

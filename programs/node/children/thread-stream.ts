@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import { pathToFileURL } from 'node:url';
+import { machineUrlOf } from '../../os/linux/file-urls.ts';
 import { setImmediate } from '../timers/timers.ts';
 import { MessagePort } from './message-ports.ts';
 import { Worker } from './worker-threads.ts';
@@ -78,7 +78,7 @@ export class ThreadStream extends EventEmitter {
     const [output, input] = MessagePort.pair();
     this.output = output;
     const data = {
-      filename: filename.startsWith('file:') ? filename : pathToFileURL(filename).href,
+      filename: filename.startsWith('file:') ? filename : machineUrlOf(filename).href,
       input,
       workerData: { $context: {}, ...workerData },
     };

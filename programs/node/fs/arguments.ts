@@ -1,5 +1,5 @@
-import { constants } from 'node:fs';
-import { fileURLToPath } from 'node:url';
+import { machinePathOf } from '../../os/linux/file-urls.ts';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import {
   withCode,
@@ -61,7 +61,7 @@ export function removalOptionsOf(given: unknown): RemovalOptions {
 
 /** Validates a path given as a string, a buffer or a URL. */
 export function pathOf(given: unknown, name = 'path'): string {
-  const local = given instanceof URL ? fileURLToPath(given) : given;
+  const local = given instanceof URL ? machinePathOf(given) : given;
   const path = local instanceof Uint8Array ? Buffer.from(local).toString() : local;
   if (typeof path !== 'string')
     throw invalidType(name, 'of type string or an instance of Buffer or URL', given);
@@ -144,7 +144,7 @@ export function modeOf(given: unknown, defaultMode: number): number {
   return parseFileMode(given ?? defaultMode) & ~program().files.umask;
 }
 
-const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } = constants;
+const { O_APPEND, O_CREAT, O_EXCL, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } = fsConstants;
 
 const FLAGS: Readonly<Record<string, number>> = {
   r: O_RDONLY,

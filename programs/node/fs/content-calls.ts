@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import type { SyncScope } from '../../os/disk/journal.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBoolean, expectInteger, invalidType } from '../internal/argument-errors.ts';
@@ -73,7 +73,7 @@ export const contentCalls = withDiskUses({
   },
   copyFile: (source: unknown, target: unknown, mode?: unknown): Action<void> => {
     const [from, to] = [pathOf(source, 'src'), pathOf(target, 'dest')];
-    const flags = flagsOf((accessModeOf(mode) & constants.COPYFILE_EXCL) === 0 ? 'w' : 'wx');
+    const flags = flagsOf((accessModeOf(mode) & fsConstants.COPYFILE_EXCL) === 0 ? 'w' : 'wx');
     return () =>
       asCall('copyfile', [from, to], () => {
         const data = withOpenFile(from, flagsOf('r'), readAll);

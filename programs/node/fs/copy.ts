@@ -1,5 +1,5 @@
-import { constants } from 'node:os';
 import { dirname, isAbsolute, join, relative, resolve } from 'node:path/posix';
+import { osConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import type { Inode } from '../../os/disk/volume.ts';
 import { withCode, expectBoolean, expectFunction, expectObject } from '../internal/argument-errors.ts';
@@ -54,7 +54,7 @@ function copyError(
   path: string,
   message: string,
 ): Error {
-  const info = { code, message, path, syscall: 'cp', errno: constants.errno[code] } as const;
+  const info = { code, message, path, syscall: 'cp', errno: osConstants.errno[code] } as const;
   return compoundError(kind, SUMMARIES[kind], info);
 }
 

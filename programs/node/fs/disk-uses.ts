@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import type { DiskUse } from '../../os/disk/call-time.ts';
 import { flagsOf } from './arguments.ts';
 import type { SystemCall } from './system-call.ts';
@@ -14,7 +14,7 @@ const WITHOUT_DISK = new Set(['close', 'fdatasync', 'fsync']);
 
 function useOf(name: string, [, flags]: readonly unknown[]): DiskUse {
   if (WITHOUT_DISK.has(name)) return 'none';
-  const creates = name === 'open' && (flagsOf(flags) & (constants.O_CREAT | constants.O_TRUNC)) !== 0;
+  const creates = name === 'open' && (flagsOf(flags) & (fsConstants.O_CREAT | fsConstants.O_TRUNC)) !== 0;
   return creates || MODIFYING_CALLS.has(name) ? 'change' : 'read';
 }
 

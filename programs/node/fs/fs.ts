@@ -1,6 +1,7 @@
 import fs from 'node:fs';
 import type { PathLike } from 'node:fs';
 import { promisify } from 'node:util';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
 import {
   withCode,
@@ -180,6 +181,7 @@ export function fsModule(): object {
     Stats,
     WriteStream,
     _toUnixTimestamp: secondsOf,
+    constants: fsConstants,
     // Old programs call these with `new`.
     createReadStream: function createReadStream(path: PathLike, options?: object) {
       return new ReadStream(path, options);

@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import type { Inode } from '../../os/disk/volume.ts';
 import { expectInteger } from '../internal/argument-errors.ts';
@@ -60,7 +60,7 @@ function statAt(
 export const metadataCalls = withDiskUses({
   access: (path: unknown, mode?: unknown): Action<void> => {
     const at = pathOf(path);
-    const needsExecute = (accessModeOf(mode) & constants.X_OK) !== 0;
+    const needsExecute = (accessModeOf(mode) & fsConstants.X_OK) !== 0;
     return () => {
       const found = files().find('access', at);
       // `X_OK` needs at least one execute bit.

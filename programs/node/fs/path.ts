@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { PlatformPath } from 'node:path';
 import url from 'node:url';
+import { FILE_URL_PARSERS, machineUrlOf } from '../../os/linux/file-urls.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
 import { warnOnce } from '../internal/deprecation.ts';
 
@@ -47,7 +48,10 @@ function parseWithWarning(...given: unknown[]): url.Url {
 export const simulatedUrl: typeof url = {
   ...url,
   ...Object.fromEntries([['parse', parseWithWarning]]),
-  pathToFileURL: (file, options) =>
+  ...FILE_URL_PARSERS,
+  pathToFileURL(file, options) {
     // `join` keeps a trailing slash, which `resolve` would drop.
-    url.pathToFileURL(posix.isAbsolute(file) ? file : posix.join(directory(), file), options),
+    const absolute = posix.isAbsolute(file) ? file : posix.join(directory(), file);
+    return options?.windows ? url.pathToFileURL(absolute, options) : machineUrlOf(absolute);
+  },
 };

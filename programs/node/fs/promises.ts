@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { withCode } from '../internal/argument-errors.ts';
 import { optionsOf, pathOf } from './arguments.ts';
 import { calls } from './calls.ts';
@@ -41,7 +41,7 @@ export const promises = {
     writeFile(file, data, appendOptions(options)),
   chmod: toPromiseForm(calls.chmod),
   chown: toPromiseForm(calls.chown),
-  constants,
+  constants: fsConstants,
   copyFile: toPromiseForm(calls.copyFile),
   cp: copy,
   // Not implemented on Linux.

@@ -1,10 +1,10 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import type { Inode } from '../../os/disk/volume.ts';
 
 const BLOCK = 512;
 const BLOCK_SIZE = 4096;
 const OWNER = 1000;
-const { S_IFDIR, S_IFLNK, S_IFMT, S_IFREG, S_IFSOCK } = constants;
+const { S_IFDIR, S_IFLNK, S_IFMT, S_IFREG, S_IFSOCK } = fsConstants;
 
 const FILE_TYPE_BITS: Readonly<Record<Inode['kind'], number>> = {
   file: S_IFREG,

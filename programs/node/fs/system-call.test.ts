@@ -1,5 +1,5 @@
-import { constants } from 'node:fs';
 import { expect, it, vi } from 'vitest';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { Timeline } from '../../os/disk/timeline.ts';
 import { inProgram } from '../testing/in-program.ts';
 import { callAsync } from './async-calls.ts';
@@ -15,7 +15,7 @@ it('states how each call uses the disk, and on which path', () =>
       [calls.stat('a'), 'read', 'a'],
       [calls.open('a', 'r+'), 'read', 'a'],
       [calls.open('a', 'a'), 'change', 'a'],
-      [calls.open('a', constants.O_TRUNC), 'change', 'a'],
+      [calls.open('a', fsConstants.O_TRUNC), 'change', 'a'],
       [calls.symlink('a', 'b'), 'change', 'b'],
       [calls.rename('a', 'b'), 'change', 'a'],
       [calls.fsync(3), 'none', 3],

@@ -1,4 +1,9 @@
 import util from 'node:util';
+import {
+  getSystemErrorMap,
+  getSystemErrorMessage,
+  getSystemErrorName,
+} from '../../os/linux/error-numbers.ts';
 import { program } from '../../runtime/current.ts';
 import { deprecate } from './deprecation.ts';
 
@@ -14,6 +19,9 @@ export function utilModule(): object {
     debug: silent,
     debuglog: silent,
     deprecate,
+    getSystemErrorMap,
+    ...('getSystemErrorMessage' in util && { getSystemErrorMessage }),
+    getSystemErrorName,
     parseArgs: (config: util.ParseArgsConfig = {}) =>
       util.parseArgs({ args: program().process.argv.slice(2), ...config }),
     styleText(style: unknown, text: string, options: { readonly validateStream?: boolean } = {}) {

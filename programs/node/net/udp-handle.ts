@@ -1,4 +1,5 @@
 import { isIP, isIPv4 } from 'node:net';
+import { numberForNode } from '../../os/linux/error-numbers.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
@@ -7,7 +8,11 @@ import type { Timer } from '../../runtime/timer-queue.ts';
 import { captureContext } from '../timers/timers.ts';
 
 /** The libuv error numbers that the UDP handle returns. */
-const [UV_EBADF, UV_EINVAL, UV_EADDRINUSE, UV_EADDRNOTAVAIL, UV_EMSGSIZE] = [-9, -22, -98, -99, -90];
+const UV_EBADF = numberForNode('EBADF');
+const UV_EINVAL = numberForNode('EINVAL');
+const UV_EADDRINUSE = numberForNode('EADDRINUSE');
+const UV_EADDRNOTAVAIL = numberForNode('EADDRNOTAVAIL');
+const UV_EMSGSIZE = numberForNode('EMSGSIZE');
 /** The maximum payload of a UDP datagram, in bytes. */
 const MAX_BYTES = 65_507;
 const FOR_EVER = 1e13;

@@ -1,7 +1,7 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 
-const { O_CREAT, O_EXCL, O_WRONLY, S_IFSOCK } = constants;
+const { O_CREAT, O_EXCL, O_WRONLY, S_IFSOCK } = fsConstants;
 const [PERMISSIONS, READABLE, WRITABLE] = [0o777, 0o444, 0o222];
 
 /** The Unix domain socket path in an address argument; null if there is none. */

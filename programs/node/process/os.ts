@@ -1,4 +1,4 @@
-import { constants } from 'node:os';
+import { osConstants } from '../../os/linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import { expectInteger } from '../internal/argument-errors.ts';
 import { USER_ID } from './process-users.ts';
@@ -43,7 +43,7 @@ function userInfo({ encoding }: { readonly encoding?: unknown } = {}): object {
 export const os = {
   EOL: '\n',
   devNull: '/dev/null',
-  constants,
+  constants: osConstants,
   arch: (): string => 'x64',
   availableParallelism: (): number => 1,
   cpus: (): object[] => [PROCESSOR],

@@ -1,10 +1,9 @@
-import { constants } from 'node:fs';
-import { constants as os } from 'node:os';
 import { expect, it, vi } from 'vitest';
+import { fsConstants, osConstants } from '../linux/constants.ts';
 import { inProgram } from '../../node/testing/in-program.ts';
 import { systemError } from './system-error.ts';
 
-const { O_APPEND, O_CREAT, O_DSYNC, O_RDWR, O_SYNC, O_TRUNC } = constants;
+const { O_APPEND, O_CREAT, O_DSYNC, O_RDWR, O_SYNC, O_TRUNC } = fsConstants;
 
 it.each([
   ['O_SYNC', O_SYNC, 'all'],
@@ -90,24 +89,26 @@ it('follows at most 40 symlinks in a path, as Linux does', () =>
     expect(() => files.realPath(`${'link/'.repeat(41)}tmp`)).toThrow('ELOOP');
   }));
 
-it
-  .runIf(process.platform === 'linux')
-  .each([
-    'EPERM',
-    'ENOENT',
-    'EBADF',
-    'EACCES',
-    'EEXIST',
-    'EXDEV',
-    'EBUSY',
-    'ENOTDIR',
-    'EISDIR',
-    'EINVAL',
-    'ENOSPC',
-    'ENAMETOOLONG',
-    'ENOTEMPTY',
-    'ELOOP',
-    'ESTALE',
-  ] as const)('gives %s the number that Linux has for it', (code) => {
-  expect({ ...systemError(code, 'call') }).toStrictEqual({ code, errno: -os.errno[code], syscall: 'call' });
+it.each([
+  'EPERM',
+  'ENOENT',
+  'EBADF',
+  'EACCES',
+  'EEXIST',
+  'EXDEV',
+  'EBUSY',
+  'ENOTDIR',
+  'EISDIR',
+  'EINVAL',
+  'ENOSPC',
+  'ENAMETOOLONG',
+  'ENOTEMPTY',
+  'ELOOP',
+  'ESTALE',
+] as const)('gives %s the number that Linux has for it', (code) => {
+  expect({ ...systemError(code, 'call') }).toStrictEqual({
+    code,
+    errno: -osConstants.errno[code],
+    syscall: 'call',
+  });
 });

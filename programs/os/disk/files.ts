@@ -1,5 +1,5 @@
-import { constants } from 'node:fs';
 import { posix } from 'node:path';
+import { fsConstants } from '../linux/constants.ts';
 import { program } from '../../runtime/current.ts';
 import type { Disk } from './disk.ts';
 import { contentOf, isChange, tracedFileAction } from './file-action.ts';
@@ -15,7 +15,7 @@ import { bytesAt } from './volume.ts';
 import type { Change, FileInode, Inode } from './volume.ts';
 
 const { O_APPEND, O_CREAT, O_DIRECTORY, O_EXCL, O_NOFOLLOW, O_RDONLY, O_RDWR, O_SYNC, O_TRUNC, O_WRONLY } =
-  constants;
+  fsConstants;
 const ACCESS = O_RDONLY | O_WRONLY | O_RDWR;
 
 /** The lowest descriptor for an opened file. Descriptors 0 to 2 are the standard streams. */

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { compileFunction } from 'node:vm';
+import { machinePathOf } from '../../os/linux/file-urls.ts';
 import { withCode } from '../../node/internal/argument-errors.ts';
 import { systemError } from '../../os/disk/system-error.ts';
 import { expectBuiltinChanges } from '../isolation/builtin-changes.ts';
@@ -119,7 +119,7 @@ export class Loader implements ProgramLoader {
 
   requireAt(from: unknown): (id: unknown) => unknown {
     const path =
-      from instanceof URL || String(from).startsWith('file:') ? fileURLToPath(String(from)) : String(from);
+      from instanceof URL || String(from).startsWith('file:') ? machinePathOf(String(from)) : String(from);
     return requireOf(this.Module, this.moduleAt(path.endsWith('/') ? `${path}noop.js` : path));
   }
 

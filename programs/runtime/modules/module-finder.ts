@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { machinePathOf, machineUrlOf } from '../../os/linux/file-urls.ts';
 import { withCode } from '../../node/internal/argument-errors.ts';
 import { isProvided } from '../../node/modules.ts';
 import type { DiskModules } from './disk-modules.ts';
@@ -20,7 +20,7 @@ const urls = new Map<string, string>();
 /** The `file:` URL of a machine path. */
 export function urlOf(path: string): string {
   let url = urls.get(path);
-  if (url === undefined) urls.set(path, (url = pathToFileURL(path).href));
+  if (url === undefined) urls.set(path, (url = machineUrlOf(path).href));
   return url;
 }
 
@@ -86,7 +86,7 @@ export class ModuleFinder {
       return { url: specifier.startsWith('node:') ? specifier : `node:${specifier}`, path: specifier };
     const isUrl = specifier.startsWith('file:') || (isPath(specifier) && /[?#%]/.test(specifier));
     const url = isUrl ? new URL(specifier, urlOf(importer)) : null;
-    const name = url === null ? specifier : fileURLToPath(url);
+    const name = url === null ? specifier : machinePathOf(url);
     const path = this.find(name, importer, 'import', () => []);
     if (path === null) {
       const missing = isPath(name)

@@ -1,5 +1,5 @@
-import { constants } from 'node:os';
 import { afterEach, expect, it, vi } from 'vitest';
+import { osConstants } from '../../../os/linux/constants.ts';
 import { Server, connect } from '../../../node/net/net.ts';
 import { Socket } from '../../../node/net/socket.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
@@ -110,7 +110,7 @@ it('opens the connections that the server requests, and reports why they fail', 
     await round(() => connection.output.push(Buffer.from('late')));
     expect(events).toEqual(['late']);
     expect(await request(new Connection(3), 'peer', 81)).toEqual([
-      `errno ${constants.errno.ECONNREFUSED} for 3`,
+      `errno ${osConstants.errno.ECONNREFUSED} for 3`,
       'disconnect 3',
     ]);
     expect(

@@ -1,4 +1,4 @@
-import { constants } from 'node:os';
+import { osConstants } from '../../../os/linux/constants.ts';
 import { Server as Listener, connect } from '../../../node/net/net.ts';
 import type { Socket } from '../../../node/net/socket.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
@@ -138,7 +138,7 @@ export class NetworkBridge {
     const report = (errno: number): void =>
       this.enqueue(() => this.server.rounds.completeConnect(connection, errno));
     const fail = ({ code = '' }: NodeJS.ErrnoException): void =>
-      report((constants.errno as Record<string, number>)[code] ?? constants.errno.EHOSTUNREACH);
+      report((osConstants.errno as Record<string, number>)[code] ?? osConstants.errno.EHOSTUNREACH);
     socket.once('error', fail).once('connect', () => {
       socket.off('error', fail);
       report(0);

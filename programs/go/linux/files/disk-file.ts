@@ -1,4 +1,4 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../../os/linux/constants.ts';
 import type { DiskUse } from '../../../os/disk/call-time.ts';
 import type { SyncScope } from '../../../os/disk/journal.ts';
 import type { Inode } from '../../../os/disk/volume.ts';
@@ -12,7 +12,7 @@ import type { Mappings } from './mappings.ts';
 
 /** The flags that the simulated disk handles, with the numbers that it has for them. A file handles the others itself. */
 const DISK_FLAGS = (['WRONLY', 'RDWR', 'CREAT', 'EXCL', 'TRUNC', 'DIRECTORY', 'NOFOLLOW'] as const).map(
-  (name) => [O[name], constants[`O_${name}`]] as const,
+  (name) => [O[name], fsConstants[`O_${name}`]] as const,
 );
 
 /** The largest file of ext4. */

@@ -1,10 +1,10 @@
-import { constants } from 'node:fs';
+import { fsConstants } from '../../../os/linux/constants.ts';
 import type { Files } from '../../../os/disk/files.ts';
 import type { Inode } from '../../../os/disk/volume.ts';
 import { ERRNO, errnoOf } from '../errno.ts';
 import type { Socket } from './socket.ts';
 
-const { O_CREAT, O_EXCL, O_WRONLY, S_IFSOCK } = constants;
+const { O_CREAT, O_EXCL, O_WRONLY, S_IFSOCK } = fsConstants;
 
 /** The bound Unix sockets of a process, by their file or their abstract name. */
 export class UnixNames {

@@ -1,5 +1,5 @@
-import { constants } from 'node:fs';
 import { describe, expect, it, vi } from 'vitest';
+import { fsConstants } from '../../linux/constants.ts';
 import { streams } from '../../../../sim/index.ts';
 import { damage } from '../damage.ts';
 import type { Files } from '../files.ts';
@@ -10,7 +10,7 @@ import { imageOf, volumeWith, writing } from '../testing/volumes.ts';
 import { bytesAt } from '../volume.ts';
 import type { FileInode, Volume } from '../volume.ts';
 
-const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
+const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = fsConstants;
 
 function write(files: Files, path: string, text: string, flags = O_TRUNC): number {
   const descriptor = files.openFile(path, O_WRONLY | O_CREAT | flags, 0o644);

@@ -1,5 +1,5 @@
-import { constants } from 'node:fs';
 import { posix } from 'node:path';
+import { fsConstants } from '../../linux/constants.ts';
 import type { Stream } from '../../../../sim/index.ts';
 import type { Files } from '../files.ts';
 import type { DiskImage } from '../journal.ts';
@@ -7,7 +7,7 @@ import { bytesAt } from '../volume.ts';
 import type { FolderInode, Volume } from '../volume.ts';
 import { machine } from './machine.ts';
 
-const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = constants;
+const { O_APPEND, O_CREAT, O_RDONLY, O_TRUNC, O_WRONLY } = fsConstants;
 
 /**
  * File operations as text: `put tmp B; fsync tmp; rename tmp f`. `put` opens a file with `O_TRUNC`, `over` writes at its
