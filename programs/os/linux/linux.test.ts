@@ -27,14 +27,14 @@ describe.runIf(ON_LINUX && process.arch === 'x64')('as in the Node of a real Lin
 
 it('a program sees the values of Linux on every host', () =>
   inProgram(() => {
-    const require = createBuiltinRequire();
-    expect(require('fs').constants.O_SYNC).toBe(0o4010000);
-    expect(require('fs/promises').constants.O_CREAT).toBe(0o100);
-    expect(require('constants').ENOTEMPTY).toBe(39);
-    expect(require('os').constants.signals.SIGUSR2).toBe(12);
-    expect(require('util').getSystemErrorName(-111)).toBe('ECONNREFUSED');
-    expect(require('url').fileURLToPath('file:///app/a%20b.js')).toBe('/app/a b.js');
-    expect(require('url').pathToFileURL('/').href).toBe('file:///');
+    const builtin = createBuiltinRequire() as typeof process.getBuiltinModule;
+    expect(builtin('fs').constants.O_SYNC).toBe(0o4010000);
+    expect(builtin('fs/promises').constants.O_CREAT).toBe(0o100);
+    expect(builtin('constants').ENOTEMPTY).toBe(39);
+    expect(builtin('os').constants.signals.SIGUSR2).toBe(12);
+    expect(builtin('util').getSystemErrorName(-111)).toBe('ECONNREFUSED');
+    expect(builtin('url').fileURLToPath('file:///app/a%20b.js')).toBe('/app/a b.js');
+    expect(builtin('url').pathToFileURL('/').href).toBe('file:///');
   }));
 
 it('a path has no drive in its URL, and comes back from it unchanged', () => {
