@@ -344,9 +344,9 @@ describe.concurrent('imports form no cycle', () => {
 
 describe.concurrent('the simulated machine', () => {
   const USES = [
-    "import { constants } from 'node:fs';\nconstants;",
+    "import { constants } from 'node:fs';\nObject.keys(constants);",
     "import { pathToFileURL as urlOf } from 'node:url';\nurlOf('/');",
-    "import system from 'node:os';\nsystem.constants;",
+    "import system from 'node:os';\nObject.keys(system.constants);",
     "import * as util from 'node:util';\nconst { getSystemErrorName } = util;\ngetSystemErrorName(-1);",
   ];
 
