@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { lockstep } from '../../check/testing/projects.ts';
@@ -29,6 +29,14 @@ it('check reads the recording, and check.yaml accepts the finding', async () => 
   const { code, stdout } = await lockstep(service, 'check', '--jobs', '1', '--json');
   expect(JSON.parse(stdout)).toMatchObject({ source: 'recording', requests: 1, accepted: [FINDING] });
   expect(missingOutput('documents/check-accepted.json', stdout)).toEqual([]);
+  expect(code).toBe(0);
+});
+
+it('check.yaml accepts the finding by its cause', async () => {
+  copyFileSync(join(sandbox.directory, 'stored/accepted-cause.yaml'), join(service, 'lockstep/check.yaml'));
+  const { code, stdout } = await lockstep(service, 'check', '--jobs', '1', '--json');
+  expect(JSON.parse(stdout)).toMatchObject({ findings: [], accepted: [FINDING] });
+  expect(missingOutput('documents/check-accepted-cause.json', stdout)).toEqual([]);
   expect(code).toBe(0);
 });
 

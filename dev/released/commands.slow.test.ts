@@ -16,7 +16,7 @@ afterAll(() => {
   sandbox.remove();
 });
 
-/** Runs a command in a child process. Known bugs need this, because they are applied during bundling. */
+/** Runs a command in a child process. Known bugs and coverage need this, because they are applied during bundling. */
 function launched(argv: readonly string[]): { code: number | null; stdout: string; stderr: string } {
   const [program, ...rest] = commandLine(...argv);
   const { status, stdout, stderr } = spawnSync(program, rest, { cwd: sandbox.directory, encoding: 'utf8' });
@@ -25,7 +25,7 @@ function launched(argv: readonly string[]): { code: number | null; stdout: strin
 sandbox.launched = launched;
 
 async function typed(argv: readonly string[]): Promise<{ code: number | null; stdout: string }> {
-  if (argv.includes('--mutant')) return launched(argv);
+  if (argv.includes('--mutant') || argv.includes('--coverage')) return launched(argv);
   const code = await sandbox.run(createBackend(sandbox.host()), ...argv);
   return { code, stdout: sandbox.stdout };
 }

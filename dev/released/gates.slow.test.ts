@@ -1,11 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { faultPlans, gate, seeds, worldProfiles } from 'lockstep/vitest';
 import type { GateSummary } from 'lockstep/vitest';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
+import { checkControllers } from './413a96f4/project/documented.ts';
 import { specOf } from './ring.ts';
 import { releasedProject } from './testing/released-project.ts';
 
@@ -38,6 +40,11 @@ it('at most one node holds the token', () => {
   vi.stubEnv('LOCKSTEP_REPLAY', trace);
   expect(ringGate).toThrow(/^(Reproduced|The code has changed)[^]*\n\nVIOLATED {2}one-holder/);
   sandbox.remove();
+});
+
+it('documentedProperties checks a configuration', () => {
+  const config = fileURLToPath(new URL('413a96f4/project/documented.yaml', import.meta.url));
+  expect(checkControllers(config).runs).toBe(2);
 });
 
 describe('an environment variable', () => {

@@ -5,8 +5,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { inRepository } from '../../live/testing/repository.ts';
 import { releasedProject } from './testing/released-project.ts';
 
-/** The second one is violated only if a crash loses the changes that were not synced. */
-const PROPERTIES = ['no-two-customers-have-the-same-ticket', 'no-entry-is-lost'];
+/** The second one is violated only if a crash loses the changes that were not synced, and the third only with its `diskModel`. */
+const PROPERTIES = ['no-two-customers-have-the-same-ticket', 'no-entry-is-lost', 'no-line-is-lost'];
 
 it('each test that --keep wrote runs its scenario, and finds its bug', () => {
   const sandbox = releasedProject();

@@ -30,6 +30,7 @@ describe('a scenario file', () => {
     ['stored/server/scenario.yaml', 'stored/server/trace.jsonl'],
     ['stored/chaos/scenario.yaml', 'stored/chaos/trace.jsonl'],
     ['regressions/no-entry-is-lost-bb8702.yaml', 'stored/journals.jsonl.gz'],
+    ['regressions/no-line-is-lost-82eaf4.yaml', 'stored/ledgers.jsonl.gz'],
   ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
 
   it('from a search takes the same steps to the same violation', async () => {

@@ -9,8 +9,11 @@ function shapeOf(value: unknown, path = ''): string[] {
 
 /** The JSON fields, or the lines of text, that a release has written to `file` and that today's output lacks. */
 export function missingOutput(file: string, output: string): string[] {
-  const partsOf = (text: string): string[] =>
-    file.endsWith('.json') ? shapeOf(JSON.parse(text)) : text.split('\n');
+  const partsOf = (text: string): string[] => {
+    if (file.endsWith('.json')) return shapeOf(JSON.parse(text));
+    if (!file.endsWith('.jsonl')) return text.split('\n');
+    return text.split('\n').flatMap((line) => (line === '' ? [] : shapeOf(JSON.parse(line))));
+  };
   const today = new Set(partsOf(output));
   return releasedTexts(file)
     .flatMap(partsOf)

@@ -1,0 +1,2 @@
+accept:
+  - race in sell at server.js (items)
