@@ -184,6 +184,7 @@ export type {
   PropertyFamily,
   PropertyInfo,
   PropertyKind,
+  PropertyTier,
   Reporter,
   ViolationDetail,
   WorldView,

@@ -23,6 +23,8 @@ export interface DocumentedPropertiesOptions {
   readonly nodes?: number;
   /** The number of plans to try. Default: 16. */
   readonly runs?: number;
+  /** Whether to check the conformance rules too, which fail for intended changes of the controller. Default: false. */
+  readonly conformance?: boolean;
 }
 
 /**
@@ -38,11 +40,11 @@ export interface DocumentedPropertiesOptions {
 export function documentedProperties(
   options: DocumentedPropertiesOptions = {},
 ): Gate<{ readonly seed: number; readonly plan: FaultPlan }, ProcessTypes> {
-  const { config, nodes = 3, runs = 16, ...others } = options;
+  const { config, nodes = 3, runs = 16, conformance = false, ...others } = options;
   const [unknown] = Object.keys(others).sort();
   if (unknown !== undefined)
     throw new TypeError(
-      `documentedProperties: there is no option '${unknown}'; available: config, nodes, runs`,
+      `documentedProperties: there is no option '${unknown}'; available: config, conformance, nodes, runs`,
     );
   if (!Number.isInteger(nodes) || nodes < 3 || nodes > 9)
     throw new TypeError('documentedProperties: nodes must be an integer from 3 to 9');
@@ -54,7 +56,7 @@ export function documentedProperties(
       : configurationIn(config, form, testHost(), (configuration, ...file) =>
           configuration.applied(documented, ...file),
         );
-  const cluster = documentedRuns(scenario, nodes);
+  const cluster = documentedRuns(scenario, nodes, conformance);
   const notes = [
     ...ignored.map(({ line, message }) => `${config}:${line}: ${message}`),
     ...cluster.exemptions,

@@ -17,21 +17,9 @@ workload: { clients: 1..4, rate: 1/s..20/s, idle: 5s..20s }
 duration: 3m
 recovery: 30s
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - log-matching
-  - state-machine-safety
-  - state-digest
-  - snapshot-fold
-  - lease-covered
-  - leader-returns
-  - leader-stays
-  - acknowledged-is-durable
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - log-compacted
-  - read-by-lease
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, log-matching, state-machine-safety, state-digest, snapshot-fold,
+  lease-covered, leader-returns, leader-stays, acknowledged-is-durable, read-index-sound, read-your-writes,
+  linearizable, answered, log-compacted, read-by-lease, world-fidelity
+  ]

@@ -21,19 +21,9 @@ chaos:
   kinds: { ambush: 4, demote: 2, partition: 2, isolate: 1 }
   atLeader: 60%
 properties: all
-exercise:
-  - one-leader-per-term
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - configuration-discipline
-  - counts-only-members
-  - vote-kept-until-committed
-  - leader-returns
-  - recovers
-  - leader-changed
-  - election-contested
-  - partition-healed
-  - configuration-changed
-  - configuration-rolled-back
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, leader-completeness, state-machine-safety, durable-quorum, configuration-discipline,
+  counts-only-members, vote-kept-until-committed, leader-returns, recovers, leader-changed,
+  election-contested, partition-healed, configuration-changed, configuration-rolled-back, world-fidelity
+  ]

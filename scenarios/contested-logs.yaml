@@ -23,16 +23,9 @@ chaos:
   armed: 20%
 duration: 5m
 properties: all
-exercise:
-  - leader-completeness
-  - state-machine-safety
-  - commit-own-term
-  - truncation-discipline
-  - configuration-discipline
-  - log-truncated
-  - configuration-rolled-back
-  - figure-eight
-  - snapshot-in-conflict
-  - configurations-raced
-  - changes-raced
-  - isolated-leader-asked
+# prettier-ignore
+exercise: [
+  leader-completeness, state-machine-safety, commit-own-term, truncation-discipline,
+  configuration-discipline, log-truncated, configuration-rolled-back, figure-eight, snapshot-in-conflict,
+  configurations-raced, changes-raced, isolated-leader-asked
+  ]

@@ -20,34 +20,12 @@ chaos:
   armed: 60%
 duration: 5m
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - log-matching
-  - match-index-sound
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - commit-own-term
-  - state-digest
-  - term-vote-monotonic
-  - durable-before-send
-  - snapshot-fold
-  - lease-covered
-  - vote-guard
-  - leader-returns
-  - leader-stays
-  - recovers
-  - acknowledged-is-durable
-  - exactly-once
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - leader-changed
-  - leader-fell
-  - restarted-with-disk
-  - snapshot-installed
-  - outcome-unknown
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, log-matching, match-index-sound,
+  leader-completeness, state-machine-safety, durable-quorum, commit-own-term, state-digest,
+  term-vote-monotonic, durable-before-send, snapshot-fold, lease-covered, vote-guard, leader-returns,
+  leader-stays, recovers, acknowledged-is-durable, exactly-once, read-index-sound, read-your-writes,
+  linearizable, answered, leader-changed, leader-fell, restarted-with-disk, snapshot-installed,
+  outcome-unknown, world-fidelity
+  ]

@@ -20,21 +20,10 @@ chaos:
   lasts: 100ms..3s
   kinds: { ambush: 1 }
 properties: all
-exercise:
-  - one-leader-per-term
-  - log-matching
-  - leader-completeness
-  - state-machine-safety
-  - commit-own-term
-  - durable-quorum
-  - votes-for-up-to-date
-  - truncation-discipline
-  - leader-returns
-  - recovers
-  - acknowledged-is-durable
-  - leader-changed
-  - leader-fell
-  - election-contested
-  - partition-healed
-  - log-truncated
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, log-matching, leader-completeness, state-machine-safety, commit-own-term,
+  durable-quorum, votes-for-up-to-date, truncation-discipline, leader-returns, recovers,
+  acknowledged-is-durable, leader-changed, leader-fell, election-contested, partition-healed,
+  log-truncated, world-fidelity
+  ]

@@ -20,24 +20,10 @@ chaos:
   kinds:
     { isolate: 2, partition: 1, crash: 2, pause: 1, join: 2, remove: 2, demote: 1, promote: 1, transfer: 1 }
   atLeader: 30%
-exercise:
-  - membership-events
-  - membership-remembered
-  - listed-members
-  - peer-events
-  - leader-events
-  - mode-events
-  - listed-fields
-  - one-cluster-id
-  - forms
-  - founding-agrees
-  - gossip-decides-nothing
-  - gossip-spreads
-  - searches-in-order
-  - converges-in-3s
-  - record-converges
-  - one-leader-per-term
-  - one-answer-200
-  - state-digest
-  - configuration-changed
-  - learner-promoted
+# prettier-ignore
+exercise: [
+  membership-events, membership-remembered, listed-members, peer-events, leader-events, mode-events,
+  listed-fields, one-cluster-id, forms, founding-agrees, gossip-decides-nothing, gossip-spreads,
+  searches-in-order, converges-in-3s, record-converges, one-leader-per-term, one-answer-200, state-digest,
+  configuration-changed, learner-promoted
+  ]

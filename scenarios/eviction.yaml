@@ -20,24 +20,10 @@ chaos:
   absent: 20%
   partitions: { halves: 2, minority: 4, bridge: 1, ring: 1, oneWay: 2 }
 properties: all
-exercise:
-  - eviction-keeps-quorum
-  - evicts
-  - removed-for-a-reason
-  - removal-is-final
-  - converges-in-3s
-  - record-converges
-  - one-leader-per-term
-  - lease-covered
-  - leader-returns
-  - durable-quorum
-  - state-digest
-  - acknowledged-is-durable
-  - recovers
-  - configuration-changed
-  - member-removed
-  - learner-promoted
-  - restarted-blank
-  - world-fidelity
-  - member-evicted
-  - leaderless-warning-over
+# prettier-ignore
+exercise: [
+  eviction-keeps-quorum, evicts, removed-for-a-reason, removal-is-final, converges-in-3s, record-converges,
+  one-leader-per-term, lease-covered, leader-returns, durable-quorum, state-digest,
+  acknowledged-is-durable, recovers, configuration-changed, member-removed, learner-promoted,
+  restarted-blank, world-fidelity, member-evicted, leaderless-warning-over
+  ]

@@ -20,12 +20,8 @@ chaos:
   kinds: { isolate: 4, flap: 3, cut: 2, crash: 2 }
   atLeader: 90%
 properties: all
-exercise:
-  - warns-when-leaderless
-  - flapping-does-not-silence
-  - time-since-leader
-  - never-warns-early
-  - never-warns-under-a-leader
-  - warns-once
-  - episode-history
-  - one-leader-per-term
+# prettier-ignore
+exercise: [
+  leaderless-warning, one-leader-per-term, not leader-forgotten, not repairs-when-warned, not rearms,
+  not leader-events
+  ]

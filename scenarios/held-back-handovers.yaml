@@ -15,24 +15,10 @@ chaos:
   atLeader: 60%
 duration: 2m
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - role-transitions
-  - waits-after-vote
-  - leader-completeness
-  - state-machine-safety
-  - one-answer-200
-  - lease-covered
-  - lease-sound
-  - vote-guard
-  - transfer-ends
-  - leader-returns
-  - recovers
-  - linearizable
-  - leader-changed
-  - transfer-done
-  - transfer-failed
-  - read-by-lease
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, role-transitions, waits-after-vote,
+  leader-completeness, state-machine-safety, one-answer-200, lease-covered, lease-sound, vote-guard,
+  transfer-ends, leader-returns, recovers, linearizable, leader-changed, transfer-done, transfer-failed,
+  read-by-lease, world-fidelity
+  ]

@@ -13,29 +13,11 @@ chaos:
   atLeader: 50%
 duration: 5m
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - log-matching
-  - match-index-sound
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - commit-own-term
-  - state-digest
-  - one-answer-200
-  - lease-covered
-  - vote-guard
-  - leader-returns
-  - leader-stays
-  - acknowledged-is-durable
-  - exactly-once
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - leader-changed
-  - leader-fell
-  - election-contested
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, log-matching, match-index-sound,
+  leader-completeness, state-machine-safety, durable-quorum, commit-own-term, state-digest, one-answer-200,
+  lease-covered, vote-guard, leader-returns, leader-stays, acknowledged-is-durable, exactly-once,
+  read-index-sound, read-your-writes, linearizable, answered, leader-changed, leader-fell,
+  election-contested, world-fidelity
+  ]

@@ -23,31 +23,12 @@ chaos:
   lasts: 500ms..40s
   kinds: { joinTrial: 12, isolate: 1, partition: 1, crash: 1, pause: 1, promote: 1, demote: 1, transfer: 1 }
   atLeader: 40%
-exercise:
-  - join-order
-  - join-rejects-initialised
-  - join-rejects-unreachable
-  - join-rejects-misfits
-  - join-atomic
-  - join-settles
-  - join-bounded
-  - join-enters-as-learner
-  - join-refusals-explained
-  - wish-is-committed
-  - wish-is-visible
-  - transfer-moves-leadership
-  - suffrage-is-asked-for
-  - refused-wish-changes-nothing
-  - wish-answered
-  - one-cluster-id
-  - promoted-when-caught-up
-  - removal-is-final
-  - state-digest
-  - configuration-changed
-  - learner-promoted
-  - member-removed
-  - changes-raced
-  - join-interrupted-at-network
-  - join-interrupted-at-state
-  - join-interrupted-at-binding
-  - suspicion-refuted
+# prettier-ignore
+exercise: [
+  join-order, join-rejects-initialised, join-rejects-unreachable, join-rejects-misfits, join-atomic,
+  join-settles, join-bounded, join-enters-as-learner, join-refusals-explained, wish-is-committed,
+  wish-is-visible, transfer-moves-leadership, suffrage-is-asked-for, refused-wish-changes-nothing,
+  wish-answered, one-cluster-id, promoted-when-caught-up, removal-is-final, state-digest,
+  configuration-changed, learner-promoted, member-removed, changes-raced, join-interrupted-at-network,
+  join-interrupted-at-state, join-interrupted-at-binding, suspicion-refuted
+  ]

@@ -15,19 +15,9 @@ chaos:
   kinds: { crash: 4, isolate: 3, pause: 2, partition: 1, cut: 1, transfer: 2 }
   atLeader: 80%
 properties: all
-exercise:
-  - endpoint-exact
-  - balancer-follows
-  - balancer-counts
-  - one-leader-per-term
-  - one-answer-200
-  - lease-covered
-  - leader-returns
-  - recovers
-  - acknowledged-is-durable
-  - exactly-once
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - command-retried
+# prettier-ignore
+exercise: [
+  endpoint-exact, balancer-follows, balancer-counts, one-leader-per-term, one-answer-200, lease-covered,
+  leader-returns, recovers, acknowledged-is-durable, exactly-once, read-index-sound, read-your-writes,
+  linearizable, answered, command-retried
+  ]

@@ -23,15 +23,4 @@ chaos:
   partitions: { halves: 1, ring: 1, minority: 1 }
   atLeader: 50%
 properties: all
-exercise:
-  - warns-when-leaderless
-  - rearms
-  - flapping-does-not-silence
-  - time-since-leader
-  - never-warns-early
-  - never-warns-under-a-leader
-  - warns-once
-  - episode-history
-  - repairs-when-warned
-  - one-leader-per-term
-  - leader-returns
+exercise: [leaderless-warning, one-leader-per-term, leader-returns, not leader-forgotten, not leader-events]

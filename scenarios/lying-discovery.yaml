@@ -19,11 +19,8 @@ chaos:
   kinds: { isolate: 2, partition: 4, cut: 2, crash: 3, pause: 1 }
   armed: 60%
   atLeader: 10%
-exercise:
-  - one-cluster-id
-  - forms
-  - founding-agrees
-  - gossip-decides-nothing
-  - gossip-spreads
-  - searches-in-order
-  - one-leader-per-term
+# prettier-ignore
+exercise: [
+  one-cluster-id, forms, founding-agrees, gossip-decides-nothing, gossip-spreads, searches-in-order,
+  one-leader-per-term
+  ]

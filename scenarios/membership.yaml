@@ -32,44 +32,14 @@ chaos:
   armed: 30%
 duration: 5m
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - log-matching
-  - match-index-sound
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - commit-own-term
-  - state-digest
-  - configuration-discipline
-  - counts-only-members
-  - campaigns-only-as-voter
-  - snapshot-configuration
-  - lease-covered
-  - vote-guard
-  - transfer-ends
-  - leader-returns
-  - leader-stays
-  - promoted-when-caught-up
-  - removal-is-final
-  - leader-steps-down
-  - recovers
-  - acknowledged-is-durable
-  - exactly-once
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - configuration-changed
-  - configuration-rolled-back
-  - learner-promoted
-  - member-removed
-  - transfer-done
-  - restarted-blank
-  - isolated-leader-asked
-  - transfer-interrupted
-  - changes-raced
-  - lease-nearly-over
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, log-matching, match-index-sound,
+  leader-completeness, state-machine-safety, durable-quorum, commit-own-term, state-digest,
+  configuration-discipline, counts-only-members, campaigns-only-as-voter, snapshot-configuration,
+  lease-covered, vote-guard, transfer-ends, leader-returns, leader-stays, promoted-when-caught-up,
+  removal-is-final, leader-steps-down, recovers, acknowledged-is-durable, exactly-once, read-index-sound,
+  read-your-writes, linearizable, answered, configuration-changed, configuration-rolled-back,
+  learner-promoted, member-removed, transfer-done, restarted-blank, isolated-leader-asked,
+  transfer-interrupted, changes-raced, lease-nearly-over, world-fidelity
+  ]

@@ -15,30 +15,11 @@ chaos:
   atLeader: 60%
 duration: 5m
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - log-matching
-  - match-index-sound
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - commit-own-term
-  - state-digest
-  - one-answer-200
-  - lease-covered
-  - vote-guard
-  - leader-returns
-  - leader-stays
-  - recovers
-  - acknowledged-is-durable
-  - exactly-once
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - leader-changed
-  - leader-fell
-  - partition-healed
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, log-matching, match-index-sound,
+  leader-completeness, state-machine-safety, durable-quorum, commit-own-term, state-digest, one-answer-200,
+  lease-covered, vote-guard, leader-returns, leader-stays, recovers, acknowledged-is-durable, exactly-once,
+  read-index-sound, read-your-writes, linearizable, answered, leader-changed, leader-fell,
+  partition-healed, world-fidelity
+  ]

@@ -18,33 +18,11 @@ chaos:
   partitions: { halves: 3, minority: 3, bridge: 2, ring: 2 }
 duration: 5m
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - log-matching
-  - match-index-sound
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - commit-own-term
-  - state-digest
-  - one-answer-200
-  - lease-covered
-  - vote-guard
-  - truncation-discipline
-  - leader-returns
-  - leader-stays
-  - recovers
-  - acknowledged-is-durable
-  - exactly-once
-  - read-index-sound
-  - read-your-writes
-  - linearizable
-  - answered
-  - leader-changed
-  - leader-fell
-  - partition-healed
-  - log-truncated
-  - snapshot-installed
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, log-matching, match-index-sound,
+  leader-completeness, state-machine-safety, durable-quorum, commit-own-term, state-digest, one-answer-200,
+  lease-covered, vote-guard, truncation-discipline, leader-returns, leader-stays, recovers,
+  acknowledged-is-durable, exactly-once, read-index-sound, read-your-writes, linearizable, answered,
+  leader-changed, leader-fell, partition-healed, log-truncated, snapshot-installed, world-fidelity
+  ]

@@ -12,12 +12,8 @@ chaos:
   lasts: 1s..15s
   kinds: { crash: 3, isolate: 2, pause: 1, transfer: 3 }
   atLeader: 70%
-exercise:
-  - hands-over-to-preferred
-  - preferred-leads
-  - leadership-events
-  - events-are-changes
-  - one-leader-per-term
-  - one-answer-200
-  - leader-returns
-  - handed-to-preferred
+# prettier-ignore
+exercise: [
+  hands-over-to-preferred, preferred-leads, leadership-events, events-are-changes, one-leader-per-term,
+  one-answer-200, leader-returns, handed-to-preferred
+  ]

@@ -19,18 +19,9 @@ faults:
   - { at: 155s, diskWipe: { node: ctrl3, for: 3s } }
   - { at: 160s, join: { node: ctrl3 }, by: operator }
 properties: all
-exercise:
-  - replacement-without-downtime
-  - removed-for-a-reason
-  - removal-is-final
-  - acknowledged-is-durable
-  - one-leader-per-term
-  - lease-covered
-  - durable-quorum
-  - state-digest
-  - converges-in-3s
-  - configuration-changed
-  - learner-promoted
-  - member-removed
-  - leader-changed
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  replacement-without-downtime, removed-for-a-reason, removal-is-final, acknowledged-is-durable,
+  one-leader-per-term, lease-covered, durable-quorum, state-digest, converges-in-3s, configuration-changed,
+  learner-promoted, member-removed, leader-changed, world-fidelity
+  ]

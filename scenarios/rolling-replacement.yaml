@@ -30,19 +30,9 @@ faults:
   - { at: 270s, remove: ctrl5 }
   - { at: 285s, crash: ctrl5 }
 properties: all
-exercise:
-  - gossip-buries
-  - replacement-without-downtime
-  - removed-for-a-reason
-  - removal-is-final
-  - acknowledged-is-durable
-  - one-leader-per-term
-  - lease-covered
-  - durable-quorum
-  - state-digest
-  - converges-in-3s
-  - configuration-changed
-  - learner-promoted
-  - member-removed
-  - leader-changed
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  gossip-buries, replacement-without-downtime, removed-for-a-reason, removal-is-final,
+  acknowledged-is-durable, one-leader-per-term, lease-covered, durable-quorum, state-digest,
+  converges-in-3s, configuration-changed, learner-promoted, member-removed, leader-changed, world-fidelity
+  ]

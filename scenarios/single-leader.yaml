@@ -20,30 +20,11 @@ chaos:
   atLeader: 80%
 duration: 5m
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - log-matching
-  - match-index-sound
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - commit-own-term
-  - state-digest
-  - one-answer-200
-  - lease-covered
-  - lease-sound
-  - vote-guard
-  - transfer-ends
-  - leader-returns
-  - leader-stays
-  - recovers
-  - read-index-sound
-  - leader-changed
-  - leader-fell
-  - transfer-done
-  - transfer-failed
-  - read-by-lease
-  - restarted-with-disk
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, log-matching, match-index-sound,
+  leader-completeness, state-machine-safety, durable-quorum, commit-own-term, state-digest, one-answer-200,
+  lease-covered, lease-sound, vote-guard, transfer-ends, leader-returns, leader-stays, recovers,
+  read-index-sound, leader-changed, leader-fell, transfer-done, transfer-failed, read-by-lease,
+  restarted-with-disk, world-fidelity
+  ]

@@ -17,15 +17,8 @@ clocks: { drift: 0ppm..500ppm }
 workload: { clients: 2, rate: 1/s }
 duration: 5m
 properties: all
-exercise:
-  - nobody-offline-when-slow
-  - active-sync
-  - status-audit
-  - one-leader-per-term
-  - lease-covered
-  - state-digest
-  - acknowledged-is-durable
-  - leader-returns
-  - leader-stays
-  - answered
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  nobody-offline-when-slow, active-sync, status-audit, one-leader-per-term, lease-covered, state-digest,
+  acknowledged-is-durable, leader-returns, leader-stays, answered, world-fidelity
+  ]

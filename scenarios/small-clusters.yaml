@@ -18,24 +18,10 @@ chaos:
   armed: 50%
 duration: 60s
 properties: all
-exercise:
-  - one-leader-per-term
-  - vote-sound
-  - elected-by-majority
-  - message-term
-  - durable-before-send
-  - leader-completeness
-  - state-machine-safety
-  - durable-quorum
-  - configuration-discipline
-  - promoted-when-caught-up
-  - leader-returns
-  - recovers
-  - acknowledged-is-durable
-  - linearizable
-  - answered
-  - leader-changed
-  - configuration-changed
-  - learner-promoted
-  - restarted-with-disk
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  one-leader-per-term, vote-sound, elected-by-majority, message-term, durable-before-send,
+  leader-completeness, state-machine-safety, durable-quorum, configuration-discipline,
+  promoted-when-caught-up, leader-returns, recovers, acknowledged-is-durable, linearizable, answered,
+  leader-changed, configuration-changed, learner-promoted, restarted-with-disk, world-fidelity
+  ]

@@ -20,18 +20,9 @@ chaos:
   atLeader: 40%
 duration: 5m
 properties: all
-exercise:
-  - lists-are-right
-  - dynamic-threshold
-  - active-sync
-  - newest-word
-  - heard-leader-counts
-  - status-audit
-  - audit-reasons
-  - one-leader-per-term
-  - one-answer-200
-  - lease-covered
-  - state-digest
-  - acknowledged-is-durable
-  - leader-returns
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  lists-are-right, dynamic-threshold, active-sync, newest-word, heard-leader-counts, status-audit,
+  audit-reasons, one-leader-per-term, one-answer-200, lease-covered, state-digest, acknowledged-is-durable,
+  leader-returns, world-fidelity
+  ]

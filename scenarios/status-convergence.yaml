@@ -23,22 +23,10 @@ chaos:
   lasts: 5s..15s
   kinds: { isolate: 3, partition: 2, cut: 2, flap: 1, crash: 3, pause: 2, transfer: 2 }
   atLeader: 40%
-exercise:
-  - converges-in-3s
-  - record-converges
-  - dynamic-threshold
-  - active-sync
-  - newest-word
-  - heard-leader-counts
-  - status-audit
-  - audit-reasons
-  - nobody-offline-when-calm
-  - leadership-events
-  - events-are-changes
-  - listed-members
-  - one-leader-per-term
-  - one-answer-200
-  - lease-covered
-  - state-digest
-  - acknowledged-is-durable
-  - leader-returns
+# prettier-ignore
+exercise: [
+  converges-in-3s, record-converges, dynamic-threshold, active-sync, newest-word, heard-leader-counts,
+  status-audit, audit-reasons, nobody-offline-when-calm, leadership-events, events-are-changes,
+  listed-members, one-leader-per-term, one-answer-200, lease-covered, state-digest,
+  acknowledged-is-durable, leader-returns
+  ]

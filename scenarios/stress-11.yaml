@@ -30,17 +30,9 @@ faults:
   - { at: 14s, start: ctrl11 }
   - { at: 16s, join: { node: ctrl11, as: learner } }
 properties: all
-exercise:
-  - converges-in-3s
-  - record-converges
-  - dynamic-threshold
-  - active-sync
-  - status-audit
-  - one-leader-per-term
-  - one-answer-200
-  - lease-covered
-  - state-digest
-  - acknowledged-is-durable
-  - leader-returns
-  - recovers
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  converges-in-3s, record-converges, dynamic-threshold, active-sync, status-audit, one-leader-per-term,
+  one-answer-200, lease-covered, state-digest, acknowledged-is-durable, leader-returns, recovers,
+  world-fidelity
+  ]

@@ -41,16 +41,9 @@ faults:
   - { at: 42s, start: ctrl25 }
 properties: all
 # With more than nine voters, leader-returns is not checked: elections can take longer than its bounds allow.
-exercise:
-  - converges-in-3s
-  - learner-promoted
-  - record-converges
-  - dynamic-threshold
-  - active-sync
-  - status-audit
-  - one-leader-per-term
-  - one-answer-200
-  - lease-covered
-  - state-digest
-  - acknowledged-is-durable
-  - world-fidelity
+# prettier-ignore
+exercise: [
+  converges-in-3s, learner-promoted, record-converges, dynamic-threshold, active-sync, status-audit,
+  one-leader-per-term, one-answer-200, lease-covered, state-digest, acknowledged-is-durable,
+  world-fidelity
+  ]

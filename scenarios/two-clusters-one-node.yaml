@@ -36,20 +36,9 @@ chaos:
   lasts: 500ms..30s
   kinds: { joinTrial: 12, isolate: 1, partition: 1, cut: 1, crash: 1, pause: 1 }
   atLeader: 40%
-exercise:
-  - join-order
-  - join-rejects-initialised
-  - join-rejects-unreachable
-  - join-rejects-misfits
-  - join-atomic
-  - join-settles
-  - join-bounded
-  - join-enters-as-learner
-  - join-refusals-explained
-  - rival-cluster-met
-  - one-cluster-id
-  - one-leader-per-term
-  - converges-in-3s
-  - log-matching
-  - wish-is-committed
-  - recovers
+# prettier-ignore
+exercise: [
+  documented, join-order, join-rejects-unreachable, join-rejects-misfits, join-atomic, join-settles,
+  join-bounded, join-enters-as-learner, join-refusals-explained, rival-cluster-met, one-cluster-id,
+  log-matching, wish-is-committed, recovers, not warns-when-leaderless
+  ]

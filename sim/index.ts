@@ -266,6 +266,7 @@ export type {
   PropertyFamily,
   PropertyInfo,
   PropertyKind,
+  PropertyTier,
   Reporter,
   Watch,
   ViolationDetail,

@@ -34,8 +34,8 @@ export function list(request: ListRequest, show: Printer, backend: SimulationBac
       case 'properties':
         return {
           subject,
-          entries: backend.properties().map(({ id, sentence, requirements, kind }) => {
-            return { id, summary: sentence, requirements, kind };
+          entries: backend.properties().map(({ id, sentence, requirements, kind, tier }) => {
+            return { id, summary: sentence, requirements, kind, ...(tier !== undefined && { tier }) };
           }),
         };
       case 'mutants': {

@@ -6,6 +6,8 @@ export interface ListedEntry {
   readonly requirements: readonly string[];
   /** A property's kind: `always`, `eventually` or `sometimes`. */
   readonly kind?: string;
+  /** A property's tier, if it declares one: `documented`, `guarantee`, `lemma` or `conformance`. */
+  readonly tier?: string;
 }
 
 /** One list of the `list` command: all scenarios, all properties or all known bugs. */

@@ -1,4 +1,4 @@
-import type { Listing } from '../run/listed-entries.ts';
+import type { ListedEntry, Listing } from '../run/listed-entries.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
@@ -8,15 +8,39 @@ const SUMMARY_WIDTH = 56;
 
 /** Formats the output of the `list` command. */
 export function listReport(listings: readonly Listing[], paint: Paint): string[] {
-  return listings.flatMap((listing, i) => [...(i === 0 ? [] : ['']), ...listingLines(listing, paint)]);
+  return listings
+    .flatMap(sectionsOf)
+    .flatMap((section, i) => [...(i === 0 ? [] : ['']), ...sectionLines(section, paint)]);
 }
 
-function listingLines({ subject, entries }: Listing, paint: Paint): string[] {
-  if (entries.length === 0) return [paint.bold(title(subject)), '  none'];
+/** A table of the output. */
+interface Section {
+  readonly title: string;
+  readonly entries: readonly ListedEntry[];
+}
+
+/** The titles of the tables of properties, by tier. */
+const TIER_TITLES = {
+  documented: 'Documented property',
+  guarantee: 'Guarantee',
+  lemma: 'Lemma of the protocol',
+  conformance: 'Conformance rule',
+};
+
+/** Returns one table for each tier, and one for the entries without a tier. */
+function sectionsOf({ subject, entries }: Listing): readonly Section[] {
+  if (entries.length === 0) return [{ title: titleOf(subject), entries }];
+  return [...Object.entries(TIER_TITLES), [undefined, titleOf(subject)] as const]
+    .map(([tier, title]) => ({ title, entries: entries.filter((entry) => entry.tier === tier) }))
+    .filter((section) => section.entries.length > 0);
+}
+
+function sectionLines({ title, entries }: Section, paint: Paint): string[] {
+  if (entries.length === 0) return [paint.bold(title), '  none'];
   const withKind = entries.some(({ kind }) => kind !== undefined);
   const withRequirements = entries.some(({ requirements }) => requirements.length > 0);
   const layout = [
-    { title: title(subject), align: 'left' },
+    { title, align: 'left' },
     ...(withKind ? [{ title: 'Kind', align: 'left' } as const] : []),
     {
       title: 'Description',
@@ -34,6 +58,6 @@ function listingLines({ subject, entries }: Listing, paint: Paint): string[] {
   return columns(layout, rows, paint.bold);
 }
 
-function title(subject: Listing['subject']): string {
+function titleOf(subject: Listing['subject']): string {
   return { scenarios: 'Scenario', properties: 'Property', mutants: 'Mutant' }[subject];
 }

@@ -19,6 +19,7 @@ import { checkPlanSize } from './plan-size.ts';
 import { systemSchema } from './scenario-schema.ts';
 import { chaosSchema, clusterSchema, workloadSchema } from './section-schemas.ts';
 import type { ClusterSettings, WorkloadSettings } from './section-schemas.ts';
+import { isRequiredId } from './exercise.ts';
 
 /** The keys and list indexes that lead to a value, as the file spells them. */
 type Path = readonly (string | number)[];
@@ -244,7 +245,7 @@ function checkExercise(scenario: Scenario, report: ReportProblem): void {
   const { properties } = scenario;
   if (properties === undefined || properties === 'all') return;
   scenario.exercise?.forEach((id, index) => {
-    if (properties.includes(id)) return;
+    if (properties.includes(id) || !isRequiredId(id)) return;
     report(['exercise', index], id, 'a property that is also in the list of properties');
   });
 }

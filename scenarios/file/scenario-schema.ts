@@ -31,6 +31,7 @@ import {
   workloadSchema,
   chaosSchema,
 } from './section-schemas.ts';
+import { GROUPS, exerciseSchema } from './exercise.ts';
 
 /** The description of a scenario file, for error messages. */
 export const SCENARIO_DOCUMENT: DocumentKind = {
@@ -129,8 +130,8 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   optional('properties', properties, 'The ids of the properties that are checked. Default all.'),
   optional(
     'exercise',
-    propertyList,
-    'The ids of properties that a campaign must have checked; otherwise it ends with exit code 4.',
+    exerciseSchema,
+    `The properties that a campaign must have checked; otherwise it ends with exit code 4. An item is an id, a group (${GROUPS.map((name) => `\`${name}\``).join(', ')}), or \`not\` and one of those.`,
   ),
   SHRUNK_WITH,
 ]);

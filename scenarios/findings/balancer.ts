@@ -5,7 +5,7 @@ import { CHECK_TARGET, SHUTDOWN_SESSIONS } from '../balancer/balancer-settings.t
 import { findShortLimit } from '../balancer/check-times.ts';
 import { heldClients } from '../balancer/connections.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
-import { balancerOf } from '../properties/balancer-of.ts';
+import { balancerOf } from '../properties/tracking/balancer-of.ts';
 import type { BalancerState } from '../balancer/balancer-state.ts';
 import { isUp } from '../balancer/server-health.ts';
 import { asMember } from '../raft-cluster/types.ts';

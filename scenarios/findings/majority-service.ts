@@ -1,8 +1,8 @@
 import type { ExpectedService, Micros, NodeIndex } from '../../sim/index.ts';
 import { isLivenessChecked, isWithinVoterLimit } from '../properties/bounds.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../properties/cluster.ts';
-import { Connectivity } from '../properties/connectivity.ts';
-import { hasConnectedMajority } from '../properties/single-leader/connected-majority.ts';
+import { Connectivity } from '../properties/tracking/connectivity.ts';
+import { hasConnectedMajority } from '../properties/guarantees/single-leader/connected-majority.ts';
 import { memberNodes } from '../facts/members.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';

@@ -4,7 +4,7 @@ import { duration, moment } from '../../sim/format/text/number-format.ts';
 import type { FindingContext } from '../facts/facts.ts';
 import { clusterConfigurations, votersOf, memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Configuration, MemberState } from '../properties/cluster.ts';
-import { majorityOf, isActiveAs } from '../properties/log-reading.ts';
+import { majorityOf, isActiveAs } from '../properties/tracking/log-reading.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
 import type { NonMember } from './attention.ts';
 

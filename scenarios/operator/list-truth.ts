@@ -1,7 +1,7 @@
 import { isOnline } from '../../core/controller/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
 import type { View, ClusterContext } from '../properties/cluster.ts';
-import { StatusTruth } from '../properties/status-convergence/truth.ts';
+import { StatusTruth } from '../properties/guarantees/status-convergence/truth.ts';
 import type { Fault, Reporter } from '../../sim/index.ts';
 
 /** Tracks the true status that each controller's list should show, from the events of a monitor. */

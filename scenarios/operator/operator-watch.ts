@@ -7,7 +7,7 @@ import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../system/prepare.ts';
-import { hasDocumentedSettings } from '../properties/status-convergence/status-convergence.ts';
+import { hasDocumentedSettings } from '../properties/guarantees/status-convergence/status-convergence.ts';
 import { WORKING_LOSS } from '../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
 import { EpisodeRecorder } from './episode-recorder.ts';

@@ -21,6 +21,7 @@ import type {
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { BalancerSettings } from '../balancer/balancer-settings.ts';
 import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
+import type { DeclaredProperty } from './declaration.ts';
 
 /** A member's Raft state after a released step, that is, a step whose saves are durable. */
 export type MemberState = RaftState<Replicated>;
@@ -49,7 +50,9 @@ export type ClusterMonitor = Monitor<ClusterTypes>;
 /**
  * A family of properties of the cluster: a group of related properties, with the monitor that checks them.
  */
-export type ClusterFamily = PropertyFamily<ClusterTypes>;
+export interface ClusterFamily extends PropertyFamily<ClusterTypes> {
+  readonly properties: readonly DeclaredProperty[];
+}
 
 /** Any message, request or response on the cluster's network. */
 export type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];

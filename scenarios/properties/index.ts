@@ -1,34 +1,32 @@
-import type { PropertyFamily } from '../../sim/index.ts';
 import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { catchingUp } from './catching-up/catching-up.ts';
-import { clusterEventsFamily } from './cluster-events/cluster-events.ts';
-import { clientOperations } from './client-operations/client-operations.ts';
-import type { ClusterContext } from './cluster.ts';
-import { costs } from './costs/costs.ts';
+import { catchingUp } from './guarantees/catching-up/catching-up.ts';
+import { clusterEventsFamily } from './guarantees/cluster-events/cluster-events.ts';
+import { clientOperations } from './guarantees/client-operations/client-operations.ts';
+import type { ClusterContext, ClusterFamily } from './cluster.ts';
+import { costs } from './measures/costs.ts';
 import { controllerCoverage, raftCoverage } from './coverage/index.ts';
-import { bootstrapAgreement } from './discovery/bootstrap-agreement.ts';
-import { failureDetection } from './discovery/failure-detection.ts';
-import { quorums } from './discovery/quorums.ts';
-import { search } from './discovery/search.ts';
-import { gossip } from './discovery/gossip.ts';
-import { joinValidation } from './join-validation/join-validation.ts';
-import { eviction } from './eviction/eviction.ts';
-import { leaderEndpoint } from './leader-endpoint/leader-endpoint.ts';
-import { leaderlessWarning } from './leaderless-warning/leaderless-warning.ts';
-import { loneRequests } from './lone-requests/lone-requests.ts';
-import { membership } from './membership/membership.ts';
-import { oneCluster } from './one-cluster/one-cluster.ts';
-import { operating } from './operating/operating.ts';
-import { operatorsView } from './operators-view/operators-view.ts';
+import { bootstrapAgreement } from './lemmas/discovery/bootstrap-agreement.ts';
+import { failureDetection } from './guarantees/discovery/failure-detection.ts';
+import { quorums } from './lemmas/discovery/quorums.ts';
+import { search } from './conformance/discovery/search.ts';
+import { gossip } from './guarantees/discovery/gossip.ts';
+import { joinValidation } from './guarantees/join-validation/join-validation.ts';
+import { eviction } from './guarantees/eviction/eviction.ts';
+import { leaderEndpoint } from './guarantees/leader-endpoint/leader-endpoint.ts';
+import { leaderlessWarning } from './guarantees/leaderless-warning/leaderless-warning.ts';
+import { loneRequests } from './guarantees/lone-requests/lone-requests.ts';
+import { membership } from './guarantees/membership/membership.ts';
+import { oneCluster } from './guarantees/one-cluster/one-cluster.ts';
+import { operating } from './guarantees/operating/operating.ts';
+import { operatorsView } from './conformance/operators-view/operators-view.ts';
 import { perCluster } from './per-cluster/per-cluster.ts';
-import { preferredLeader } from './preferred-leader/preferred-leader.ts';
-import { raftSafety } from './raft-safety/raft-safety.ts';
-import { recovery } from './recovery/recovery.ts';
-import { serving } from './recovery/serving.ts';
-import { singleLeader } from './single-leader/single-leader.ts';
-import { statusConvergence } from './status-convergence/status-convergence.ts';
-import { stepRules } from './steps/step-rules.ts';
+import { preferredLeader } from './guarantees/preferred-leader/preferred-leader.ts';
+import { raftSafety } from './lemmas/raft-safety/raft-safety.ts';
+import { recovery } from './guarantees/recovery/recovery.ts';
+import { serving } from './guarantees/recovery/serving.ts';
+import { singleLeader } from './guarantees/single-leader/single-leader.ts';
+import { statusConvergence } from './guarantees/status-convergence/status-convergence.ts';
+import { stepRules } from './conformance/steps/step-rules.ts';
 
 export type { ClusterContext } from './cluster.ts';
 
@@ -37,7 +35,7 @@ export type { ClusterContext } from './cluster.ts';
  * members of a cluster are {@link perCluster}. The others judge single nodes, or the relations between clusters,
  * and see the whole run.
  */
-export function clusterFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
+export function clusterFamilies(context: ClusterContext): readonly ClusterFamily[] {
   const { controller } = context;
   return controller === undefined
     ? raftFamilies(context)
@@ -48,7 +46,7 @@ export function clusterFamilies(context: ClusterContext): readonly PropertyFamil
 function controllerFamilies(
   context: ClusterContext,
   controller: ControllerLayerSettings,
-): readonly PropertyFamily<ClusterTypes>[] {
+): readonly ClusterFamily[] {
   return [
     perCluster(context, (own) => statusConvergence(own, controller)),
     oneCluster(context, controller),
@@ -74,7 +72,7 @@ function controllerFamilies(
  * Returns the families of properties of a Raft cluster. The rules about single steps of a member form one
  * family, which includes the controllers' rules if the run has controllers.
  */
-export function raftFamilies(context: ClusterContext): readonly PropertyFamily<ClusterTypes>[] {
+export function raftFamilies(context: ClusterContext): readonly ClusterFamily[] {
   return [
     perCluster(context, singleLeader),
     perCluster(context, raftSafety),

@@ -1,12 +1,13 @@
-import { MILLISECOND, SECOND, propertiesUnder } from '../../sim/index.ts';
+import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { FaultPlan, Micros, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { HEADLINES } from '../properties/headlines.ts';
-import { undocumentedSettings } from '../properties/status-convergence/exemptions.ts';
+import { undocumentedSettings } from '../properties/guarantees/status-convergence/exemptions.ts';
 import { FOREIGN } from '../raft-cluster/outsiders.ts';
 import { OPERATOR, memberName } from '../raft-cluster/system.ts';
 import { withOwnProperties } from './own-properties.ts';
+import { ALL_PROPERTIES } from './known-properties.ts';
 
 /** The settings, the network and the clients under which the four properties are documented. It has no faults. */
 export const DOCUMENTED_SCENARIO = `
@@ -56,7 +57,7 @@ export interface DocumentedRuns {
 }
 
 /** Describes the runs with `size` initial voters. `scenario` is {@link DOCUMENTED_SCENARIO}, possibly with other settings. */
-export function documentedRuns(scenario: Scenario, size: number): DocumentedRuns {
+export function documentedRuns(scenario: Scenario, size: number, checksConformance = false): DocumentedRuns {
   const names = Array.from({ length: size + SPARES }, (_, index) => memberName(index));
   const spares = names.slice(size);
   const { controller } = generateRun(scenario, 0, { nodes: size, duration: SECOND });
@@ -74,6 +75,9 @@ export function documentedRuns(scenario: Scenario, size: number): DocumentedRuns
     at: MILLISECOND + (index * span) / 2,
     fault: { kind: 'start', node } as const,
   }));
+  const properties = ALL_PROPERTIES.filter(
+    ({ headline, tier }) => headline !== undefined && (checksConformance || tier !== 'conformance'),
+  ).map(({ id }) => id);
   const cluster = withOwnProperties(scenario, []);
   return {
     voters: names.slice(0, size),
@@ -87,7 +91,7 @@ export function documentedRuns(scenario: Scenario, size: number): DocumentedRuns
     specOf(seed, { faults, requests }) {
       const plan = { faults: [...starts, ...faults], requests };
       const spec = cluster.specOf({ seed, nodes: size, spares: SPARES, duration: span, plan });
-      return { ...spec, properties: HEADLINES.flatMap(propertiesUnder) };
+      return { ...spec, properties };
     },
   };
 }

@@ -4,7 +4,9 @@ import type { Objectives, PropertyInfo, WorldProfile } from '../../sim/index.ts'
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Vocabulary } from '../file/check-scenario.ts';
 import type { SystemKind } from '../file/scenario.ts';
-import { HEADLINES } from '../properties/headlines.ts';
+import { declared } from '../properties/declaration.ts';
+import type { DeclaredProperty, Subject } from '../properties/declaration.ts';
+import { headlinesOf } from '../properties/headlines.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
@@ -15,20 +17,24 @@ const profile: WorldProfile = {
   clocks: { driftPpm: 0 },
 };
 
+const DECLARED: readonly DeclaredProperty[] = [
+  ...declared({ tier: 'guarantee', subject: 'cluster' }, BUILT_IN),
+  ...clusterFamilies({ options: DEFAULTS.raft, profile, controller: DEFAULTS.controller }).flatMap(
+    ({ properties }) => properties,
+  ),
+  ...declared({ tier: 'guarantee', subject: 'simulator' }, worldFidelity<ClusterTypes>(profile).properties),
+];
+
 /**
  * All properties of the cluster, in the order of their families, starting with those that every run checks.
  * Their descriptions do not depend on any setting.
  */
-export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(
-  [
-    ...BUILT_IN,
-    ...[
-      ...clusterFamilies({ options: DEFAULTS.raft, profile, controller: DEFAULTS.controller }),
-      worldFidelity<ClusterTypes>(profile),
-    ].flatMap((family) => family.properties),
-  ],
-  HEADLINES,
-);
+export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(DECLARED, headlinesOf(DECLARED));
+
+/** Returns the subject of a built-in property, or undefined for any other id. */
+export function subjectOf(id: string): Subject | undefined {
+  return DECLARED.find((each) => each.id === id)?.subject;
+}
 
 function idsWith(above: Pick<ClusterContext, 'controller'>): readonly string[] {
   const families = clusterFamilies({ options: DEFAULTS.raft, profile, ...above });

@@ -22,9 +22,10 @@ import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
 import { validateRequests } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
 import { configurationFiles } from './configuration-files.ts';
-import { VOCABULARY, propertiesOf, validatePropertyIds } from './known-properties.ts';
+import { VOCABULARY, propertiesOf, subjectOf, validatePropertyIds } from './known-properties.ts';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
-import { MEASURES } from '../properties/measures.ts';
+import { MEASURES } from '../properties/measures/descriptions.ts';
+import { requiredBy } from '../file/exercise.ts';
 
 /** See `ScenarioForm.editing`. */
 const SYNONYMS = {
@@ -78,9 +79,12 @@ export function clusterForm(
       ...userProperties,
     ],
     // A campaign is vacuous unless it exercises every property that the scenario or the user has asked for.
-    required({ exercise = [], objectives = {} }, chosen) {
+    required({ system = 'raft', properties = 'all', exercise = [], objectives = {} }, chosen) {
+      const checked = [...propertiesOf(system), ...userProperties]
+        .filter(({ id }) => properties === 'all' || properties.includes(id))
+        .map(({ id, tier }) => ({ id, groups: [tier, subjectOf(id)] }));
       const objectiveIds = objectiveProperties(objectives).map(({ id }) => id);
-      return [...new Set([...exercise, ...objectiveIds, ...userIds, ...(chosen ?? [])])];
+      return [...new Set([...requiredBy(exercise, checked), ...objectiveIds, ...userIds, ...(chosen ?? [])])];
     },
     inputOf: (scenario, seed, { nodes, durationMicros }) =>
       generateRun(scenario, seed, {

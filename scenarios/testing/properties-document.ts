@@ -1,9 +1,11 @@
 import { DEFAULTS } from '../file/defaults.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import type { PropertyInfo, WorldProfile } from '../../sim/index.ts';
+import type { PropertyInfo, PropertyTier, WorldProfile } from '../../sim/index.ts';
 import { BUILT_IN, objectiveProperties, worldFidelity } from '../../sim/index.ts';
-import { MEASURES } from '../properties/measures.ts';
+import { MEASURES } from '../properties/measures/descriptions.ts';
+import { TIERS } from '../properties/declaration.ts';
+import { ALL_PROPERTIES } from '../system/known-properties.ts';
 
 /** The introduction of each family's section in the document. */
 const ABOUT: Readonly<Record<string, string>> = {
@@ -34,11 +36,31 @@ const ABOUT: Readonly<Record<string, string>> = {
     'This property checks the simulator itself against an independent model, because a verdict is only as reliable as the simulation behind it.',
 };
 
+/** The title and the introduction of each tier's section. */
+const TIER_SECTIONS: Readonly<Record<PropertyTier, readonly [title: string, about: string]>> = {
+  documented: [
+    'Documented properties',
+    "These are the four main promises. They see a controller only as an operator does, through its responses, its log and its disk, and take their exemptions from the simulator's own record of faults and delays.",
+  ],
+  guarantee: [
+    'Guarantees',
+    'These are the other promises to users. From here on, a property may read any state of any node.',
+  ],
+  lemma: [
+    'Lemmas',
+    'The correctness of the protocol rests on these. A bug violates them long before it breaks a promise.',
+  ],
+  conformance: [
+    'Conformance rules',
+    'These describe this implementation, so an intended change can violate them. The failure then names the file to update. `documentedProperties` checks them only with `conformance: true`.',
+  ],
+};
+
 const HEAD = `<!-- Generated from the source; do not edit. To renew: npx vitest run dev/documents/properties --update -->
 
 # The properties
 
-Each is one object in \`scenarios/properties/\`, one folder a family; a run checks all of them, those that its scenario lists, or those given with \`--properties\`. \`npm run sim -- list properties\` shows the same list.
+A run checks all of them, those that its scenario lists, or those given with \`--properties\`. \`npm run sim -- list properties\` shows the same list. A property's _tier_ says what a violation means, and its kind says when it is checked:
 
 - **always**: holds after every event.
 - **eventually**: comes true within a bound of its trigger.
@@ -46,7 +68,6 @@ Each is one object in \`scenarios/properties/\`, one folder a family; a run chec
 
 Every property counts how often it was _exercised_, that is, how often its antecedent was true. One that never was has shown nothing: a report says _not exercised_, and a campaign whose scenario requires it (\`exercise\` in the scenario's file) then ends with exit code 4.
 
-The checker sees everything: which nodes run, which links work, and every state. No node has that knowledge.
 `;
 
 /** Generates docs/properties.md from the properties' own descriptions. */
@@ -57,23 +78,34 @@ export function propertiesDocument(): string {
     clocks: { driftPpm: 0 },
   };
   const families = [
+    { name: 'in every run', properties: BUILT_IN },
     ...clusterFamilies({ options: DEFAULTS.raft, profile, controller: DEFAULTS.controller }),
     worldFidelity<ClusterTypes>(profile),
   ];
-  const sections = families
-    .filter(({ properties }) => properties.length > 0)
-    .map(({ name, properties }) => section(name, properties));
+  const tierOf = new Map(ALL_PROPERTIES.map(({ id, tier }) => [id, tier]));
+  const sectionsIn = (tier: PropertyTier | undefined): string[] =>
+    families.flatMap(({ name, properties }) => {
+      const own = properties.filter(({ id }) => tierOf.get(id) === tier);
+      // A family is introduced in the tier that has most of its properties.
+      return own.length === 0 ? [] : [section(name, own, 2 * own.length > properties.length)];
+    });
+  const sections = [
+    ...TIERS.flatMap((tier) => [`## ${TIER_SECTIONS[tier].join('\n\n')}\n`, ...sectionsIn(tier)]),
+    '## Situations and objectives\n',
+    ...sectionsIn(undefined),
+    section('objectives', objectiveProperties(), true),
+  ];
   const measures = Object.entries(MEASURES).map(([name, description]) => `- \`${name}\`: ${description}.\n`);
   sections.push(
     `## Measures\n\nAn [objective](settings.md#set-an-objective-on-a-measure) can limit each of these.\n\n${measures.join('')}`,
   );
-  return `${[HEAD, section('in every run', BUILT_IN), section('objectives', objectiveProperties()), ...sections].join('\n')}`;
+  return `${[HEAD, ...sections].join('\n')}`;
 }
 
-function section(name: string, properties: readonly PropertyInfo[]): string {
-  const about = ABOUT[name];
+function section(name: string, properties: readonly PropertyInfo[], isIntroduced: boolean): string {
+  const about = isIntroduced ? ABOUT[name] : undefined;
   const lines = properties.map(({ id, kind, requirements, sentence }) => {
     return `- **${id}** (${[kind, ...requirements].join(', ')}): ${sentence.replaceAll('*', '\\*')}`;
   });
-  return [`## ${name}`, '', ...(about === undefined ? [] : [about, '']), ...lines, ''].join('\n');
+  return [`### ${name}`, '', ...(about === undefined ? [] : [about, '']), ...lines, ''].join('\n');
 }

@@ -13,6 +13,16 @@ import type { WorldView } from './world-view.ts';
  */
 export type PropertyKind = 'always' | 'eventually' | 'sometimes';
 
+/**
+ * What a violation of a property means:
+ *
+ * - `documented`: one of the system's main promises is broken.
+ * - `guarantee`: another promise to users is broken.
+ * - `lemma`: a step of the protocol's correctness argument does not hold, so a promise can break later.
+ * - `conformance`: the implementation behaves differently, which may be intended.
+ */
+export type PropertyTier = 'documented' | 'guarantee' | 'lemma' | 'conformance';
+
 /** The description of a property, without its check. */
 export interface PropertyInfo {
   /** Id in kebab case, unique within a scenario. */
@@ -22,6 +32,9 @@ export interface PropertyInfo {
   /** Ids of the requirements that it covers. */
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;
+  readonly tier?: PropertyTier;
+  /** The path of the file that states the rule. A violation in the tier `conformance` names it. */
+  readonly ruleFile?: string;
   /** Upper bounds that it guarantees, by name of the measure, in the measure's unit. */
   readonly bounds?: Readonly<Record<string, number>>;
   /** The measure that it limits, if it checks such an objective. Set by Lockstep. */

@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import type { Clue } from '../process/clue.ts';
 import { LocatedError, STACK_CLUE } from '../process/located-error.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
@@ -232,7 +233,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       return;
     }
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
-    const clues = [...(found.clues ?? []), ...observed];
+    const clues = [...tierClues(info), ...(found.clues ?? []), ...observed];
     const { view } = this;
     const detail = { ...found, ...found.more?.() };
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
@@ -304,4 +305,11 @@ export class PropertyChecker<T extends ProcessTypes> {
       },
     };
   }
+}
+
+/** Tells the reader of a conformance failure that no promise need be broken. */
+function tierClues({ tier, ruleFile = 'its rule' }: PropertyInfo): readonly Clue[] {
+  if (tier !== 'conformance') return [];
+  const line = `conformance: a rule of this implementation, not a promise to users. If the change is intended, update ${ruleFile}`;
+  return [{ label: 'tier', lines: [line] }];
 }

@@ -2,20 +2,20 @@ import type { ControllerNote, ControllerState } from '../../../core/controller/i
 import { lastIndex } from '../../../core/raft/index.ts';
 import type { ClockFormat, StateFields, Subsystem, Violation } from '../../../sim/index.ts';
 import { isObjectiveId } from '../../../sim/index.ts';
-import { propertiesUnder } from '../../../sim/property/headline.ts';
 import type { ReadState } from '../../../sim/values/watched-reads.ts';
 import type { MemberState } from '../../properties/cluster.ts';
-import { HEADLINES, WITHOUT_HEADLINE } from '../../properties/headlines.ts';
+import { HEADLINES } from '../../properties/headlines.ts';
 import { MEMBERSHIP_KINDS } from '../../raft-cluster/membership-kinds.ts';
 import { asController, asForeign, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { ALL_PROPERTIES } from '../../system/known-properties.ts';
+import { ALL_PROPERTIES, subjectOf } from '../../system/known-properties.ts';
 import type { NodeNames } from '../field-format.ts';
 import { electionDetails, electionState } from './election-fields.ts';
 import { joinDetails, joinState } from './join-fields.ts';
 import { leaderlessDetails, leaderlessState } from './leaderless-fields.ts';
 import { partThatCovers } from './read-part.ts';
 import { statusDetails, statusState } from './status-fields.ts';
+import type { Subject } from '../../properties/declaration.ts';
 
 type Payload = ClusterTypes['Message'] | ClusterTypes['Request'] | ClusterTypes['Response'];
 
@@ -26,6 +26,9 @@ type Kind = (Payload | ControllerNote)['kind'];
 interface Definition extends Omit<Subsystem, 'includes'> {
   readonly kinds: readonly Kind[];
 }
+
+/** The parts of the cluster on which a violation report can focus. */
+type Parts = Readonly<Partial<Record<Subject, Definition>>>;
 
 const startingWith = (...prefixes: readonly string[]): readonly Kind[] =>
   MEMBERSHIP_KINDS.filter((kind) => prefixes.some((prefix) => kind.startsWith(prefix)));
@@ -81,14 +84,9 @@ export function subsystemOf(
   read?: ReadState,
 ): Subsystem | undefined {
   const id = violation.protects ?? violation.property;
-  const subject =
-    HEADLINES.find((headline) => propertiesUnder(headline).includes(id))?.title ??
-    Object.entries<readonly string[]>(WITHOUT_HEADLINE)
-      .sort(([a], [b]) => (a < b ? -1 : 1))
-      .find(([, ids]) => ids.includes(id))?.[0];
   const parts = definitions(violation, names);
   const isBuiltIn = isObjectiveId(id) || ALL_PROPERTIES.some((property) => property.id === id);
-  const definition = isBuiltIn ? parts[subject ?? ''] : partOfOwnProperty(parts, lastStep, read);
+  const definition = isBuiltIn ? parts[subjectOf(id) ?? 'cluster'] : partOfOwnProperty(parts, lastStep, read);
   if (definition === undefined) return undefined;
   const { kinds, ...rest } = definition;
   const included = new Set<string>([...kinds, ...(ALSO_READS[violation.property] ?? [])]);
@@ -107,13 +105,15 @@ interface StateChange {
  * Elections come first, because the other parts react to them. If the step changed none, the Raft log comes first.
  */
 function partOfOwnProperty(
-  parts: Readonly<Record<string, Definition>>,
+  parts: Parts,
   step: StateChange | undefined,
   read: ReadState | undefined,
 ): Definition {
   const fields = (part: Definition, state: unknown): string =>
     state === undefined ? '' : JSON.stringify(part.state?.(state, String));
-  const withState = HEADLINES.flatMap(({ title }) => parts[title] ?? []).filter((part) => 'state' in part);
+  const withState = HEADLINES.flatMap(({ subject }) => parts[subject] ?? []).filter(
+    (part) => 'state' in part,
+  );
   const changed = withState.filter((part) => fields(part, step?.before) !== fields(part, step?.after));
   const log = { kinds: RAFT_KINDS, timers: RAFT_TIMERS, state: ofMember(logState) };
   const first = changed[0] ?? log;
@@ -130,11 +130,7 @@ function logState(member: MemberState): StateFields {
   };
 }
 
-/**
- * Returns the parts of the cluster on which a violation report can focus. Each is keyed by the title of a
- * group of properties in {@link HEADLINES}, such as `single leader`, or by a key of {@link WITHOUT_HEADLINE}.
- */
-function definitions({ node, others }: Violation, names: NodeNames): Readonly<Record<string, Definition>> {
+function definitions({ node, others }: Violation, names: NodeNames): Parts {
   const isInvolved = (name: string): boolean => others.length === 0 || name === node || others.includes(name);
   const elections: Definition = {
     kinds: ELECTION_KINDS,
@@ -147,21 +143,21 @@ function definitions({ node, others }: Violation, names: NodeNames): Readonly<Re
     timers: [...RAFT_TIMERS, 'joining', 'operating', 'eviction', 'preference', ...CLIENT_TIMERS],
   };
   return {
-    'single leader': elections,
-    'leader endpoint': elections,
-    'status convergence': {
+    'single-leader': elections,
+    'leader-endpoint': elections,
+    'status-convergence': {
       kinds: ['heartbeat', 'sync-request', 'sync-response', 'local-status', 'audit'],
       timers: ['beat', 'expiry', 'repair'],
       state: ofController((controller) => statusState(controller, names)),
       details: ofController((controller, time) => statusDetails(controller, names, time, isInvolved)),
     },
-    'leaderless warning': {
+    'leaderless-warning': {
       kinds: ['leaderless', 'leaderless-ended'],
       timers: ['leaderless'],
       state: ofController((controller, time) => leaderlessState(controller, names, time)),
       details: ofController(leaderlessDetails),
     },
-    'join validation': {
+    'join-validation': {
       kinds: [
         ...startingWith('join'),
         'join-audit',
@@ -180,7 +176,7 @@ function definitions({ node, others }: Violation, names: NodeNames): Readonly<Re
       kinds: [...startingWith('hello', 'lookup', 'register', 'founding', 'gossip', 'init'), 'gossip', 'lie'],
       timers: ['discovery', 'founding', 'gossip'],
     },
-    'membership changes': membership,
+    'membership-changes': membership,
     preference: membership,
   };
 }

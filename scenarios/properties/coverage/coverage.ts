@@ -1,13 +1,14 @@
-import type { Fault, PropertyInfo } from '../../../sim/index.ts';
+import type { Fault } from '../../../sim/index.ts';
 import { isMembershipNote } from '../../raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
+import type { DeclaredProperty } from '../declaration.ts';
 
 /**
  * The general situations that a campaign should reach. If one never occurs, the code that handles it is
  * untested.
  */
-export const COVERAGE: readonly PropertyInfo[] = [
+export const COVERAGE: readonly DeclaredProperty[] = [
   sometimes('leader-changed', 'Two consecutive terms have different leaders.', ['C4', 'S0.7']),
   sometimes('leader-fell', 'A leader goes down or steps down.', ['C3', 'C4']),
   sometimes('election-contested', 'Two nodes are candidates in the same term.', ['S0.7']),
@@ -203,6 +204,6 @@ class CoverageMonitor implements ClusterMonitor {
 }
 
 /** Defines a coverage property: a situation that a campaign should reach at least once. */
-export function sometimes(id: string, sentence: string, requirements: readonly string[]): PropertyInfo {
+export function sometimes(id: string, sentence: string, requirements: readonly string[]): DeclaredProperty {
   return { id, sentence, requirements, kind: 'sometimes' };
 }

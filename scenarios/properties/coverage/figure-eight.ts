@@ -1,7 +1,7 @@
 import { asImage, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterLog, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
-import { lastIndexOf, termOf, votersIn } from '../log-reading.ts';
+import { lastIndexOf, termOf, votersIn } from '../tracking/log-reading.ts';
 import { sometimes } from './coverage.ts';
 
 const FIGURE_EIGHT = sometimes(

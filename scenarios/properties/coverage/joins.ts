@@ -1,11 +1,10 @@
 import type { MembershipNote } from '../../../core/controller/index.ts';
-import type { PropertyInfo } from '../../../sim/index.ts';
 import { isMembershipPayload } from '../../raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
-import { STEPS } from '../join-validation/join-progress.ts';
-import type { JoinStep } from '../join-validation/join-progress.ts';
-import { areDisconnected } from '../connectivity.ts';
+import { STEPS } from '../guarantees/join-validation/join-progress.ts';
+import type { JoinStep } from '../guarantees/join-validation/join-progress.ts';
+import { areDisconnected } from '../tracking/connectivity.ts';
 import { sometimes } from './coverage.ts';
 
 type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
@@ -20,7 +19,7 @@ const STEP_DESCRIPTIONS: Readonly<Record<JoinStep, string>> = {
 };
 
 /** One coverage property for each step of a join, in order. */
-const INTERRUPTED: readonly PropertyInfo[] = STEPS.map((step) =>
+const INTERRUPTED = STEPS.map((step) =>
   sometimes(
     `join-interrupted-at-${step}`,
     `The leader or the joining node crashes, or they lose contact, while ${STEP_DESCRIPTIONS[step]}.`,

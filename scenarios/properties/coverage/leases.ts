@@ -2,8 +2,8 @@ import { leaseUntil } from '../../../core/raft/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
-import { majorityOf } from '../log-reading.ts';
-import { areDisconnected } from '../connectivity.ts';
+import { majorityOf } from '../tracking/log-reading.ts';
+import { areDisconnected } from '../tracking/connectivity.ts';
 import { sometimes } from './coverage.ts';
 
 const ISOLATED = sometimes(

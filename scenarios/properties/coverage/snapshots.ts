@@ -1,7 +1,7 @@
 import { asImage } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter } from '../cluster.ts';
-import { lastIndexOf, termOf } from '../log-reading.ts';
+import { lastIndexOf, termOf } from '../tracking/log-reading.ts';
 import { sometimes } from './coverage.ts';
 
 const IN_CONFLICT = sometimes(

@@ -2,7 +2,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { areDisconnected } from '../connectivity.ts';
+import { areDisconnected } from '../tracking/connectivity.ts';
 import { sometimes } from './coverage.ts';
 
 const INTERRUPTED = sometimes(

@@ -1,7 +1,7 @@
 import type { Disk, Fault, Input, Micros } from '../../../sim/index.ts';
 import { kindOf } from '../../raft-cluster/digest.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import { OperatorBootstraps, bootstrapStateOf, clusterOnDisk } from '../bootstrap-history.ts';
+import { OperatorBootstraps, bootstrapStateOf, clusterOnDisk } from '../tracking/bootstrap-history.ts';
 import type { ClusterMonitor, Payload, View } from '../cluster.ts';
 import { Scope } from './scope.ts';
 import { SharedRequests } from './shared-requests.ts';

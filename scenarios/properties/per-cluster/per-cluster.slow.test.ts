@@ -7,7 +7,7 @@ import type { GeneratedRun } from '../../generate/generated-run.ts';
 import { openScenario } from '../../generate/testing/open-scenario.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { contextOf, prepare } from '../../system/prepare.ts';
-import { runWithSabotage } from '../discovery/testing/sabotage.ts';
+import { runWithSabotage } from '../guarantees/discovery/testing/sabotage.ts';
 import { clusterFamilies } from '../index.ts';
 
 /** Returns a run in which ctrl4 bootstraps a cluster beside that of ctrl1 to ctrl3, and further faults follow. */

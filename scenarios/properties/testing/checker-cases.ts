@@ -3,8 +3,8 @@ import type { Micros } from '../../../sim/index.ts';
 import { patched } from '../../testing/patch.ts';
 import type { Patch } from '../../testing/patch.ts';
 import type { ClusterFamily, ClusterMonitor, Image, Reporter } from '../cluster.ts';
-import { Connectivity } from '../connectivity.ts';
-import { Checkers } from '../raft-safety/checkers.ts';
+import { Connectivity } from '../tracking/connectivity.ts';
+import { Checkers } from '../lemmas/raft-safety/checkers.ts';
 import { asLeader, context, follower, noop, preparedDisk, withEntries } from './builders.ts';
 import { FakeWorld } from './fake-world.ts';
 

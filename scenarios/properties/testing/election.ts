@@ -1,6 +1,6 @@
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterEntry, MemberState } from '../cluster.ts';
-import { hasEntry, lastIndexOf, termOf } from '../log-reading.ts';
+import { hasEntry, lastIndexOf, termOf } from '../tracking/log-reading.ts';
 import type { MonitorFixture } from './monitor-fixture.ts';
 import { withLeaderRole, inTerm, asLeader, noop, options, withImage } from './builders.ts';
 

@@ -1,0 +1,59 @@
+import { listOf } from '../../sim/format/yaml/list-schema.ts';
+import { text } from '../../sim/format/yaml/scalars.ts';
+import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
+import type { Schema } from '../../sim/format/yaml/schema.ts';
+import { SUBJECTS, TIERS } from '../properties/declaration.ts';
+
+/** The names that stand for several properties in a scenario's `exercise`. */
+export const GROUPS: readonly string[] = [...TIERS, ...SUBJECTS];
+
+/** The prefix of an item that takes a property or a group out of the list. */
+const NOT = 'not ';
+
+const itemText = text('the id of a property, or a group', `(${NOT})?[a-z][a-z0-9-]*`, 100);
+
+const item: Schema<string> = {
+  ...itemText,
+  read(node, location) {
+    const read = itemText.read(node, location);
+    if (read !== UNREADABLE && !GROUPS.includes(nameIn(read)))
+      location.addReference('property', nameIn(read), node);
+    return read;
+  },
+};
+
+/** The schema of a scenario's `exercise`. */
+export const exerciseSchema = listOf(item, 'ids of properties, or groups', { distinct: true });
+
+/** A property, with the groups that it is in. */
+interface GroupedProperty {
+  readonly id: string;
+  readonly groups: readonly (string | undefined)[];
+}
+
+/**
+ * Returns the ids of the properties that the items of `exercise` require. A group stands for its members among
+ * `checked`, unless a user's property has its name.
+ */
+export function requiredBy(items: readonly string[], checked: readonly GroupedProperty[]): readonly string[] {
+  const idsOf = (name: string): readonly string[] =>
+    GROUPS.includes(name) && !checked.some(({ id }) => id === name)
+      ? checked.filter(({ groups }) => groups.includes(name)).map(({ id }) => id)
+      : [name];
+  const excluded = new Set(items.filter(isExclusion).map(nameIn).flatMap(idsOf));
+  const included = new Set(items.filter((each) => !isExclusion(each)).flatMap(idsOf));
+  return [...included].filter((id) => !excluded.has(id));
+}
+
+/** Returns whether an item of `exercise` names a single property that is required. */
+export function isRequiredId(each: string): boolean {
+  return !isExclusion(each) && !GROUPS.includes(each);
+}
+
+function isExclusion(each: string): boolean {
+  return each.startsWith(NOT);
+}
+
+function nameIn(each: string): string {
+  return isExclusion(each) ? each.slice(NOT.length) : each;
+}

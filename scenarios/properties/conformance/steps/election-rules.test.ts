@@ -1,0 +1,194 @@
+import { asLeader, voters } from '../../testing/builders.ts';
+import { FOLLOWER, HOLDS, LEADER, NOW, SKIPPED, logOf, testRule, to } from './testing/rule-cases.ts';
+
+const VOTE = {
+  kind: 'vote',
+  term: 2,
+  to: 1,
+  incarnation: 2,
+  preVote: false,
+  transfer: false,
+  lastIndex: 4,
+  lastTerm: 2,
+};
+const GRANT = {
+  kind: 'vote-response',
+  term: 2,
+  to: 1,
+  incarnation: 2,
+  preVote: false,
+  granted: true,
+  removedAt: 0,
+};
+const CANDIDATE = { kind: 'candidate', granted: [0] };
+const NON_VOTER = { 'before.configuration.members.0.suffrage': 'nonvoter' };
+
+testRule('pre-vote-changes-nothing', 'a pre-vote', { message: VOTE, 'message.preVote': true }, [
+  [SKIPPED, { message: VOTE }],
+  [HOLDS, { message: VOTE, 'message.term': 1 }, { message: VOTE, 'before.heardAt': NOW }],
+  ['sets a timer', { set: 1 }],
+  ['changes its state', { 'after.leader': 1 }],
+]);
+
+testRule(
+  'votes-are-answered',
+  'a vote',
+  { message: VOTE, sent: [to(1, 'vote-response', { ...GRANT, to: 2 })] },
+  [
+    [
+      SKIPPED,
+      { 'message.to': 9 },
+      { 'before.heardAt': 800_001 },
+      { 'before.fixed.options.voteGuard': 'known-leader', 'before.leader': 2 },
+    ],
+    [
+      HOLDS,
+      { 'before.heardAt': 800_000 },
+      { 'before.durable.vote': 1 },
+      { 'message.lastTerm': 3, 'message.lastIndex': 3 },
+      { 'sent.0.message.granted': false, 'sent.0.message.removedAt': 1 },
+    ],
+    ['neither grants nor refuses', { sent: [] }, { 'message.preVote': true }, { 'message.incarnation': 9 }],
+    [
+      'has to refuse',
+      { 'message.term': 1 },
+      { 'message.lastTerm': 1 },
+      { 'message.lastIndex': 3 },
+      { 'before.durable.vote': 0 },
+      { 'message.preVote': true, 'sent.0.message.preVote': true },
+    ],
+    ['without a reason', { 'sent.0.message.granted': false }],
+    ['term 2 instead of 3', { 'message.term': 3 }],
+  ],
+);
+
+testRule(
+  'stands-when-leader-is-silent',
+  'a timeout',
+  { 'before.heardAt': 800_000, 'after.leader': -1, sent: [to(1, 'hello'), to(1, 'vote')] },
+  [
+    [SKIPPED, { before: LEADER }, { 'before.durable.removed': true }],
+    [HOLDS, { after: LEADER }, { ...NON_VOTER, sent: [] }],
+    ['only 199999 µs', { now: NOW - 1 }],
+    ['still names a leader', { 'after.leader': 0 }],
+    ['requests no pre-vote', { 'sent.length': 1 }],
+  ],
+);
+
+testRule('campaigns-only-as-voter', 'a candidacy', { 'after.role': CANDIDATE }, [
+  [SKIPPED, { 'before.role': CANDIDATE }, { before: LEADER, after: FOLLOWER }],
+  ['was removed', { 'before.durable.removed': true }],
+  ['not a voter', NON_VOTER, { 'before.durable.incarnation': 9 }],
+]);
+
+testRule(
+  'candidacy-starts-alone',
+  'a candidacy',
+  { 'after.role': CANDIDATE, sent: [1, 2].map((node) => to(node, 'vote', { ...VOTE, to: node + 1 })) },
+  [
+    [SKIPPED, { after: LEADER }, { 'before.role': CANDIDATE, sent: [] }],
+    [HOLDS, { 'before.role': CANDIDATE }],
+    ['other than its own', { 'after.role.granted': [0, 1] }, { 'after.role.granted': [1] }],
+    ['does not ask ctrl2', { sent: [] }],
+    ['asks ctrl3, a nonvoter', { 'before.configuration.members.2.suffrage': 'nonvoter' }],
+    [
+      'wrong kind',
+      { 'sent.1.message.preVote': true },
+      { 'sent.1.message.term': 3 },
+      { 'sent.1.message.to': 9 },
+      { 'after.role.kind': 'pre-candidate' },
+    ],
+    ['claims a transfer', { 'sent.0.message.transfer': true }],
+    ['does not mark', { cause: 'timeout-now' }],
+  ],
+);
+
+testRule(
+  'votes-count-once',
+  'the second of three votes',
+  {
+    message: GRANT,
+    'before.configuration.members': voters(5),
+    'before.role': CANDIDATE,
+    'after.role.granted': [0, 1],
+  },
+  [
+    [
+      SKIPPED,
+      { 'message.to': 9 },
+      { 'message.removedAt': 1 },
+      { 'message.granted': false, 'message.term': 3 },
+    ],
+    [
+      HOLDS,
+      { 'before.role.granted': [0, 2], after: LEADER },
+      { 'before.role.kind': 'pre-candidate', 'message.preVote': true, 'message.term': 3 },
+    ],
+    [
+      'that does not count',
+      { before: FOLLOWER },
+      { 'message.granted': false },
+      { 'message.preVote': true },
+      { 'message.term': 1 },
+      { 'message.incarnation': 9 },
+      { 'before.role.granted': [0, 1] },
+    ],
+    ['stays a candidate', { 'before.role.granted': [0, 2] }],
+    ['vote of ctrl2 once', { 'after.role.granted': [0, 1, 1] }],
+  ],
+);
+
+testRule(
+  'leadership-starts-afresh',
+  'a new leader',
+  {
+    after: asLeader(FOLLOWER, [0, 0, 0], { firstIndex: 5, electedAt: NOW }),
+    'after.durable.log': logOf(1, 2, 2, 2),
+    'after.role.progress.1.ackedRound': -1,
+    'after.role.progress.2.ackedRound': -1,
+    sent: [to(1, 'append'), to(2, 'append')],
+  },
+  [
+    [SKIPPED, { 'after.role': CANDIDATE }, { before: LEADER, 'after.durable.term': 3 }],
+    [HOLDS, { 'after.role.quorumSentAt': NOW, 'before.configuration.members': voters(1) }],
+    ['without an entry', { 'after.role.firstIndex': 4 }, { 'after.durable.term': 3 }],
+    ['quorum contact', { now: 1 }, { 'after.role.quorumSentAt': 0 }],
+    ['without a message to ctrl2', { sent: [] }, { 'after.role.progress': [] }],
+    [
+      'ctrl3 has not sent',
+      { 'after.role.progress.2.match': 1 },
+      { 'after.role.progress.2.ackedSentAt': 0 },
+      { 'after.role.progress.2.ackedRound': 0 },
+    ],
+  ],
+);
+
+testRule(
+  'transfers-when-caught-up',
+  'TimeoutNow',
+  {
+    before: LEADER,
+    'before.role.transfer': { target: 1, announced: false },
+    'after.role.progress.1.match': 4,
+    'after.role.leaseForfeited': true,
+    sent: [to(1, 'timeout-now')],
+  },
+  [
+    [SKIPPED, { after: LEADER }],
+    [
+      HOLDS,
+      { cause: 'transfer timer', 'before.role.transfer.announced': true },
+      { cause: 'transfer timer', 'after.durable.log.length': 4, sent: [] },
+    ],
+    ['appends an entry', { 'after.durable.log.length': 4 }],
+    ['keeps its lease', { 'after.role.leaseForfeited': false }],
+    ['sends no TimeoutNow', { sent: [] }],
+    ['again, or before', { 'before.role.transfer.announced': true }, { 'after.role.progress.1.match': 3 }],
+  ],
+);
+
+testRule('obeys-timeout-now', 'an election', { message: { term: 2, to: 1 }, 'after.durable.term': 3 }, [
+  [HOLDS, { 'before.role.kind': 'pre-candidate' }, { before: LEADER, after: LEADER }],
+  ['does not campaign', { after: FOLLOWER }],
+  ['has to ignore', { 'message.term': 1 }, { 'before.role': CANDIDATE }, NON_VOTER],
+]);

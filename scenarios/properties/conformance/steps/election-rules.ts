@@ -1,0 +1,247 @@
+import { entryOf, lastIndexOf, majorityOf, termOf, isVoterIn } from '../../tracking/log-reading.ts';
+import { hasNewRole, isAddressed, raftRule, sentTo } from './step.ts';
+import type { Rule, SentMessage, RaftStep } from './step.ts';
+import { isGuarded } from './term-rules.ts';
+
+/**
+ * The step rules about pre-votes, elections and leadership transfers (Raft paper, section 5.2; dissertation,
+ * sections 3.10 and 9.6).
+ */
+export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
+  raftRule({
+    id: 'pre-vote-changes-nothing',
+    tier: 'lemma',
+    subject: 'single-leader',
+    sentence:
+      'A request for a pre-vote changes no state and sets no timer; nor does a vote request of an earlier term, or one that the guard ignores.',
+    on: ['vote'],
+    when: (step) => step.message.preVote || step.message.term < step.before.durable.term || isGuarded(step),
+    check: ({ message, before, after, set }) =>
+      after === before && set === 0
+        ? null
+        : `${after === before ? 'sets a timer' : 'changes its state'} on ${message.preVote ? 'a request for a pre-vote' : 'a vote request that it has to ignore'}`,
+    expected: 'no change',
+  }),
+  raftRule({
+    id: 'votes-are-answered',
+    subject: 'single-leader',
+    sentence:
+      "Once its guard has passed, a member responds to every request for a vote or pre-vote, and grants it if and only if the term, its earlier vote and the candidate's log allow it.",
+    on: ['vote'],
+    when: (step) => isAddressed(step) && !isGuarded(step),
+    check(step) {
+      const { from, message, after } = step;
+      const what = `${step.name(from)} a ${message.preVote ? 'pre-vote' : 'vote'}`;
+      const response = sentTo(step, from, 'vote-response');
+      if (response?.preVote !== message.preVote || response.to !== message.incarnation)
+        return `neither grants nor refuses ${what}`;
+      if (response.removedAt > 0) return null;
+      if (response.granted !== mayGrant(step))
+        return response.granted ? `grants ${what} that it has to refuse` : `refuses ${what} without a reason`;
+      const term = response.granted ? message.term : after.durable.term;
+      return response.term === term ? null : `responds with term ${response.term} instead of ${term}`;
+    },
+    expected: 'the response that its term, vote and log require',
+  }),
+  raftRule({
+    id: 'stands-when-leader-is-silent',
+    subject: 'single-leader',
+    sentence:
+      'When its election timer fires, a member that has heard from a leader within a heartbeat timeout changes nothing; any other member forgets its leader and, if it is a voter, requests pre-votes.',
+    on: ['election timer'],
+    when: ({ before }) => before.role.kind !== 'leader' && !before.durable.removed,
+    check(step) {
+      const { node, now, before, after } = step;
+      const silence = now - before.heardAt;
+      if (silence < before.fixed.options.heartbeatTimeout)
+        return after === before ? null : `gives up on its leader after only ${silence} µs`;
+      if (after.role.kind === 'leader') return null;
+      if (after.leader >= 0) return `still names a leader after ${silence} µs of silence`;
+      const isVoter = isVoterIn(before.configuration, node, before.durable.incarnation);
+      return !isVoter || step.sent.some(isVoteRequest)
+        ? null
+        : `requests no pre-vote after ${silence} µs of silence`;
+    },
+    expected: 'an election after a heartbeat timeout without a leader, and not before',
+  }),
+  raftRule({
+    id: 'campaigns-only-as-voter',
+    tier: 'lemma',
+    subject: 'single-leader',
+    sentence:
+      'A node starts an election only if it is a voter in its own active configuration and does not know that it was removed.',
+    only: 'new role',
+    when: ({ after }) => after.role.kind !== 'follower',
+    check({ node, after: { role, configuration, durable } }) {
+      if (durable.removed) return `becomes a ${role.kind}, although it knows that it was removed`;
+      return isVoterIn(configuration, node, durable.incarnation)
+        ? null
+        : `becomes a ${role.kind}, although it is not a voter in its own configuration`;
+    },
+    expected: 'only voters start elections',
+  }),
+  raftRule({
+    id: 'candidacy-starts-alone',
+    subject: 'single-leader',
+    sentence:
+      'A candidacy or pre-candidacy starts with its own vote alone, sends requests to exactly the other voters, and claims a transfer only after TimeoutNow.',
+    on: ['election timer', 'vote-response', 'timeout-now'],
+    when: startsCandidacy,
+    check(step) {
+      const { node, cause, after } = step;
+      const { role, configuration, durable } = after;
+      if (role.kind !== 'candidate' && role.kind !== 'pre-candidate') return null;
+      if (role.granted.length !== 1 || role.granted[0] !== node)
+        return `starts as a ${role.kind} with votes other than its own`;
+      const preVote = role.kind === 'pre-candidate';
+      for (const { id, incarnation, suffrage } of configuration.members) {
+        const request = sentTo(step, id, 'vote');
+        if ((request !== undefined) !== (suffrage === 'voter' && id !== node))
+          return `${request === undefined ? 'does not ask' : 'asks'} ${step.name(id)}, a ${suffrage}, for its vote`;
+        if (request === undefined) continue;
+        const term = durable.term + (preVote ? 1 : 0);
+        if (request.preVote !== preVote || request.term !== term || request.to !== incarnation)
+          return `asks ${step.name(id)} for the wrong kind of vote, term or incarnation`;
+        if (request.transfer !== (cause === 'timeout-now'))
+          return request.transfer
+            ? 'claims a transfer without TimeoutNow'
+            : 'does not mark its vote request as a transfer after TimeoutNow';
+      }
+      return null;
+    },
+    expected: 'its own vote, and a request to every other voter',
+  }),
+  raftRule({
+    id: 'votes-count-once',
+    tier: 'lemma',
+    subject: 'single-leader',
+    sentence:
+      'A response counts if and only if a voter that is not counted yet grants the current vote or pre-vote request; the role changes exactly when the counted votes are a majority.',
+    on: ['vote-response'],
+    when: (step) =>
+      isAddressed(step) &&
+      step.message.removedAt === 0 &&
+      (step.message.granted || step.message.term <= step.before.durable.term),
+    check(step) {
+      const { from, message, before, after } = step;
+      const { role, configuration, durable } = before;
+      const preVote = role.kind === 'pre-candidate';
+      const counts =
+        (preVote || role.kind === 'candidate') &&
+        message.granted &&
+        message.preVote === preVote &&
+        message.term === durable.term + (preVote ? 1 : 0) &&
+        isVoterIn(configuration, from, message.incarnation) &&
+        !role.granted.includes(from);
+      if (!counts)
+        return after === before ? null : `acts on a response of ${step.name(from)} that does not count`;
+      const count = role.granted.length + 1;
+      const needed = majorityOf(configuration.members);
+      if (after.role.kind !== role.kind)
+        return count >= needed
+          ? null
+          : `becomes a ${after.role.kind} with ${count} of the ${needed} votes that it needs`;
+      if (count >= needed) return `stays a ${role.kind} with a majority`;
+      return after.role.granted.length === count
+        ? null
+        : `does not count the vote of ${step.name(from)} once`;
+    },
+    expected: 'one vote for each voter that grants this request',
+  }),
+  raftRule({
+    id: 'leadership-starts-afresh',
+    subject: 'single-leader',
+    sentence:
+      'A new leader appends an entry of its term, contacts every member at once, and assumes neither matching logs nor contact.',
+    only: 'new role',
+    when: ({ before, after }) => after.role.kind === 'leader' && before.role.kind !== 'leader',
+    check(step) {
+      const { node, now, before, after } = step;
+      const { role, durable } = after;
+      if (role.kind !== 'leader') return null;
+      const first = lastIndexOf(before.durable.log) + 1;
+      if (role.firstIndex !== first || entryOf(durable.log, first)?.term !== durable.term)
+        return 'becomes leader without an entry of its term';
+      const { members } = before.configuration;
+      if (role.electedAt !== now || (role.quorumSentAt >= 0 && majorityOf(members) > 1))
+        return 'becomes leader and assumes quorum contact that it has not had';
+      for (const { id } of members) {
+        if (id === node) continue;
+        const peer = role.progress[id];
+        if (peer === undefined || sentTo(step, id, 'append') === undefined)
+          return `becomes leader without a message to ${step.name(id)}`;
+        if (peer.match > 0 || peer.ackedSentAt >= 0 || peer.ackedRound >= 0)
+          return `becomes leader and assumes a response that ${step.name(id)} has not sent`;
+      }
+      return null;
+    },
+    expected: 'a first entry for every member, and no assumptions about their logs',
+  }),
+  raftRule({
+    id: 'transfers-when-caught-up',
+    subject: 'single-leader',
+    sentence:
+      'During a transfer a leader appends nothing, and sends TimeoutNow once, to the target, in the step in which it learns that the target has its whole log. Its lease ends in that step.',
+    only: 'transfer',
+    check(step) {
+      const { cause, before, after } = step;
+      if (after.role.kind !== 'leader' || after.role.transfer === null) return null;
+      const { target } = after.role.transfer;
+      // When a transfer times out, the next one may start in the same step.
+      const earlier =
+        before.role.kind === 'leader' && cause !== 'transfer timer' ? before.role.transfer : null;
+      const last = lastIndexOf(after.durable.log);
+      if (earlier !== null && last !== lastIndexOf(before.durable.log))
+        return 'appends an entry during a transfer';
+      const isDue = earlier?.announced !== true && (after.role.progress[target]?.match ?? 0) >= last;
+      if (isDue && !after.role.leaseForfeited) return 'keeps its lease when it sends TimeoutNow';
+      if (isDue === (sentTo(step, target, 'timeout-now') !== undefined)) return null;
+      return isDue
+        ? `sends no TimeoutNow to ${step.name(target)}, which has its whole log`
+        : `sends TimeoutNow to ${step.name(target)} again, or before it has the whole log`;
+    },
+    expected: 'an unchanged log, and one TimeoutNow when the target has it',
+  }),
+  raftRule({
+    id: 'obeys-timeout-now',
+    subject: 'single-leader',
+    sentence:
+      'A voter that is a follower or pre-candidate starts an election when it receives TimeoutNow, unless the message is of an earlier term. In all other cases, the message changes nothing.',
+    on: ['timeout-now'],
+    when: isAddressed,
+    check({ node, message, before, after }) {
+      const { role, configuration, durable } = before;
+      const obeys =
+        message.term >= durable.term &&
+        (role.kind === 'follower' || role.kind === 'pre-candidate') &&
+        isVoterIn(configuration, node, durable.incarnation);
+      if (obeys) return after.durable.term > message.term ? null : 'does not campaign after TimeoutNow';
+      return after === before ? null : `acts on a TimeoutNow of term ${message.term} that it has to ignore`;
+    },
+    expected: 'an election if and only if the leader of its term hands over to it',
+  }),
+];
+
+/** Returns whether a step starts a candidacy or a pre-candidacy, possibly replacing the previous one. */
+export function startsCandidacy(step: Pick<RaftStep, 'before' | 'after' | 'sent'>): boolean {
+  const { kind } = step.after.role;
+  if (kind !== 'candidate' && kind !== 'pre-candidate') return false;
+  return hasNewRole(step) || step.sent.some(isVoteRequest);
+}
+
+function isVoteRequest({ message }: SentMessage): boolean {
+  return message.kind === 'vote';
+}
+
+/**
+ * Returns whether the member's term, vote and log allow it to grant the request (Raft paper, figure 2 and
+ * section 5.4.1).
+ */
+function mayGrant({ from, message, before }: RaftStep<'vote'>): boolean {
+  const { term, vote, log } = before.durable;
+  const last = lastIndexOf(log);
+  const lastTerm = termOf(log, last);
+  if (message.lastTerm < lastTerm || (message.lastTerm === lastTerm && message.lastIndex < last))
+    return false;
+  return message.term > term || (!message.preVote && message.term === term && (vote < 0 || vote === from));
+}

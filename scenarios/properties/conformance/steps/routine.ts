@@ -1,0 +1,58 @@
+import type { Input } from '../../../../sim/index.ts';
+import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { MemberState } from '../../cluster.ts';
+import { lastIndexOf } from '../../tracking/log-reading.ts';
+import { BIT } from './step.ts';
+
+const HEARTBEATS = 0;
+const STATUS = 1;
+const WRITES = 2;
+const SNAPSHOTS = 3;
+const REQUESTS = 4;
+const PRE_VOTES = 5;
+
+/**
+ * The number of kinds of routine step, such as heartbeats and writes, that {@link routineOf} distinguishes.
+ */
+export const ROUTINES = 6;
+
+/**
+ * Classifies a step that changed neither role nor leader as one kind of routine step, such as a heartbeat or
+ * a write, and returns that kind's index. Nine in ten steps are routine, and differ only in clocks and
+ * indices. Returns -1 for any unusual step, such as a refusal, a different term, a duplicated or reordered
+ * message, or a membership change.
+ */
+export function routineOf(was: MemberState, is: MemberState, input: Input<ClusterTypes>): number {
+  const { role, durable } = was;
+  if (was.configuration !== is.configuration || durable.term !== is.durable.term) return -1;
+  const writes = durable.snapshot === is.durable.snapshot ? WRITES : SNAPSHOTS;
+  if (input.kind === 'timer') {
+    const timer = 1 << input.timer;
+    if (timer === BIT.heartbeat) return HEARTBEATS;
+    if (timer === BIT.election) return was.leader < 0 ? PRE_VOTES : HEARTBEATS;
+    return timer === BIT.beat ? STATUS : timer === BIT.apply ? WRITES : -1;
+  }
+  if (input.kind === 'request') {
+    const { kind } = input.body;
+    if ((kind !== 'command' && kind !== 'read') || (role.kind === 'leader' && role.transfer !== null))
+      return -1;
+    return writes === SNAPSHOTS ? SNAPSHOTS : REQUESTS;
+  }
+  const { from, message } = input;
+  if (message.kind === 'append') {
+    if (message.term !== durable.term || message.prevIndex !== lastIndexOf(durable.log)) return -1;
+    if (message.entries.length > 0 || message.commit > was.commit) return writes;
+    return message.commit === was.commit && durable === is.durable ? HEARTBEATS : -1;
+  }
+  if (message.kind === 'append-response') {
+    const peer = role.kind === 'leader' ? role.progress[from] : undefined;
+    if (peer === undefined || !message.success || message.term !== durable.term) return -1;
+    if (message.sentAt < peer.ackedSentAt || peer.mode !== 'replicate') return -1;
+    if (message.index > peer.match) return WRITES;
+    return peer.inflight.length === 0 ? HEARTBEATS : -1;
+  }
+  if (message.kind === 'heartbeat') return STATUS;
+  return (message.kind === 'vote' || message.kind === 'vote-response') && message.preVote && was === is
+    ? PRE_VOTES
+    : -1;
+}

@@ -1,0 +1,57 @@
+import { expect, it } from 'vitest';
+import { patched } from '../../../testing/patch.ts';
+import type { Patch } from '../../../testing/patch.ts';
+import { partial } from '../../testing/checker-cases.ts';
+import { recordCalls } from '../../testing/recorded-calls.ts';
+import { JoinChecks } from './join-checks.ts';
+import { JoinCompletion } from './join-completion.ts';
+import { JoinFixture, LEADER, NEWCOMER } from './testing/join-fixture.ts';
+
+const ADDED = {
+  'configuration.index': 2,
+  'configuration.members.3': { id: 3, incarnation: 9, suffrage: 'staging' },
+};
+
+it.each<[number, Patch, string[]]>([
+  [LEADER, { commit: 2 }, []],
+  [LEADER, { 'role.kind': 'follower' }, ['onRoleChange']],
+  [LEADER, ADDED, ['onMemberAdded']],
+  [LEADER, { ...ADDED, 'durable.term': 9 }, ['onRoleChange']],
+  [1, { ...ADDED, commit: 2 }, ['onCommit']],
+  [1, { 'configuration.index': 2, 'configuration.members.length': 2, commit: 2 }, ['onCommit']],
+])('passes a step of node %i that sets %j to exactly %j', (node, change, expected) => {
+  const b = new JoinFixture();
+  const calls: string[] = [];
+  recordCalls(calls, JoinChecks, 'onMemberAdded');
+  recordCalls(calls, JoinCompletion, 'onRoleChange', 'onCommit');
+  b.raft(node, patched(b.controller(node).raft, change));
+  expect(calls).toEqual(expected);
+});
+
+it.each<[string, (b: JoinFixture) => JoinFixture, object]>([
+  ['a success', (b) => b.completeJoin().pass(4_000).addMember('voter'), { joinMs: [3], joinToVoterMs: [7] }],
+  ['an early promotion', (b) => b.validate().addMember().addMember('voter'), { joinToVoterMs: [3] }],
+  ['a rejection', (b) => b.logEnd('ALREADY_INITIALIZED'), { joinRejectionMs: [3] }],
+  ['nothing after a failure', (b) => b.logEnd('UNREACHABLE').completeJoin().addMember('voter'), {}],
+])('measures %s from the first request', (_, act, measures) => {
+  const ask = partial({ kind: 'join-ask', question: { node: NEWCOMER } });
+  const b = new JoinFixture().pass(5_000).send(NEWCOMER, LEADER, ask).pass(3_000).send(NEWCOMER, LEADER, ask);
+  expect(Object.fromEntries(act(b).measured)).toEqual(measures);
+});
+
+it.each([
+  [{ kind: 'evicted', incarnation: 3 }, false],
+  [{ kind: 'join-given-up', ticket: 3 }, false],
+  [{ kind: 'evicted', incarnation: 4 }, true],
+])('reports the removal of incarnation 3 after the note %j: %s', (note, isReported) => {
+  const b = new JoinFixture().note(LEADER, partial({ ...note, node: 2 }));
+  b.setMembers(b.controller(LEADER).raft.configuration.members.slice(0, 2), false);
+  expect(b.violated).toEqual(isReported ? ['join-atomic'] : []);
+});
+
+it('allows each suffrage that an operator has requested', () => {
+  const b = new JoinFixture();
+  for (const suffrage of ['learner', 'voter'] as const)
+    b.request(LEADER, { kind: 'join', tag: 1, node: NEWCOMER, address: 'x', suffrage });
+  expect(b.validate().addMember('learner').violated).toEqual([]);
+});

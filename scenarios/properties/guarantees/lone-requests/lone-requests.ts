@@ -1,0 +1,274 @@
+import type { ControllerState, JoinRequest } from '../../../../core/controller/index.ts';
+import type { Micros } from '../../../../sim/index.ts';
+import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
+import { asController } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { entryWithin, isLivenessChecked, leadersAreSteady } from '../../bounds.ts';
+import type {
+  ClusterContext,
+  ClusterFamily,
+  ClusterMonitor,
+  MemberState,
+  Payload,
+  Reporter,
+  View,
+} from '../../cluster.ts';
+import { Connectivity } from '../../tracking/connectivity.ts';
+import { isActiveAs, lastIndexOf } from '../../tracking/log-reading.ts';
+import { formatCommand } from '../operating/confirmations.ts';
+import { outcomeOfJoin, outcomeOfOperation } from './expected-outcome.ts';
+import type { Outcome } from './expected-outcome.ts';
+import { declared } from '../../declaration.ts';
+
+const LONE_REQUESTS = declared({ tier: 'guarantee', subject: 'membership-changes' }, [
+  {
+    id: 'lone-request-succeeds',
+    sentence:
+      "While all members are connected and caught up, a join or an operator's request that overlaps with no other has the outcome that it would have on a single machine. An operator gets it within the time for ten entries.",
+    requirements: ['S0.3', 'S0.8', 'S2.7'],
+    kind: 'eventually',
+  },
+]);
+
+/**
+ * The time for a request with and without a change, in units of the time for one entry. The longest has three
+ * entries and five round trips: a join, or the removal of the leader, which first hands over.
+ */
+const ENTRIES_FOR = { change: 10, none: 4 };
+
+/** The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault. */
+const ENTRIES_WITHIN = {
+  timeout: ENTRIES_FOR.change,
+  stepTimeout: 1,
+  bindTimeout: 3,
+  reservationTime: ENTRIES_FOR.change,
+};
+
+/**
+ * Returns the family with the property that operators' requests succeed. The other properties allow a timeout or
+ * a refusal at any time, so a controller that carried out no request would satisfy them.
+ */
+export function loneRequests(
+  context: ClusterContext,
+  { join, operate }: ControllerLayerSettings,
+): ClusterFamily {
+  const entry = entryWithin(context);
+  const isChecked =
+    isLivenessChecked(context) &&
+    leadersAreSteady(context) &&
+    operate.leaderTimeout >= ENTRIES_FOR.change * entry;
+  const checksJoins = (['timeout', 'stepTimeout', 'bindTimeout', 'reservationTime'] as const).every(
+    (key) => join[key] >= ENTRIES_WITHIN[key] * entry,
+  );
+  return {
+    name: 'lone-requests',
+    properties: LONE_REQUESTS,
+    monitor: (view, report) => (isChecked ? new LoneRequestMonitor(context, checksJoins, view, report) : {}),
+  };
+}
+
+type Request = Extract<ClusterTypes['Request'], { readonly kind: 'join' | 'operate' }>;
+
+/** A request that has met a healthy cluster, and has been alone so far. */
+interface LoneRequest {
+  /** The id of an operator's request, or null if a blank node has requested its own join. */
+  readonly id: number | null;
+  readonly body: Request;
+  readonly recipient: number;
+  readonly expected: Outcome;
+  readonly leader: number;
+  readonly term: number;
+  /** The members, and the node that joins. All of them must be connected from the true time `since`. */
+  readonly nodes: readonly number[];
+  readonly since: Micros;
+  /** The true time by which the response is due. */
+  readonly deadline: Micros;
+}
+
+/** Follows at most one request at a time, and drops it as soon as anything else happens to the cluster. */
+class LoneRequestMonitor implements ClusterMonitor {
+  readonly stepsOf = ['raft'];
+  readonly deliversOf = ['join-ask', 'operate-ask'];
+  readonly parts: readonly ClusterMonitor[];
+  private readonly view: View;
+  private readonly report: Reporter;
+  private readonly connectivity: Connectivity;
+  private readonly checksJoins: boolean;
+  private readonly isOnlyCluster: boolean;
+  private readonly entryTime: Micros;
+  private readonly retryInterval: Micros;
+  private lone: LoneRequest | null = null;
+
+  constructor(context: ClusterContext, checksJoins: boolean, view: View, report: Reporter) {
+    this.view = view;
+    this.report = report;
+    this.checksJoins = checksJoins;
+    this.isOnlyCluster = context.hasInit !== true && context.controller?.bootstrapExpect === 0;
+    this.connectivity = Connectivity.of(context, view);
+    this.parts = [this.connectivity];
+    this.entryTime = entryWithin(context);
+    this.retryInterval = context.controller?.operate.retryInterval ?? 0;
+  }
+
+  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+    if (body.kind === 'init' || body.kind === 'api-outage') this.lone = null;
+    else if (body.kind === 'operate') this.lone = this.follow(node, id, body);
+    else if (body.kind === 'join' && !(this.lone?.id === null && isSameJoin(this.lone.body, body)))
+      this.lone = this.follow(node, id, body);
+  }
+
+  /** A blank node requests its own join, and the network may deliver an old request. */
+  onDeliver(from: number, to: number, payload: Payload, sentAt: Micros): void {
+    const { body, recipient, since = 0 } = this.lone ?? {};
+    if (payload.kind === 'operate-ask') {
+      // A client's earlier attempt has the same content, and may make the change first.
+      const isOwn = from === recipient && sentAt >= since;
+      if (!isOwn || body?.kind !== 'operate' || payload.wish !== body.wish) this.lone = null;
+    } else if (payload.kind === 'join-ask' && (body === undefined || !isSameJoin(body, payload.question))) {
+      const isOwn = payload.question.node === from && asController(this.view.state(from))?.cluster === 0;
+      this.lone = isOwn ? this.follow(to, null, { kind: 'join', tag: 0, ...payload.question }) : null;
+    }
+  }
+
+  /** No operator gets a response to a node's own join, but the leader logs its outcome. */
+  onNote(node: number, note: ClusterTypes['Note']): void {
+    const { lone } = this;
+    if (note.kind !== 'join-ended' || lone?.id !== null || node !== lone.leader) return;
+    const { outcome, found } = note;
+    this.check(
+      lone,
+      node,
+      outcome === 'joined' ? 'changed' : outcome === 'repeated' ? 'unchanged' : outcome,
+      found,
+    );
+  }
+
+  onStep(node: number, _before: unknown, after: ClusterTypes['State']): void {
+    const { lone } = this;
+    const raft = asController(after)?.raft;
+    if (lone === null || raft === undefined || !lone.nodes.includes(node)) return;
+    // Only a request about the leader may replace it, and only once.
+    const lastTerm = lone.term + (movesLeadership(lone) ? 1 : 0);
+    if (raft.durable.term > lastTerm || isOverloaded(raft)) this.lone = null;
+  }
+
+  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+    const { lone } = this;
+    if (lone?.id !== id || (body.kind !== 'joined' && body.kind !== 'operated')) return;
+    const { outcome } = body;
+    if (outcome.kind === 'refused') this.check(lone, node, outcome.refusal.code, outcome.refusal.found);
+    else if (outcome.kind === 'joined')
+      this.check(lone, node, outcome.repeated ? 'unchanged' : 'changed', '');
+    else this.check(lone, node, outcome.unchanged ? 'unchanged' : 'changed', '');
+  }
+
+  onWake(): void {
+    const { lone, view } = this;
+    if (lone !== null && view.now >= lone.deadline)
+      this.check(lone, lone.recipient, 'no response', `none within ${lone.deadline - lone.since} µs`);
+  }
+
+  /** Compares the outcome with the expected one. `reason` explains a refusal, and is empty otherwise. */
+  private check(lone: LoneRequest, node: number, seen: string, reason: string): void {
+    const { view } = this;
+    this.lone = null;
+    if (!this.areConnected(lone.nodes, lone.since)) return;
+    this.report.exercise('lone-request-succeeds');
+    // A retry can find its own change, and so can a node that has requested its own join meanwhile.
+    const mayBeDone = lone.body.kind === 'join' || movesLeadership(lone);
+    if (seen === lone.expected || (mayBeDone && seen === 'unchanged' && lone.expected === 'changed')) return;
+    const request =
+      lone.body.kind === 'join' ? `join ${view.name(lone.body.node)}` : formatCommand(lone.body.wish, view);
+    this.report.violate('lone-request-succeeds', {
+      node,
+      others: [lone.leader],
+      message: `The request to ${request} gets ${seen} from ${view.name(node)}, although it is the only one and all members are connected.`,
+      expected: lone.expected,
+      seen: reason === '' ? seen : `${seen}: ${reason}`,
+      since: lone.since,
+    });
+  }
+
+  /** Returns the request with its expected outcome, or null if the cluster is not healthy and idle. */
+  private follow(recipient: number, id: number | null, body: Request): LoneRequest | null {
+    const { view } = this;
+    const leader = asController(view.state(recipient))?.raft.leader ?? -1;
+    const state = leader < 0 ? undefined : asController(view.state(leader));
+    if (state === undefined || !this.isHealthy(state)) return null;
+    const { configuration, durable } = state.raft;
+    const members = configuration.members.map((member) => member.id);
+    const target = body.kind === 'join' && this.checksJoins ? asController(view.state(body.node)) : undefined;
+    const expected =
+      body.kind === 'operate'
+        ? outcomeOfOperation(body.wish, configuration, leader)
+        : target === undefined
+          ? null
+          : outcomeOfJoin(body, configuration, target, view.localClock(body.node), this.isOnlyCluster);
+    if (expected === null || !members.includes(recipient)) return null;
+    const nodes = body.kind === 'join' ? [...members, body.node] : members;
+    // The leader needs time to notice that the members are connected. A node that has just started can join.
+    if (!this.areConnected(members, view.now - 2 * this.entryTime)) return null;
+    const time =
+      ENTRIES_FOR[expected === 'changed' ? 'change' : 'none'] * this.entryTime + this.retryInterval;
+    // A node's own request may be a late duplicate, which the leader answers from its cache without logging it.
+    const deadline = id === null ? Infinity : view.now + time;
+    if (id !== null) this.report.wakeAt(deadline);
+    return { id, body, recipient, expected, leader, term: durable.term, nodes, since: view.now, deadline };
+  }
+
+  private isHealthy({ raft }: ControllerState): boolean {
+    const { role, configuration, commit, durable, fixed } = raft;
+    if (role.kind !== 'leader' || role.transfer !== null || role.firstIndex > commit || isOverloaded(raft))
+      return false;
+    return configuration.members.every((member) => {
+      const state = asController(this.view.state(member.id));
+      if (state === undefined || !isActiveAs(state.raft, member) || member.suffrage === 'staging')
+        return false;
+      const { operating, joining } = state.membership;
+      const isIdle =
+        operating.forwarding.pending.length + operating.serving.operations.length === 0 &&
+        joining.forwarding.pending.length + joining.leading.unbound.length === 0 &&
+        joining.leading.job === null;
+      const follows = state.raft.leader === raft.leader && state.raft.durable.term === durable.term;
+      const peer = role.progress[member.id];
+      const keepsUp =
+        peer === undefined || (peer.mode === 'replicate' && commit - peer.match <= fixed.options.maxInflight);
+      return isIdle && follows && keepsUp && state.raft.commit >= configuration.index;
+    });
+  }
+
+  private areConnected(nodes: readonly number[], since: Micros): boolean {
+    return nodes.every((a) => nodes.every((b) => this.connectivity.heldSince('steady', a, b, since)));
+  }
+}
+
+function isSameJoin(
+  request: Request,
+  { node, address, suffrage }: Omit<JoinRequest, 'kind' | 'tag'>,
+): boolean {
+  return (
+    request.kind === 'join' &&
+    request.node === node &&
+    request.address === address &&
+    request.suffrage === suffrage
+  );
+}
+
+/** Whether the request makes the leader hand over: a transfer, or the loss of its own vote. */
+function movesLeadership({ body, leader, expected }: LoneRequest): boolean {
+  if (body.kind === 'join' || expected !== 'changed') return false;
+  return body.wish.verb === 'transfer-leadership' || body.wish.node === leader;
+}
+
+/** Whether a leader may refuse or delay a change because of its clients' load: a limit or a window is full. */
+function isOverloaded({ role, durable, replica, fixed }: MemberState): boolean {
+  if (role.kind !== 'leader') return false;
+  const { maxPending, maxInflight } = fixed.options;
+  const backlog = lastIndexOf(durable.log) - replica.applied;
+  const clients = role.proposals.filter(({ kind }) => kind !== 'change').length;
+  return (
+    clients >= maxPending ||
+    backlog > maxInflight ||
+    role.progress.some((peer) => peer !== undefined && peer.inflight.length >= maxInflight)
+  );
+}

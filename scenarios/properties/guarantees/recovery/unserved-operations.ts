@@ -1,0 +1,183 @@
+import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
+import { memberNodes } from '../../../facts/members.ts';
+import { isKeptFromLeader } from '../../tracking/balancer-of.ts';
+import type { View, ClusterContext } from '../../cluster.ts';
+
+/** An operation that a client has been given. */
+interface ClientOperation {
+  readonly node: number;
+  readonly op: string;
+  readonly at: number;
+  /** Whether the operation is a read or write that started after the cluster should have recovered. */
+  readonly fresh: boolean;
+}
+
+/** An operation that started after the recovery and was not served. */
+interface FailedOperation {
+  readonly node: number;
+  readonly write: boolean;
+  readonly what: string;
+}
+
+/**
+ * The number of times that a client may have to try every member, plus one more attempt, before it must have
+ * been served. It allows for two operations.
+ */
+const ROUNDS = 2;
+
+/** The factor by which a slow clock can lengthen a client's timeouts. */
+const SLOW_CLOCK = 1.1;
+
+/** An upper bound on a client's backoff between two attempts, in microseconds. */
+const PAUSE = 250_000;
+
+/**
+ * Tracks the client operations that count against the recovery: those that never ended, and those that
+ * started after the recovery and failed.
+ *
+ * There are three exemptions. First, a network within its profile can lose every attempt of one operation. A
+ * client therefore counts as served once one write and one read have succeeded, and a timeout counts only if
+ * the operation tried every member twice without a random loss.
+ *
+ * Second, a client whose queue is full refuses an operation without contacting any member. The queue may be
+ * left over from the faults, because clients can retry for longer than the recovery lasts. Such a refusal
+ * counts only if, since the recovery, the client has been served nothing for as long as two operations may
+ * take.
+ *
+ * Third, a client that its load balancer keeps connected to a server marked down is exempt. The balancer's
+ * settings cause that, and the run's report says what to change.
+ */
+export class UnservedOperations {
+  private readonly view: View;
+  /**
+   * The true time from which the cluster should have recovered, so that new operations must succeed. The
+   * monitor in recovery.ts postpones it together with its own deadline.
+   */
+  due: number;
+  /** The time, in microseconds, after which an operation without an outcome counts as never ending. */
+  private readonly maxDuration: number;
+  /** Whether the seed has drawn the session limit, as a swarm or as a feature. */
+  private readonly isLimitDrawn: boolean;
+  /** Whether the clients' timeout is long enough to try every member plus one. */
+  private readonly triesAllMembers: boolean;
+  /** The time within which a working cluster serves a client that has pending operations. */
+  private readonly maxWait: number;
+  /** The longest duration of one attempt, including its backoff. */
+  private readonly attempt: number;
+  private readonly open = new Map<number, ClientOperation>();
+  /**
+   * By operation: the number of its client's messages that the network lost at random while it was pending.
+   */
+  private readonly losses = new Map<number, number>();
+  /** By client: the true time at which its last operation ended, and so the next one in its queue began. */
+  private readonly endedAt = new Map<number, number>();
+  private readonly failures: FailedOperation[] = [];
+  /** The clients for which a write has succeeded after the recovery. `read` holds the same for reads. */
+  private readonly wrote = new Set<number>();
+  private readonly read = new Set<number>();
+  /**
+   * By client: the true time since which it has had pending operations without being served. Idle clients
+   * have no entry.
+   */
+  private readonly waiting = new Map<number, number>();
+  /** The true time at which the last operation was started. */
+  lastStartedAt = 0;
+
+  constructor(context: ClusterContext, view: View, due: number) {
+    this.view = view;
+    this.due = due;
+    this.isLimitDrawn = context.drawnTimeouts === true || context.drawnSessionLimit === true;
+    // A client gives up after the first attempt that ends past its timeout, by a clock that may run slow.
+    this.maxDuration = SLOW_CLOCK * (context.clientTimeout ?? 0) + 4 * (context.clientAttemptTimeout ?? 0);
+    const round = (memberNodes(view).length + 1) * (context.clientAttemptTimeout ?? 0);
+    this.attempt = SLOW_CLOCK * (context.clientAttemptTimeout ?? 0) + PAUSE;
+    this.triesAllMembers = (context.clientTimeout ?? 0) >= round;
+    this.maxWait = ROUNDS * SLOW_CLOCK * round;
+  }
+
+  onRequest(node: number, id: number, op: string): void {
+    const at = this.view.now;
+    const fresh = at >= this.due && (op === 'put' || op === 'cas' || op === 'get');
+    this.lastStartedAt = at;
+    if (!this.waiting.has(node)) this.waiting.set(node, at);
+    this.open.set(id, { node, op, at, fresh });
+  }
+
+  /** Records that the network has lost a message to or from this node at random. */
+  onMessageLost(node: number): void {
+    for (const [id, operation] of this.open) {
+      if (operation.node === node) this.losses.set(id, (this.losses.get(id) ?? 0) + 1);
+    }
+  }
+
+  /**
+   * Records the outcome of an operation, and counts it as a failure unless it was served or an exemption
+   * applies.
+   */
+  onOutcome(node: number, id: number, outcome: ClientOutcome): void {
+    const operation = this.open.get(id);
+    if (operation === undefined) return;
+    this.open.delete(id);
+    const unlucky = this.wasUnlucky(id, operation);
+    this.losses.delete(id);
+    this.endedAt.set(node, this.view.now);
+    const reason = 'reason' in outcome ? outcome.reason : 'no value';
+    // If clients outnumber the session limit, they evict each other's sessions. Seeds draw such
+    // limits on purpose.
+    const isSessionError = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
+    const served = !('reason' in outcome) || (isSessionError && this.isLimitDrawn);
+    const waiting = this.waiting.get(node) ?? this.view.now;
+    if (!this.hasOpen(node)) this.waiting.delete(node);
+    else if (served) this.waiting.set(node, this.view.now);
+    if (!operation.fresh) return;
+    const write = operation.op !== 'get';
+    if (served) {
+      (write ? this.wrote : this.read).add(node);
+      return;
+    }
+    // A client with a short timeout may have tried only members that are down.
+    if (reason === 'TIMEOUT' && (unlucky || !this.triesAllMembers)) return;
+    if (isKeptFromLeader(this.view, node)) return;
+    if (reason === 'OVERLOADED' && this.view.now - Math.max(waiting, this.due) < this.maxWait) return;
+    const why = isSessionError ? `${reason}: more clients write than \`maxSessions\` allows` : reason;
+    const what = `a fresh ${operation.op} of ${this.view.name(node)} ended ${outcome.status} (${why})`;
+    this.failures.push({ node, write, what });
+  }
+
+  onStop(node: number): void {
+    for (const [id, operation] of this.open) {
+      if (operation.node !== node) continue;
+      this.open.delete(id);
+      this.losses.delete(id);
+    }
+    this.waiting.delete(node);
+  }
+
+  /**
+   * Returns whether lost messages can explain why the operation reached no member that served it. Call it
+   * before `losses` and `endedAt` are updated for this operation's outcome.
+   */
+  private wasUnlucky(id: number, { node, at }: ClientOperation): boolean {
+    const losses = this.losses.get(id) ?? 0;
+    if (losses === 0) return false;
+    const took = this.view.now - Math.max(at, this.endedAt.get(node) ?? 0);
+    return took / this.attempt - losses < ROUNDS * (memberNodes(this.view).length + 1);
+  }
+
+  private hasOpen(node: number): boolean {
+    for (const operation of this.open.values()) if (operation.node === node) return true;
+    return false;
+  }
+
+  /** Returns a description of each operation that counts against the recovery. */
+  outstanding(): readonly string[] {
+    const problems = this.failures
+      .filter(({ node, write }) => !(write ? this.wrote : this.read).has(node))
+      .map(({ what }) => what);
+    for (const { node, op, at } of this.open.values()) {
+      if (at + this.maxDuration <= this.view.now && !isKeptFromLeader(this.view, node))
+        problems.push(`${this.view.name(node)} never got a response to its ${op}`);
+    }
+    return problems;
+  }
+}

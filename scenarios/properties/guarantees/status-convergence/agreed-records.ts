@@ -1,0 +1,255 @@
+import { isOnline } from '../../../../core/controller/index.ts';
+import { asController, asMember } from '../../../raft-cluster/types.ts';
+import type { Reporter, View, ClusterContext } from '../../cluster.ts';
+import type { StatusTruth } from './truth.ts';
+import type { RaftOptions } from '../../../../core/raft/index.ts';
+import type { Micros } from '../../../../sim/index.ts';
+import { majorityOf } from '../../tracking/log-reading.ts';
+
+/**
+ * The smallest limit on entries per batch at which the deadline for replicated status records is checked.
+ * With smaller batches, a record can queue behind clients' entries.
+ */
+const MIN_BATCH_SIZE = 16;
+/**
+ * The longest delay between applied batches, in microseconds, at which the deadline for replicated status
+ * records is checked.
+ */
+const MAX_APPLY_DELAY = 5_000;
+
+/**
+ * Checks record-converges: on every member that can exchange messages with the leader, the agreed status
+ * record of each controller equals the leader's view. A record is a log entry, so it can be committed only
+ * after earlier lost entries, which Raft resends on its own schedule.
+ *
+ * A (`a`) is the observer, which holds the record, and B (`b`) is its subject. Deadlines are not stored:
+ * `deadlineOf` derives them from `truth` and the times below. A method that postpones one must therefore also
+ * schedule a wake-up for it.
+ */
+export class AgreedRecords {
+  private readonly view: View;
+  private readonly report: Reporter;
+  private readonly truth: StatusTruth;
+  private readonly options: ClusterContext['options'];
+  /**
+   * Whether the deadline for replicated status records is checked in this run. It requires large batches and
+   * a short apply delay, so that no record waits for clients' entries.
+   */
+  private readonly isBoundChecked: boolean;
+  /**
+   * The longest time, in microseconds, to replicate and commit one entry and inform the members: two round
+   * trips, a heartbeat interval and four saves.
+   */
+  private readonly round: number;
+  /**
+   * The time within which a replicated status record must be correct, in microseconds: the time allowed for a
+   * controller's list, plus the time to commit one entry.
+   */
+  private readonly bound: number;
+  /**
+   * By observer and subject: the start of the last period of constant true status whose deadline has been
+   * checked, or -1.
+   */
+  private readonly checkedPeriods: number[] = [];
+  /**
+   * By node: the true time since which it has been able to write, or Infinity during a leadership transfer.
+   */
+  private readonly writesSince: number[] = [];
+  /**
+   * By node: the true time by which the leader has resent the messages that were lost before it became
+   * reachable.
+   */
+  private readonly resentBy: number[] = [];
+  /**
+   * The true time by which the leader has resent lost messages to a majority. Newer entries cannot be
+   * committed before then.
+   */
+  private majorityResentBy = 0;
+  /**
+   * By node: the true time at which a leader last listed it as offline after a timeout that slow messages had
+   * lengthened.
+   */
+  private readonly timedOutAt: number[] = [];
+  /** Whether the property has been violated. Only the first violation is reported. */
+  private hasFailed = false;
+
+  /** Creates the checker. `bound` is the time within which lists must be correct. */
+  constructor(
+    context: ClusterContext,
+    view: View,
+    report: Reporter,
+    truth: StatusTruth,
+    isBoundChecked: boolean,
+    bound: number,
+  ) {
+    this.view = view;
+    this.report = report;
+    this.truth = truth;
+    this.options = context.options;
+    const { maxAppendEntries, applyDelay, heartbeatInterval } = context.options;
+    this.isBoundChecked =
+      isBoundChecked && maxAppendEntries >= MIN_BATCH_SIZE && applyDelay <= MAX_APPLY_DELAY;
+    const { network, disk } = context.profile;
+    this.round = 2 * 2 * network.latency[1] + heartbeatInterval + 4 * disk.latency[1];
+    this.bound = bound + this.round;
+    for (let i = 0; i < view.nodeCount * view.nodeCount; i += 1) this.checkedPeriods.push(-1);
+    for (let node = 0; node < view.nodeCount; node += 1) this.writesSince.push(0);
+  }
+
+  /**
+   * Schedules checks of the replicated records after some true online statuses have changed. `starts` are the
+   * times from which the new deadlines count, including the current time.
+   */
+  onTruthChange(starts: readonly number[]): void {
+    const { view } = this;
+    for (const start of starts) this.report.wakeAt(start + this.bound);
+    const leader = this.truth.leader.node;
+    const by =
+      leader < 0 ? 0 : majorityResendTimeOf(view, leader, this.options, (node) => this.follows(node));
+    if (by === this.majorityResentBy) return;
+    this.majorityResentBy = by;
+    this.report.wakeAt(Math.max(view.now, by + 2 * this.round));
+  }
+
+  /**
+   * Records when the leader will resend messages that were in flight to a member, and possibly lost, when
+   * their connection changed.
+   */
+  onLeaderLinkChange(a: number, leader: number): void {
+    const by = resendTimeOf(this.view, leader, a, this.options);
+    this.resentBy[a] = by;
+    if (by + this.round > this.view.now + this.bound) this.report.wakeAt(by + this.round);
+  }
+
+  /** Records that a leader has started or ended a leadership transfer. */
+  onTransfer(node: number, isTransferring: boolean): void {
+    this.writesSince[node] = isTransferring ? Infinity : this.view.now;
+    if (!isTransferring) this.report.wakeAt(this.view.now + this.bound);
+  }
+
+  /**
+   * Restarts the deadline for B's replicated status record when the leader A lists B as offline after a
+   * timeout that slow messages have lengthened. That timeout can use up the whole deadline, and the leader
+   * cannot propose the record earlier. Allowing only one more commit would be too little, because an entry
+   * that overtakes its predecessor is rejected and resent.
+   */
+  onLateTimeout(a: number, b: number): void {
+    if (a !== this.truth.leader.node) return;
+    this.timedOutAt[b] = this.view.now;
+    this.report.wakeAt(this.view.now + this.bound);
+  }
+
+  /**
+   * Checks the replicated status record of each pair of observer and subject whose deadline has just passed.
+   */
+  wake(): void {
+    if (!this.isBoundChecked) return;
+    const { nodeCount, now } = this.view;
+    for (let a = 0; a < nodeCount; a += 1) {
+      for (let b = 0; b < nodeCount; b += 1) {
+        const start = this.periodStartOf(a, b);
+        if (now < this.deadlineOf(a, start) || this.checkedPeriods[a * nodeCount + b] === start) continue;
+        this.checkedPeriods[a * nodeCount + b] = start;
+        this.check(a, b);
+      }
+    }
+  }
+
+  /** Checks the records of member A whose deadlines have passed, after A has applied a change. */
+  onRecordsApplied(a: number): void {
+    if (!this.isBoundChecked) return;
+    for (let b = 0; b < this.view.nodeCount; b += 1) {
+      if (this.view.now >= this.deadlineOf(a, this.periodStartOf(a, b))) this.check(a, b);
+    }
+  }
+
+  /**
+   * Returns the true time since which A has been connected to the same writable leader and that leader's true
+   * status of B has been constant. Returns Infinity if that is not the case now.
+   */
+  private periodStartOf(a: number, b: number): number {
+    const truth = this.truth.of(a, b);
+    const { leader } = this.truth;
+    const ofLeader = leader.node < 0 ? undefined : this.truth.of(leader.node, b);
+    if (truth?.online === undefined || truth.reference !== leader.node || ofLeader?.online === undefined) {
+      return Infinity;
+    }
+    const viewSince = Math.max(ofLeader.since, this.timedOutAt[b] ?? 0);
+    return Math.max(truth.since, viewSince, leader.since, this.writesSince[leader.node] ?? 0);
+  }
+
+  /**
+   * Returns the true time by which A's records must equal a view that has been constant since `start`.
+   * Entries that a majority lacks are committed first; one of them may be an outdated record, whose
+   * correction takes another round.
+   */
+  private deadlineOf(a: number, start: number): number {
+    const caughtUpAt = (this.resentBy[a] ?? 0) + this.round;
+    return Math.max(start + this.bound, caughtUpAt, this.majorityResentBy + 2 * this.round);
+  }
+
+  /** Returns whether the node can exchange messages with the leader in both directions. */
+  private follows(node: number): boolean {
+    const leader = this.truth.leader.node;
+    return this.truth.of(node, leader)?.reference === leader;
+  }
+
+  private check(a: number, b: number): void {
+    const leader = this.truth.leader.node;
+    const state = asController(this.view.state(a));
+    const leading = asController(this.view.state(leader));
+    if (state === undefined || leading === undefined) return;
+    this.report.exercise('record-converges');
+    const record = state.raft.replica.machine.status[b];
+    const expected = isOnline(leading.status, leader, b);
+    if ((record?.online === true) === expected || this.hasFailed) return;
+    this.hasFailed = true;
+    const { view } = this;
+    this.report.violate('record-converges', {
+      node: a,
+      others: [b, leader],
+      message: `The record of ${view.name(b)} on ${view.name(a)} differs from the view of the leader ${view.name(leader)}, although nothing has changed for ${this.bound} µs.`,
+      expected: formatStatus(expected),
+      seen: record === undefined ? 'no record' : formatStatus(record.online),
+      since: view.now - this.bound,
+    });
+  }
+}
+
+/** Formats a status as `online` or `offline`. */
+export function formatStatus(online: boolean): string {
+  return online ? 'online' : 'offline';
+}
+
+/**
+ * Returns the true time by which a leader resends the messages now in flight to a member, or 0 if there are
+ * none. A snapshot is resent at the first heartbeat after a heartbeat timeout, and entries at the response to
+ * a heartbeat sent two intervals later. If they were lost, no new entry reaches the member before then, even
+ * over a healthy link.
+ */
+function resendTimeOf(view: View, leader: number, member: number, options: RaftOptions): Micros {
+  const role = asMember(view.state(leader))?.role;
+  const peer = role?.kind === 'leader' ? role.progress[member] : undefined;
+  if (peer === undefined || (peer.mode !== 'snapshot' && peer.inflight.length === 0)) return 0;
+  const { heartbeatInterval, heartbeatTimeout } = options;
+  const resendDelay = peer.mode === 'snapshot' ? heartbeatTimeout : 2 * heartbeatInterval;
+  return view.trueTimeOf(leader, peer.sentAt + resendDelay + heartbeatInterval);
+}
+
+/**
+ * Returns the true time by which the leader resends the messages now in flight to a majority, among the
+ * voters for which `follows` is true.
+ */
+function majorityResendTimeOf(
+  view: View,
+  leader: number,
+  options: RaftOptions,
+  follows: (node: number) => boolean,
+): Micros {
+  const members = asMember(view.state(leader))?.configuration.members ?? [];
+  const times = members
+    .filter(({ id, suffrage }) => suffrage === 'voter' && (id === leader || follows(id)))
+    .map(({ id }) => resendTimeOf(view, leader, id, options))
+    .sort((a, b) => a - b);
+  return times[majorityOf(members) - 1] ?? 0;
+}

@@ -1,0 +1,54 @@
+import type { StatusHeartbeat, StatusRecord } from '../../../../../core/controller/index.ts';
+import { DEFAULTS } from '../../../../file/defaults.ts';
+import type { ClusterContext } from '../../../cluster.ts';
+import { ControllerFixture, documented } from '../../../testing/controllers.ts';
+import { statusConvergence } from '../status-convergence.ts';
+
+/** One millisecond, in microseconds. */
+export const MS = 1000;
+/** One second, in microseconds. */
+export const SECOND = 1000 * MS;
+
+/**
+ * Returns a fixture of started controllers that have had no contact. `ignored` lists the properties that the
+ * test may violate.
+ */
+export function startedControllers(
+  of: ClusterContext = documented,
+  ...ignored: readonly string[]
+): ControllerFixture {
+  const fixture = new ControllerFixture(statusConvergence(of, DEFAULTS.controller));
+  for (const property of ignored) fixture.ignoring(property);
+  return fixture.startControllers();
+}
+
+/** Returns a fixture of controllers that see each other and have no leader, for tests of their lists only. */
+export function connectedControllers(of: ClusterContext = documented): ControllerFixture {
+  return startedControllers(of, 'dynamic-threshold', 'active-sync').setAllOnline();
+}
+
+/** Returns the documented context with these changes to its network profile. */
+export function withNetwork(network: Partial<ClusterContext['profile']['network']>): ClusterContext {
+  const { profile } = documented;
+  return { ...documented, profile: { ...profile, network: { ...profile.network, ...network } } };
+}
+
+/** Returns the status records for these statuses, by node. Undefined stands for a missing record. */
+export const records = (...online: readonly (boolean | undefined)[]): (StatusRecord | undefined)[] =>
+  online.map((each, id) => (each === undefined ? undefined : { online: each, incarnation: id + 1 }));
+
+/** Returns a heartbeat message from one controller to another, with the given changes. */
+export function heartbeat(from: number, to: number, change: Partial<StatusHeartbeat>): StatusHeartbeat {
+  return {
+    kind: 'heartbeat',
+    incarnation: from + 1,
+    to: to + 1,
+    sentAt: 0,
+    echo: -1,
+    latest: -1,
+    held: -1,
+    preferred: false,
+    view: null,
+    ...change,
+  };
+}

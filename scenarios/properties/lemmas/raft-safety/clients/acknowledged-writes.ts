@@ -1,0 +1,108 @@
+// Properties: acknowledged-is-durable.
+import type { Replicated } from '../../../../../core/controller/index.ts';
+import type { RaftRequest } from '../../../../../core/raft/index.ts';
+import { asImage } from '../../../../raft-cluster/types.ts';
+import type { Configuration, Image, Member } from '../../../cluster.ts';
+import { hasEntry, lastIndexOf, majorityOf } from '../../../tracking/log-reading.ts';
+import type { CommittedLog } from '../commitment/committed-log.ts';
+import { latestUpTo } from '../commitment/configurations.ts';
+import type { SafetyContext } from '../safety-context.ts';
+
+/** The hint that tells an operator how to keep lost disks from losing data. */
+const HINT =
+  'Keep the data of each node on storage that survives a restart. After a disk is lost, remove the member and let it join again before the next disk is lost.';
+
+/**
+ * Checks that a quorum can still serve the acknowledged writes. Links are repaired and nodes are restarted at
+ * the end of a run, so only lost disks, or members that wrongly believe that they were removed, can prevent
+ * it. The cause does not matter: a fault plan that destroys too many disks also violates the property.
+ */
+export class AcknowledgedWrites {
+  private readonly safety: SafetyContext;
+  private readonly committed: CommittedLog;
+  /** By session: the highest acknowledged sequence number, so that a retry is not counted twice. */
+  private readonly sessions = new Map<number, number>();
+  private count = 0;
+  /** The highest index of an acknowledged write. */
+  private last = 0;
+  private lastTerm = 0;
+
+  constructor(safety: SafetyContext, committed: CommittedLog) {
+    this.safety = safety;
+    this.committed = committed;
+  }
+
+  /** Records an acknowledged command, which is committed at `index`. */
+  record(command: RaftRequest<Replicated> & { readonly kind: 'command' }, index: number): void {
+    if (index > this.last) {
+      this.last = index;
+      this.lastTerm = this.committed.at(index)?.term ?? 0;
+    }
+    if (command.sequence <= (this.sessions.get(command.session) ?? 0)) return;
+    this.sessions.set(command.session, command.sequence);
+    this.count += 1;
+  }
+
+  /**
+   * Checks that a quorum still has its disks. It is called at the end of the run, and when a blank node gets
+   * its first snapshot, which after the loss of all disks may belong to a new cluster.
+   */
+  check(): void {
+    const { safety, committed, count } = this;
+    const { configuration } = committed;
+    if (count === 0 || configuration === undefined) return;
+    const images = safety.isMember.map((member, node) =>
+      member ? asImage(safety.view.durable(node)) : undefined,
+    );
+    if (canServe(configuration, images)) return;
+    // A member may already have a newer configuration, for which a majority remains.
+    for (const image of images) {
+      if (image === undefined || image.removed) continue;
+      const latest = latestUpTo(image, lastIndexOf(image.log));
+      if (latest.index > configuration.index && canServe(latest, images)) return;
+    }
+    this.reportLoss(configuration, images);
+  }
+
+  private reportLoss(configuration: Configuration, images: readonly (Image | undefined)[]): void {
+    const voters = configuration.members.filter(({ suffrage }) => suffrage === 'voter');
+    const remaining = voters.filter((member) => hasOwnDisk(member, images));
+    const withoutDisk = voters.filter((member) => images[member.id]?.incarnation !== member.incarnation);
+    if (this.safety.mayBeWiped && withoutDisk.length > 0) return;
+    const copies = remaining.filter(({ id }) => {
+      const image = images[id];
+      return image !== undefined && hasEntry(image, this.last, this.lastTerm);
+    });
+    const writes = `${this.count} acknowledged ${this.count === 1 ? 'write' : 'writes'}`;
+    const outcome =
+      copies.length === 0
+        ? `${writes} ${this.count === 1 ? 'is' : 'are'} lost`
+        : `${writes} can no longer be served, because ${this.names(remaining)} ${remaining.length === 1 ? 'is' : 'are'} not a majority`;
+    const cause =
+      withoutDisk.length === 0
+        ? 'too many members believe that they were removed.'
+        : `the ${withoutDisk.length === 1 ? 'disk' : 'disks'} of ${this.names(withoutDisk)} ${withoutDisk.length === 1 ? 'was' : 'were'} lost. ${HINT}`;
+    this.safety.violate(
+      'acknowledged-is-durable',
+      withoutDisk[0]?.id ?? voters[0]?.id ?? 0,
+      `${outcome}: ${cause}`,
+      `at least ${majorityOf(configuration.members)} of the voters ${this.names(voters)} with their data`,
+      remaining.length === 0 ? 'none' : this.names(remaining),
+    );
+  }
+
+  private names(members: readonly Member[]): string {
+    return this.safety.names(members.map(({ id }) => id));
+  }
+}
+
+/** Returns whether a majority of the voters still has the disks with which they became members. */
+function canServe({ members }: Configuration, images: readonly (Image | undefined)[]): boolean {
+  const remaining = members.filter((member) => member.suffrage === 'voter' && hasOwnDisk(member, images));
+  return remaining.length >= majorityOf(members);
+}
+
+function hasOwnDisk(member: Member, images: readonly (Image | undefined)[]): boolean {
+  const image = images[member.id];
+  return image?.incarnation === member.incarnation && !image.removed;
+}

@@ -1,0 +1,39 @@
+import type { BalancerState } from '../../balancer/balancer-state.ts';
+import { heldClients } from '../../balancer/connections.ts';
+import { BALANCER } from '../../raft-cluster/system.ts';
+import { asBalancer, asMember } from '../../raft-cluster/types.ts';
+import type { View } from '../cluster.ts';
+
+/**
+ * Returns the load balancer's node, or -1 if there is none. Its index follows those of members and clients,
+ * and precedes those of services.
+ */
+export function balancerNode(view: View): number {
+  for (let node = view.nodeCount - 1; node >= 0 && !view.isMember(node); node -= 1)
+    if (view.name(node) === BALANCER) return node;
+  return -1;
+}
+
+/** Returns the load balancer's state, or undefined if there is no load balancer. */
+export function balancerOf(view: View): BalancerState | undefined {
+  for (let node = view.nodeCount - 1; node >= 0 && !view.isMember(node); node -= 1) {
+    const balancer = asBalancer(view.state(node));
+    if (balancer !== undefined) return balancer;
+  }
+  return undefined;
+}
+
+/**
+ * Returns whether the load balancer's settings keep a client from reaching the leader. That happens if the
+ * client stays connected to a server that is down, or if TCP-only health checks, which every member passes,
+ * leave it connected to a follower.
+ */
+export function isKeptFromLeader(view: View, client: number): boolean {
+  const balancer = balancerOf(view);
+  if (balancer === undefined) return false;
+  if (heldClients(balancer).some((held) => held.client === client)) return true;
+  const { servers, settings } = balancer.fixed;
+  if (settings.check !== 'tcp') return false;
+  const server = servers[balancer.connections.find((each) => each.client === client)?.server ?? -1];
+  return server !== undefined && asMember(view.state(server))?.role.kind !== 'leader';
+}

@@ -1,0 +1,197 @@
+import type { Fault } from '../../../sim/index.ts';
+import type { ClusterContext, ClusterMonitor, View } from '../cluster.ts';
+import { SLOW_SAVE, WORKING_LOSS } from '../bounds.ts';
+
+/**
+ * A level of connection quality between two nodes that a property can require: working, or entirely
+ * undisturbed.
+ */
+type Standard =
+  /**
+   * The connection works: both nodes run, and messages arrive in both directions. Liveness properties require
+   * this level.
+   */
+  | 'works'
+  /**
+   * The connection is undisturbed: it works, no message is lost, and no disk is slow. Properties that forbid
+   * any disruption require this level.
+   */
+  | 'steady';
+
+const instances = new WeakMap<View, Connectivity>();
+
+/**
+ * Tracks which nodes run and which links work, and since when. It is recomputed only when a link, a clock or
+ * a node changes, which is rare.
+ */
+export class Connectivity implements ClusterMonitor {
+  private readonly view: View;
+  private readonly driftPpm: number;
+  private readonly maxLatency: number;
+  private readonly count: number;
+  private readonly slowDisks: number[] = [];
+  /**
+   * By node: the start of the save that was in progress when its disk stopped being slow. That save can still
+   * take a long time.
+   */
+  private readonly stuckSince: number[] = [];
+  /**
+   * For each ordered pair of nodes and each level of connection quality: the true time since which the pair
+   * has had that level, or -1 while it does not. The time is in the future while earlier, delayed messages
+   * still hold up a link that preserves order.
+   */
+  private readonly since: Record<Standard, number>[] = [];
+
+  private constructor(context: ClusterContext, view: View) {
+    this.view = view;
+    this.driftPpm = context.options.clockDriftPpm;
+    this.maxLatency = context.profile.network.latency[1];
+    this.count = view.nodeCount;
+    for (let i = 0; i < this.count; i += 1) this.slowDisks.push(0);
+    for (let i = 0; i < this.count * this.count; i += 1) {
+      this.since.push({ works: -1, steady: -1 });
+    }
+  }
+
+  /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
+  static of(context: ClusterContext, view: View): Connectivity {
+    const known = instances.get(view) ?? new Connectivity(context, view);
+    instances.set(view, known);
+    return known;
+  }
+
+  onFault(fault: Fault, ended: boolean): void {
+    if (fault.kind !== 'diskSlow') return;
+    const node = this.nodeNamed(fault.node);
+    if (node < 0) return;
+    this.slowDisks[node] = (this.slowDisks[node] ?? 0) + (ended ? -1 : 1);
+    if (ended) this.stuckSince[node] = this.view.savingSince(node);
+  }
+
+  /** Updates every pair after a change of links, clocks, pauses or disks. */
+  onConditions(): void {
+    const { view, count } = this;
+    for (let a = 0; a < count; a += 1) {
+      if (!view.isMember(a)) continue;
+      const runs = this.runs(a);
+      this.set(a, a, runs, runs && !this.hasSlowDisk(a));
+      for (let b = 0; b < a; b += 1) {
+        if (!view.isMember(b)) continue;
+        const works = runs && this.runs(b) && this.linkWorks(a, b) && this.linkWorks(b, a);
+        const steady =
+          works &&
+          view.link(a, b).loss === 0 &&
+          view.link(b, a).loss === 0 &&
+          !this.hasSlowDisk(a) &&
+          !this.hasSlowDisk(b);
+        this.set(a, b, works, steady);
+        this.set(b, a, works, steady);
+      }
+    }
+  }
+
+  /**
+   * The true time from which all currently connected pairs count as working. It is in the future while
+   * delayed messages hold up a link.
+   */
+  get clearFrom(): number {
+    let latest = 0;
+    for (const { works } of this.since) if (works > latest) latest = works;
+    return latest;
+  }
+
+  /** Returns whether a fault currently slows the node's disk. */
+  hasSlowDisk(node: number): boolean {
+    return (this.slowDisks[node] ?? 0) > 0;
+  }
+
+  /** Returns whether the node's clock is within the drift bound. */
+  hasAccurateClock(node: number): boolean {
+    const ppm = this.view.driftPpm(node);
+    return ppm <= this.driftPpm && ppm >= -this.driftPpm;
+  }
+
+  /**
+   * Returns whether a node is up, is not paused, and has a disk that keeps up. A node that waits for its disk
+   * processes no input.
+   */
+  keepsUp(node: number): boolean {
+    const { view } = this;
+    if (!view.isUp(node) || view.isPaused(node) || this.hasSlowDisk(node)) return false;
+    const saving = view.savingSince(node);
+    return saving < 0 || (saving !== this.stuckSince[node] && view.now - saving <= SLOW_SAVE);
+  }
+
+  /** Returns whether a node {@link keepsUp} and has a clock within the drift bound. */
+  runs(node: number): boolean {
+    return this.keepsUp(node) && this.hasAccurateClock(node);
+  }
+
+  /**
+   * Returns whether two nodes have had the given level of connection quality without interruption since the
+   * true time `from`. If both are the same node, only that node's own condition counts.
+   */
+  heldSince(standard: Standard, a: number, b: number, from: number): boolean {
+    const since = this.since[a * this.count + b]?.[standard] ?? -1;
+    return since >= 0 && since <= from;
+  }
+
+  /**
+   * Returns whether these nodes have all been running and connected to each other without interruption since
+   * the true time `from`.
+   */
+  allWork(nodes: readonly number[], from: number): boolean {
+    return nodes.every((a) => nodes.every((b) => b > a || this.heldSince('works', a, b, from)));
+  }
+
+  /**
+   * Returns whether a node has processed every timer that was due at the true time `from`: it has been steady
+   * since then, and is not saving. During a save, a timer can wait behind other inputs.
+   */
+  isUpToDate(node: number, from: number): boolean {
+    return this.view.savingSince(node) < 0 && this.heldSince('steady', node, node, from);
+  }
+
+  /**
+   * Returns whether the link from one node to another works: it is not cut or clogged, loses at most 5 %, and
+   * is no slower than the profile.
+   */
+  linkWorks(from: number, to: number): boolean {
+    const link = this.view.link(from, to);
+    return !link.cut && !link.clogged && link.loss <= WORKING_LOSS && link.latency[1] <= this.maxLatency;
+  }
+
+  /**
+   * Returns the true time from which messages between two nodes take no longer than the profile allows. On
+   * ordered links, earlier delayed messages can put it in the future.
+   */
+  inTimeFrom(a: number, b: number): number {
+    const { view } = this;
+    if (a === b) return view.now;
+    const heldUp = Math.max(view.heldUpUntil(a, b), view.heldUpUntil(b, a));
+    return Math.max(view.now, heldUp - this.maxLatency);
+  }
+
+  private set(a: number, b: number, works: boolean, steady: boolean): void {
+    const since = this.since[a * this.count + b];
+    if (since === undefined) return;
+    if (!works) since.works = -1;
+    else if (since.works < 0) since.works = this.inTimeFrom(a, b);
+    if (!steady) since.steady = -1;
+    else if (since.steady < 0) since.steady = this.inTimeFrom(a, b);
+  }
+
+  /** Returns the index of the node with this name, or -1 if there is none. */
+  nodeNamed(name: string): number {
+    for (let node = 0; node < this.count; node += 1) if (this.view.name(node) === name) return node;
+    return -1;
+  }
+}
+
+/**
+ * Returns whether two nodes cannot exchange messages, because one of them is down or a link between them is
+ * cut.
+ */
+export function areDisconnected(view: View, a: number, b: number): boolean {
+  return !view.isUp(a) || !view.isUp(b) || view.link(a, b).cut || view.link(b, a).cut;
+}
