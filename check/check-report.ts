@@ -3,6 +3,8 @@ import type { Subject } from '../experiments/probes/probe.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
 import type { Cause } from './causes/causes.ts';
 import type { CheckShard } from './shard.ts';
+import { resultOf, verdictOf } from '../reports/verdict/verdict.ts';
+import type { Claim, Outcome, Verdict } from '../reports/verdict/verdict.ts';
 
 /** A route that may change data, and was not checked. */
 export interface UncheckedRoute {
@@ -78,7 +80,7 @@ export interface CheckReport {
   readonly ignored: readonly string[];
   /** The tables that make findings minor, because they behave like logs. */
   readonly logTables: readonly string[];
-  /** Whether the accept file makes an incomplete check fail. */
+  /** Whether the accept file or `--require-complete` makes an incomplete check fail. */
   readonly requiresComplete: boolean;
   /** For a check in place: what has happened to the user's own data, or may have. */
   readonly warnings?: readonly string[];
@@ -111,27 +113,38 @@ export function gapsOf({ unchecked, partlyChecked, changes }: CheckReport): read
   return [...unchecked, ...partlyChecked].filter(({ route }) => changes?.routes.includes(route) ?? true);
 }
 
-/** Whether every route that changes data was checked, every planned combination has run, and every finding is proven. */
-export function isComplete(report: CheckReport): boolean {
-  const { unproven, isInterrupted, cutShort } = report;
-  return (
-    !isInterrupted &&
-    report.mayHaveChangedOriginal !== true &&
-    cutShort === undefined &&
-    gapsOf(report).length + unproven.length === 0
-  );
-}
-
-/** The verdict of a check. One that is not complete has passed, unless the accept file requires more. */
-export function verdictOf(
-  report: CheckReport,
-): 'violated' | 'interrupted' | 'vacuous' | 'incomplete' | 'passed' {
-  const { findings, isInterrupted, checkedRoutes, probes, shard, requiresComplete } = report;
-  if (findings.length > 0) return 'violated';
-  if (isInterrupted) return 'interrupted';
+/**
+ * The verdict of a check. It is complete if every route that changes data was checked, every planned combination has
+ * run, and every finding is proven.
+ */
+export function checkVerdict(report: CheckReport): Verdict {
+  const { findings, unproven, checkedRoutes, probes, shard, cutShort } = report;
+  const claims = (kind: 'held' | 'violated' | 'undecided', ids: readonly string[]): Claim[] =>
+    ids.map((id) => ({ id, held: 0, violated: 0, undecided: 0, isRequired: false, [kind]: 1 }));
   const isEmptyShard = probes.done + probes.skipped + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
   // A small change may well have no route that can be checked.
   const isFocused = report.changes?.unattributed.length === 0;
-  if (checkedRoutes.length === 0 && !isEmptyShard && !isFocused) return 'vacuous';
-  return requiresComplete && !isComplete(report) ? 'incomplete' : 'passed';
+  return verdictOf({
+    claims: [
+      ...claims('held', checkedRoutes),
+      ...claims(
+        'violated',
+        findings.map(({ id }) => id),
+      ),
+      ...claims('undecided', [
+        ...gapsOf(report).map(({ route }) => route),
+        ...unproven,
+        ...(cutShort === undefined ? [] : ['the remaining experiments']),
+        ...(report.mayHaveChangedOriginal === true ? ['the original databases'] : []),
+      ]),
+    ],
+    untested: checkedRoutes.length === 0 && !isEmptyShard && !isFocused ? ['no route was checked'] : [],
+    isCutShort: report.isInterrupted,
+    isSample: false,
+  });
+}
+
+/** The verdict of a check as scripts get it. */
+export function checkResult(report: CheckReport): Outcome {
+  return resultOf(checkVerdict(report), report.requiresComplete);
 }

@@ -1,4 +1,5 @@
-import type { ErrorKind } from '../reports/index.ts';
+import { resultOf } from '../reports/verdict/verdict.ts';
+import type { ErrorKind, Verdict } from '../reports/index.ts';
 
 /** The exit codes of the command. */
 export const EXIT = {
@@ -14,6 +15,8 @@ export const EXIT = {
    * history: it has no completed operation, or the check was undecided.
    */
   vacuous: 4,
+  /** A check is undecided, and completeness is required. */
+  incomplete: 4,
   /** A bug in Lockstep itself. */
   internal: 5,
   interrupted: 130,
@@ -21,6 +24,11 @@ export const EXIT = {
 
 /** One of the numbers in {@link EXIT}. */
 export type ExitCode = (typeof EXIT)[keyof typeof EXIT];
+
+/** The exit code of a verdict. */
+export function exitCodeOfVerdict(verdict: Verdict, requiresComplete: boolean): ExitCode {
+  return EXIT[resultOf(verdict, requiresComplete)];
+}
 
 /** The exit code of an error. */
 export function exitCodeOf(kind: ErrorKind): ExitCode {

@@ -155,7 +155,7 @@ describe('a gate', () => {
   it('does not pass if a required property was never exercised', () => {
     const message = failure({ ...sound, exercise: ['one-holder', 'no-such'] });
     expect(message).toBe(
-      'Nothing was violated in 5 runs, but these properties were never exercised: no-such',
+      'Nothing was violated in 5 runs, but these properties were never exercised:\n  no-such',
     );
   });
 

@@ -24,6 +24,8 @@ export interface Gate<D, T extends ProcessTypes> {
   readonly examples?: readonly D[];
   /** Ids of the properties that must be exercised; otherwise the gate fails. */
   readonly exercise?: readonly string[];
+  /** Whether the gate fails if a check is undecided. Default: false, and it only logs that. */
+  readonly requireComplete?: boolean;
   /** Formatters for messages and notes. Default: reports show the raw data. */
   readonly vocabulary?: Vocabulary;
 }

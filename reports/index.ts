@@ -24,6 +24,7 @@ export type { CampaignFailure } from './campaign/failure-list.ts';
 export type { CampaignProperty } from './campaign/campaign-coverage.ts';
 export type { CampaignSettings, CampaignState, TalliedRun } from './campaign/campaign-tally.ts';
 export { CampaignTally } from './campaign/campaign-tally.ts';
+export { PropertyTallies } from './campaign/property-tallies.ts';
 export { adjustedNotes } from './text/adjusted-settings.ts';
 export { seedsToConfirm } from './campaign/confirming-seeds.ts';
 export type { Coverage } from './campaign/campaign-coverage.ts';
@@ -129,7 +130,15 @@ export { lcovOf } from './coverage/lcov.ts';
 export { compareRows } from './comparison/compare-rows.ts';
 export type { Comparison } from './comparison/comparison.ts';
 export { RowTally } from './comparison/row-tally.ts';
-export { comparisonDocument } from './json/comparison-document.ts';
+export { comparedResult, comparisonDocument } from './json/comparison-document.ts';
 export { comparisonPage } from './page/comparison/comparison-page.ts';
 export { comparisonSummary, comparisonVerdictLine } from './terminal/comparison-summary.ts';
 export { roundStep } from './campaign/histogram.ts';
+
+// Verdicts.
+export { resultOf, verdictOf } from './verdict/verdict.ts';
+export type { Claim, Outcome as VerdictOutcome, Verdict } from './verdict/verdict.ts';
+export { runVerdict } from './verdict/run-verdict.ts';
+export { campaignEvidence, campaignVerdict } from './verdict/campaign-verdict.ts';
+export { formatUndecided, outcomeLabel } from './verdict/verdict-texts.ts';
+export { completedOutcome } from './junit/verdict-case.ts';

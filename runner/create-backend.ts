@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { isObjectiveId, objectiveProperties } from '../sim/index.ts';
+import { isObjective, objectiveProperties } from '../sim/index.ts';
 import type { Trace } from '../sim/index.ts';
 import { readMutants } from './backend/mutant-catalogue.ts';
 import type { OpenTrace, SimulationBackend } from './backend/simulation-backend.ts';
@@ -51,9 +51,15 @@ export function createBackend(host: Host): SimulationBackend {
       // A scenario's required properties apply only to its own configuration. Another may, for example, promise no bound.
       const isReconfigured =
         changesKey(keys, form.editing?.optionKeys?.config, form) || (isDefault && config !== null);
+      const objectives = opened.properties.filter(isObjective).map(({ id }) => id);
       const required =
         isReconfigured && !changesKey(keys, 'exercise', form)
-          ? [...new Set([...(changes.properties ?? []), ...opened.required.filter(isObjectiveId)])]
+          ? [
+              ...new Set([
+                ...(changes.properties ?? []),
+                ...opened.required.filter((id) => objectives.includes(id)),
+              ]),
+            ]
           : opened.required;
       return { ...opened, required, notes: [...notes, ...notesOf(config ?? '', ignored)] };
     },

@@ -95,6 +95,9 @@ export type {
   TraceSink,
   WorldCounts,
 } from './world/spec/run-spec.ts';
+export { defineExcuse, sumOfExcused } from './property/excuse.ts';
+export type { Excuse, ExcusedChecks } from './property/excuse.ts';
+export { SEARCH_LIMIT } from './invariants/search-limit.ts';
 export type { Violation } from './property/violation.ts';
 export type { LinkView, WorldView } from './property/world-view.ts';
 export { SpecError } from './world/spec/spec-check.ts';
@@ -129,6 +132,7 @@ export { objectiveFamily } from './service/objective-family.ts';
 export {
   SHARE_EXPECTED,
   SHARE_PATTERN,
+  isObjective,
   isObjectiveId,
   objectiveId,
   objectiveProperties,

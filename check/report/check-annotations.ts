@@ -1,7 +1,7 @@
 import { relative, resolve } from 'node:path';
 import { plainPaint, printable } from '../../reports/index.ts';
 import type { Host } from '../../runner/host/host.ts';
-import { byCause, isComplete, verdictOf } from '../check-report.ts';
+import { byCause, checkVerdict } from '../check-report.ts';
 import type { CheckReport, MajorFinding } from '../check-report.ts';
 import { checkSummary } from './check-summary.ts';
 import { findingLines } from './finding-lines.ts';
@@ -21,7 +21,7 @@ export function checkAnnotations(
   const ofData = warnings.map((text) => command('warning', { title: "The tests' data" }, [printable(text)]));
   if (report.findings.length === 0) {
     const [title = '', ...lines] = checkSummary({ ...report, warnings: [] }, plainPaint, false);
-    const hasPassed = isComplete(report) && verdictOf(report) === 'passed';
+    const hasPassed = checkVerdict(report).outcome === 'passed';
     return hasPassed ? ofData : [...ofData, command('warning', { title }, lines)];
   }
   const root = environment['GITHUB_WORKSPACE'] ?? directory;

@@ -1,4 +1,4 @@
-import { isComplete, verdictOf } from '../check-report.ts';
+import { checkResult, checkVerdict } from '../check-report.ts';
 import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
 import { routeNameOf } from '../../experiments/probes/probe.ts';
 import { mechanismOf } from './finding-lines.ts';
@@ -10,8 +10,8 @@ export function checkDocument(report: CheckReport): object {
   return {
     schema: 1,
     command: 'check',
-    verdict: verdictOf(report),
-    complete: isComplete(report) && verdictOf(report) !== 'vacuous',
+    verdict: checkResult(report),
+    complete: checkVerdict(report).isComplete,
     system,
     source,
     requests,

@@ -1,6 +1,6 @@
-import { plainPaint } from '../../reports/index.ts';
+import { completedOutcome, plainPaint } from '../../reports/index.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../../reports/index.ts';
-import { isComplete, verdictOf } from '../check-report.ts';
+import { checkVerdict } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { routeNameOf } from '../../experiments/probes/probe.ts';
 import { checkSummary, checkVerdictLine } from './check-summary.ts';
@@ -18,14 +18,11 @@ export function checkSuite(report: CheckReport): JunitSuite {
     realMs,
     outcome,
   });
-  const verdict = verdictOf(report);
-  const heading = checkVerdictLine(report, plainPaint);
-  const completed: JunitOutcome =
-    verdict !== 'passed' && verdict !== 'violated'
-      ? { kind: 'error', type: verdict, message: heading, text: output }
-      : isComplete(report)
-        ? { kind: 'held' }
-        : { kind: 'skipped', why: heading };
+  const message = checkVerdictLine(report, plainPaint);
+  const completed = completedOutcome(checkVerdict(report), report.requiresComplete, {
+    message,
+    text: output,
+  });
   const reasons = new Map([
     ...[...unchecked, ...partlyChecked].map(({ route, reason }) => [route, reason] as const),
     ...unprovenRoutes.map((route) => [route, 'it has a finding that is not proven'] as const),

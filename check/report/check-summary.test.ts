@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { plainPaint } from '../../reports/index.ts';
-import { OUT_OF_TIME, verdictOf } from '../check-report.ts';
+import { OUT_OF_TIME, checkResult } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import type { PlannedProbe } from '../../experiments/plan/plan-probes.ts';
 import type { Probe, ProbeEnd } from '../../experiments/probes/probe.ts';
@@ -96,7 +96,7 @@ it.each<[string, CheckReport, string, string]>([
   expect(summaryOf(report)).toContain(reason);
   expect(checkDocument(report)).toMatchObject({ verdict: 'passed', complete: false });
   expect(passedCases(report)).toEqual(['PUT /a']);
-  expect(verdictOf({ ...report, requiresComplete: true })).toBe('incomplete');
+  expect(checkResult({ ...report, requiresComplete: true })).toBe('incomplete');
 });
 
 it('names what is not compared', () => {

@@ -1,8 +1,9 @@
 import { count, duration, formatCount, printable } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
-import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, byCause, gapsOf, isComplete, verdictOf } from '../check-report.ts';
+import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, byCause, checkVerdict, gapsOf } from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
 import { findingLines, table } from './finding-lines.ts';
+import { outcomeLabel } from '../../reports/verdict/verdict-texts.ts';
 
 const SOURCES: Readonly<Record<CheckReport['source'], string>> = {
   tests: 'of the tests',
@@ -38,7 +39,7 @@ function whyVacuous({ unchecked, cutShort }: CheckReport): string {
 function extentOf(report: CheckReport): string {
   const { checkedRoutes, unchecked, probes, changes } = report;
   const routes = formatCount(checkedRoutes.length + unchecked.length, 'route');
-  if (isComplete(report))
+  if (checkVerdict(report).isComplete)
     return ` in ${changes === undefined ? routes : formatCount(changes.routes.length, 'changed route')}`;
   const combinations = formatCount(probes.done + probes.skipped + probes.left, 'combination');
   return `; checked ${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
@@ -112,7 +113,8 @@ export function warningLines({ warnings = [] }: CheckReport, paint: Paint): stri
 /** Formats the heading of the summary. */
 export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const extent = extentOf(report);
-  switch (verdictOf(report)) {
+  const { outcome } = checkVerdict(report);
+  switch (outcome) {
     case 'violated':
       return `${paint.bold(paint.red('FAILED'))}  ${formatCount(byCause(report).length, 'finding')}${extent}`;
     case 'interrupted':
@@ -121,7 +123,7 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
       return `${paint.bold(paint.yellow('NOTHING CHECKED'))}  ${whyVacuous(report)}`;
     case 'incomplete':
     case 'passed':
-      return `${paint.bold(isComplete(report) ? paint.green('PASSED') : paint.yellow('INCOMPLETE'))}  no new major finding${extent}`;
+      return `${paint.bold(outcomeLabel(outcome, paint))}  no new major finding${extent}`;
   }
 }
 

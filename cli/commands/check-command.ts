@@ -1,5 +1,5 @@
 import { acceptFileOf } from '../../check/accept-file.ts';
-import { verdictOf } from '../../check/check-report.ts';
+import { checkResult } from '../../check/check-report.ts';
 import { USUAL_SYSTEM, check } from '../../check/check.ts';
 import type { CheckRequest } from '../../check/check.ts';
 import type { InPlaceOptions } from '../../check/in-place/check-in-place.ts';
@@ -47,7 +47,7 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
     ['--accept', "add the findings' causes to check.yaml beside the system, so that only new ones fail"],
     ['--experiments <n>', 'stop after about n experiments, with the same findings on every machine'],
   ],
-  accepts: ['system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep', ...OUTPUT_OPTIONS],
+  accepts: ['system', 'for', 'jobs', 'shard', 'out', 'junit', 'keep', 'requireComplete', ...OUTPUT_OPTIONS],
   describes: {
     system: `the system's module (default: ${USUAL_SYSTEM})`,
     for: 'time limit (default: 2m; with --in-place, 5m)',
@@ -69,7 +69,7 @@ Examples:
   npm run sim -- check --system examples/shop/system.ts
 
 Exit codes: 0 no new major finding, 1 a finding, 4 nothing could be checked, or the check is
-incomplete and check.yaml has requireComplete: true.
+incomplete, with --require-complete or with requireComplete: true in check.yaml.
 `),
   read: ({ positionals, own, raw }) => ({
     system: raw.system === undefined ? null : systemValue(raw.system),
@@ -97,7 +97,8 @@ incomplete and check.yaml has requireComplete: true.
   inputs: ({ system }) => [system ?? USUAL_SYSTEM, acceptFileOf(system ?? USUAL_SYSTEM)],
   async execute(request, show, host) {
     show.suiteSoFar(() => emptySuite(CHECK_SUITE));
-    const report = await check(request, host);
+    const found = await check(request, host);
+    const report = { ...found, requiresComplete: found.requiresComplete || show.requiresComplete };
     show.suite(() => checkSuite(report));
     if (show.json) show.document(checkDocument(report));
     else
@@ -107,8 +108,7 @@ incomplete and check.yaml has requireComplete: true.
           ? [...warningLines(report, show.paint), checkVerdictLine(report, show.paint)]
           : checkSummary(report, show.paint, request.verbose === true)),
       ]);
-    const verdict = verdictOf(report);
-    return EXIT[verdict === 'incomplete' ? 'vacuous' : verdict];
+    return EXIT[checkResult(report)];
   },
 };
 

@@ -6,6 +6,8 @@ export interface ShowOptions {
   readonly quiet: boolean;
   /** Whether the detailed tables are printed before the summary. Default: false. */
   readonly verbose?: boolean;
+  /** Whether an incomplete result fails. Default: false. */
+  readonly requiresComplete?: boolean;
 }
 
 /** The options of the commands that can write JUnit XML. */

@@ -24,6 +24,7 @@ const ACCEPTED: ReadonlySet<string> = new Set<keyof RawOptions>([
     'config',
   ] as const),
   ...(['properties', 'mutant', 'upgradeFrom', 'shrink', 'report', 'out', 'json', 'quiet'] as const),
+  'requireComplete',
 ]);
 
 /**

@@ -42,6 +42,7 @@ export interface RawOptions {
   readonly explain?: true;
   readonly explainFor?: string;
   readonly junit?: string;
+  readonly requireComplete?: true;
   readonly json?: true;
   readonly quiet?: true;
   readonly verbose?: true;
@@ -53,10 +54,15 @@ export function jobsOf({ jobs }: RawOptions): number | null {
 }
 
 /** Parses the options that select the output format. */
-export function showOptionsOf({ json, quiet, verbose }: RawOptions): ShowOptions {
+export function showOptionsOf({ json, quiet, verbose, requireComplete }: RawOptions): ShowOptions {
   if (quiet === true && verbose === true)
     throw new CommandError('usage', '--verbose cannot be used with --quiet: use only one');
-  return { json: json === true, quiet: quiet === true, ...(verbose === true ? { verbose } : {}) };
+  return {
+    json: json === true,
+    quiet: quiet === true,
+    ...(verbose === true ? { verbose } : {}),
+    ...(requireComplete && { requiresComplete: true }),
+  };
 }
 
 /** Returns the time limit for shrinking in milliseconds, null for the default budget, or 0 if shrinking is disabled. */

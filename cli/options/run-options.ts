@@ -99,6 +99,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         'report the code that no run has reached, and write LCOV (see docs/coverage.md)',
       ),
       new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
+      new Option('--require-complete', 'exit with 4 if the verdict is INCOMPLETE'),
       new Option('--json', 'print only one JSON document on stdout (with npm run -s)'),
       new Option('--quiet', 'print only the verdict'),
     ],

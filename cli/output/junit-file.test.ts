@@ -123,7 +123,7 @@ describe('the --junit file', () => {
   it('of a campaign that is vacuous has an error', async () => {
     bench.required = ['leader-returns'];
     expect(await run('--seeds', '1..3')).toBe(4);
-    expect(outcomes(written())).toMatchObject({ completed: 'passed', 'leader-returns': 'error' });
+    expect(outcomes(written())).toMatchObject({ completed: 'error', 'leader-returns': 'error' });
   });
 
   it('of an interrupted campaign has the results so far, and an error', async () => {

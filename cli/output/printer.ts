@@ -13,6 +13,8 @@ export class Printer {
   readonly json: boolean;
   readonly quiet: boolean;
   readonly verbose: boolean;
+  /** Whether documents, suites and the exit code treat an incomplete result as a failure. */
+  readonly requiresComplete: boolean;
   /** Colours of stdout. */
   readonly paint: Paint;
   /** The number of lines of notes so far, which share the first screen with the result. */
@@ -28,7 +30,13 @@ export class Printer {
    * @throws {CommandError} of kind `output` if the JUnit file cannot be written
    */
   constructor(
-    { json, quiet, verbose = false, junit = null }: ShowOptions & Partial<JunitOptions>,
+    {
+      json,
+      quiet,
+      verbose = false,
+      requiresComplete = false,
+      junit = null,
+    }: ShowOptions & Partial<JunitOptions>,
     host: CommandHost,
     inputs: readonly string[] = [],
   ) {
@@ -36,6 +44,7 @@ export class Printer {
     this.json = json;
     this.quiet = quiet;
     this.verbose = verbose;
+    this.requiresComplete = requiresComplete;
     this.stdout = stdout;
     this.stderr = stderr;
     this.paint = paintFor({ isTerminal: stdout.isTerminal, environment });

@@ -11,7 +11,6 @@ import { reportCounterexample } from './counterexample-report.ts';
 import { replayOf } from './replay-counterexample.ts';
 import { RunBudget, boundsOf } from './run-budget.ts';
 import { TrialRunner } from './trial.ts';
-import { unexercisedLines } from './unexercised.ts';
 import * as fc from 'fast-check';
 
 /** The maximum number of runs that fast-check accepts. */
@@ -78,17 +77,19 @@ export function arbitraryGate<D, T extends ProcessTypes>(
     const found = { ...shrinkage, run: runs, runs: bounds.runs === null ? null : shareOf(bounds.runs) };
     throw new Counterexample(reportCounterexample(found, spec, location, { ...reportOptions, rerun }), from);
   }
-  // Other shards may have exercised what this one has not.
-  const idle = unexercisedLines(shard === null ? (given.exercise ?? []) : [], trials);
-  if (idle !== null) throw new Counterexample(idle, from);
-  if (trials.deliveredNoRequest)
-    console.warn(`${location.test}: no request of any plan reached a node, so nothing was tested.`);
-  if (runBudget.wasCut) {
-    const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;
-    console.warn(
-      `${location.test}: the test's time limit left time for ${formatCount(runs, 'run')}${wanted}. ` +
-        'Raise its timeout: test(name, { timeout: 0 }, …).',
-    );
-  }
+  const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;
+  const cut = `the test's time limit left time for ${formatCount(runs, 'run')}${wanted}. Raise its timeout: test(name, { timeout: 0 }, …).`;
+  const { fails, lines } = trials.evidence.verdict({
+    // Other shards may have exercised what this one has not.
+    required: shard === null ? (given.exercise ?? []) : [],
+    isSample: shard !== null,
+    requiresComplete: given.requireComplete,
+    gaps: [
+      ...(trials.deliveredNoRequest ? ['no request of any plan reached a node, so nothing was tested.'] : []),
+      ...(runBudget.wasCut ? [cut] : []),
+    ],
+  });
+  if (fails) throw new Counterexample(lines, from);
+  if (lines.length > 0) console.warn(`${location.test}: ${lines.join('\n')}`);
   return { runs, exercised: Object.fromEntries(trials.exercised), hashes: trials.hashes };
 }

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { kindOfFailure, run, traceLine, withCause } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { expectRepeatable } from './same-run.ts';
+import { GateEvidence } from '../gate-evidence.ts';
 
 /** A generated input whose run fails, with the run's result. */
 interface FailingTrial<D> {
@@ -44,6 +45,8 @@ interface TrialLimits {
 export class TrialRunner<D, T extends ProcessTypes> {
   /** How often each property was exercised in the runs before the first failure. */
   readonly exercised = new Map<string, number>();
+  /** The checks of those runs. */
+  readonly evidence = new GateEvidence();
   /** The hashes of the runs up to the first failure. */
   readonly hashes: string[] = [];
   private readonly spec: (input: D) => RunSpec<T>;
@@ -120,6 +123,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
     const spec = this.spec(input);
     const result = run(spec);
     this.hashes.push(result.hash);
+    this.evidence.add(result);
     for (const { id, exercised } of result.properties) {
       this.exercised.set(id, (this.exercised.get(id) ?? 0) + exercised);
     }

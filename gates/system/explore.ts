@@ -79,7 +79,7 @@ async function runSearch(
   ]);
   const { replay } = readOverrides(process.env, () => 1);
   const replayed = replay === null ? null : await subjects.replayOfDefined(system, replay, location);
-  if (replayed?.violated === true) return replayed.text;
+  if (replayed?.verdict.outcome === 'violated') return replayed.text;
   const {
     for: time = '60s',
     depth = Infinity,

@@ -1,4 +1,4 @@
-import { campaignSummary } from '../../reports/index.ts';
+import { campaignSummary, campaignVerdict, formatUndecided, resultOf } from '../../reports/index.ts';
 import type { CampaignRequest } from '../../runner/backend/run-request.ts';
 import type { OpenScenario, ScenarioChanges } from '../../runner/backend/simulation-backend.ts';
 import { runCampaign } from '../../runner/campaign/campaign.ts';
@@ -29,7 +29,7 @@ interface GateShard extends Pick<Shard, 'number' | 'of' | 'from'>, Pick<GateSeed
  */
 export async function runGateShard(
   subject: GateSubject,
-  { exercise }: SystemGate,
+  { exercise, requireComplete }: SystemGate,
   { number, of, own, from, bounds }: GateShard,
   location: TestLocation,
 ): Promise<string | null> {
@@ -87,8 +87,10 @@ export async function runGateShard(
   try {
     const { summary, rerun, shardFile } = await runCampaign(request, host, { open: opened });
     const lastLine = shardFile === null ? '' : shardLine(shard, shardFile);
-    if (summary.verdict !== 'violated') {
-      console.log(lastLine);
+    const verdict = campaignVerdict(summary);
+    // There may be more shards than runs.
+    if (summary.seeds.done === 0 || resultOf(verdict, requireComplete) === 'passed') {
+      console.log([...formatUndecided(verdict).map((line) => `undecided: ${line}`), lastLine].join('\n'));
       return null;
     }
     message.add([...campaignSummary(summary, rerun, message.paint), '', lastLine]);

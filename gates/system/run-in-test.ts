@@ -1,4 +1,4 @@
-import { runSummary } from '../../reports/index.ts';
+import { runSummary, runVerdict } from '../../reports/index.ts';
 import type { GateCommand, Paint, Seed } from '../../reports/index.ts';
 import type { RunRequest } from '../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
@@ -50,7 +50,7 @@ export async function replayInTest(
   const message = new TestMessage();
   const replayed = await replayTrace({ file, mutant: null }, testHost(message, gate), backend);
   message.add([replayed.comparison, '', ...reportLines(replayed, message.paint)]);
-  return { violated: replayed.context !== null, text: message.text() };
+  return { verdict: runVerdict(replayed.report), text: message.text() };
 }
 
 function reportLines({ report, context }: SeedResult, paint: Paint): readonly string[] {

@@ -1,5 +1,5 @@
 import type { RepeatedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
-import type { GateCommand, RunEvidence, Seed } from '../../reports/index.ts';
+import type { GateCommand, RunEvidence, Seed, Verdict } from '../../reports/index.ts';
 import type { PropertyInfo, RunResult } from '../../sim/index.ts';
 
 /** The result of a run, with the attempts that show whether it tested anything. */
@@ -26,7 +26,7 @@ export interface GateSubject {
    */
   recheck?(): Promise<string | null>;
   /** Replays a trace with the runner, and returns its verdict and report. */
-  replay(trace: string): Promise<{ readonly violated: boolean; readonly text: string }>;
+  replay(trace: string): Promise<{ readonly verdict: Verdict; readonly text: string }>;
 }
 
 /** The scenario of a campaign that runs inside a test. */

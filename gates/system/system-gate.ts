@@ -1,7 +1,7 @@
 import { CommandError } from '../../runner/host/command-error.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
-import { EvidenceTally, formatCount, neverRuns, nothingTested } from '../../reports/index.ts';
+import { EvidenceTally, neverRuns, nothingTested, resultOf } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
@@ -11,6 +11,7 @@ import { readOverrides } from '../environment-overrides.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import { definedSubject } from './defined-subject.ts';
 import { seedsOfGate } from './seeds-of-gate.ts';
+import { GateEvidence } from '../gate-evidence.ts';
 
 /** Options of a {@link gate} over a system or a scenario. */
 export interface SystemGate {
@@ -25,6 +26,8 @@ export interface SystemGate {
    * single run of a scenario, which is a regression test.
    */
   readonly exercise?: readonly string[];
+  /** Whether the gate fails if a check is undecided. Default: false, and it only logs that. */
+  readonly requireComplete?: boolean;
 }
 
 /**
@@ -86,8 +89,8 @@ async function runGateSeeds(
       ? await (await import('./scenario-subject.ts')).scenarioSubject(system, location)
       : definedSubject(system, location);
   if (overrides.replay !== null) {
-    const { violated, text } = await subject.replay(overrides.replay);
-    if (violated) return text;
+    const { verdict, text } = await subject.replay(overrides.replay);
+    if (resultOf(verdict, options.requireComplete) !== 'passed') return text;
     console.log(text);
     return null;
   }
@@ -101,7 +104,7 @@ async function runGateSeeds(
     return problem ?? (overrides.shard.number === 1 ? ((await subject.recheck?.()) ?? null) : null);
   }
   const runBudget = new RunBudget(bounds);
-  const exercised = new Set<string>();
+  const checks = new GateEvidence();
   const evidence = new EvidenceTally();
   let done = 0;
   for (; done < own.length || runBudget.allows(done - own.length); done += 1) {
@@ -120,32 +123,21 @@ async function runGateSeeds(
       const total = bounds.runs === null ? '' : ` of ${own.length + bounds.runs}`;
       return `${await subject.report(seed, result)}\n\nRun ${done + 1}${total} was the first to fail.`;
     }
-    for (const each of result.properties)
-      if (each.exercised > 0 || each.isWaived === true) exercised.add(each.id);
+    checks.add(result, seed);
     const progress = done < own.length ? null : runBudget.progressMessage(done + 1 - own.length);
     if (progress !== null) console.log(progress);
   }
   const stillFailing = await subject.recheck?.();
   if (typeof stillFailing === 'string') return stillFailing;
-  const { required } = subject;
-  const expected = options.exercise ?? (isRegression ? [] : required.map(({ id }) => id));
-  const idle = expected.filter((id) => !exercised.has(id));
-  const vacuous = nothingTested(evidence.evidence);
-  if (vacuous.length > 0) {
-    const problem = [
-      `Nothing was violated in ${formatCount(done, 'run')}, and nothing was tested:`,
-      ...indented(vacuous),
-    ].join('\n');
-    // Once its bug is fixed, a shrunk plan's requests may all fail legitimately, so this is only logged.
-    if (!isRegression || evidence.evidence.programs.some(neverRuns)) return problem;
-    console.log(problem);
-  }
-  if (idle.length === 0) return null;
-  const sentences = new Map(required.map(({ id, sentence }) => [id, `${id}: ${sentence}`]));
-  const title = `Nothing was violated in ${formatCount(done, 'run')}, but these properties were never exercised:`;
-  return [title, ...indented(idle.map((id) => sentences.get(id) ?? id))].join('\n');
-}
-
-function indented(lines: readonly string[]): readonly string[] {
-  return lines.map((line) => `  ${line}`);
+  const { fails, lines } = checks.verdict({
+    required: options.exercise ?? (isRegression ? [] : subject.required.map(({ id }) => id)),
+    infos: subject.required,
+    requiresComplete: options.requireComplete,
+    untested: nothingTested(evidence.evidence),
+    // Once its bug is fixed, a shrunk plan's requests may all fail legitimately.
+    isSample: isRegression && !evidence.evidence.programs.some(neverRuns),
+  });
+  if (fails) return lines.join('\n');
+  if (lines.length > 0) console.log(lines.join('\n'));
+  return null;
 }

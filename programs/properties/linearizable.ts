@@ -1,4 +1,4 @@
-import { LinearizabilityWatch } from '../../sim/index.ts';
+import { LinearizabilityWatch, SEARCH_LIMIT } from '../../sim/index.ts';
 import type { NodeIndex, ProcessTypes, PropertyFamily, SequentialModel } from '../../sim/index.ts';
 import { assertionNote } from '../node/assert/assertion-notes.ts';
 
@@ -77,6 +77,9 @@ export function linearizable<State, Input, Output>(
               evidence: evidence(),
             });
           }
+        },
+        onEnd() {
+          if (watch.verdict === 'unknown') report.excuse?.(LINEARIZABLE, SEARCH_LIMIT);
         },
         // The outcome of a stopped node's pending operations stays unknown.
         onStop(node) {

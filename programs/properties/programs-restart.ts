@@ -19,6 +19,8 @@ import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { isServiceFault } from '../services/service-faults.ts';
 import { isServed } from './responses.ts';
 import { RecoveryWait } from './recovery/recovery-wait.ts';
+import { NO_CRASH } from '../../sim/property/built-in.ts';
+import { excuseOfExit } from './tolerated-exits.ts';
 
 /** The id of the built-in property that programs can restart. Every system with a `program()` has it. */
 export const PROGRAMS_RESTART = 'programs-restart';
@@ -227,6 +229,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     const starts = this.nodes.get(node);
     const program = starts?.current ?? null;
     if (starts === undefined || program === null) return;
+    if (exit?.error) this.report.excuse?.(NO_CRASH.id, excuseOfExit(program.invocation));
     const { hasListened, hasConnected } = program.kernel.ports.activity;
     const hasRun = this.hasStartedUp(starts, this.view.localClock(node)) || exit?.exitCode === 0;
     starts.current = null;

@@ -3,7 +3,7 @@ import { MINUTE, SECOND, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, SystemParts } from '../../sim/index.ts';
 import { loadPrograms } from '../runtime/load-programs.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
-import { blackholeFamilies, excusesLiveness } from './silent-connections.ts';
+import { blackholeFamilies, hasSilenceInRecovery } from './silent-connections.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
 
@@ -83,7 +83,10 @@ describe('a silent connection', () => {
   it('gives a warning if the program gives it up, but does not reconnect', async () => {
     const { violated, warnings } = await outcomeOf(heartbeat(4, 'isStopped = true; own.destroy()'));
     expect(violated).toBe(undefined);
-    expect(warnings).toEqual([expect.stringContaining('but then measure() gets no response')]);
+    expect(warnings).toEqual([
+      expect.stringContaining('answers-in-the-end is undecided'),
+      expect.stringContaining('but then measure() gets no response'),
+    ]);
   });
 
   it.each([
@@ -141,7 +144,7 @@ function silenced(isNamed: boolean) {
   const [ann, bob, db] = [ANN, BOB, DB].map((node) => world.start(node));
   ann.connect(db, { awaitsResponse: true });
   const end = ann.connect(db);
-  expect(excusesLiveness(world.worldView)).toBe(false);
+  expect(hasSilenceInRecovery(world.worldView)).toBe(false);
   world.at(2).note(ANN, { kind: 'blackhole', client: ANN, server: DB, connection: end.id, address: 'db:80' });
   return { world, ann, bob, db, end };
 }
@@ -194,9 +197,8 @@ it.each([
       safety: 'always',
     };
     const excused = Object.entries(kinds).filter(([id, kind]) =>
-      world.monitors[0].excuses?.({ id, kind }, {}),
+      world.monitors[0].excuseFor?.({ id, kind }, { node: ANN }),
     );
     expect(excused.map(([id]) => id)).toEqual(expected);
-    expect(excusesLiveness(world.worldView)).toBe(expected.length > 0);
   },
 );

@@ -1,6 +1,7 @@
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
-import { MINUTE, SECOND, isObjectiveId } from '../../sim/index.ts';
+import { MINUTE, SECOND, defineExcuse, isObjective } from '../../sim/index.ts';
 import type {
+  Excuse,
   Finding,
   Micros,
   Monitor,
@@ -17,6 +18,8 @@ import { isBlackholeNote } from '../os/tcp/blackhole.ts';
 import type { BlackholeNote } from '../os/tcp/blackhole.ts';
 import type { Connection } from '../os/tcp/connection.ts';
 import { programOf } from '../runtime/program-states.ts';
+import { Contacts } from './contacts.ts';
+import { REACTION_TIME } from './recovery/expiries.ts';
 
 /** The id of the property that a system has if it names the fault `blackhole`. */
 export const SURVIVES_BLACKHOLE = 'survives-blackhole';
@@ -45,6 +48,17 @@ const CHECK_INTERVAL = SECOND;
 
 const HINT = 'Give the connection a heartbeat, a response timeout or TCP keep-alive.';
 
+/** Liveness assumes that all faults have ended, and a silent connection lasts until its client gives it up. */
+export const WHILE_SILENT = defineExcuse({ effect: 'exempt', cause: 'while a connection was silent' });
+
+/** Unless a system names the fault, it has not promised to recover from it. The fault may also be a mere bystander. */
+export const AFTER_SILENCE = defineExcuse({
+  effect: 'undecided',
+  cause: 'after a connection had gone silent',
+  remedy:
+    "To decide it, name the fault, as with faults: { also: ['blackhole'] }, or leave it out with `except`.",
+});
+
 /** A connection that has gone silent. */
 interface SilentConnection extends BlackholeNote {
   readonly since: Micros;
@@ -54,6 +68,8 @@ interface SilentConnection extends BlackholeNote {
   readonly siblings: ReadonlySet<string>;
   /** When the client was first seen to have given it up; null while it still relies on it. */
   givenUpAt: Micros | null;
+  /** The number of events until then. */
+  givenUpAfter: number;
 }
 
 /** The monitor of each run, whose findings the observer reports. */
@@ -79,9 +95,20 @@ export function blackholeFamilies(isNamed: boolean): readonly PropertyFamily<Pro
   ];
 }
 
-/** Whether a silent connection excuses any lack of progress in this run, so that waiting for it decides nothing. */
-export function excusesLiveness(view: WorldView<ProcessTypes>): boolean {
-  return monitors.get(view)?.excusesLiveness === true;
+/** Whether any connection has gone silent in this run, and was not given up before the recovery. */
+export function hasSilenceInRecovery(view: WorldView<ProcessTypes>): boolean {
+  return monitors.get(view)?.outlastsFaults === true;
+}
+
+/**
+ * Whether a silent connection can explain a lack of progress at the moment. It is `pending` while its client still has time
+ * to give it up, and `final` after that. Null if there is none.
+ */
+export function silenceBehind(
+  view: WorldView<ProcessTypes>,
+  violation: () => ViolationDetail,
+): 'pending' | 'final' | null {
+  return monitors.get(view)?.silenceBehind(violation) ?? null;
 }
 
 /** Warns of each silent connection from which a program never recovered. */
@@ -100,9 +127,8 @@ export function silentConnections(): RunObserver<ProcessTypes> {
 }
 
 /**
- * Polls each silent connection until its client gives it up, and extends the run for that. Meanwhile it may
- * excuse the violations of other monitors. For liveness properties, `excusesLiveness` must agree with
- * `excuses`: `RecoveryWait` stops waiting if it is true, and reports a violation that is to be discarded.
+ * Polls each silent connection until its client gives it up, and extends the run for that. It excuses what the
+ * connection can explain: a lack of progress of the nodes that depend on its client.
  */
 class BlackholeMonitor implements Monitor<ProcessTypes> {
   /** The warnings of the run. There are none if a violation ended it before the program had had its time. */
@@ -112,6 +138,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   private readonly isNamed: boolean;
   /** All that have gone silent in this run, even if given up since. Only `stillUsed` sets `givenUpAt`. */
   private readonly silent: SilentConnection[] = [];
+  private readonly contacts = new Contacts();
   /** The first lack of progress that was excused although all connections had been given up in time. */
   private stall: ViolationDetail | null = null;
   /** The number of events before the run was extended. */
@@ -123,20 +150,36 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     this.isNamed = isNamed;
   }
 
-  get excusesLiveness(): boolean {
-    return this.silent.length > 0 && (!this.isNamed || this.outlastsFaults);
+  get outlastsFaults(): boolean {
+    return this.silent.some(({ givenUpAt }) => (givenUpAt ?? Infinity) > this.view.recoveryFrom);
   }
 
-  /** Liveness properties assume that all faults have ended when the recovery starts. */
-  private get outlastsFaults(): boolean {
-    return this.silent.some(({ givenUpAt }) => (givenUpAt ?? Infinity) > this.view.recoveryFrom);
+  silenceBehind(violation: () => ViolationDetail): 'pending' | 'final' | null {
+    if (this.silent.length === 0) return null;
+    const lasting = this.linkedTo(violation()).filter((each) => this.lasts(each));
+    if (lasting.length === 0) return null;
+    return lasting.some((each) => each.givenUpAt !== null || this.view.now < this.deadlineOf(each))
+      ? 'pending'
+      : 'final';
+  }
+
+  onSend(from: NodeIndex, to: NodeIndex): void {
+    this.contacts.add(from, to);
   }
 
   onNote(_node: NodeIndex, note: unknown): void {
     if (!isBlackholeNote(note)) return;
     const { now, events } = this.view;
     const siblings = new Set(this.connectionsLike(note).map(({ id }) => id));
-    this.silent.push({ ...note, since: now, event: events, siblings, givenUpAt: null });
+    this.silent.push({
+      ...note,
+      since: now,
+      event: events,
+      siblings,
+      givenUpAt: null,
+      givenUpAfter: Infinity,
+    });
+    this.contacts.add(note.client, note.server);
     if (this.isNamed) this.report.exercise(SURVIVES_BLACKHOLE);
     this.report.wakeAt(now + CHECK_INTERVAL);
   }
@@ -147,18 +190,21 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
 
   overtime(end: Micros): Micros {
     this.regularEvents ??= this.view.events;
-    const isBusy = !this.isNamed && this.view.events - this.regularEvents >= MAX_EXTRA_EVENTS;
-    const deadlines = this.stillUsed().map(({ since }) => since + (isBusy ? MIN_WAIT : MAX_WAIT));
+    const deadlines = this.stillUsed().map((each) => this.deadlineOf(each));
     return Math.min(end + CHECK_INTERVAL, Math.max(end, ...deadlines));
   }
 
-  excuses({ id, kind }: PropertyInfo, violation: ViolationDetail): boolean {
-    if (this.silent.length === 0 || id === SURVIVES_BLACKHOLE) return false;
-    if (kind !== 'eventually') return isObjectiveId(id) && !this.isNamed;
-    if (this.outlastsFaults) return true;
-    if (this.isNamed) return false;
-    this.stall ??= violation;
-    return true;
+  excuseFor(info: PropertyInfo, violation: ViolationDetail): Excuse | null {
+    if (this.silent.length === 0 || info.id === SURVIVES_BLACKHOLE) return null;
+    const linked = this.linkedTo(violation);
+    const isLiveness = info.kind === 'eventually';
+    if (linked.length === 0 || (!isLiveness && (this.isNamed || !isObjective(info)))) return null;
+    // The evidence of an objective consists of the requests that have missed it.
+    const missedFrom = isLiveness ? Infinity : Math.min(...(violation.evidence ?? []));
+    if (linked.some((each) => this.lasts(each) || missedFrom <= each.givenUpAfter)) return WHILE_SILENT;
+    if (this.isNamed) return null;
+    if (isLiveness) this.stall ??= violation;
+    return AFTER_SILENCE;
   }
 
   onEnd(): void {
@@ -174,6 +220,31 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
       remedy: HINT,
       evidence: [silent.event],
     });
+  }
+
+  private deadlineOf({ since }: SilentConnection): Micros {
+    const extraEvents = this.view.events - (this.regularEvents ?? Infinity);
+    return since + (!this.isNamed && extraEvents >= MAX_EXTRA_EVENTS ? MIN_WAIT : MAX_WAIT);
+  }
+
+  /** A connection that is given up during the recovery has shortened that, so the system gets time to react. */
+  private lasts({ givenUpAt }: SilentConnection): boolean {
+    const { now, recoveryFrom, plannedEnd = Infinity } = this.view;
+    return (
+      givenUpAt === null ||
+      (givenUpAt > recoveryFrom && now <= Math.max(plannedEnd, givenUpAt + REACTION_TIME))
+    );
+  }
+
+  /** Returns the silent connections whose clients can affect the nodes of a violation, by messages or shared files. */
+  private linkedTo({ node, others = [] }: ViolationDetail): readonly SilentConnection[] {
+    const sharesFiles = (each: NodeIndex): boolean =>
+      programOf(this.view.state(each))?.kernel.sharesFiles === true;
+    return this.silent.filter(
+      ({ client }) =>
+        node === null ||
+        [node, ...others].some((each) => this.contacts.areLinked(each, client) || sharesFiles(each)),
+    );
   }
 
   private findings(): readonly Finding[] {
@@ -212,7 +283,8 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
       const own = all.find(({ id }) => id === silent.connection);
       // A FIN is never acknowledged either, so half-closing helps only if the client does not wait for that.
       const isReplaced = own?.isEnding === true && all.some(({ id }) => !silent.siblings.has(id));
-      if (own === undefined || isReplaced) silent.givenUpAt = this.view.now;
+      if (own === undefined || isReplaced)
+        [silent.givenUpAt, silent.givenUpAfter] = [this.view.now, this.view.events];
     }
     return this.silent.filter(({ givenUpAt }) => givenUpAt === null);
   }

@@ -1,5 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
-import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
+import type { ExcusedChecks, PropertyKind, PropertyResult } from '../../sim/index.ts';
+import type { UndecidedCheck } from '../verdict/verdict.ts';
 
 /** How many of its coverage goals (`sometimes` properties and required properties) a campaign has reached. */
 export interface Coverage {
@@ -60,6 +61,10 @@ export interface CampaignProperty {
   readonly runs: number;
   /** The number of runs that ended before the property could be decided. Absent if there are none. */
   readonly undecidedRuns?: number;
+  /** The first of those runs. Results of older releases lack it. */
+  readonly firstUndecided?: UndecidedCheck;
+  /** The checks that were exempt or undecided, by cause. Absent if there were none. */
+  readonly excused?: readonly ExcusedChecks[];
   /** The settings that rule out what the property promises, if no run has exercised it. */
   readonly exemption?: string;
   /** Whether the scenario requires a campaign to exercise the property. */

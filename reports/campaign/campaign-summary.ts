@@ -7,6 +7,7 @@ import type { Evidence } from './evidence.ts';
 import type { FailureKind, CampaignFailure } from './failure-list.ts';
 import type { Histogram } from './histogram.ts';
 import type { RunTotals } from './run-totals.ts';
+import type { Outcome } from '../verdict/verdict.ts';
 
 /** How a campaign stopped. Only a campaign that `ended` has completed all requested runs. */
 export type CampaignEnd = 'ended' | 'interrupted' | 'broken-off';
@@ -23,12 +24,10 @@ export interface CampaignSummary {
    */
   readonly ranged: boolean;
   readonly end: CampaignEnd;
-  /**
-   * The campaign's verdict. `vacuous`: no property was violated, but a required property was never exercised,
-   * or nothing was tested at all. Only a completed campaign can be vacuous, because further runs might have
-   * exercised the property. `interrupted`: the campaign was stopped before its first run.
-   */
-  readonly verdict: 'passed' | 'violated' | 'vacuous' | 'interrupted';
+  /** Set for a shard, which need not test everything by itself. */
+  readonly isShard?: true;
+  /** The JSON field `verdict` unless completeness is required. Reports for people show `campaignVerdict`. */
+  readonly verdict: Outcome;
   /** Sentences that explain why the campaign tested nothing. Empty if it tested something. */
   readonly vacuous: readonly string[];
   /** The requests, connections and program starts that the runs attempted, with their outcomes. */

@@ -10,7 +10,7 @@ import type { FailureFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
 import type { AttentionSummary } from './attention-tally.ts';
 import { NO_ATTENTION, mergeAttention, attentionOf } from './attention-tally.ts';
-import type { Coverage, CampaignProperty } from './campaign-coverage.ts';
+import type { Coverage } from './campaign-coverage.ts';
 import { coverageOf, statesSeenIn } from './campaign-coverage.ts';
 import type { CampaignEnd, CampaignProgress, CampaignSummary } from './campaign-summary.ts';
 import type { CampaignFailure, FailureListState } from './failure-list.ts';
@@ -23,6 +23,8 @@ import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
 import { NO_TOTALS, addTotals, totalsOf } from './run-totals.ts';
 import type { RunTotals } from './run-totals.ts';
+import { campaignResult } from '../verdict/campaign-verdict.ts';
+import { PropertyTallies } from './property-tallies.ts';
 
 /** The data of one run that is added to a campaign's tally. */
 export interface TalliedRun extends RunEvidence {
@@ -69,7 +71,7 @@ export interface CampaignState {
   readonly virtualMicros: number;
   readonly skippedItems: number;
   readonly skippedRuns: number;
-  readonly properties: readonly (readonly [string, PropertyTally])[];
+  readonly properties: PropertyTallies['state'];
   readonly measures: readonly (readonly [string, PooledState])[];
   readonly shares: readonly (readonly [string, { readonly right: number; readonly n: number }])[];
   readonly failures: FailureListState;
@@ -81,22 +83,6 @@ export interface CampaignState {
   /** The number of runs whose findings are all expected effects of generated faults. */
   readonly routineRuns?: number;
 }
-
-/** The counts of one property over the runs so far. */
-interface PropertyTally {
-  readonly exercised: number;
-  /** The number of runs that exercised the property. `exercised` is the sum of their checks. */
-  readonly runs: number;
-  readonly violated: boolean;
-  /** Set if some run has lifted the requirement to exercise the property. */
-  readonly isWaived?: true;
-  /** Absent if there are none. */
-  readonly undecidedRuns?: number;
-  /** The settings that exempted the first exempt run, if there was one. */
-  readonly exemption?: string;
-}
-
-const NOT_EXERCISED: PropertyTally = { exercised: 0, runs: 0, violated: false };
 
 /** Returns a run's findings, preceded by an extra one if the run passed without testing anything. */
 function findingsOf(run: TalliedRun): readonly Finding[] {
@@ -121,7 +107,7 @@ export class CampaignTally {
    * campaign needs to continue it. It is '' before the first run.
    */
   private hash = '';
-  private readonly byProperty = new Map<string, PropertyTally>();
+  private readonly byProperty: PropertyTallies;
   private readonly observations = new Map<string, PooledMeasure>();
   private readonly shares = new Map<string, { readonly right: number; readonly n: number }>();
   private failed = new FailureList();
@@ -143,7 +129,7 @@ export class CampaignTally {
 
   constructor(frame: CampaignSettings) {
     this.frame = frame;
-    for (const { id } of frame.properties) this.byProperty.set(id, NOT_EXERCISED);
+    this.byProperty = new PropertyTallies(frame.properties.map(({ id }) => id));
   }
 
   /** Restores a tally from the saved state of the same campaign. */
@@ -151,7 +137,7 @@ export class CampaignTally {
     const tally = new CampaignTally(frame);
     const { done, hash, events, virtualMicros, skippedItems, skippedRuns } = state;
     Object.assign(tally, { done, hash, events, virtualMicros, skippedItems, skippedRuns });
-    for (const [id, property] of state.properties) tally.byProperty.set(id, property);
+    tally.byProperty.append(state.properties);
     for (const [name, pooled] of state.measures) tally.observations.set(name, PooledMeasure.from(pooled));
     for (const [name, share] of state.shares) tally.shares.set(name, share);
     tally.failed = FailureList.from(state.failures);
@@ -179,7 +165,7 @@ export class CampaignTally {
     this.virtualMicros += state.virtualMicros;
     this.skippedItems += state.skippedItems;
     this.skippedRuns += state.skippedRuns;
-    for (const [id, property] of state.properties) this.addProperty(id, property);
+    this.byProperty.append(state.properties);
     for (const [name, pooled] of state.measures) this.pooledMeasureOf(name).append(pooled);
     for (const [name, { right, n }] of state.shares) this.addShare(name, right, n);
     this.failed.append(state.failures, adopt);
@@ -200,7 +186,7 @@ export class CampaignTally {
       virtualMicros,
       skippedItems,
       skippedRuns,
-      properties: [...this.byProperty],
+      properties: this.byProperty.state,
       measures: [...this.observations].map(([name, pooled]) => [name, pooled.state()]),
       shares: [...this.shares],
       failures: this.failed.state(),
@@ -224,7 +210,7 @@ export class CampaignTally {
 
   /** The coverage that the runs so far have reached. */
   get coverage(): Coverage {
-    return coverageOf(this.properties());
+    return coverageOf(this.byProperty.results(this.frame));
   }
 
   /** The figures for the progress line of a running campaign. */
@@ -233,7 +219,7 @@ export class CampaignTally {
       virtualMs: this.virtualMicros / 1000,
       failures: this.failed.count,
       failuresBy: this.failed.counts(),
-      statesSeen: statesSeenIn(this.properties()),
+      statesSeen: statesSeenIn(this.byProperty.results(this.frame)),
     };
   }
 
@@ -264,15 +250,7 @@ export class CampaignTally {
     this.events += result.events;
     this.virtualMicros += result.virtualMicros;
     this.link(result.hash);
-    for (const { id, exercised, status, isWaived, undecided, exemption } of result.properties)
-      this.addProperty(id, {
-        exercised,
-        runs: exercised > 0 ? 1 : 0,
-        violated: status === 'violated',
-        ...(isWaived && { isWaived }),
-        ...(undecided !== undefined && { undecidedRuns: 1 }),
-        ...(exemption !== undefined && { exemption }),
-      });
+    this.byProperty.add(result.properties, seed);
     for (const [name, values] of observations) this.pooledMeasureOf(name).add(values);
     for (const [name, measure] of Object.entries(result.measures)) {
       if (isShare(measure)) this.addShare(name, measure.right, measure.n);
@@ -286,10 +264,9 @@ export class CampaignTally {
 
   /** Summarises the runs so far. `realMs` is the wall-clock time since the campaign started. */
   summary(realMs: number, end: CampaignEnd = 'ended'): CampaignSummary {
-    const properties = this.properties();
+    const properties = this.byProperty.results(this.frame);
     const { evidence } = this.evidence;
-    const vacuous =
-      end === 'ended' && this.failed.count === 0 && this.frame.isPart !== true ? nothingTested(evidence) : [];
+    const vacuous = end === 'ended' && this.failed.count === 0 ? nothingTested(evidence) : [];
     const seconds = Math.max(realMs, 0.001) / 1000;
     const { scenario, from, to } = this.frame;
     const measures = this.measures();
@@ -301,14 +278,20 @@ export class CampaignTally {
       measures,
       violations,
     });
+    const judged = {
+      seeds: { from, to: to ?? Math.max(from, from + this.done - 1), done: this.done },
+      end,
+      vacuous,
+      properties,
+      kinds: this.failed.kinds(),
+      ...(this.frame.isPart === true && ({ isShard: true } as const)),
+    };
     return {
       scenario,
       ...substituteOf(this.frame),
-      seeds: { from, to: to ?? Math.max(from, from + this.done - 1), done: this.done },
+      ...judged,
       ranged: to !== null,
-      end,
-      verdict: vacuous.length > 0 ? 'vacuous' : this.verdict(properties, end),
-      vacuous,
+      verdict: campaignResult(judged),
       evidence,
       hash: (this.hash === '' ? createHash('sha256').digest('hex') : this.hash).slice(0, 16),
       events: this.events,
@@ -316,14 +299,12 @@ export class CampaignTally {
       realMs,
       eventsPerSecond: this.events / seconds,
       virtualPerReal: this.virtualMicros / 1_000_000 / seconds,
-      properties,
       checklist,
       injected: this.injected,
       totals: this.totals ?? NO_TOTALS,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
       failures,
       failed: this.failed.count,
-      kinds: this.failed.kinds(),
       measures,
       histograms: this.histograms(checklist),
       skipped: { items: this.skippedItems, runs: this.skippedRuns },
@@ -333,42 +314,6 @@ export class CampaignTally {
       untilCovered: this.frame.untilCovered === true,
       ...(this.frame.untilFailure === true ? { untilFailure: true } : {}),
     };
-  }
-
-  /**
-   * Returns the verdict on the runs so far. A campaign that stopped early without a failure has `passed` so
-   * far, and only `end` shows that it is incomplete. {@link CampaignSummary.verdict} says why it is not
-   * `vacuous`, and when it is `interrupted`.
-   */
-  private verdict(properties: readonly CampaignProperty[], end: CampaignEnd): CampaignSummary['verdict'] {
-    if (this.failed.count > 0) return 'violated';
-    if (end !== 'ended') return this.done === 0 ? 'interrupted' : 'passed';
-    if (this.done === 0) return 'vacuous';
-    return properties.some(({ required, runs }) => required && runs === 0) ? 'vacuous' : 'passed';
-  }
-
-  private properties(): CampaignProperty[] {
-    const known = new Map(this.frame.properties.map((info) => [info.id, info]));
-    return [...this.byProperty].flatMap(([id, tally]) => {
-      const { exercised, runs, violated, isWaived, undecidedRuns, exemption } = tally;
-      const info = known.get(id);
-      if (info === undefined) return [];
-      const status = violated ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
-      const required = this.frame.required.includes(id) && (runs > 0 || isWaived !== true);
-      return [
-        {
-          id,
-          requirements: info.requirements,
-          kind: info.kind,
-          status,
-          exercised,
-          runs,
-          required,
-          ...(undecidedRuns !== undefined && { undecidedRuns }),
-          ...(status === 'not-exercised' && exemption !== undefined && { exemption }),
-        },
-      ];
-    });
   }
 
   private measures(): Record<string, Measure> {
@@ -394,20 +339,6 @@ export class CampaignTally {
           : [[measure, pooled.histogram(limit)] as const];
       }),
     );
-  }
-
-  private addProperty(id: string, more: PropertyTally): void {
-    const before = this.byProperty.get(id) ?? NOT_EXERCISED;
-    const undecidedRuns = (before.undecidedRuns ?? 0) + (more.undecidedRuns ?? 0);
-    const exemption = before.exemption ?? more.exemption;
-    this.byProperty.set(id, {
-      exercised: before.exercised + more.exercised,
-      runs: before.runs + more.runs,
-      violated: before.violated || more.violated,
-      ...((before.isWaived ?? more.isWaived) && { isWaived: true }),
-      ...(undecidedRuns > 0 && { undecidedRuns }),
-      ...(exemption !== undefined && { exemption }),
-    });
   }
 
   private countInjected(more: Injected | undefined): void {

@@ -10,7 +10,7 @@ export interface ChecklistEntry {
 }
 
 /** The symbol in front of a checklist entry, by status. */
-export const STATUS_MARKS = { held: '✓', violated: '✗', 'not-exercised': '–' } as const;
+export const STATUS_MARKS = { held: '✓', violated: '✗', undecided: '?', 'not-exercised': '–' } as const;
 
 /**
  * Returns the rows of a checklist, followed by the counts of the other properties. `hint` is shown beside the
@@ -33,7 +33,7 @@ export function checklistEntries(
 }
 
 function textOf({ title, status, figure, violations }: ChecklistRow): string {
-  if (status === 'held') return figure;
+  if (status === 'held' || status === 'undecided') return figure;
   if (status === 'not-exercised') return figure === '' ? 'not exercised' : figure;
   const runs = formatCount(
     violations.reduce((sum, each) => sum + each.runs, 0),

@@ -1,7 +1,7 @@
-import { BUILT_IN, isObjectiveId } from '../../sim/index.ts';
+import { BUILT_IN, isObjective, sumOfExcused } from '../../sim/index.ts';
 import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
 import { propertyIdOf } from '../../sim/invariants/always.ts';
-import { formatCount } from '../../sim/format/text/number-format.ts';
+import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import { formatExemption, formatFigure, formatLimits } from './format-figure.ts';
 
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
@@ -18,8 +18,8 @@ export interface ChecklistRow {
   readonly title: string;
   /** The id of the row's property. For a headline, it is the id of the main property. */
   readonly property: string;
-  readonly status: PropertyResult['status'];
-  /** A short summary of what was checked, such as `12 checks`. Empty unless it has held or is exempt. */
+  readonly status: PropertyResult['status'] | 'undecided';
+  /** A short summary of what was checked, such as `12 checks`. Empty if it was violated, or never reached. */
   readonly figure: string;
   /** The settings that rule out what the property promises, if that is why it was not exercised. */
   readonly exemption?: string;
@@ -33,7 +33,10 @@ export interface ChecklistRow {
 /** The results that a checklist is made from. */
 export interface CheckedResults {
   readonly infos: readonly PropertyInfo[];
-  readonly results: readonly Pick<PropertyResult, 'id' | 'kind' | 'status' | 'exercised' | 'exemption'>[];
+  readonly results: readonly (Pick<
+    PropertyResult,
+    'id' | 'kind' | 'status' | 'exercised' | 'exemption' | 'undecided' | 'excused'
+  > & { readonly undecidedRuns?: number })[];
   readonly measures: Readonly<Record<string, Measure>>;
   /** The violation of each failed run. */
   readonly violations: readonly Pick<Violation, 'property' | 'protects'>[];
@@ -61,18 +64,53 @@ export function checklistOf(checked: CheckedResults): Checklist {
     ({ id }) => !isUnderHeadline(id) && !BUILT_IN.some((info) => info.id === id),
   );
   const listed = new Set(headlines.length + own.length <= MAX_ROWS ? own.map(({ id }) => id) : []);
-  for (const { id } of own) if (isObjectiveId(id)) listed.add(id);
-  const rows = [
+  for (const { id } of own) if (isObjective(infos.get(id) ?? { id })) listed.add(id);
+  for (const result of checked.results)
+    if (isUndecided(result) && !headlines.some(({ property }) => property === result.id))
+      listed.add(result.id);
+  const plainRows = [
     ...headlines,
     ...checked.results
       .filter(({ id, status }) => violated.has(id) || (listed.has(id) && status !== 'violated'))
       .map((result) => propertyRow(result, infos.get(result.id), violations, checked.measures)),
   ];
+  const rows = plainRows.map((row) => withExcuses(row, checked));
   const shown = new Set(rows.map(({ property }) => property));
   const others = checked.results.filter(({ id, kind }) => kind !== 'sometimes' && !shown.has(id));
   const countOf = (wanted: Result['status']): number =>
     others.filter(({ status }) => status === wanted).length;
   return { rows, others: { held: countOf('held'), notExercised: countOf('not-exercised') } };
+}
+
+/** Whether some check of a property, in one run or in a campaign, could not be decided. */
+export function isUndecided({
+  undecided,
+  undecidedRuns,
+}: Pick<Result, 'undecided' | 'undecidedRuns'>): boolean {
+  return undecided !== undefined || undecidedRuns !== undefined;
+}
+
+/** Takes the tick from a row if one of its properties is undecided, and counts the exempt checks beside its figure. */
+function withExcuses(row: ChecklistRow, { infos, results }: CheckedResults): ChecklistRow {
+  if (row.status === 'violated') return row;
+  const { headline } = infos.find(({ id }) => id === row.property) ?? {};
+  const related = infos.filter(
+    (info) => headline?.kind === 'main' && info.headline?.title === headline.title,
+  );
+  const own = results.find(({ id }) => id === row.property);
+  const members = results.filter((result) => result === own || related.some(({ id }) => id === result.id));
+  const open = members.filter(isUndecided);
+  const runs = Math.max(0, ...open.map(({ undecidedRuns = 0 }) => undecidedRuns));
+  const exempt = sumOfExcused(own?.excused ?? [])
+    .filter(({ effect }) => effect === 'exempt')
+    .map(({ checks, cause }) => `${count(checks)} exempt ${cause}`);
+  const parts = [
+    ...(open.length === 0 ? [] : [runs === 0 ? 'undecided' : `undecided in ${formatCount(runs, 'run')}`]),
+    row.figure,
+    ...exempt,
+  ];
+  const figure = parts.filter((part) => part !== '').join('; ');
+  return { ...row, figure, status: open.length > 0 ? 'undecided' : row.status };
 }
 
 /** Returns the title of the checklist headline that a violation belongs to, or undefined if there is none. */

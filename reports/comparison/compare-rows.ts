@@ -1,8 +1,9 @@
 import { RESPONSE_MEASURE_PREFIX } from '../../sim/format/text/measure-name.ts';
-import { isObjectiveId, objectiveId } from '../../sim/index.ts';
+import { objectiveId } from '../../sim/index.ts';
 import type { ComparedMeasure, Comparison, ComparisonRow } from './comparison.ts';
 import { OUTAGE } from './row-tally.ts';
 import type { RowTally } from './row-tally.ts';
+import { verdictOf } from '../verdict/verdict.ts';
 
 /** The max number of measures that are compared if a system names none. `--json` has all. */
 const MAX_UNNAMED = 5;
@@ -13,12 +14,12 @@ export function compareRows(
   known: Pick<Comparison, 'scenario' | 'keys' | 'seeds' | 'realMs'>,
   isCutShort: boolean,
 ): Comparison {
-  const ids = tallies.flatMap(({ properties }) => properties.map(({ id }) => id));
-  const objectives = [...new Set(ids.filter(isObjectiveId))];
+  const objectives = [...new Set(tallies.flatMap((tally) => [...tally.objectives]))];
   const columns = columnsOf(tallies, objectives);
   const rows = tallies.map((tally) => tally.row(columns));
   const keysWithoutEffect = isCutShort ? [] : known.keys.filter((_, at) => hasNoEffect(rows, at));
-  return { ...known, keysWithoutEffect, verdict: verdictOf(rows, isCutShort), objectives, columns, rows };
+  const verdict = overallVerdict(rows, isCutShort);
+  return { ...known, keysWithoutEffect, verdict, objectives, columns, rows };
 }
 
 /** Whether a key has several values, and the rows that differ only in that key all have the same results. */
@@ -32,10 +33,24 @@ function hasNoEffect(rows: readonly ComparisonRow[], key: number): boolean {
   );
 }
 
-function verdictOf(rows: readonly ComparisonRow[], isCutShort: boolean): Comparison['verdict'] {
+/** The question is which values pass, so a row that misses an objective is an answer too. A row without a verdict is none. */
+function overallVerdict(rows: readonly ComparisonRow[], isCutShort: boolean): Comparison['verdict'] {
   if (isCutShort) return 'interrupted';
-  const verdicts = ['violated', 'passed', 'missed'] as const;
-  return verdicts.find((wanted) => rows.some(({ verdict }) => verdict === wanted)) ?? 'vacuous';
+  const has = (wanted: ComparisonRow['verdict']): boolean => rows.some(({ verdict }) => verdict === wanted);
+  const isAnswered = has('passed') || has('incomplete');
+  const { outcome } = verdictOf({
+    claims: rows.map(({ values, verdict, runs, violated }) => ({
+      id: values.join(),
+      held: verdict === 'passed' ? runs : 0,
+      violated,
+      undecided: Number(verdict === 'incomplete' || verdict === 'vacuous'),
+      isRequired: false,
+    })),
+    untested: isAnswered ? [] : ['no value has passed'],
+    isCutShort: false,
+    isSample: false,
+  });
+  return outcome === 'vacuous' && has('missed') ? 'missed' : outcome;
 }
 
 /** Returns what the objectives limit, followed by the measures that the system's headlines name, as far as measured. */

@@ -54,7 +54,9 @@ describe('the caveats of an answer', () => {
     [10, /up to 30 % of all runs \(95 % confidence\); 300 seeds would/],
     [300, /up to 1 % of all runs \(95 % confidence\)$/],
   ])('bound the share of misses after %i seeds', (runs, text) => {
-    expect(formatCaveats(comparisonOf(['1s'], () => ({ runs })))).toEqual([expect.stringMatching(text)]);
+    expect(formatCaveats(comparisonOf(['1s'], () => ({ runs: 1000, measuredRuns: runs })))).toEqual([
+      expect.stringMatching(text),
+    ]);
   });
 
   it('are absent if no value meets the objective', () => {

@@ -5,24 +5,20 @@ import { maxFailingShare, seedsToConfirm } from '../campaign/confirming-seeds.ts
 import { ADJUSTED_ADVICE, formatAdjusted } from '../text/adjusted-settings.ts';
 import { passesBetweenMisses } from './between-misses.ts';
 import type { ComparedMeasure, Comparison, ComparisonCell, ComparisonRow } from './comparison.ts';
+import { OUTCOME_STATUS } from '../verdict/verdict-texts.ts';
 
 /** The word for each verdict of a comparison. */
 export const VERDICT_LABELS: Readonly<Record<Comparison['verdict'], string>> = {
   passed: 'PASSED',
   violated: 'VIOLATED',
   missed: 'MISSED',
+  incomplete: 'INCOMPLETE',
   vacuous: 'VACUOUS',
   interrupted: 'INTERRUPTED',
 };
 
 /** The status of a checklist whose mark and colour each verdict gets. */
-export const STATUS_OF = {
-  passed: 'held',
-  violated: 'violated',
-  missed: 'violated',
-  vacuous: 'not-exercised',
-  interrupted: 'not-exercised',
-} as const;
+export const STATUS_OF = { ...OUTCOME_STATUS, missed: 'violated' } as const;
 
 /** Says what was compared: `chaos: 5 values of inter, each with seeds 1..10`. */
 export function formatSubject({ scenario, keys, rows, seeds }: Comparison): string {
@@ -47,6 +43,8 @@ export function formatRowVerdict(
       return `missed ${count(missed)}/${count(runs)}`;
     case 'violated':
       return `violated ${count(violated)}/${count(runs)}`;
+    case 'incomplete':
+      return 'undecided';
     case 'vacuous':
       return 'untested';
   }
@@ -92,8 +90,9 @@ export function formatAnswer(comparison: Comparison): readonly string[] {
       formatRows(comparison, open),
     ];
   }
-  const seeds = Math.min(...meeting.map(({ runs }) => runs));
-  const evidence = seeds === 1 ? '1 seed' : `each of ${count(seeds)} seeds`;
+  const seeds = Math.min(...meeting.map(({ measuredRuns }) => measuredRuns));
+  const which = meeting.some(({ runs }) => runs > seeds) ? ' with a measurement' : '';
+  const evidence = `${seeds === 1 ? '1 seed' : `each of ${count(seeds)} seeds`}${which}`;
   return [
     `${what} ${objectives.length === 1 ? 'is' : 'are'} met in ${evidence} by`,
     formatRows(comparison, meeting),
@@ -105,7 +104,7 @@ export function formatCaveats(comparison: Comparison): readonly string[] {
   const { objectives, rows } = comparison;
   const meeting = rows.filter(({ verdict }) => verdict === 'passed');
   if (objectives.length === 0 || meeting.length === 0) return [];
-  const seeds = Math.min(...meeting.map(({ runs }) => runs));
+  const seeds = Math.min(...meeting.map(({ measuredRuns }) => measuredRuns));
   const share = maxFailingShare(seeds);
   const bound = share === 1 ? 'most runs' : `up to ${percentage(share)} of all runs (95 % confidence)`;
   const enough = seedsToConfirm(1, 100);

@@ -1,6 +1,7 @@
 import type { AdjustedSetting, LimitedStatistic, Measure } from '../../sim/index.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
 import type { Rerun } from '../rerun.ts';
+import type { Outcome } from '../verdict/verdict.ts';
 
 /** The result of running the same seeds with each combination of the values of some keys. */
 export interface Comparison {
@@ -12,9 +13,10 @@ export interface Comparison {
   readonly seeds: { readonly from: number; readonly to: number };
   /**
    * `violated`: a property other than an objective was violated. `missed`: no row meets the objectives, and some row
-   * misses one. `vacuous`: no row has passed or failed. `interrupted`: Ctrl-C came before the last run.
+   * misses one. `vacuous`: no row has passed or failed. `incomplete`: some row is incomplete or vacuous.
+   * `interrupted`: Ctrl-C came before the last run.
    */
-  readonly verdict: 'passed' | 'violated' | 'missed' | 'vacuous' | 'interrupted';
+  readonly verdict: Outcome | 'missed';
   /** The ids of the objectives' properties. */
   readonly objectives: readonly string[];
   readonly columns: readonly ComparedMeasure[];
@@ -40,8 +42,12 @@ export interface ComparisonRow {
    * `missed`: some run missed an objective, and none violated another property. `vacuous`: no run failed, but
    * nothing was tested, or an objective was never exercised. Without objectives, any required property counts.
    */
-  readonly verdict: 'passed' | 'missed' | 'violated' | 'vacuous';
+  readonly verdict: Exclude<Outcome, 'interrupted'> | 'missed';
   readonly runs: number;
+  /** The number of runs that have decided the least tested objective; all runs if there are no objectives. */
+  readonly measuredRuns: number;
+  /** Sentences that describe the undecided checks. */
+  readonly undecided: readonly string[];
   /** The number of runs that missed an objective. */
   readonly missed: number;
   /** The number of runs that violated another property. */

@@ -1,9 +1,12 @@
-import { isLowerLimit, isObjectiveId, limitsOf, meets, statisticOf } from '../../sim/index.ts';
+import { isLowerLimit, isObjective, limitsOf, meets, statisticOf } from '../../sim/index.ts';
 import type { MeasureLimit, PropertyInfo, Violation } from '../../sim/index.ts';
 import { LIMITED_STATISTICS } from '../../sim/service/measure-objectives.ts';
 import { CampaignTally } from '../campaign/campaign-tally.ts';
 import type { CampaignSettings, TalliedRun } from '../campaign/campaign-tally.ts';
 import type { ComparedMeasure, ComparisonCell, ComparisonRow } from './comparison.ts';
+import { campaignEvidence } from '../verdict/campaign-verdict.ts';
+import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { verdictOf } from '../verdict/verdict.ts';
 
 /** The name under which a run's longest outage is compared, as if it were a measure. */
 export const OUTAGE = 'longestOutageMs';
@@ -11,6 +14,8 @@ export const OUTAGE = 'longestOutageMs';
 /** Accumulates the runs of one combination of values. */
 export class RowTally {
   readonly properties: readonly PropertyInfo[];
+  /** The ids of the objectives' properties. */
+  readonly objectives: ReadonlySet<string>;
   /** The limits of the objectives on measures. */
   readonly limits: readonly MeasureLimit[];
   private readonly known: Pick<ComparisonRow, 'values' | 'adjusted' | 'rerun'>;
@@ -24,6 +29,7 @@ export class RowTally {
   constructor(known: RowTally['known'], frame: CampaignSettings) {
     this.known = known;
     this.properties = frame.properties;
+    this.objectives = new Set(frame.properties.filter(isObjective).map(({ id }) => id));
     this.limits = frame.properties.flatMap(limitsOf);
     this.campaign = new CampaignTally(frame);
   }
@@ -35,7 +41,7 @@ export class RowTally {
 
   /** Whether a run with this violation would become the row's {@link ComparisonRow.failure}. */
   wouldShow({ property }: Violation): boolean {
-    return this.violated === 0 && (this.missed === 0 || !isObjectiveId(property));
+    return this.violated === 0 && (this.missed === 0 || !this.objectives.has(property));
   }
 
   /** Counts the next run. */
@@ -50,7 +56,7 @@ export class RowTally {
     const { violation } = result;
     if (violation === null) return;
     if (this.wouldShow(violation)) this.failure = { seed, violation, files };
-    if (isObjectiveId(violation.property)) this.missed += 1;
+    if (this.objectives.has(violation.property)) this.missed += 1;
     else this.violated += 1;
   }
 
@@ -61,25 +67,39 @@ export class RowTally {
 
   /** Returns the results of the runs so far. */
   row(columns: readonly ComparedMeasure[]): ComparisonRow {
-    const { verdict, properties, vacuous, measures, hash, seeds } = this.campaign.summary(0);
-    const { missed, violated, failure } = this;
-    const idle = properties.filter(({ required, runs }) => required && runs === 0);
+    const summary = this.campaign.summary(0);
+    const { measures, hash, seeds } = summary;
+    const { missed, violated, failure, objectives } = this;
+    const evidence = campaignEvidence(summary);
     // A scenario requires what it exercises as written, and other values may never get there. With objectives, the
     // question is only whether those were tested.
-    const meetsObjectives =
-      properties.some(({ id, runs }) => isObjectiveId(id) && runs > 0) &&
-      vacuous.length === 0 &&
-      !idle.some(({ id }) => isObjectiveId(id));
-    const withoutFailure = verdict === 'passed' || meetsObjectives ? 'passed' : 'vacuous';
+    const claims = evidence.claims.map((claim) =>
+      objectives.size === 0
+        ? claim
+        : { ...claim, isRequired: objectives.has(claim.id) && claim.violated === 0 },
+    );
+    const verdict = verdictOf({ ...evidence, claims });
+    const { outcome } = verdict;
+    const idle = summary.properties.filter(({ required, runs }) => required && runs === 0);
+    const measured = summary.properties.filter(({ id }) => objectives.has(id)).map(({ runs }) => runs);
     return {
       ...this.known,
-      verdict: violated > 0 ? 'violated' : missed > 0 ? 'missed' : withoutFailure,
+      verdict: outcome === 'interrupted' ? 'vacuous' : violated === 0 && missed > 0 ? 'missed' : outcome,
       runs: seeds.done,
+      measuredRuns: Math.min(seeds.done, ...measured),
       missed,
       violated,
       ...(failure && { failure }),
+      undecided: formatUndecided(verdict),
       untested:
-        verdict === 'vacuous' ? [...idle.map(({ id }) => `${id} was never exercised`), ...vacuous] : [],
+        outcome === 'violated'
+          ? []
+          : [
+              ...idle.map(
+                ({ id, undecidedRuns }) => `${id} was never ${undecidedRuns ? 'decided' : 'exercised'}`,
+              ),
+              ...summary.vacuous,
+            ],
       cells: columns.map((column) => this.cellOf(column)),
       measures,
       hash,

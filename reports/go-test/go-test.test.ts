@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { plainPaint } from '../terminal/paint.ts';
 import { testEvents } from './test-events.ts';
 import { packageLines, verdictLines } from './test-lines.ts';
-import { verdictOf } from './test-results.ts';
+import { testVerdict } from './test-verdict.ts';
 import type { PackageResult, TestResult, TestRun } from './test-results.ts';
 import { packageSuite } from './test-suite.ts';
 
@@ -79,13 +79,16 @@ it('prints the failures and a line for each package, and then the verdict', asyn
 });
 
 it.each([
-  ['passed', [tested(PASSED, NOT_RUN)]],
-  ['nothing-tested', [tested(NOT_RUN, testResult('TestLong', 'skipped'))]],
-  ['nothing-tested', []],
-  ['not-built', [tested(PASSED), UNBUILT]],
-  ['failed', [ALL, UNBUILT]],
-])('has the verdict %s', (verdict, packages) => {
-  expect(verdictOf(packages)).toBe(verdict);
+  ['PASSED', true, [tested(PASSED, testResult('TestLong', 'skipped'))]],
+  ['INCOMPLETE', false, [tested(PASSED, NOT_RUN)]],
+  ['PASSED', true, [tested(PASSED, { ...NOT_RUN, native: 'passed' })]],
+  ['NOTHING TESTED', false, [tested(NOT_RUN, testResult('TestLong', 'skipped'))]],
+  ['NOTHING TESTED', false, []],
+  ['FAILED', false, [tested(PASSED), UNBUILT]],
+  ['FAILED', false, [ALL, UNBUILT]],
+])('has the verdict %s (complete: %s)', (label, isComplete, packages) => {
+  expect(verdictLines(packages, plainPaint)[1]?.split('  ')[0]).toBe(label);
+  expect(testVerdict(packages).isComplete).toBe(isComplete);
 });
 
 it("gives Go's tools a test that is not run as a skipped one", () => {
@@ -112,6 +115,7 @@ it('has a JUnit case for each test, with the command that replays a failure', ()
     'failure',
     'held',
     'held',
+    'skipped',
     'skipped',
     'skipped',
   ]);

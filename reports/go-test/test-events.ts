@@ -1,6 +1,7 @@
 import { plainPaint } from '../terminal/paint.ts';
 import { failureDetails, failureTitle, packageLines } from './test-lines.ts';
-import { verdictOf } from './test-results.ts';
+import { isUnbuilt, testVerdict } from './test-verdict.ts';
+import { resultOf } from '../verdict/verdict.ts';
 import type { PackageResult, TestResult } from './test-results.ts';
 
 /** A line of `go test -json`, as `go doc test2json` describes it. */
@@ -11,6 +12,8 @@ export interface TestEvent {
   readonly Output?: string;
   /** In seconds of real time. */
   readonly Elapsed?: number;
+  /** Lockstep's own field, on the last event of a package: whether it has tests, and each has a verdict. */
+  readonly Complete?: boolean;
   /** Lockstep's own field, on the last event of a test. */
   readonly Lockstep?: Omit<TestResult, 'name' | 'shown' | 'realMs'> & {
     readonly hash: string;
@@ -22,20 +25,23 @@ const ACTIONS = { passed: 'pass', failed: 'fail', skipped: 'skip', 'not-run': 's
 
 const PACKAGE_ACTIONS = {
   passed: 'pass',
-  failed: 'fail',
-  'not-built': 'fail',
-  'nothing-tested': 'skip',
+  violated: 'fail',
+  incomplete: 'fail',
+  interrupted: 'fail',
+  vacuous: 'skip',
 } as const;
 
 /** The events of a package. Each test has the output of one run, and its subtests have no events of their own. */
-export function testEvents(result: PackageResult): readonly TestEvent[] {
+export function testEvents(result: PackageResult, requiresComplete = false): readonly TestEvent[] {
   const { importPath: Package, realMs } = result;
+  const verdict = testVerdict([result]);
+  const Action = isUnbuilt([result]) ? 'fail' : PACKAGE_ACTIONS[resultOf(verdict, requiresComplete)];
   const lines = packageLines(result, plainPaint);
   return [
     { Action: 'start', Package },
     ...(result.kind === 'tested' ? result.tests.flatMap((test) => eventsOfTest(Package, test)) : []),
     ...(result.kind === 'tested' ? lines.slice(-1) : lines).map((line) => ({ ...outputOf(line), Package })),
-    { Action: PACKAGE_ACTIONS[verdictOf([result])], Package, Elapsed: Math.round(realMs) / 1000 },
+    { Action, Package, Elapsed: Math.round(realMs) / 1000, Complete: verdict.isComplete },
   ];
 }
 

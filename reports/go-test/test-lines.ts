@@ -1,8 +1,10 @@
 import { count, duration, durationOfMicros, formatCount } from '../../sim/format/text/number-format.ts';
 import { seedText } from '../seed.ts';
 import type { Paint } from '../terminal/paint.ts';
-import { testsOf, verdictOf } from './test-results.ts';
+import { testsOf } from './test-results.ts';
 import type { PackageResult, TestResult, TestRun } from './test-results.ts';
+import { isUnbuilt, testVerdict } from './test-verdict.ts';
+import { formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
 
 /** The most seeds that a failure lists, and the most tests that a cause lists. */
 const MAX_LISTED = 5;
@@ -27,8 +29,8 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
   if (result.kind === 'not-built')
     return [...result.errors.split('\n'), `${paint.red('FAIL')}  ${importPath}  cannot be built`];
   const { tests } = result;
-  const verdict = verdictOf([result]);
-  const label = { passed: paint.green('ok  '), failed: paint.red('FAIL') }[verdict as string] ?? '?   ';
+  const { outcome } = testVerdict([result]);
+  const label = { passed: paint.green('ok  '), violated: paint.red('FAIL') }[outcome as string] ?? '?   ';
   return [
     ...tests.flatMap((test) => [
       ...(isVerbose ? [...test.shown.output, `    ${formatRun(test.shown)}`] : []),
@@ -51,18 +53,25 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
 export function verdictLines(packages: readonly PackageResult[], paint: Paint): readonly string[] {
   const tests = testsOf(packages);
   const unbuilt = packages.filter(({ kind }) => kind === 'not-built').length;
-  const label = {
-    passed: paint.green('PASSED'),
-    failed: paint.red('FAILED'),
-    'not-built': paint.red('FAILED'),
-    'nothing-tested': paint.yellow('NOTHING TESTED'),
-  }[verdictOf(packages)];
+  const verdict = testVerdict(packages);
+  const outcome = isUnbuilt(packages) ? 'violated' : verdict.outcome;
+  const label = outcomeLabel(
+    outcome,
+    paint,
+    { violated: 'FAILED', vacuous: 'NOTHING TESTED' }[outcome as string],
+  );
+  const undecided = outcome === 'incomplete' ? formatUndecided(verdict) : [];
   const parts = [
     tests.length === 0 ? 'no test has run' : formatCounts(tests),
     ...(unbuilt === 0 ? [] : [`${formatCount(unbuilt, 'package')} cannot be built`]),
   ];
   const isUnclear = tests.some((test) => failsAlways(test) && test.runs > 1 && test.native === undefined);
-  return ['', `${paint.bold(label)}  ${parts.join('; ')}`, ...(isUnclear ? [ALWAYS_FAILS] : [])];
+  return [
+    '',
+    `${paint.bold(label)}  ${parts.join('; ')}`,
+    ...undecided.map((text, at) => `  ${at === 0 ? 'undecided' : ' '.repeat(9)}  ${text}`),
+    ...(isUnclear ? [ALWAYS_FAILS] : []),
+  ];
 }
 
 /** The first line of a failure: the test, and its failed seeds. */

@@ -74,21 +74,11 @@ export interface TestResult {
 export type PackageResult = { readonly importPath: string; readonly realMs: number } & (
   | { readonly kind: 'no-test-files' }
   | { readonly kind: 'not-built'; readonly errors: string }
-  | { readonly kind: 'tested'; readonly tests: readonly TestResult[] }
+  /** `isCutShort` is set if Ctrl-C or an error came before the last run. */
+  | { readonly kind: 'tested'; readonly tests: readonly TestResult[]; readonly isCutShort?: true }
 );
 
 /** The tests of packages, in order. */
 export function testsOf(packages: readonly PackageResult[]): readonly TestResult[] {
   return packages.flatMap((each) => (each.kind === 'tested' ? each.tests : []));
-}
-
-/** The verdict on some packages. `nothing-tested` means that no test has passed or failed. */
-export function verdictOf(
-  packages: readonly PackageResult[],
-): 'passed' | 'failed' | 'not-built' | 'nothing-tested' {
-  const has = (wanted: TestResult['status']): boolean =>
-    testsOf(packages).some(({ status }) => status === wanted);
-  if (has('failed')) return 'failed';
-  if (packages.some(({ kind }) => kind === 'not-built')) return 'not-built';
-  return has('passed') ? 'passed' : 'nothing-tested';
 }

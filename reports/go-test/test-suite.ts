@@ -2,10 +2,24 @@ import { COMPLETED } from '../junit/junit-suite.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../junit/junit-suite.ts';
 import { failureDetails, failureTitle } from './test-lines.ts';
 import type { PackageResult, TestResult } from './test-results.ts';
+import { completedOutcome } from '../junit/verdict-case.ts';
+import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { testVerdict } from './test-verdict.ts';
 
 /** The JUnit suite of a Go package, with one case for each test. */
-export function packageSuite(result: PackageResult): JunitSuite {
-  return { name: result.importPath, properties: [], cases: casesOf(result), output: '' };
+export function packageSuite(result: PackageResult, requiresComplete = false): JunitSuite {
+  const verdict = testVerdict([result]);
+  const cases = [...casesOf(result)];
+  if (result.kind === 'tested' && verdict.undecided.length > 0) {
+    const texts = formatUndecided(verdict);
+    // Other packages may have tests that run.
+    const outcome = completedOutcome({ ...verdict, isSample: true }, requiresComplete, {
+      message: `undecided: ${texts[0]}`,
+      text: texts.join('\n'),
+    });
+    cases.push({ name: COMPLETED, realMs: 0, outcome });
+  }
+  return { name: result.importPath, properties: [], cases, output: '' };
 }
 
 function casesOf(result: PackageResult): readonly JunitCase[] {

@@ -20,6 +20,8 @@ import { outageDocument, recoveryDocument } from './service-document.ts';
 import type { OutageDocument, RecoveryDocument } from './service-document.ts';
 import { totalsFields } from '../campaign/run-totals.ts';
 import type { RunTotals } from '../campaign/run-totals.ts';
+import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
+import type { Outcome, UndecidedCheck } from '../verdict/verdict.ts';
 
 /** The `--json` output of a campaign. */
 export interface CampaignDocument extends Partial<RunTotals> {
@@ -27,8 +29,10 @@ export interface CampaignDocument extends Partial<RunTotals> {
   readonly scenario: string;
   /** The inclusive range of seeds. The first `done` of them have run. */
   readonly seeds: { readonly from: number; readonly to: number; readonly done: number };
-  /** The verdict over the seeds that have run, or `interrupted` if none has. */
-  readonly verdict: 'passed' | 'violated' | 'vacuous' | 'interrupted';
+  /** The verdict over the seeds that have run, or `interrupted` if none has. It is `incomplete` only if completeness is required. */
+  readonly verdict: Outcome;
+  /** Whether all seeds have run, something was tested, and every check was decided. */
+  readonly complete: boolean;
   /** The reason why not all requested seeds have run. Absent if all have. */
   readonly end?: Exclude<CampaignSummary['end'], 'ended'>;
   /** A hash over the hashes of the runs in seed order, as 16 hexadecimal digits. */
@@ -107,6 +111,10 @@ export interface CampaignPropertyDocument {
   readonly runs: number;
   /** The number of runs that ended before the property could be decided. Absent if there are none. */
   readonly undecidedRuns?: number;
+  /** The first of those runs. */
+  readonly firstUndecided?: UndecidedCheck;
+  /** The checks that were exempt or undecided, by cause. Absent if there were none. */
+  readonly excused?: NonNullable<PropertyResult['excused']>;
 }
 
 /** One run that violated a property. */
@@ -142,19 +150,20 @@ interface DistinctDocument {
 }
 
 /** Converts a campaign's summary to its `--json` output. */
-export function campaignDocument(summary: CampaignSummary): CampaignDocument {
+export function campaignDocument(summary: CampaignSummary, requiresComplete = false): CampaignDocument {
   return {
     schema: 1,
     scenario: summary.scenario,
     seeds: { from: summary.seeds.from, to: summary.seeds.to, done: summary.seeds.done },
-    verdict: summary.verdict,
+    verdict: campaignResult(summary, requiresComplete),
+    complete: campaignVerdict(summary).isComplete,
     ...(summary.end === 'ended' ? {} : { end: summary.end }),
     hash: summary.hash,
     eventsPerSecond: Math.round(summary.eventsPerSecond),
     virtualPerReal: Math.round(summary.virtualPerReal * 10) / 10,
     checklist: summary.checklist.rows,
     properties: summary.properties.map(
-      ({ id, requirements, kind, status, exercised, runs, undecidedRuns }) => {
+      ({ id, requirements, kind, status, exercised, runs, undecidedRuns, firstUndecided, excused }) => {
         return {
           id,
           requirements,
@@ -163,6 +172,8 @@ export function campaignDocument(summary: CampaignSummary): CampaignDocument {
           exercised,
           runs,
           ...(undecidedRuns !== undefined && { undecidedRuns }),
+          ...(firstUndecided && { firstUndecided }),
+          ...(excused && { excused }),
         };
       },
     ),

@@ -17,6 +17,8 @@ export interface ComparisonDocument extends Pick<
   'scenario' | 'keys' | 'keysWithoutEffect' | 'seeds' | 'verdict' | 'objectives' | 'page'
 > {
   readonly schema: 1;
+  /** Whether every row has a verdict, and no undecided check. */
+  readonly complete: boolean;
   /** The values that have met all objectives in all their runs. Absent if there are no objectives. */
   readonly meeting?: readonly Values[];
   readonly rows: readonly RowDocument[];
@@ -25,9 +27,13 @@ export interface ComparisonDocument extends Pick<
 /** The results of one combination of values. */
 interface RowDocument extends Pick<
   ComparisonRow,
-  'verdict' | 'runs' | 'missed' | 'violated' | 'hash' | 'adjusted'
+  'verdict' | 'runs' | 'measuredRuns' | 'missed' | 'violated' | 'hash' | 'adjusted'
 > {
   readonly values: Values;
+  /** Whether something was tested, and every check was decided. */
+  readonly complete: boolean;
+  /** Sentences that describe the undecided checks. Absent if there are none. */
+  readonly undecided?: readonly string[];
   /** The figures of the table: each statistic in the worst run, in the unit of its measure. */
   readonly worst: readonly (ComparedMeasure & { readonly value: number | null; readonly limit?: number })[];
   /** All measures, pooled over the runs. */
@@ -49,23 +55,35 @@ interface RowDocument extends Pick<
 }
 
 /** Converts a comparison to its `--json` output. */
-export function comparisonDocument(comparison: Comparison): ComparisonDocument {
+export function comparisonDocument(comparison: Comparison, requiresComplete = false): ComparisonDocument {
   const { scenario, keys, keysWithoutEffect, seeds, verdict, objectives, page } = comparison;
   const lucky = passesBetweenMisses(comparison.rows);
-  const rows = comparison.rows.map((row) => rowDocument(row, comparison, lucky.includes(row)));
-  const meeting = rows.filter((row) => row.verdict === 'passed').map(({ values }) => values);
+  const rows = comparison.rows.map((row) => ({
+    ...rowDocument(row, comparison, lucky.includes(row)),
+    verdict: comparedResult(row.verdict, requiresComplete),
+  }));
+  const meeting = rows.filter((row) => row.verdict === 'passed' && row.complete).map(({ values }) => values);
   return {
     schema: 1,
     scenario,
     keys,
     keysWithoutEffect,
     seeds,
-    verdict,
+    verdict: comparedResult(verdict, requiresComplete),
+    complete: verdict !== 'interrupted' && rows.every(({ complete }) => complete),
     objectives,
     ...(objectives.length > 0 && { meeting }),
     rows,
     ...(page !== undefined && { page }),
   };
+}
+
+/** The verdict of a comparison or a row as scripts get it: an incomplete one has passed, unless more is required. */
+export function comparedResult<V extends Comparison['verdict']>(
+  verdict: V,
+  requiresComplete = false,
+): V | 'passed' {
+  return verdict === 'incomplete' && !requiresComplete ? 'passed' : verdict;
 }
 
 function rowDocument(
@@ -77,12 +95,15 @@ function rowDocument(
   return {
     values: Object.fromEntries(keys.map((key, at) => [key, values[at] ?? ''])),
     verdict,
+    complete: verdict !== 'vacuous' && row.undecided.length === 0,
+    ...(row.undecided.length > 0 && { undecided: row.undecided }),
     runs,
+    measuredRuns: row.measuredRuns,
     missed,
     violated,
     hash,
     adjusted: row.adjusted,
-    ...(verdict === 'passed' && { maxFailingShare: maxFailingShare(runs), isBetweenMisses }),
+    ...(verdict === 'passed' && { maxFailingShare: maxFailingShare(row.measuredRuns), isBetweenMisses }),
     worst: columns.map((column, at) => {
       const { value = null, limit } = cells[at] ?? {};
       return { ...column, value, ...(limit !== undefined && { limit }) };

@@ -12,6 +12,9 @@ import { outageDocument, serviceDocument } from './service-document.ts';
 import type { OutageDocument, ServiceDocument } from './service-document.ts';
 import { totalsFields, totalsOf } from '../campaign/run-totals.ts';
 import type { RunTotals } from '../campaign/run-totals.ts';
+import { runVerdict } from '../verdict/run-verdict.ts';
+import { resultOf } from '../verdict/verdict.ts';
+import type { Outcome } from '../verdict/verdict.ts';
 
 /** A finding that the system reports about a run, in JSON output. */
 export type RemarkDocument = Omit<Finding, 'subjects'>;
@@ -23,7 +26,10 @@ export interface RunDocument extends Partial<RunTotals> {
   readonly schema: 1;
   readonly scenario: string;
   readonly seed: Seed;
-  readonly verdict: 'passed' | 'violated';
+  /** It is `passed` or `violated`, unless completeness is required. */
+  readonly verdict: Outcome;
+  /** Whether something was tested, and every check was decided. */
+  readonly complete: boolean;
   readonly virtualMs: number;
   readonly events: number;
   /** The run's hash, as 16 hexadecimal digits. */
@@ -105,6 +111,8 @@ export interface PropertyDocument {
   readonly exercised: number;
   /** Why the run ended before the property could be decided, if it did. */
   readonly undecided?: string;
+  /** The checks that were exempt or undecided, by cause. Absent if there were none. */
+  readonly excused?: NonNullable<PropertyResult['excused']>;
 }
 
 /** A summary of a violation in JSON output. The report and the trace have the details. */
@@ -130,8 +138,9 @@ export interface PlanDocument {
 }
 
 /** Converts the report of one run to its `--json` output. */
-export function runDocument(report: RunReport): RunDocument {
+export function runDocument(report: RunReport, requiresComplete = false): RunDocument {
   const { result, findings = [], service } = report;
+  const verdict = runVerdict(report);
   const own = report.account?.().documents;
   // Like `properties`, only what applies to this run: a replay knows no others, and gives the same document.
   const applicable = report.properties.filter(({ id }) => result.properties.some((each) => each.id === id));
@@ -139,14 +148,23 @@ export function runDocument(report: RunReport): RunDocument {
     schema: 1,
     scenario: report.scenario,
     seed: report.seed,
-    verdict: result.verdict,
+    verdict: requiresComplete ? resultOf(verdict, true) : result.verdict,
+    complete: verdict.isComplete,
     virtualMs: result.virtualMicros / 1000,
     events: result.events,
     hash: result.hash,
     nodes: report.nodes,
     checklist: runChecklist({ result, properties: applicable }).rows,
-    properties: result.properties.map(({ id, requirements, kind, status, exercised, undecided }) => {
-      return { id, requirements, kind, status, exercised, ...(undecided !== undefined && { undecided }) };
+    properties: result.properties.map(({ id, requirements, kind, status, exercised, undecided, excused }) => {
+      return {
+        id,
+        requirements,
+        kind,
+        status,
+        exercised,
+        ...(undecided !== undefined && { undecided }),
+        ...(excused && { excused }),
+      };
     }),
     measures: result.measures,
     ...(result.violation === null ? {} : { violation: violationDocument(result.violation) }),

@@ -12,6 +12,9 @@ import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
+import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { completedOutcome } from './verdict-case.ts';
 
 /** The maximum number of failure kinds that are described for each property, each by its first seed. */
 const KINDS_SHOWN = 5;
@@ -23,8 +26,8 @@ const SEEDS_NAMED = 20;
  * Converts a campaign to a JUnit suite with one case for each property. `rerun` has the options that,
  * together with a seed, repeat one of its runs.
  */
-export function campaignSuite(summary: CampaignSummary, rerun: Rerun): JunitSuite {
-  const { scenario, seeds, verdict, hash, events, virtualMs } = summary;
+export function campaignSuite(summary: CampaignSummary, rerun: Rerun, requiresComplete = false): JunitSuite {
+  const { scenario, seeds, hash, events, virtualMs } = summary;
   const known = new Set(summary.properties.map(({ id }) => id));
   const others = summary.kinds.flatMap(({ property }) => (known.has(property) ? [] : [property]));
   return {
@@ -32,14 +35,14 @@ export function campaignSuite(summary: CampaignSummary, rerun: Rerun): JunitSuit
     properties: [
       ['seeds', `${seeds.from}..${seeds.to}`],
       ['runs', String(seeds.done)],
-      ['verdict', verdict],
+      ['verdict', campaignResult(summary, requiresComplete)],
       ['hash', hash],
       ['events', String(events)],
       ['virtualSeconds', String(Math.round(virtualMs / 1000))],
       ['again', campaignCommand(seeds.from, lastSeed(summary), rerun)],
     ],
     cases: [
-      completedCase(summary),
+      completedCase(summary, requiresComplete),
       ...summary.properties.map((property): JunitCase => {
         return { name: property.id, realMs: 0, outcome: outcomeOf(property, summary, rerun) };
       }),
@@ -56,24 +59,25 @@ function lastSeed({ seeds }: CampaignSummary): number {
   return seeds.done === 0 ? seeds.to : seeds.from + seeds.done - 1;
 }
 
-function completedCase(summary: CampaignSummary): JunitCase {
+function completedCase(summary: CampaignSummary, requiresComplete: boolean): JunitCase {
   const { end, realMs, vacuous } = summary;
-  const [first] = vacuous;
-  if (first !== undefined) {
-    const outcome = { kind: 'error', type: 'vacuous', message: first, text: vacuous.join('\n') } as const;
-    return { name: COMPLETED, realMs, outcome };
+  const message = vacuous[0] ?? campaignVerdictLine(summary, plainPaint);
+  if (end !== 'ended') {
+    const text = 'These results cover only the seeds before that.';
+    return { name: COMPLETED, realMs, outcome: { kind: 'error', type: end, message, text } };
   }
-  if (end === 'ended') return { name: COMPLETED, realMs, outcome: { kind: 'held' } };
-  const message = campaignVerdictLine(summary, plainPaint);
-  const text = 'These results cover only the seeds before that.';
-  return { name: COMPLETED, realMs, outcome: { kind: 'error', type: end, message, text } };
+  const verdict = campaignVerdict(summary);
+  const text = [...vacuous, ...formatUndecided(verdict)].join('\n');
+  return { name: COMPLETED, realMs, outcome: completedOutcome(verdict, requiresComplete, { message, text }) };
 }
 
 function outcomeOf(
-  { id, status, kind, required }: CampaignProperty,
+  { id, status, kind, required, undecidedRuns }: CampaignProperty,
   summary: CampaignSummary,
   rerun: Rerun,
 ): JunitOutcome {
+  if (status !== 'violated' && undecidedRuns !== undefined)
+    return { kind: 'skipped', why: `is undecided in ${formatCount(undecidedRuns, 'run')}` };
   switch (status) {
     case 'held':
       return { kind: 'held' };

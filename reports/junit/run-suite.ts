@@ -10,6 +10,10 @@ import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import { runVerdict } from '../verdict/run-verdict.ts';
+import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { resultOf } from '../verdict/verdict.ts';
+import { completedOutcome } from './verdict-case.ts';
 
 /**
  * Returns the name of a run's JUnit suite. It includes the seed, because CI servers keep only one of two
@@ -23,15 +27,21 @@ export function runSuiteName(scenario: string, seed: Seed): string {
  * Converts a single run or a replay to a JUnit suite with one case for each property. `context` explains the
  * violation, if that is known.
  */
-export function runSuite(report: RunReport, context: FailureContext | null): JunitSuite {
+export function runSuite(
+  report: RunReport,
+  context: FailureContext | null,
+  requiresComplete = false,
+): JunitSuite {
   const { scenario, seed, result, realMs, rerun, files, mutant } = report;
   const { violation } = result;
+  const verdict = runVerdict(report);
+  const texts = { message: verdictLine(report, plainPaint), text: formatUndecided(verdict).join('\n') };
   const known = result.properties.some(({ id }) => id === violation?.property);
   return {
     name: runSuiteName(scenario, seed),
     properties: [
       ['seed', String(seed)],
-      ['verdict', result.verdict],
+      ['verdict', requiresComplete ? resultOf(verdict, true) : result.verdict],
       ['hash', result.hash],
       ['events', String(result.events)],
       ['virtualSeconds', String(Math.round(result.virtualMicros / 1_000_000))],
@@ -40,7 +50,7 @@ export function runSuite(report: RunReport, context: FailureContext | null): Jun
       ...(files.trace === undefined ? [] : [['trace', files.trace] as const]),
     ],
     cases: [
-      { name: COMPLETED, realMs, outcome: { kind: 'held' } },
+      { name: COMPLETED, realMs, outcome: completedOutcome(verdict, requiresComplete, texts) },
       ...result.properties.map((property): JunitCase => {
         return { name: property.id, realMs: 0, outcome: outcomeOf(property, report, context) };
       }),
@@ -55,10 +65,11 @@ export function runSuite(report: RunReport, context: FailureContext | null): Jun
 }
 
 function outcomeOf(
-  { status, kind }: PropertyResult,
+  { status, kind, undecided }: PropertyResult,
   report: RunReport,
   context: FailureContext | null,
 ): JunitOutcome {
+  if (undecided !== undefined) return { kind: 'skipped', why: `is undecided, ${undecided}` };
   switch (status) {
     case 'held':
       return { kind: 'held' };

@@ -3,6 +3,7 @@ import type { ChecklistEntry } from '../checklist/checklist-entries.ts';
 import type { NearestPass } from '../failure/nearest-pass.ts';
 import type { FieldChange } from '../failure/subsystem-history.ts';
 import type { RunStory } from '../run/run-story.ts';
+import type { Outcome } from '../verdict/verdict.ts';
 
 /** The metadata of a run in an HTML report: everything except its events and states. */
 export interface PageRun {
@@ -12,7 +13,7 @@ export interface PageRun {
   readonly role: 'found' | 'shrunk';
   readonly scenario: string;
   readonly seed: number | string;
-  readonly verdict: 'passed' | 'violated';
+  readonly verdict: Outcome;
   readonly hash: string;
   readonly virtualMicros: Micros;
   /** The number of faults in the run's plan. */

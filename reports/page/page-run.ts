@@ -15,6 +15,9 @@ import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageStep, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
+import { runVerdict } from '../verdict/run-verdict.ts';
+import { UNDECIDED } from '../../sim/index.ts';
+import { formatUndecided } from '../verdict/verdict-texts.ts';
 
 /** The parts of a run's report that its HTML report needs. A replay can supply them without a full report. */
 export interface PagedRun extends Pick<
@@ -32,6 +35,7 @@ export interface PagedRun extends Pick<
   | 'account'
   | 'service'
   | 'attempts'
+  | 'programs'
   | 'latency'
   | 'counts'
   | 'features'
@@ -41,7 +45,7 @@ export interface PagedRun extends Pick<
     RunResult,
     'verdict' | 'hash' | 'virtualMicros' | 'violation' | 'properties' | 'waitingFor' | 'measures'
   > &
-    Partial<Pick<RunResult, 'counts'>>;
+    Partial<Pick<RunResult, 'counts' | 'neverStarted'>>;
 }
 
 /** Builds the metadata of a run for its HTML report. `context` explains the violation, if there was one. */
@@ -61,12 +65,17 @@ export function pageRunOf(
   const summary = report.account?.().summary ?? [];
   // The page also has room for the kinds of finding that a system leaves out of its summary.
   const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));
-  const findings = [...summary, ...mostUsefulFirst(others)];
+  const verdict = runVerdict(report);
+  const findings: readonly NonNullable<PageRun['findings']>[number][] = [
+    ...formatUndecided(verdict).map((text, at) => ({ text: at === 0 ? `undecided: ${text}` : text })),
+    ...summary,
+    ...mostUsefulFirst(others.filter(({ kind }) => kind !== UNDECIDED)),
+  ];
   return {
     role,
     scenario: scenarioTitle(report),
     seed,
-    verdict: result.verdict,
+    verdict: verdict.outcome,
     hash: result.hash,
     virtualMicros: result.virtualMicros,
     faultCount: plan.faults.length,

@@ -147,11 +147,11 @@ describe('the sections of the report', () => {
   });
 
   it.each([
-    ['ended', 'PASSED', '! log-truncated never 0 but required'],
+    ['ended', 'VACUOUS', '! log-truncated never 0 but required'],
     ['broken-off', 'ABORTED', '– log-truncated never 0'],
   ] as const)('marks a required state only at the end (%s)', (end, label, row) => {
-    const summary = { ...sampleCampaign('.', ['log-truncated']), verdict: 'passed' as const, end };
-    expect(linesOf(summary, /chaos|log-truncated/)).toEqual([expect.stringContaining(label), row]);
+    const summary = { ...sampleCampaign('.', ['log-truncated']), end };
+    expect(linesOf(summary, /chaos|log-truncated /)).toEqual([expect.stringContaining(label), row]);
   });
 
   it('has no heading without rows', () => {

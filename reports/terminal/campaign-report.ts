@@ -17,6 +17,8 @@ import { formatSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { inlineText } from '../text/inline-text.ts';
+import { campaignVerdict } from '../verdict/campaign-verdict.ts';
+import { formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
 
 /** The maximum number of failures that are listed for each kind. */
 const FAILURES_LISTED = 5;
@@ -34,6 +36,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...coverageTable(summary, paint),
     ...untilCoveredLines(summary, paint),
     ...vacuousTables(summary),
+    ...undecidedTable(summary),
     ...failureLists(summary, rerun, paint),
     ...requestTable(summary.evidence, paint),
     ...measureTable(summary.measures, paint),
@@ -46,14 +49,21 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
 }
 
 /** Explains why a campaign without violations is vacuous. */
-function vacuousTables({ verdict, vacuous, properties, sentences }: CampaignSummary): string[] {
-  if (verdict !== 'vacuous') return [];
-  const idle = properties.filter(({ status, required }) => required && status === 'not-exercised');
+function vacuousTables(summary: CampaignSummary): string[] {
+  const { vacuous, sentences } = summary;
+  const { outcome, unproven } = campaignVerdict(summary);
+  if (outcome !== 'vacuous') return [];
+  const idle = unproven.filter(({ undecided }) => undecided === 0);
   return [
     ...untestedLines(vacuous),
     ...(idle.length === 0 ? [] : ['', 'Required, but never exercised:']),
     ...idle.map(({ id }) => `  ${id}: ${inlineText(sentences.get(id) ?? '')}`),
   ];
+}
+
+function undecidedTable(summary: CampaignSummary): string[] {
+  const texts = formatUndecided(campaignVerdict(summary));
+  return texts.length === 0 ? [] : ['', 'Undecided:', ...texts.map((text) => `  ${inlineText(text)}`)];
 }
 
 /** Reports the scenario's faults and requests that had to be skipped. */
@@ -82,7 +92,10 @@ function formatSeen({ seen, wanted }: Coverage): string {
 }
 
 /** Describes how far an interrupted campaign got, with its verdict so far, which is never vacuous. */
-function describeInterruption({ end, seeds, ranged, verdict }: CampaignSummary): string {
+function describeInterruption(summary: CampaignSummary): string {
+  const { end, seeds, ranged } = summary;
+  const { outcome, undecided } = campaignVerdict(summary);
+  const verdict = outcome === 'violated' ? outcome : undecided.length > 0 ? 'incomplete' : 'passed';
   const how = end === 'interrupted' ? 'interrupted' : 'aborted by an error';
   const of = ranged
     ? `${count(seeds.done)} of ${formatCount(seeds.to - seeds.from + 1, 'seed')}`
@@ -90,19 +103,11 @@ function describeInterruption({ end, seeds, ranged, verdict }: CampaignSummary):
   return `${how} after ${of}, ${seeds.done === 0 ? 'no results' : `${verdict} so far`}`;
 }
 
-function verdictLabel({ verdict, end }: CampaignSummary, paint: Paint): string {
-  switch (verdict) {
-    case 'violated':
-      return paint.red('VIOLATED');
-    case 'vacuous':
-      return paint.yellow('VACUOUS');
-    case 'passed':
-      if (end === 'ended') return paint.green('PASSED');
-      break;
-    case 'interrupted':
-      break;
-  }
-  return paint.yellow(end === 'interrupted' ? 'INTERRUPTED' : 'ABORTED');
+function verdictLabel(summary: CampaignSummary, paint: Paint): string {
+  const { outcome } = campaignVerdict(summary);
+  return outcome === 'interrupted' && summary.end === 'broken-off'
+    ? paint.yellow('ABORTED')
+    : outcomeLabel(outcome, paint);
 }
 
 function propertyTable({ properties, end }: CampaignSummary, paint: Paint): string[] {
@@ -125,7 +130,8 @@ function propertyTable({ properties, end }: CampaignSummary, paint: Paint): stri
   return columns(layout, rows, paint.bold);
 }
 
-function mark({ status, required }: CampaignProperty, end: CampaignEnd, paint: Paint): Cell {
+function mark({ status, required, undecidedRuns }: CampaignProperty, end: CampaignEnd, paint: Paint): Cell {
+  if (status !== 'violated' && undecidedRuns !== undefined) return { text: '?', paint: paint.yellow };
   switch (status) {
     case 'held':
       return { text: '✓', paint: paint.green };
@@ -137,10 +143,16 @@ function mark({ status, required }: CampaignProperty, end: CampaignEnd, paint: P
 }
 
 function exercised(
-  { exercised: times, runs, required }: CampaignProperty,
+  { exercised: times, runs, required, undecidedRuns }: CampaignProperty,
   end: CampaignEnd,
   paint: Paint,
 ): Cell[] {
+  if (undecidedRuns !== undefined)
+    return [
+      `${count(times)} ×`,
+      count(runs),
+      { text: `undecided in ${count(undecidedRuns)}`, paint: paint.yellow },
+    ];
   if (runs > 0) return [`${count(times)} ×`, count(runs)];
   const cell: Cell = { text: 'not exercised', paint: paint.yellow };
   return required && end === 'ended'

@@ -33,9 +33,11 @@ import {
   vacuousLines,
 } from './summary-facts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
-import { splitOpenEnds } from './open-ends.ts';
+import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { withExpectedService } from './client-lines.ts';
 import { formatActivity, formatExpectedService, formatMissedFeatures } from '../text/totals.ts';
+import { isUndecided } from '../checklist/checklist.ts';
+import { campaignVerdict } from '../verdict/campaign-verdict.ts';
 
 /** The maximum number of failure kinds that are named, and of seeds for each. `--verbose` shows more. */
 const MAX_KINDS = 4;
@@ -67,6 +69,7 @@ export function campaignSummary(
       : [...failureLines({ verdict, linesAbove }, clearest, summary, rerun, paint), '']),
     ...summaryFacts(
       [
+        ['undecided', undecidedLines(campaignVerdict(summary))],
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
         ['time', timeLines(injected)],
         ['features', listLines(formatMissedFeatures(totals.features))],
@@ -122,7 +125,7 @@ function missedGoalLines(summary: CampaignSummary): string[] {
   if (idle.length === 0) return hardlyExercised(summary);
   const more = idle.length - REQUIRED_NAMED;
   return [
-    'required, but never exercised:',
+    `required, but never ${idle.some(isUndecided) ? 'decided' : 'exercised'}:`,
     ...idle.slice(0, REQUIRED_NAMED).flatMap(({ id, exemption }) => {
       const text = exemption === undefined ? sentences.get(id) : `It does not apply with ${exemption}.`;
       return wrapped(`${id}: ${text ?? ''}`, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);

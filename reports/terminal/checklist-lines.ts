@@ -1,7 +1,7 @@
 import { STATUS_MARKS, checklistEntries } from '../checklist/checklist-entries.ts';
-import type { Checklist } from '../checklist/checklist.ts';
+import type { Checklist, ChecklistRow } from '../checklist/checklist.ts';
 import { TERMINAL_WIDTH, wrapped } from './columns.ts';
-import type { Paint } from './paint.ts';
+import type { Ink, Paint } from './paint.ts';
 
 /** The maximum width of the checklist's title column. A longer title overflows it. */
 const MAX_TITLE_WIDTH = 40;
@@ -10,9 +10,8 @@ const MAX_TITLE_WIDTH = 40;
 export function checklistLines(checklist: Checklist, paint: Paint): string[] {
   const entries = checklistEntries(checklist, ' (see --verbose)');
   const width = Math.max(0, ...entries.map(({ title }) => title.length).filter((n) => n <= MAX_TITLE_WIDTH));
-  const inks = { held: paint.green, violated: paint.red, 'not-exercised': paint.yellow };
   return entries.flatMap(({ status, title, text }) => {
-    const head = `  ${inks[status](STATUS_MARKS[status])} ${title.padEnd(width)}`;
+    const head = `  ${statusInk(status, paint)(STATUS_MARKS[status])} ${title.padEnd(width)}`;
     const indent = ' '.repeat(4 + width + 2);
     const [first = '', ...rest] = wrapped(text, TERMINAL_WIDTH - indent.length);
     const fits = 4 + title.length + 2 + first.length <= TERMINAL_WIDTH;
@@ -21,4 +20,10 @@ export function checklistLines(checklist: Checklist, paint: Paint): string[] {
       ...rest.map((line) => `${indent}${line}`),
     ];
   });
+}
+
+/** The colour of a status. */
+export function statusInk(status: ChecklistRow['status'], paint: Paint): Ink {
+  if (status === 'held') return paint.green;
+  return status === 'violated' ? paint.red : paint.yellow;
 }

@@ -23,6 +23,7 @@ import type { Cell, Column } from './columns.ts';
 import { optionalLine } from './failure-summary.ts';
 import type { Ink, Paint } from './paint.ts';
 import { SUMMARY_WIDTH, listLines, summaryFacts } from './summary-facts.ts';
+import { statusInk } from './checklist-lines.ts';
 
 /** The width at which the name of a measure wraps in the table's head. */
 const TITLE_WIDTH = 11;
@@ -31,7 +32,7 @@ const TITLE_WIDTH = 11;
 const MAX_DESCRIBED = 3;
 
 function inkOf(verdict: Comparison['verdict'], paint: Paint): Ink {
-  return { held: paint.green, violated: paint.red, 'not-exercised': paint.yellow }[STATUS_OF[verdict]];
+  return statusInk(STATUS_OF[verdict], paint);
 }
 
 /** One line that says how a comparison ended. */
@@ -50,6 +51,12 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
     .filter((row) => row.runs > 0 && row.untested.length > 0)
     .slice(0, MAX_DESCRIBED)
     .map((row) => `${formatValues(comparison, row)}: ${row.untested.join('; ')}`);
+  const undecided = rows
+    .filter((row) => row.undecided.length > 0)
+    .slice(0, MAX_DESCRIBED)
+    .flatMap((row) =>
+      row.undecided.map((text, at) => (at === 0 ? `${formatValues(comparison, row)}: ${text}` : text)),
+    );
   return [
     ...wrapAtCommas(comparisonVerdictLine(comparison, paint)),
     '',
@@ -68,6 +75,7 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
             .slice(0, 1)
             .flatMap((row) => failureLines(comparison, row)),
         ],
+        ['undecided', textLines([...new Set(undecided)])],
         ['untested', textLines(untested)],
         [
           'runs',

@@ -1,13 +1,25 @@
 import { UNDECIDED, UNENDED_OUTAGE } from '../../sim/index.ts';
 import type { Finding } from '../../sim/index.ts';
+import { inlineText } from '../text/inline-text.ts';
+import { formatUndecided } from '../verdict/verdict-texts.ts';
+import type { Verdict } from '../verdict/verdict.ts';
+import { wrapHanging } from './columns.ts';
+import { SUMMARY_WIDTH } from './summary-facts.ts';
+
+/** Formats the undecided checks of a verdict, for a summary. */
+export function undecidedLines(verdict: Verdict): string[] {
+  return formatUndecided(verdict).flatMap((text) => wrapHanging(inlineText(text), SUMMARY_WIDTH));
+}
 
 /**
- * Separates the warnings that qualify a verdict, because the system was not seen to recover, from all others. A summary
- * shows them right under its heading.
+ * Separates the warnings that the system was not seen to recover, which a summary shows right under its heading, from
+ * all others. It omits those that repeat {@link undecidedLines}.
  */
 export function splitOpenEnds<F extends Pick<Finding, 'kind'>>(
   findings: readonly F[],
 ): { readonly openEnds: readonly F[]; readonly others: readonly F[] } {
-  const isOpenEnd = ({ kind }: F): boolean => kind === UNDECIDED || kind === UNENDED_OUTAGE;
-  return { openEnds: findings.filter(isOpenEnd), others: findings.filter((each) => !isOpenEnd(each)) };
+  return {
+    openEnds: findings.filter(({ kind }) => kind === UNENDED_OUTAGE),
+    others: findings.filter(({ kind }) => kind !== UNENDED_OUTAGE && kind !== UNDECIDED),
+  };
 }

@@ -19,7 +19,7 @@ import {
   timeLines,
   vacuousLines,
 } from './summary-facts.ts';
-import { splitOpenEnds } from './open-ends.ts';
+import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
 import {
   formatActivity,
@@ -28,6 +28,7 @@ import {
   formatExpectedServiceBriefly,
   withRequestsCombined,
 } from '../text/totals.ts';
+import { runVerdict } from '../verdict/run-verdict.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
@@ -70,6 +71,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     ...wrapAtCommas(passedLine(report, paint)),
     ...summaryFacts(
       [
+        ['undecided', undecidedLines(runVerdict(report))],
         ['warning', findingLines(openEnds)],
         ['time', has('time') ? timeLines(injected) : []],
         ['features', listLines(formatDrawnFeatures(features))],

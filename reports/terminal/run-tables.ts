@@ -18,6 +18,8 @@ import { violationTexts } from '../text/violation-texts.ts';
 import { formatFaultCounts } from '../text/fault-count.ts';
 import { formatSkipped } from '../text/skipped.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
+import { runVerdict } from '../verdict/run-verdict.ts';
+import { outcomeLabel } from '../verdict/verdict-texts.ts';
 
 /** The report of a run that violated nothing, as lines of at most about 100 columns. */
 export function runReport(report: RunReport, paint: Paint): string[] {
@@ -25,7 +27,7 @@ export function runReport(report: RunReport, paint: Paint): string[] {
 }
 
 /**
- * Formats the `PASSED` or `VACUOUS` line of a run without a violation, with its scenario, seed, size and
+ * Formats the verdict line of a run without a violation, with its scenario, seed, size and
  * virtual time.
  */
 export function passedLine(report: RunReport, paint: Paint): string {
@@ -33,7 +35,7 @@ export function passedLine(report: RunReport, paint: Paint): string {
   const { initialMembers = nodes - clientNodes } = report;
   const spares = nodes - clientNodes - initialMembers;
   const length = `${duration(result.virtualMicros / 1000)} of virtual time`;
-  const label = isVacuous(report) ? paint.yellow('VACUOUS') : paint.green('PASSED');
+  const label = outcomeLabel(runVerdict(report).outcome, paint);
   const lineWith = (...others: string[]): string => {
     const size = [
       formatCount(initialMembers, nodeNoun),
@@ -45,11 +47,6 @@ export function passedLine(report: RunReport, paint: Paint): string {
   // The spares are not worth a second line.
   const whole = lineWith(formatCount(spares, 'spare'));
   return spares > 0 && wrapAtCommas(whole).length === 1 ? whole : lineWith();
-}
-
-/** Whether a run that violated nothing has tested nothing. */
-function isVacuous(report: RunReport): boolean {
-  return nothingTested(evidenceOf(report)).length > 0;
 }
 
 /** Formats the tables that support a passing run's verdict, beginning with an empty line. */
@@ -91,7 +88,8 @@ function allClientLines(report: RunReport, paint: Paint): string[] {
 export function verdictLine(report: RunReport, paint: Paint): string {
   const { seed, result } = report;
   const run = `${scenarioTitle(report)}, seed ${seedText(seed)}`;
-  const label = isVacuous(report) ? paint.yellow('vacuous') : paint.green('passed');
+  const { outcome } = runVerdict(report);
+  const label = outcomeLabel(outcome, paint, outcome);
   if (result.violation === null) return `${label}  ${run}  ${paint.dim('hash')} ${result.hash}`;
   return `${paint.red('violated')}  ${run}  ${result.violation.property}: ${violationTexts(result.violation).message}`;
 }
@@ -117,7 +115,9 @@ const PROPERTY: readonly Column[] = [
 ];
 const GUTTER: Column = { title: '', align: 'left' };
 
-function cells({ status, id, exercised }: PropertyResult, paint: Paint): Cell[] {
+function cells({ status, id, exercised, undecided }: PropertyResult, paint: Paint): Cell[] {
+  if (undecided !== undefined)
+    return [{ text: '?', paint: paint.yellow }, id, { text: 'undecided', paint: paint.yellow }];
   switch (status) {
     case 'held':
       return [{ text: '✓', paint: paint.green }, id, `${count(exercised)} ×`];

@@ -66,13 +66,16 @@ const property = z.strictObject({
   kind,
   status,
   exercised: count,
+  excused: z
+    .array(z.strictObject({ effect: z.enum(['exempt', 'undecided']), cause: z.string(), checks: count }))
+    .optional(),
 });
 
 const checklist = z.array(
   z.strictObject({
     title: z.string().min(1),
     property: z.string(),
-    status,
+    status: z.enum([...status.options, 'undecided']),
     figure: z.string(),
     exemption: z.string().optional(),
     violations: z.array(z.strictObject({ property: z.string(), runs: z.int().min(1) })),
@@ -193,7 +196,8 @@ export const runDocumentSchema = z.strictObject({
   schema: z.literal(1),
   scenario: z.string(),
   seed,
-  verdict: z.enum(['passed', 'violated']),
+  verdict: z.enum(['passed', 'violated', 'incomplete', 'vacuous']),
+  complete: z.boolean(),
   virtualMs: z.number().min(0),
   events: count,
   hash,
@@ -278,13 +282,20 @@ export const campaignDocumentSchema = z.strictObject({
   schema: z.literal(1),
   scenario: z.string(),
   seeds: z.strictObject({ from: count, to: count, done: count }),
-  verdict: z.enum(['passed', 'violated', 'vacuous', 'interrupted']),
+  verdict: z.enum(['passed', 'violated', 'incomplete', 'vacuous', 'interrupted']),
+  complete: z.boolean(),
   end: z.enum(['interrupted', 'broken-off']).optional(),
   hash,
   eventsPerSecond: z.number().min(0),
   virtualPerReal: z.number().min(0),
   checklist,
-  properties: z.array(property.extend({ runs: count, undecidedRuns: count.optional() })),
+  properties: z.array(
+    property.extend({
+      runs: count,
+      undecidedRuns: count.optional(),
+      firstUndecided: z.strictObject({ seed, reason: z.string(), remedy: z.string().optional() }).optional(),
+    }),
+  ),
   failures: z.array(
     z.strictObject({ seed, violation, events: count, plan, shrunk: shrunk.optional(), files }),
   ),

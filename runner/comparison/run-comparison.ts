@@ -10,7 +10,6 @@ import {
 } from '../../reports/index.ts';
 import type { Comparison, FailureFiles } from '../../reports/index.ts';
 import { missing } from '../../sim/errors/missing.ts';
-import { isObjectiveId } from '../../sim/index.ts';
 import { InputCollector } from '../backend/external-inputs.ts';
 import type { KeyValue } from '../backend/key-value.ts';
 import { changesOf } from '../backend/run-request.ts';
@@ -159,7 +158,7 @@ async function runRows(
     const isWanted =
       violation !== null &&
       tally.wouldShow(violation) &&
-      (request.page || !isObjectiveId(violation.property));
+      (request.page || !tally.objectives.has(violation.property));
     return isWanted ? pool.files(at, run.seed) : Promise.resolve({});
   };
   try {
@@ -180,7 +179,8 @@ async function runRows(
           });
           row.tally.add({ ...run, files: await filesOf(at, row, run) });
           done += 1;
-          if (run.result.violation !== null && !isObjectiveId(run.result.violation.property)) failures += 1;
+          if (run.result.violation !== null && !row.tally.objectives.has(run.result.violation.property))
+            failures += 1;
         },
       },
     );

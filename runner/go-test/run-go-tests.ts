@@ -6,7 +6,7 @@ import type { Toolchain } from '../../programs/go/compile/toolchain.ts';
 import { listTestPackages } from '../../programs/go/tests/test-packages.ts';
 import type { TestPackage } from '../../programs/go/tests/test-packages.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
-import { verdictOf } from '../../reports/go-test/test-results.ts';
+import { testVerdict } from '../../reports/go-test/test-verdict.ts';
 import type { PackageResult } from '../../reports/go-test/test-results.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
@@ -17,7 +17,7 @@ import type { GoTestRequest } from './test-request.ts';
 
 /**
  * Builds and runs the tests of Go packages, one package after the other. Each gets an equal share of the time that is
- * left. `onPackage` receives each result as soon as it is known.
+ * left. `onPackage` receives each result as soon as it is known, and the results so far before an error.
  *
  * @throws {CommandError} of kind `system` if Go, the module or a package is missing; and as {@link testPackage} does
  */
@@ -41,14 +41,22 @@ export async function runGoTests(
       const forMs =
         request.forMs === null ? null : Math.max(1, request.forMs - (host.clock() - began)) / packagesLeft;
       const built = { request, testPackage: each, target: targetOf(go, each), build, pool, host, interrupt };
-      const tests = await testPackage(built, forMs);
+      const tests = await testPackage(built, forMs, (soFar) => {
+        onPackage({
+          kind: 'tested',
+          importPath,
+          tests: soFar,
+          isCutShort: true,
+          realMs: host.clock() - start,
+        });
+      });
       return { kind: 'tested', importPath, tests, realMs: host.clock() - start };
     };
     try {
       for (const [at, each] of packages.entries()) {
         const result = await resultOf(each, packages.slice(at).filter(({ hasTests }) => hasTests).length);
         onPackage(result);
-        if (request.failsFast && verdictOf([result]) === 'failed') break;
+        if (request.failsFast && testVerdict([result]).outcome === 'violated') break;
       }
     } finally {
       await pool.close();

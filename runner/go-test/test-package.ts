@@ -16,13 +16,19 @@ const REAL_FAILURE = { status: 'failed', cause: undefined } as const;
 /**
  * Runs each selected test of a package with each seed, in a process of its own. A test that passes only after earlier ones
  * shares its process with those. After `forMs`, it starts no further seed, but every test gets the first.
+ * Before it throws, `onCutShort` receives the results so far, if there are any.
  *
  * @throws {CommandError} if it is interrupted, a failure does not repeat, or Lockstep itself fails
  */
-export async function testPackage(built: BuiltPackage, forMs: number | null): Promise<readonly TestResult[]> {
+export async function testPackage(
+  built: BuiltPackage,
+  forMs: number | null,
+  onCutShort: (results: readonly TestResult[]) => void,
+): Promise<readonly TestResult[]> {
   const running = { ...built, progress: new TestProgress(built.host) };
+  let tests: readonly Test[] = [];
   try {
-    const tests = await listTests(running);
+    tests = await listTests(running);
     const deadline = forMs === null ? null : built.host.clock() + forMs;
     if (!tests.some(({ name }) => name === MAIN))
       do await runSeeds(running, tests, deadline);
@@ -33,6 +39,11 @@ export async function testPackage(built: BuiltPackage, forMs: number | null): Pr
       if (result !== null) results.push(result);
     }
     return results;
+  } catch (error) {
+    running.progress.end();
+    const soFar = tests.flatMap((test) => talliedResultOf(built, test) ?? []);
+    if (soFar.length > 0) onCutShort(soFar);
+    throw error;
   } finally {
     running.progress.end();
   }
@@ -110,10 +121,19 @@ async function restartDependentTests(built: RunningPackage, tests: readonly Test
   return hasRestarted;
 }
 
+/** The result of a test's runs, without the further runs that confirm it. */
+function talliedResultOf(built: BuiltPackage, test: Test): TestResult | null {
+  const tallied = test.tally.result();
+  if (tallied === null) return null;
+  const replay = replayCommandOf(settingsOf(built, test), built.target, test.pattern, tallied.shown.seed);
+  const after = (test.predecessors ?? []).map((each) => each.name);
+  return { ...tallied, name: test.name, replay, ...(after.length > 0 && { after }) };
+}
+
 async function resultOf(built: RunningPackage, test: Test): Promise<TestResult | null> {
-  const { request, target, host, interrupt } = built;
+  const { request, host, interrupt } = built;
   const { name, pattern, tally } = test;
-  const tallied = tally.result();
+  const tallied = talliedResultOf(built, test);
   if (tallied === null) return null;
   // A test that passes with any seed does not need what it lacks. The replay of its failure must fail too.
   const isFlaky =
@@ -122,11 +142,9 @@ async function resultOf(built: RunningPackage, test: Test): Promise<TestResult |
     (await passesSometimes(tallied.failedSeeds, (seed) => passes(built, test, seed)));
   const found = isFlaky ? { ...tallied, ...REAL_FAILURE } : tallied;
   const settings = settingsOf(built, test);
-  const replay = replayCommandOf(settings, target, pattern, found.shown.seed);
   const shown =
     found.status === 'failed' && name !== MAIN ? await repeated(built, test, found.shown) : found.shown;
-  const after = (test.predecessors ?? []).map((each) => each.name);
-  const result = { ...found, name, replay, shown, ...(after.length > 0 && { after }) };
+  const result = { ...found, shown };
   if (!request.runsNatively || found.failedSeeds.length < found.runs) return result;
   const selected = { importPath: built.testPackage.importPath, pattern: runPatternOf(settings, pattern) };
   const native = await runNatively(request, selected, host, interrupt);

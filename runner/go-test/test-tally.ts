@@ -63,6 +63,9 @@ export class TestTally {
       this.realMs += next.realMs;
       this.first[outcome.kind] ??= next;
       if (outcome.kind === 'failed') this.failedSeeds.push(next.seed);
+      // What one run has lacked does not explain the failure of another.
+      if (outcome.kind === 'failed' && next.lacks.length === 0 && this.first.failed?.lacks.length !== 0)
+        this.first.failed = next;
       this.isOver =
         outcome.kind === 'failed'
           ? (this.failsFast && lacksOf(next).length === 0) || SLOW_FAILURES.includes(outcome.failure)

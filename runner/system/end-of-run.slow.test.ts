@@ -39,8 +39,10 @@ it.each([
       seeds,
     ] as const;
     const { code, output } = await command(...given);
-    expect(code).toBe(0);
-    expect(output).toMatch(/^PASSED.*\n +warning +answers-in-the-end is undecided/);
+    // No run of the campaign decides the property.
+    expect(code).toBe(option === '--seed' ? 0 : 4);
+    expect(output).toMatch(/^(?:INCOMPLETE|VACUOUS).*\n +undecided +answers-in-the-end/);
+    expect((await command(...given, '--require-complete')).code).toBe(4);
     const { properties } = schema.parse(JSON.parse((await command(...given, '--json')).output));
     expect(properties.find(({ id }) => id === 'answers-in-the-end')).toMatchObject({
       status: 'not-exercised',

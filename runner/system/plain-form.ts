@@ -7,7 +7,7 @@ import {
   REQUESTS_DELIVERED,
   inputShrinker,
   kindOfFailure,
-  isObjectiveId,
+  isObjective,
   objectiveProperties,
   objectivesOf,
   readObjectives,
@@ -52,7 +52,7 @@ export function plainForm(
     const own = system.properties;
     return [
       ...everywhere,
-      ...own.filter(({ id }) => !isObjectiveId(id)),
+      ...own.filter((info) => !isObjective(info)),
       // A scenario may state other objectives than the system; their headlines stay.
       ...objectiveProperties(objectives).map((info) => ({
         ...own.find(({ id }) => id === info.id),

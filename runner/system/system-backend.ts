@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { seedsOfScenario } from '../../sim/format/seed.ts';
 import { selectProperties } from '../../sim/property/headline.ts';
-import { BUILT_IN, REQUESTS_DELIVERED, isObjectiveId } from '../../sim/index.ts';
+import { BUILT_IN, REQUESTS_DELIVERED, isObjective } from '../../sim/index.ts';
 import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { searchableOf } from './searchable.ts';
@@ -122,7 +122,7 @@ export function openSystem(
   const { name } = scenario;
   const all = form.propertiesOf(scenario);
   // An objective that an option states is checked even if `--properties` omits it.
-  const objectives = keys === undefined ? [] : all.map(({ id }) => id).filter(isObjectiveId);
+  const objectives = keys === undefined ? [] : all.filter(isObjective).map(({ id }) => id);
   const chosen = changes.properties && [...new Set([...changes.properties, ...objectives])];
   const selected = selectedOf(all, chosen ?? scenario.properties ?? 'all');
   const properties = checkedOf(all, selected);

@@ -25,6 +25,8 @@ export interface Observation {
   readonly value: number;
   readonly at: Micros;
   readonly event: number;
+  /** Set if the value is only a lower bound; see `Reporter.measureOpen`. */
+  readonly isOpen?: true;
 }
 
 /** A measure during a run. A share has no single observations. */
@@ -32,6 +34,8 @@ export interface MeasuredSoFar {
   readonly measure: Measure;
   readonly lowest?: Observation;
   readonly highest?: Observation;
+  /** The last observation that is only a lower bound, if any. */
+  readonly open?: Observation;
 }
 
 /**

@@ -5,6 +5,7 @@ import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts
 import type { HeadlineRole } from './headline.ts';
 import type { Measure, MeasureLimits, MeasuredSoFar, Observation } from './measure.ts';
 import type { WorldView } from './world-view.ts';
+import type { Excuse } from './excuse.ts';
 
 /**
  * - `always`: an invariant, which holds after every event.
@@ -123,9 +124,11 @@ export interface Monitor<T extends ProcessTypes> {
   overtime?(end: Micros): Micros;
   /**
    * Called when any monitor reports a violation. If it returns true, the violation is discarded, the run continues, and
-   * the property counts as not exercised.
+   * the property is undecided.
    */
   excuses?(property: PropertyInfo, violation: ViolationDetail): boolean;
+  /** Like {@link Monitor.excuses}, but names the cause. Returns null if it cannot explain the violation. */
+  excuseFor?(property: PropertyInfo, violation: ViolationDetail): Excuse | null;
   /**
    * Called when any monitor has reported a violation of `property`. Returns observations that may explain it.
    */
@@ -147,6 +150,11 @@ export interface Reporter {
   violate(property: string, violation: ViolationDetail): void;
   /** Records one observation of a measure, which is summarized as `{ n, min, p50, p99, max, mean }`. */
   measure(name: string, value: number): void;
+  /**
+   * Records the length so far of an interval that is still open at the end of the run. It can miss an objective, but never
+   * meet it.
+   */
+  measureOpen?(name: string, soFar: number): void;
   /** Records `right` successes in `n` observations, which are summarized as `{ n, right, share }`. */
   share(name: string, right: number, n: number): void;
   /** Calls `listener` with each further observation of a measure, whichever monitor records it. */
@@ -159,7 +167,9 @@ export interface Reporter {
   neverStarts?(node: NodeIndex): void;
   /** Records that a check took place, but found nothing to inspect. That earns no tick, and is not vacuous either. */
   nothingToCheck?(property: string): void;
-  /** Records that the run ends before the property can be decided. It then counts as not exercised. */
+  /** Records one check that is exempt or undecided, as the excuse says. `seen` is what looked like a failure. */
+  excuse?(property: string, excuse: Excuse, seen?: string): void;
+  /** Records that the run ends before the property can be decided. It gets no tick, and the verdict is incomplete. */
   undecided?(property: string, reason: string): void;
   /**
    * Records that the run's settings rule out what the property promises, so that it is not checked. `settings` names

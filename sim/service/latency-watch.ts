@@ -50,19 +50,26 @@ export class LatencyWatch implements ObjectiveWatch {
   }
 
   onEnd(): void {
-    // Ignore pending requests that have not reached the limit, because they could still complete in time.
-    const known = this.report
-      .countedWaits((wait) => this.isLate(wait))
-      .filter((wait) => !isPending(wait) || this.isLate(wait));
-    this.check(
-      known.filter((wait) => this.isLate(wait)),
-      known.length,
-    );
+    const { report } = this;
+    const counted = report.countedWaits((wait) => this.isLate(wait));
+    const late = counted.filter((wait) => this.isLate(wait));
+    // Pending requests that have not reached the limit could still complete in time.
+    const pending = counted.filter((wait) => isPending(wait) && !this.isLate(wait));
+    const known = counted.length - pending.length;
+    this.check(late, known);
+    const { minOpenWait } = report;
+    const open = pending.filter((wait) => report.lengthOf(wait) >= minOpenWait);
+    if (open.length > 0 && !this.isMet(late.length + open.length, known + open.length))
+      report.reportOpen(`${report.describeRequests(open)}, had no response`);
+  }
+
+  private isMet(late: number, all: number): boolean {
+    return all === Infinity || all - late >= Math.ceil((all * this.percent) / 100);
   }
 
   private check(late: readonly ClientWait[], all: number, atMost = ''): void {
     const { report, percent, maxLatency } = this;
-    if (all === Infinity || all - late.length >= Math.ceil((all * percent) / 100)) return;
+    if (this.isMet(late.length, all)) return;
     report.reportMiss(late, late[0]?.from ?? 0, {
       message: 'Request latency was too high.',
       expected: `${percent} % of the requests completed within ${maxLatency} µs`,

@@ -2,6 +2,7 @@ import type { Measure, MeasureLimits } from '../property/measure.ts';
 import type { PropertyFamily, PropertyInfo, Reporter, ViolationDetail } from '../property/property.ts';
 import { digestOfText } from '../values/rolling-hash.ts';
 import type { ProcessTypes } from '../process/process.ts';
+import { STILL_OPEN } from './open-intervals.ts';
 
 /** Objectives on measures, by the name of the measure. */
 export type MeasureObjectives = Readonly<Record<string, MeasureLimits>>;
@@ -82,8 +83,9 @@ export function meets({ statistic, limit }: MeasureLimit, value: number): boolea
 export function watchMeasureObjective(info: PropertyInfo, report: Reporter): void {
   for (const limit of limitsOf(info)) {
     if (limit.statistic !== 'max' && limit.statistic !== 'min') continue;
-    report.onMeasure?.(limit.measure, ({ value }) => {
-      if (!meets(limit, value)) report.violate(info.id, missOf(limit, value));
+    report.onMeasure?.(limit.measure, ({ value, isOpen }) => {
+      if (!meets(limit, value) && !(isOpen && isLowerLimit(limit.statistic)))
+        report.violate(info.id, missOf(limit, value));
     });
   }
 }
@@ -96,9 +98,20 @@ export function checkMeasureObjective(info: PropertyInfo, report: Reporter): voi
     const value = statisticOf(measured?.measure, limit.statistic);
     return value === undefined ? [] : [{ limit, value }];
   });
-  const missed = values.find(({ limit, value }) => !meets(limit, value));
+  // An interval that is still open may yet reach a lower limit.
+  const missed = values.find(
+    ({ limit, value }) =>
+      !meets(limit, value) && !(isLowerLimit(limit.statistic) && measured?.lowest?.isOpen),
+  );
   if (missed === undefined) {
-    if (values.length > 0 && values.length === limits.length) report.exercise(info.id);
+    const [first] = limits;
+    if (measured?.open !== undefined && first !== undefined)
+      report.excuse?.(
+        info.id,
+        STILL_OPEN,
+        `${first.measure} had reached ${exactText(first, measured.open.value)}`,
+      );
+    else if (values.length > 0 && values.length === limits.length) report.exercise(info.id);
     return;
   }
   const detail = missOf(missed.limit, missed.value);

@@ -6,6 +6,8 @@ import type { WorldView } from '../property/world-view.ts';
 import { isPending } from './client-waits.ts';
 import type { ClientWaits } from './client-waits.ts';
 import type { ClientWait } from '../results/client-wait.ts';
+import { defineExcuse } from '../property/excuse.ts';
+import { MIN_OPEN_WAIT, STILL_OPEN } from './open-intervals.ts';
 
 /**
  * The hint for a run without any response. A client's process may have completed its requests without
@@ -13,6 +15,9 @@ import type { ClientWait } from '../results/client-wait.ts';
  */
 const NO_RESPONSE_HINT =
   'No request got a response: a node responds to a request with out.respond(input.id, …).';
+
+/** Requests that precede the first served one belong to the startup, unless none is ever served. */
+export const DURING_STARTUP = defineExcuse({ effect: 'exempt', cause: 'during the startup' });
 
 /** Watches one objective in a run. */
 export interface ObjectiveWatch {
@@ -37,6 +42,7 @@ export class ObjectiveReport {
   private readonly property: string;
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
+  private hasMissed = false;
 
   constructor(property: string, view: WorldView<ProcessTypes>, report: Reporter, waits: ClientWaits) {
     this.property = property;
@@ -64,7 +70,23 @@ export class ObjectiveReport {
    */
   countedWaits(isBad: (wait: ClientWait) => boolean): readonly ClientWait[] {
     const { all, servedFrom } = this.waits;
-    return servedFrom === Infinity ? all : all.filter((wait) => this.isCounted(wait) || !isBad(wait));
+    if (servedFrom === Infinity) return all;
+    const counted = all.filter((wait) => this.isCounted(wait) || !isBad(wait));
+    for (let left = all.length - counted.length; left > 0; left -= 1)
+      this.report.excuse?.(this.property, DURING_STARTUP);
+    return counted;
+  }
+
+  /** The length from which a wait at the end of the run is more than a request in flight. */
+  get minOpenWait(): Micros {
+    const served = this.waits.all.filter((wait) => wait.isServed && !isPending(wait));
+    return served.reduce((longest, wait) => Math.max(longest, this.lengthOf(wait) + 1), MIN_OPEN_WAIT);
+  }
+
+  /** Reports that the run has ended during something that may yet miss the objective. */
+  reportOpen(seen: string): void {
+    // A run goes on after a miss only if that was excused, which covers the rest of the interval.
+    if (!this.hasMissed) this.report.excuse?.(this.property, STILL_OPEN, seen);
   }
 
   /** Returns how long a wait has lasted so far. */
@@ -93,6 +115,7 @@ export class ObjectiveReport {
     const [node = null, ...others] = clientsOf(shown);
     // A service that fails is a different failure from one that has not started yet.
     const before = `${this.waits.servedFrom <= since ? 'others' : 'nobody'} had been served before`;
+    this.hasMissed = true;
     this.exercise();
     this.report.violate(this.property, {
       ...detail,

@@ -71,7 +71,12 @@ export function objectiveId(key: ServiceObjective): string {
   return `objective-${key}`;
 }
 
-/** Whether a property checks an objective. */
+/** Whether a property checks an objective. A user's own property may have an id that only looks like one. */
+export function isObjective({ id, objective }: Pick<PropertyInfo, 'id' | 'objective'>): boolean {
+  return objective !== undefined || KEYS.some((key) => objectiveId(key) === id);
+}
+
+/** Whether an id has the form of an objective's. Prefer {@link isObjective}. */
 export function isObjectiveId(id: string): boolean {
   return id.startsWith(MEASURE_OBJECTIVE_PREFIX) || KEYS.some((key) => objectiveId(key) === id);
 }

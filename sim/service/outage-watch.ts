@@ -54,6 +54,26 @@ export class OutageWatch implements ObjectiveWatch {
     this.check();
   }
 
+  onEnd(): void {
+    const length = this.report.now - this.outageFrom(true);
+    if (length >= this.report.minOpenWait)
+      this.report.reportOpen(`no client had been served for ${length} µs`);
+  }
+
+  /** The start of the current outage, or the current time if there is none. */
+  private outageFrom(isLastCheck = false): Micros {
+    const { report } = this;
+    const { now } = report;
+    this.recent = this.recent.filter((wait) => report.waits.has(wait));
+    // A pending request may still be served, in which case the gap before it was no outage.
+    const waits = this.recent.map((wait) => (isPending(wait) ? { ...wait, isServed: true } : wait));
+    const outage = outagesIn(waits, now + 1).at(-1);
+    if (outage === undefined) return now;
+    // If the last request has failed, nothing shows that the outage has ended.
+    const isUnended = isLastCheck && this.recent.at(-1)?.isServed === false;
+    return outage.until >= now || isUnended ? outage.from : now;
+  }
+
   private scheduleCheck(at: Micros): void {
     if (at >= this.dueAt) return;
     this.dueAt = at;
@@ -63,11 +83,7 @@ export class OutageWatch implements ObjectiveWatch {
   private check(): void {
     const { report, maxOutage } = this;
     const { now } = report;
-    this.recent = this.recent.filter((wait) => report.waits.has(wait));
-    // A pending request may still be served, in which case the gap before it was no outage.
-    const waits = this.recent.map((wait) => (isPending(wait) ? { ...wait, isServed: true } : wait));
-    const outage = outagesIn(waits, now + 1).at(-1);
-    const from = outage !== undefined && outage.until >= now ? outage.from : now;
+    const from = this.outageFrom();
     if (now - from >= maxOutage) {
       const unserved = this.recent.filter(({ isServed, until }) => !isServed && until > from);
       report.reportMiss(unserved, from, {

@@ -34,6 +34,13 @@ export function recoveryWatch(
       if (report.now - servedAt > maxRecovery) check();
       servedAt = report.now;
     },
-    onEnd: check,
+    onEnd() {
+      check();
+      const open = recoveriesOf(report.waits.all, report.now, faults).at(-1);
+      if (open !== undefined && servedAt < open.from && open.length >= report.minOpenWait)
+        report.reportOpen(
+          `no request had been served for ${open.length} µs after ${formatOutageFault({ name: open.fault, at: open.at })}`,
+        );
+    },
   };
 }

@@ -154,7 +154,7 @@ const HOOKS = {
 } as const satisfies Record<
   Exclude<
     keyof Monitor<ProcessTypes>,
-    'parts' | 'stepsOf' | 'sendsOf' | 'deliversOf' | 'overtime' | 'excuses' | 'clues'
+    'parts' | 'stepsOf' | 'sendsOf' | 'deliversOf' | 'overtime' | 'excuses' | 'excuseFor' | 'clues'
   >,
   number | null
 >;

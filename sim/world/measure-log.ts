@@ -8,6 +8,7 @@ interface Series {
   readonly values: number[];
   lowest: Observation;
   highest: Observation;
+  open?: Observation;
 }
 
 /** Collects the measures that the monitors of a run record. */
@@ -22,11 +23,13 @@ export class MeasureLog {
   }
 
   /** See {@link Reporter.measure}. */
-  observe(name: string, value: number): void {
-    const observation = { value, at: this.clock.now, event: this.clock.events };
+  observe(name: string, value: number, isOpen = false): void {
+    const { now: at, events: event } = this.clock;
+    const observation: Observation = isOpen ? { value, at, event, isOpen } : { value, at, event };
     const series = this.series.get(name) ?? { values: [], lowest: observation, highest: observation };
     this.series.set(name, series);
     series.values.push(value);
+    if (isOpen) series.open = observation;
     if (value < series.lowest.value) series.lowest = observation;
     if (value > series.highest.value) series.highest = observation;
     this.listeners.get(name)?.(observation);
@@ -62,7 +65,13 @@ export class MeasureLog {
     const series = counted === undefined ? this.series.get(name) : undefined;
     const measure =
       counted === undefined ? summarise(series?.values ?? []) : shareOf(counted.right, counted.n);
-    return measure && { measure, ...(series && { lowest: series.lowest, highest: series.highest }) };
+    return (
+      measure && {
+        measure,
+        ...(series && { lowest: series.lowest, highest: series.highest }),
+        ...(series?.open && { open: series.open }),
+      }
+    );
   }
 
   /** Returns the summary of each measure, sorted by name. */

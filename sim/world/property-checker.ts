@@ -10,7 +10,6 @@ import { thrownText } from '../values/thrown-text.ts';
 import { patternOfError } from '../property/message-pattern.ts';
 import type {
   ClockJump,
-  Counter,
   Monitor,
   PropertyFamily,
   PropertyInfo,
@@ -23,30 +22,15 @@ import { RunawayError } from '../process/runaway-error.ts';
 import type { Violation } from '../property/violation.ts';
 import type { Probes } from './events/probes.ts';
 import { MeasureLog } from './measure-log.ts';
+import { PropertyTally } from './property-tally.ts';
+import { defineExcuse } from '../property/excuse.ts';
 
-class Tally implements Counter {
-  readonly info: PropertyInfo;
-  exercised = 0;
-  /** Whether a violation was discarded, so that the run says nothing about the property. */
-  isExcused = false;
-  /** Whether the result is waived if the property is never exercised. */
-  hadNothingToCheck = false;
-  /**
-   * The first reason why a monitor could not decide, or null. It waives the result, unless that is a
-   * violation.
-   */
-  undecided: string | null = null;
-  /** See {@link Reporter.exempt}. */
-  exemption: string | null = null;
-
-  constructor(info: PropertyInfo) {
-    this.info = info;
-  }
-
-  add(): void {
-    this.exercised += 1;
-  }
-}
+/** A jump of the clocks can expire leases and data, on which other properties rely. */
+export const AFTER_CLOCK_JUMP = defineExcuse({
+  effect: 'undecided',
+  cause: 'after the clocks were moved ahead',
+  remedy: 'To decide it, give the system a fixed `recovery`, or the scenario `maxClockJump: 0s`.',
+});
 
 /**
  * The maximum number of wake-ups at one instant. More indicate a monitor that keeps requesting the current
@@ -62,9 +46,9 @@ export class PropertyChecker<T extends ProcessTypes> {
   readonly monitors: readonly Monitor<T>[];
   private readonly view: WorldView<T>;
   private readonly probes: Probes<T> | undefined;
-  private readonly tallies = new Map<string, Tally>();
+  private readonly tallies = new Map<string, PropertyTally>();
   /** The tallies of the unselected properties, which are counted but never reported. */
-  private readonly unselected = new Map<string, Tally>();
+  private readonly unselected = new Map<string, PropertyTally>();
   private readonly measureLog: MeasureLog;
   private readonly wakes = new WakeList();
   private found: Violation | null = null;
@@ -86,7 +70,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     this.probes = probes;
     this.view = view;
     this.measureLog = new MeasureLog(view);
-    for (const info of BUILT_IN) this.tallies.set(info.id, new Tally(info));
+    for (const info of BUILT_IN) this.tallies.set(info.id, new PropertyTally(info));
     const wanted = selected === undefined ? null : new Set(selected);
     // Any monitor may be the one that records the measure of an objective.
     const needsMeasures = families.some(({ properties }) =>
@@ -101,9 +85,9 @@ export class PropertyChecker<T extends ProcessTypes> {
         }
         if (wanted === null || wanted.has(info.id)) {
           chosen.add(info.id);
-          this.tallies.set(info.id, new Tally(info));
+          this.tallies.set(info.id, new PropertyTally(info));
         } else {
-          this.unselected.set(info.id, new Tally(info));
+          this.unselected.set(info.id, new PropertyTally(info));
           if (needsMeasures && info.objective === undefined) chosen.add(info.id);
         }
       }
@@ -176,26 +160,7 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   /** Returns the result of each checked property, in the order of the families. */
   results(): PropertyResult[] {
-    const results: PropertyResult[] = [];
-    for (const tally of this.tallies.values()) {
-      const { id, requirements, kind } = tally.info;
-      const { undecided, exemption } = tally;
-      const exercised =
-        (tally.isExcused || undecided !== null) && this.found?.property !== id ? 0 : tally.exercised;
-      const status = this.found?.property === id ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
-      const isWaived = status === 'not-exercised' && (tally.hadNothingToCheck || undecided !== null);
-      results.push({
-        id,
-        requirements,
-        kind,
-        status,
-        exercised,
-        ...(isWaived && { isWaived }),
-        ...(isWaived && undecided !== null && { undecided }),
-        ...(status === 'not-exercised' && exemption !== null && { exemption }),
-      });
-    }
-    return results;
+    return Array.from(this.tallies.values(), (tally) => tally.result(this.found?.property === tally.info.id));
   }
 
   /**
@@ -221,15 +186,20 @@ export class PropertyChecker<T extends ProcessTypes> {
     if (lastJump !== null && !lastJump.checked.includes(property)) {
       if (BUILT_IN.some(({ id }) => id === property))
         this.recordViolation(lastJump.stall.property, lastJump.stall.violation);
-      else this.tallyOf(property).undecided ??= `after the clocks were moved ahead, ${found.seen}`;
+      else this.tallyOf(property).excuse(AFTER_CLOCK_JUMP, found.seen);
       return;
     }
     const tally = this.tallyOf(property);
     const { info } = tally;
     // A monitor can report a violation while it is being created, before this list is assigned.
     const monitors = this.monitors as readonly Monitor<T>[] | undefined;
-    if (monitors?.some((monitor) => monitor.excuses?.(info, found) === true) === true) {
-      tally.isExcused = true;
+    for (const monitor of monitors ?? []) {
+      const excuse = monitor.excuseFor?.(info, found) ?? null;
+      if (excuse !== null) tally.excuse(excuse, found.seen);
+      else if (monitor.excuses?.(info, found) === true)
+        tally.leaveUndecided(`a monitor has excused a violation: ${found.seen}`);
+      else continue;
+      tally.hasDiscardedViolation = true;
       return;
     }
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
@@ -260,7 +230,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     };
   }
 
-  private tallyOf(property: string): Tally {
+  private tallyOf(property: string): PropertyTally {
     const tally = this.tallies.get(property) ?? this.unselected.get(property);
     if (tally === undefined)
       throw new Error(`a monitor reports on a property that no family has: ${property}`);
@@ -278,6 +248,7 @@ export class PropertyChecker<T extends ProcessTypes> {
         this.recordViolation(property, detail);
       },
       measure: (name, value) => this.measureLog.observe(name, value),
+      measureOpen: (name, soFar) => this.measureLog.observe(name, soFar, true),
       share: (name, right, n) => this.measureLog.count(name, right, n),
       onMeasure: (name, listener) => this.measureLog.listen(name, listener),
       measured: (name) => this.measureLog.soFar(name),
@@ -287,9 +258,8 @@ export class PropertyChecker<T extends ProcessTypes> {
       nothingToCheck: (property) => {
         this.tallyOf(property).hadNothingToCheck = true;
       },
-      undecided: (property, reason) => {
-        this.tallyOf(property).undecided ??= reason;
-      },
+      excuse: (property, excuse, seen) => this.tallyOf(property).excuse(excuse, seen),
+      undecided: (property, reason) => this.tallyOf(property).leaveUndecided(reason),
       exempt: (property, settings) => {
         this.tallyOf(property).exemption ??= settings;
       },

@@ -100,7 +100,7 @@ describe('the result of a property', () => {
     [['nothing'], { isWaived: true }],
     [['nothing', 'exercise'], { status: 'held', exercised: 1 }],
     [['exercise', 'undecided'], { isWaived: true, undecided: 'why' }],
-    [['exercise', 'excuse'], {}],
+    [['exercise', 'excuse'], { isWaived: true, undecided: 'a monitor has excused a violation: excused' }],
     [['exercise', 'excuse', 'undecided', 'violate'], { status: 'violated', exercised: 1 }],
   ])('follows from the reports %j', (calls, expected) => {
     const { result } = monitored(

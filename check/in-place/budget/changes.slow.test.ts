@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { temporaryProject, writeTree } from '../../../programs/testing/temporary-project.ts';
 import { plainPaint } from '../../../reports/index.ts';
-import { verdictOf } from '../../check-report.ts';
+import { checkResult } from '../../check-report.ts';
 import { checkSummary } from '../../report/check-summary.ts';
 import type { InPlaceRequest } from '../check-in-place.ts';
 import { NOTHING_ACCEPTED, ROUTES, check, sending } from '../testing/check-in-memory.ts';
@@ -101,7 +101,7 @@ describe('a check with --since', () => {
     const report = await check(tests, { since: 'HEAD', accepted, ...options }, { routes, directory });
     return {
       ...report,
-      verdict: verdictOf(report),
+      verdict: checkResult(report),
       summary: checkSummary(report, plainPaint, false).join('\n'),
     };
   }

@@ -1,4 +1,4 @@
-import { campaignSuite } from '../../../reports/index.ts';
+import { campaignSuite, campaignVerdict } from '../../../reports/index.ts';
 import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { runCampaign } from '../../../runner/campaign/campaign.ts';
@@ -8,7 +8,7 @@ import type { RunningCampaign } from '../../../runner/campaign/run-source.ts';
 import { shardLine } from '../../../runner/campaign/shards/shard-file.ts';
 import { inputsOfRun } from '../../../runner/files/inputs.ts';
 import type { CommandHost } from '../../command-host.ts';
-import { EXIT } from '../../exit-code.ts';
+import { EXIT, exitCodeOfVerdict } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { CampaignCommand } from '../../options/command-request.ts';
 import type { Printer } from '../../output/printer.ts';
@@ -39,7 +39,7 @@ export async function executeCampaign(
     listener,
     sourceFor,
   );
-  show.suite(() => campaignSuite(summary, rerun));
+  show.suite(() => campaignSuite(summary, rerun, show.requiresComplete));
   showCampaign(summary, rerun, show, coverage);
   for (const { shrunk } of summary.failures) showKept(shrunk?.kept, show);
   if (!show.json && !show.quiet) {
@@ -47,7 +47,7 @@ export async function executeCampaign(
     if (record !== null) show.lines(['', `${command} resumes from here (${record}).`]);
     if (shard !== undefined && shardFile !== null) show.lines(['', shardLine(shard, shardFile)]);
   }
-  return isCutShort ? EXIT.interrupted : EXIT[summary.verdict];
+  return isCutShort ? EXIT.interrupted : exitCodeOfVerdict(campaignVerdict(summary), show.requiresComplete);
 }
 
 /** The action for a range of seeds or a time limit, which runs a campaign. */

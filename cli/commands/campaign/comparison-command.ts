@@ -1,4 +1,9 @@
-import { comparisonDocument, comparisonSummary, comparisonVerdictLine } from '../../../reports/index.ts';
+import {
+  comparedResult,
+  comparisonDocument,
+  comparisonSummary,
+  comparisonVerdictLine,
+} from '../../../reports/index.ts';
 import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
 import { runComparison } from '../../../runner/comparison/run-comparison.ts';
 import { inputsOfRun } from '../../../runner/files/inputs.ts';
@@ -12,9 +17,10 @@ export const COMPARISON: Action<ComparisonCommand> = {
   async execute(request, show, host, backend) {
     const system = await openSystemOf(request, host, backend);
     const comparison = await runComparison(request, system.host, system.backend);
-    if (show.json) show.document(comparisonDocument(comparison));
+    if (show.json) show.document(comparisonDocument(comparison, show.requiresComplete));
     else if (show.quiet) show.lines([comparisonVerdictLine(comparison, show.paint)]);
     else show.lines(comparisonSummary(comparison, show.paint));
-    return EXIT[comparison.verdict === 'missed' ? 'violated' : comparison.verdict];
+    const result = comparedResult(comparison.verdict, show.requiresComplete);
+    return EXIT[result === 'missed' ? 'violated' : result];
   },
 };

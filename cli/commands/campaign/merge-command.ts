@@ -1,9 +1,14 @@
-import { withActualCommand, campaignDocument, campaignSuite } from '../../../reports/index.ts';
+import {
+  withActualCommand,
+  campaignDocument,
+  campaignSuite,
+  campaignVerdict,
+} from '../../../reports/index.ts';
 import { mergeShards } from '../../../runner/campaign/shards/merge-shards.ts';
 import type { MergeRequest, MergedCampaign } from '../../../runner/campaign/shards/merge-shards.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import type { CommandHost } from '../../command-host.ts';
-import { EXIT } from '../../exit-code.ts';
+import { EXIT, exitCodeOfVerdict } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf, outOf } from '../../options/raw-options.ts';
@@ -18,13 +23,15 @@ function executeMerge(request: MergeRequest, show: Printer, host: CommandHost): 
   const merged = mergeShards(request, host);
   const [last, ...earlier] = merged
     .map(({ gate, summary, rerun }) => {
-      const suite = campaignSuite(summary, rerun);
+      const suite = campaignSuite(summary, rerun, show.requiresComplete);
       return gate === null ? suite : { ...suite, name: gate };
     })
     .reverse();
   if (last !== undefined) show.suite(() => last, earlier.reverse());
   showMerged(merged, show);
-  const codes = merged.map(({ summary }) => EXIT[summary.verdict]);
+  const codes = merged.map(({ summary }) =>
+    exitCodeOfVerdict(campaignVerdict(summary), show.requiresComplete),
+  );
   return [EXIT.violated, EXIT.vacuous].find((code) => codes.includes(code)) ?? EXIT.passed;
 }
 
@@ -36,7 +43,7 @@ function showMerged(merged: readonly MergedCampaign[], show: Printer): void {
       schema: 1,
       campaigns: merged.map(({ gate, summary, coverage }) => ({
         gate,
-        ...campaignDocument(summary),
+        ...campaignDocument(summary, show.requiresComplete),
         ...(coverage && { coverage }),
       })),
     });
@@ -53,7 +60,7 @@ export const MERGE: Subcommand<Request & MergeRequest & JunitOptions> = {
   about: 'combine the results of a campaign split with --shard',
   positionals: [['<file...>', 'the shard files, or a folder that contains them']],
   takes: 'the files that --shard has written: merge reports/out/*-of-16.json',
-  accepts: ['junit', 'report', 'out', ...OUTPUT_OPTIONS],
+  accepts: ['junit', 'report', 'out', 'requireComplete', ...OUTPUT_OPTIONS],
   describes: { report: 'write the HTML report of the whole campaign' },
   help: withActualCommand(`Example:
   npm run sim -- --seeds 1..1600 --shard 3/16      on the third of sixteen machines

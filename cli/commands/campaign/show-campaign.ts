@@ -19,7 +19,8 @@ export function showCampaign(
   show: Printer,
   coverage?: CoverageResult,
 ): void {
-  if (show.json) show.document({ ...campaignDocument(summary), ...(coverage && { coverage }) });
+  if (show.json)
+    show.document({ ...campaignDocument(summary, show.requiresComplete), ...(coverage && { coverage }) });
   else if (show.quiet) show.lines([campaignVerdictLine(summary, show.paint)]);
   else {
     const { paint } = show;

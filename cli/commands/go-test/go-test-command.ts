@@ -1,23 +1,17 @@
 import { testEvents } from '../../../reports/go-test/test-events.ts';
 import { packageLines, verdictLines } from '../../../reports/go-test/test-lines.ts';
-import { verdictOf } from '../../../reports/go-test/test-results.ts';
+import { isUnbuilt, testVerdict } from '../../../reports/go-test/test-verdict.ts';
 import type { PackageResult } from '../../../reports/go-test/test-results.ts';
 import { packageSuite } from '../../../reports/go-test/test-suite.ts';
 import { emptySuite, withActualCommand } from '../../../reports/index.ts';
 import { runGoTests } from '../../../runner/go-test/run-go-tests.ts';
 import { DEFAULT_PARALLEL } from '../../../runner/go-test/test-request.ts';
-import { EXIT } from '../../exit-code.ts';
+import { EXIT, exitCodeOfVerdict } from '../../exit-code.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import { withGoFlags } from './go-flags.ts';
 import { DEFAULT_SEEDS, readGoTest } from './read-go-test.ts';
 import type { GoTestCommand } from './read-go-test.ts';
-
-const EXIT_CODES = {
-  passed: EXIT.passed,
-  failed: EXIT.violated,
-  'not-built': EXIT.badInput,
-  'nothing-tested': EXIT.vacuous,
-} as const;
+import { CommandError } from '../../../runner/host/command-error.ts';
 
 /** The subcommand `go test`, which runs the tests of Go packages in the simulation. */
 export const GO_TEST: Subcommand<GoTestCommand> = {
@@ -47,7 +41,7 @@ export const GO_TEST: Subcommand<GoTestCommand> = {
     ['--env <NAME=VALUE>', 'an environment variable of the tests, which get none of yours'],
     ['--arg <WORD>', 'an argument of the test binary, like each word after -args'],
   ],
-  accepts: ['seed', 'seeds', 'for', 'jobs', 'junit', 'json', 'quiet', 'verbose'],
+  accepts: ['seed', 'seeds', 'for', 'jobs', 'junit', 'requireComplete', 'json', 'quiet', 'verbose'],
   describes: {
     seed: 'one run of each test, with this seed',
     seeds: `one run of each test for each seed (default: ${DEFAULT_SEEDS})`,
@@ -63,21 +57,31 @@ Examples:
   npm run sim -- go test ./store -run TestElection --seeds 1..500
   npm run sim -- go test ./... -short --leaks --for 10m --junit go.xml
 
-Exit codes: 0 passed, 1 a test has failed, 2 bad input or a package cannot be built, 4 no test has run.
+Exit codes: 0 passed, 1 a test has failed, 2 bad input or a package cannot be built, 4 no test has run,
+or one is undecided with --require-complete.
 `),
   rewrite: withGoFlags,
   read: readGoTest,
   async execute(request, show, host) {
     const results: PackageResult[] = [];
+    const { requiresComplete } = show;
+    const showVerdict = (): void => {
+      if (!show.json) show.lines(verdictLines(results, show.paint).slice(show.quiet ? 1 : 0));
+    };
     await runGoTests(request, host, (result) => {
-      const earlier = results.map(packageSuite);
+      const earlier = results.map((each) => packageSuite(each, requiresComplete));
       results.push(result);
-      show.suite(() => packageSuite(result), earlier);
-      if (show.json) for (const event of testEvents(result)) show.document(event);
+      show.suite(() => packageSuite(result, requiresComplete), earlier);
+      if (show.json) for (const event of testEvents(result, requiresComplete)) show.document(event);
       else if (!show.quiet) show.lines(packageLines(result, show.paint, show.verbose));
+    }).catch((error: unknown) => {
+      if (testVerdict(results).outcome !== 'violated') throw error;
+      showVerdict();
+      if (!(error instanceof CommandError) || error.kind !== 'interrupted') throw error;
+      throw new CommandError('interrupted', 'interrupted: these results cover only the runs before that');
     });
     if (results.length === 0) show.suite(() => emptySuite('go test'));
-    if (!show.json) show.lines(verdictLines(results, show.paint).slice(show.quiet ? 1 : 0));
-    return EXIT_CODES[verdictOf(results)];
+    showVerdict();
+    return isUnbuilt(results) ? EXIT.badInput : exitCodeOfVerdict(testVerdict(results), requiresComplete);
   },
 };

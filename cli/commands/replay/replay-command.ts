@@ -1,8 +1,8 @@
-import { withActualCommand, emptySuite, runSuite, runSuiteName } from '../../../reports/index.ts';
+import { withActualCommand, emptySuite, runSuite, runSuiteName, runVerdict } from '../../../reports/index.ts';
 import type { TraceRequest } from '../../../runner/backend/run-request.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { replayTrace } from '../../../runner/replay/replay-trace.ts';
-import { EXIT } from '../../exit-code.ts';
+import { exitCodeOfVerdict } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf } from '../../options/raw-options.ts';
 import { pathValue } from '../../options/values.ts';
@@ -16,7 +16,7 @@ export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
   about: 'replay a trace and compare event by event',
   positionals: [['<file>', 'the trace.jsonl of a run']],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
-  accepts: ['junit', 'mutant', ...OUTPUT_OPTIONS],
+  accepts: ['junit', 'mutant', 'requireComplete', ...OUTPUT_OPTIONS],
   describes: { mutant: 'the known bug that the trace was written with' },
   help: withActualCommand(`Example:
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
@@ -39,8 +39,8 @@ trace was written, its plan is run again and the current verdict is reported.
     });
     const { report, context, comparison } = replayed;
     show.notes([comparison, '']);
-    show.suite(() => runSuite(report, context));
+    show.suite(() => runSuite(report, context, show.requiresComplete));
     showRun(replayed, show);
-    return report.result.verdict === 'passed' ? EXIT.passed : EXIT.violated;
+    return exitCodeOfVerdict(runVerdict(report), show.requiresComplete);
   },
 };

@@ -1,11 +1,11 @@
-import { emptySuite, runSuite, runSuiteName } from '../../../reports/index.ts';
+import { emptySuite, runSuite, runSuiteName, runVerdict } from '../../../reports/index.ts';
 import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
 import type { ReportDetail } from '../../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { inputsOfRun } from '../../../runner/files/inputs.ts';
 import { runSeed } from '../../../runner/seed/run-seed.ts';
 import type { CommandHost } from '../../command-host.ts';
-import { EXIT } from '../../exit-code.ts';
+import { EXIT, exitCodeOfVerdict } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
 import type { RunCommand, ShowOptions } from '../../options/command-request.ts';
 import type { Printer } from '../../output/printer.ts';
@@ -33,14 +33,13 @@ export async function executeRun(
     },
   });
   const { report, context } = result;
-  show.suite(() => runSuite(report, context));
+  show.suite(() => runSuite(report, context, show.requiresComplete));
   if (!isShown) showRun(result, show);
   else if (report.shrunk !== undefined) showShrunk(report.shrunk, show, host);
   showKept(report.shrunk?.kept ?? report.kept, show);
   showCoverage(result.coverage, show);
-  if (context !== null) return EXIT.violated;
-  if (report.result.neverStarted !== undefined) return EXIT.vacuous;
-  return report.explanation?.ending === 'interrupted' ? EXIT.interrupted : EXIT.passed;
+  const code = exitCodeOfVerdict(runVerdict(report), show.requiresComplete);
+  return code === EXIT.passed && report.explanation?.ending === 'interrupted' ? EXIT.interrupted : code;
 }
 
 function detailOf({ quiet, json, verbose }: ShowOptions): ReportDetail {

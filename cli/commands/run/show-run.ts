@@ -19,7 +19,8 @@ import type { Printer } from '../../output/printer.ts';
 
 /** Prints a run as JSON, as one line or as a summary, according to the options. */
 export function showRun({ report, context, coverage }: SeedResult, show: Printer): void {
-  if (show.json) show.document({ ...runDocument(report), ...(coverage && { coverage }) });
+  if (show.json)
+    show.document({ ...runDocument(report, show.requiresComplete), ...(coverage && { coverage }) });
   else if (show.quiet) show.lines(quietLines(report, show.paint));
   else if (context === null) show.result(runSummary(report, show.paint), () => runTables(report, show.paint));
   else {

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { propertyIdOf } from '../../../sim/index.ts';
+import { defineExcuse, propertyIdOf } from '../../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 
@@ -54,6 +54,13 @@ export class InvariantResults {
   }
 }
 
+/** The final contents of the database are unchecked. */
+export const QUERY_FAILS = defineExcuse({
+  effect: 'undecided',
+  cause: 'because its query could not run at the end',
+  remedy: 'To decide it, correct the query, or give the system a longer `recovery` if a table is locked.',
+});
+
 /** Returns the property for the database invariant with the given description. */
 export function invariant(sentence: string): PropertyFamily<ProcessTypes> {
   return invariantsProperty(sentence, (description) => description === sentence);
@@ -73,16 +80,26 @@ function invariantsProperty(
   return {
     name: id,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
-    monitor: (_view, report) => ({
-      onNote(node, note) {
-        if (!isInvariantNote(note) || !covers(note.sentence) || note.unavailable !== undefined) return;
-        report.exercise(id);
-        if (note.broken.length === 0) return;
-        const seen = formatRows(note.broken);
-        const message = note.sentence === sentence ? seen : `${note.sentence}: ${seen}`;
-        report.violate(id, { node, others: [], message, expected: note.sentence, seen });
-      },
-    }),
+    monitor(_view, report) {
+      /** Why a query has no result at the moment, by node and invariant. */
+      const unavailable = new Map<string, string>();
+      return {
+        onNote(node, note) {
+          if (!isInvariantNote(note) || !covers(note.sentence)) return;
+          const key = `${node} ${note.sentence}`;
+          if (note.unavailable !== undefined) return void unavailable.set(key, note.unavailable.message);
+          unavailable.delete(key);
+          report.exercise(id);
+          if (note.broken.length === 0) return;
+          const seen = formatRows(note.broken);
+          const message = note.sentence === sentence ? seen : `${note.sentence}: ${seen}`;
+          report.violate(id, { node, others: [], message, expected: note.sentence, seen });
+        },
+        onEnd() {
+          for (const message of unavailable.values()) report.excuse?.(id, QUERY_FAILS, message);
+        },
+      };
+    },
   };
 }
 

@@ -26,6 +26,8 @@ import type { QuietOptions } from './timing.ts';
 import { recordFinding } from '../recovery/recovery-findings.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
+import { ExpiryProbe } from '../recovery/expiry-probe.ts';
+import { defineExcuse } from '../../../sim/index.ts';
 
 /** Options of {@link confirmedIsKept}. */
 export interface ConfirmedIsKeptOptions extends QuietOptions {
@@ -44,6 +46,12 @@ export interface ConfirmedIsKeptOptions extends QuietOptions {
 
 /** The id of the property. */
 export const CONFIRMED_IS_KEPT = 'confirmed-is-kept';
+
+/** The system has declared that a crash may take its latest writes. */
+export const WITHIN_MAY_LOSE = defineExcuse({ effect: 'exempt', cause: 'within mayLose' });
+
+/** A store that never syncs promises nothing for the data that the kernel has not yet written back. */
+export const NEVER_SYNCS = defineExcuse({ effect: 'exempt', cause: 'in a store that never syncs' });
 
 /** A write operation and the value that it stores. */
 interface Write {
@@ -114,6 +122,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         quiet,
         outstanding: () => [...failed.values()][0] ?? null,
       });
+      const probe = new ExpiryProbe(view, report, CONFIRMED_IS_KEPT);
       const retry = (): void => {
         for (const { subject } of failed.values()) report.probe?.(subject.node, subject.request);
       };
@@ -121,6 +130,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       /** Warns that a write is lost, although the store may lose it. */
       const warnOf = ({ operation, acknowledged }: Acknowledged): void => {
         const excuse = window.excuseOf({ ...operation, acknowledged });
+        report.excuse?.(CONFIRMED_IS_KEPT, mayLose === null ? NEVER_SYNCS : WITHIN_MAY_LOSE);
         if (excuse === null || excuse.age <= oldestLoss) return;
         oldestLoss = excuse.age;
         const reason = mayLose === null ? 'the store never syncs' : `mayLose is '${options.mayLose}'`;
@@ -151,15 +161,9 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         };
         if (required.length > 0) report.exercise(CONFIRMED_IS_KEPT);
         // A value that was not missing before a jump of the clocks may have expired through it.
-        if (wait.hasJumped && earlier?.needsExpiry !== true && isRead && found.length === 0) {
-          const wasNeverRead = earlier !== undefined && required.length > 0;
-          if (wasNeverRead)
-            report.undecided?.(
-              CONFIRMED_IS_KEPT,
-              `after the clocks were moved ahead, ${formatOperation(reading)}`,
-            );
-          return null;
-        }
+        const mayHaveExpired =
+          wait.hasJumped && earlier?.needsExpiry !== true && isRead && found.length === 0;
+        if (mayHaveExpired && (earlier === undefined || required.length === 0)) return null;
         const lost = lostAmong(required);
         if (lost === undefined) {
           const tolerated = isRead ? lostAmong(acknowledgedWrites) : undefined;
@@ -170,7 +174,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         const described = window.describe({ ...lost.operation, acknowledged: lost.acknowledged });
         const { when, cause, remedy: hint } = blamingFailedWrite(described, failedLater[0]);
         const remedy = timeoutHint(reading) ?? hint;
-        return {
+        const violation = {
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
           message: isRead ? 'An acknowledged write is lost.' : 'An acknowledged write cannot be read.',
@@ -184,6 +188,9 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           ...(cause !== undefined && { cause }),
           ...(remedy !== undefined && { remedy }),
         };
+        if (!mayHaveExpired) return violation;
+        probe.begin({ value: lost.value, write: lost.operation, read: reading, violation });
+        return null;
       };
       /** Checks a final read. A read without a key is checked against all keys. */
       const checkRead = (reading: Operation, key: string | undefined): void => {
@@ -216,6 +223,8 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       return {
         parts: [interruptions, window],
         ...trackOperations(view, (operation) => {
+          const ofProbe = probe.track(operation);
+          if (ofProbe !== null) return ofProbe;
           const written = write.fieldsOf(operation.request);
           if (written !== null) {
             const { key = '', value = '' } = written;
@@ -232,9 +241,10 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           report.wakeAt(view.now + DEFAULT_TIMEOUT);
           return () => checkRead(operation, readFields.key);
         }),
-        overtime: (end) => wait.overtime(end),
+        overtime: (end) => probe.overtime(wait.overtime(end)),
         onWake() {
           wait.onWake();
+          probe.onWake();
           for (const [reading, key] of unanswered)
             if (view.now >= reading.requestedAt + DEFAULT_TIMEOUT) checkRead(reading, key);
         },

@@ -18,6 +18,14 @@ import {
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
+import { SEARCH_LIMIT, defineExcuse } from '../../../sim/index.ts';
+
+/** The response does not show which of its values is the key's. */
+export const SEVERAL_VALUES = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a response with several values',
+  remedy: 'To decide it, give the property a `read` that returns only the value of its key.',
+});
 
 /** Options of {@link linearizableStore}. */
 export interface LinearizableStoreOptions {
@@ -120,7 +128,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
         const isAnswered =
           isAcknowledged(reading) || (reading.response as HttpResponse | null)?.status === NOT_FOUND;
         const values = isAnswered ? [...wordsOf(reading)].filter((word) => VALUE.test(word)) : [];
-        if (values.length > 1) report.undecided?.(ID, 'the response to a read has several values');
+        if (values.length > 1) report.excuse?.(ID, SEVERAL_VALUES, formatOperation(reading));
         // Another workload may have written the value with a request of its own.
         const isForeign = values.some((value) => !written.has(value)) && !OWN_KEYS.has(key);
         // The system's own requests may have written a value of another form.
@@ -150,7 +158,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           };
         }),
         onEnd() {
-          if (watch.verdict === 'unknown') report.undecided?.(ID, 'the search has reached its limit');
+          if (watch.verdict === 'unknown') report.excuse?.(ID, SEARCH_LIMIT);
         },
       };
     },

@@ -2,8 +2,15 @@ import type { PropertyWithWorkload } from '../../../sim/index.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import { eventsOf, formatOperation, trackOperations } from './operations.ts';
+import { defineExcuse } from '../../../sim/index.ts';
 
 const ID = 'no-server-errors';
+
+/** The property promises nothing once a fault has been injected. */
+export const AFTER_A_FAULT = defineExcuse({ effect: 'exempt', cause: 'after a fault' });
+
+/** A server may respond with 503 until its first other response. */
+export const NOT_READY = defineExcuse({ effect: 'exempt', cause: 'before the server was ready' });
 
 /**
  * Declares that no request gets a status of 500 or more before the first fault. A server may respond with 503
@@ -41,7 +48,8 @@ export function noServerErrors(): PropertyWithWorkload {
           const isExcused = hasFault || (status === 503 && !isReady);
           if (isExcused) report.nothingToCheck?.(ID);
           else report.exercise(ID);
-          if (isExcused || status < 500) return;
+          if (status < 500) return;
+          if (isExcused) return report.excuse?.(ID, hasFault ? AFTER_A_FAULT : NOT_READY);
           report.violate(ID, {
             node: operation.node,
             message: 'A request gets a server error without any fault.',

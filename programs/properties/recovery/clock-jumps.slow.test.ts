@@ -95,7 +95,7 @@ describe('what a jump of the clocks causes', () => {
     const run = await runOf({ nodes: { app: blockedFor(10, store) }, properties });
     expect(run.violation).toBeNull();
     expect(run.properties.find(({ id }) => id === 'confirmed-is-kept')?.undecided).toMatch(
-      /^after the clocks were moved ahead, get\(.* returns null/,
+      /^after the clocks were moved ahead, .*: get\(.* returns null/,
     );
   });
 

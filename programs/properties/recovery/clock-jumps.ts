@@ -36,12 +36,12 @@ export class ClockJumps {
 
   /** How far the clocks can still be moved. */
   get left(): Micros {
-    return this.max - this.total;
+    return Math.max(0, this.max - this.total);
   }
 
   /** The length of the next jump, or 0 if the clocks have been moved as far as the run allows. */
   get nextLength(): Micros {
-    return Math.min(this.max, STEPS.find((step) => step > this.total) ?? this.max) - this.total;
+    return Math.min(this.left, (STEPS.find((step) => step > this.total) ?? Infinity) - this.total);
   }
 
   /** The ids of the waiting properties, or null while one of them needs the clocks as they are. */

@@ -1,12 +1,12 @@
 import { count, durationOfMicros } from '../../../sim/format/text/number-format.ts';
-import { MINUTE, SECOND } from '../../../sim/index.ts';
+import { MINUTE, SECOND, defineExcuse } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, Reporter, ViolationDetail, WorldView } from '../../../sim/index.ts';
 import { programOf } from '../../runtime/program-states.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DEFAULT_TIMEOUT } from '../ready-made/timing.ts';
 import type { QuietPeriod } from '../ready-made/timing.ts';
 import { runningPrograms } from '../running-nodes.ts';
-import { excusesLiveness } from '../silent-connections.ts';
+import { AFTER_SILENCE, silenceBehind } from '../silent-connections.ts';
 import { ClockJumps, DeadlineSearch } from './clock-jumps.ts';
 import type { Pending } from './clock-jumps.ts';
 import { AwaitedExpiries, REACTION_TIME, expiriesIn, formatExpiry, unfinishedWork } from './expiries.ts';
@@ -27,6 +27,13 @@ const HIDDEN_DEADLINE = { time: 15 * MINUTE, events: 3000 };
 
 /** The shortest interval between two retries. */
 const MIN_RETRY_INTERVAL = 10 * SECOND;
+
+/** The system was visibly catching up, or a request was merely slow, and the wait has reached its bound. */
+export const WAIT_GIVEN_UP = defineExcuse({
+  effect: 'undecided',
+  cause: 'while the system might still have recovered',
+  remedy: 'To wait longer, give the system a longer `recovery`, or the scenario a longer `maxRecovery`.',
+});
 
 /** What keeps a liveness property from holding at the moment. */
 export interface Outstanding {
@@ -90,6 +97,8 @@ export class RecoveryWait {
   private maxCost = Infinity;
   /** The first overdue thing of the current wait, for the warning after a recovery. */
   private overdue: string | null = null;
+  /** Whether the wait is suspended until a silent connection is given up. */
+  private awaitsSilence = false;
   private readonly jumps: ClockJumps;
   private readonly programs = new WeakSet<RunningProgram>();
   /** The number of entries in `programs`: the starts of programs that checks have seen during waits. */
@@ -103,7 +112,7 @@ export class RecoveryWait {
   }
 
   get isWaiting(): boolean {
-    return this.stall !== null;
+    return this.stall !== null || this.awaitsSilence;
   }
 
   /** Whether any property has moved the clocks ahead, so that data may have expired. */
@@ -162,13 +171,21 @@ export class RecoveryWait {
     const { id, quiet } = this.property;
     const outstanding = this.property.outstanding();
     const hasDeadline = view.latestEnd === undefined || quiet?.isStated === true;
+    const silence = outstanding && silenceBehind(view, () => outstanding.violation(this.waited));
     this.checkAt = Infinity;
+    this.awaitsSilence = false;
     if (outstanding === null) {
       const when = this.hasJumped
         ? `after all clocks were moved ahead by ${durationOfMicros(this.jumps.total)}`
         : `${this.waited} into the recovery`;
       if (this.overdue !== null) recordSlowRecovery(view, id, when, this.overdue);
-    } else if (excusesLiveness(view)) {
+    } else if (silence !== null && outstanding.needsExpiry === true) {
+      // Silence explains a missing response well, but missing data in a response only in some systems.
+      report.excuse?.(id, AFTER_SILENCE, outstanding.violation(this.waited).seen);
+    } else if (silence === 'pending' && !hasDeadline) {
+      this.awaitsSilence = true;
+      this.schedule(view.now + MIN_RETRY_INTERVAL);
+    } else if (silence !== null) {
       // The violation is discarded, and takes the property's tick with it.
       report.violate(id, outstanding.violation(this.waited));
       if (!outstanding.isOverdue) report.nothingToCheck?.(id);
@@ -318,7 +335,7 @@ export class RecoveryWait {
     const cause = expiry === undefined ? work : formatExpiry(expiry, view.now);
     const ending = `ended ${bound}${cause === null ? '' : `, before ${cause}`}`;
     if (!outstanding.isOverdue) {
-      report.undecided?.(id, `${violation.seen}; the wait ${ending}`);
+      report.excuse?.(id, WAIT_GIVEN_UP, `${violation.seen}; the wait ${ending}`);
       return;
     }
     const minutes =

@@ -12,7 +12,7 @@ import {
 import type { Operation } from '../ready-made/operations.ts';
 import { DEFAULT_TIMEOUT } from '../ready-made/timing.ts';
 import { isServed } from '../responses.ts';
-import { excusesLiveness } from '../silent-connections.ts';
+import { hasSilenceInRecovery } from '../silent-connections.ts';
 import { unfinishedWork } from './expiries.ts';
 
 /** The number of requests in a row that must have failed. */
@@ -55,7 +55,7 @@ function outageOf(view: WorldView<ProcessTypes>, operations: readonly Operation[
     now - recoveryFrom >= DEFAULT_TIMEOUT && isPending(view, operation);
   const [first] = failed;
   const last = failed.findLast((each) => each.requestedAt >= recoveryFrom || hangs(each));
-  if (first === undefined || last === undefined || failed.length < MIN_FAILURES || excusesLiveness(view))
+  if (first === undefined || last === undefined || failed.length < MIN_FAILURES || hasSilenceInRecovery(view))
     return null;
   const work = unfinishedWork(view);
   const text = `an outage of ${durationOfMicros(now - first.requestedAt)} lasted to the end of the run: ${formatOperation(last)}`;

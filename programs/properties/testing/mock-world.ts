@@ -39,6 +39,8 @@ export class MockWorld {
   violation: (ViolationDetail & { readonly id: string; readonly at: number }) | null = null;
   exercised = 0;
   readonly undecided: string[] = [];
+  /** The causes of all excused checks. */
+  readonly causes: string[] = [];
   readonly neverStarted = new Set<number>();
   /** The times of the requests that the monitor has sent. */
   readonly probes: number[] = [];
@@ -145,7 +147,10 @@ export class MockWorld {
     const report: Partial<Reporter> = {
       exercise: (_id, times = 1) => void (this.exercised += times),
       violate: (id, detail) => void (this.violation ??= { id, at: this.view.now / SECOND, ...detail }),
-      undecided: (_id, cause) => void this.undecided.push(cause),
+      excuse: (_id, { effect, cause }, seen) => {
+        this.causes.push(cause);
+        if (effect === 'undecided') this.undecided.push(seen ?? cause);
+      },
       share: () => {},
       neverStarts: (node) => void this.neverStarted.add(node),
       wakeAt: (at) => void this.queue.push({ at, run: () => this.emit('onWake') }),

@@ -14,6 +14,8 @@ import { failureCards, seedGrid } from './failure-sections.ts';
 import { limitCharts } from './limit-charts.ts';
 import { coverageTable, measureTables, propertyTable, table } from './tables.ts';
 import { formatActivity, formatExpectedService, formatMissedFeatures } from '../../text/totals.ts';
+import { campaignVerdict } from '../../verdict/campaign-verdict.ts';
+import { OUTCOME_STATUS, formatUndecided } from '../../verdict/verdict-texts.ts';
 
 /** A seed and how long its run took. */
 export interface SlowSeed {
@@ -59,7 +61,7 @@ function section(title: string, lines: readonly string[]): string[] {
 }
 
 function header(summary: CampaignSummary): string[] {
-  const { verdict, end, hash, events, realMs, injected, seeds, totals } = summary;
+  const { hash, events, realMs, injected, seeds, totals } = summary;
   const facts = {
     Features: formatMissedFeatures(totals.features),
     Injected: injected === null || seeds.done === 0 ? null : formatInjected(injected, Infinity),
@@ -68,8 +70,7 @@ function header(summary: CampaignSummary): string[] {
       totals.expectedService === undefined ? null : formatExpectedService(totals.expectedService).join('; '),
   };
   const [verdictLabel = '', ...rest] = campaignVerdictLine(summary, plainPaint).split('  ');
-  const isPassed = verdict === 'passed' && end === 'ended';
-  const status = verdict === 'violated' ? 'violated' : isPassed ? 'held' : 'not-exercised';
+  const status = OUTCOME_STATUS[campaignVerdict(summary).outcome];
   const badge = `<strong class="${status}">${STATUS_MARKS[status]} ${escapeHtml(capitalize(verdictLabel.toLowerCase()))}</strong>`;
   return [
     `<p class="about">${badge} ${escapeHtml(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
@@ -77,16 +78,18 @@ function header(summary: CampaignSummary): string[] {
     ...Object.entries(facts).flatMap(([name, text]) =>
       text === null ? [] : [`<p><span class="soft">${name}:</span> ${escapeHtml(text)}</p>`],
     ),
-    ...vacuousReasons(summary).map((reason) => `<p class="not-exercised">${escapeHtml(reason)}</p>`),
+    ...missingEvidence(summary).map((reason) => `<p class="not-exercised">${escapeHtml(reason)}</p>`),
   ];
 }
 
-function vacuousReasons({ verdict, vacuous, properties }: CampaignSummary): string[] {
-  if (verdict !== 'vacuous') return [];
-  const idle = properties.filter(({ required, runs }) => required && runs === 0).map(({ id }) => id);
+function missingEvidence(summary: CampaignSummary): string[] {
+  const verdict = campaignVerdict(summary);
+  const unproven = verdict.outcome === 'vacuous' ? verdict.unproven : [];
+  const idle = unproven.filter(({ undecided }) => undecided === 0).map(({ id }) => id);
   return [
-    ...vacuous.map((reason) => `Nothing was tested: ${reason}`),
+    ...summary.vacuous.map((reason) => `Nothing was tested: ${reason}`),
     ...(idle.length === 0 ? [] : [`Required, but never exercised: ${idle.join(', ')}`]),
+    ...formatUndecided(verdict).map((text, at) => (at === 0 ? `Undecided: ${text}` : text)),
   ];
 }
 

@@ -20,7 +20,7 @@ summary { cursor: pointer; }
 .about strong { margin-right: 6px; }
 .violated { color: var(--violation); }
 .held { color: var(--passed); }
-.not-exercised { color: var(--warning); }
+.not-exercised, .undecided { color: var(--warning); }
 
 .checklist { display: grid; grid-template-columns: auto fit-content(45%) minmax(0, 1fr); column-gap: 12px;
   margin: 14px 0 0; padding: 0; border: 1px solid var(--line); border-radius: 10px; }

@@ -6,6 +6,7 @@ import { formatStates, statesSeenIn } from '../../campaign/campaign-coverage.ts'
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import { escapeHtml } from '../html.ts';
+import { isUndecided } from '../../checklist/checklist.ts';
 
 const PERCENT_SCALE = '<div class="scale"><span>0 %</span><span>50 %</span><span>100 %</span></div>';
 
@@ -92,7 +93,11 @@ export function propertyTable({ properties }: CampaignSummary, infos: readonly P
   const known = new Map(infos.map((info) => [info.id, info]));
   const checked = properties
     .filter(({ kind }) => kind !== 'sometimes')
-    .map((result) => ({ ...known.get(result.id), ...result }));
+    .map((result) => ({
+      ...known.get(result.id),
+      ...result,
+      status: result.status !== 'violated' && isUndecided(result) ? ('undecided' as const) : result.status,
+    }));
   const rank = ({ status, headline }: (typeof checked)[number]): number =>
     status === 'violated' ? -1 : (headline?.position ?? infos.length);
   const rows = checked

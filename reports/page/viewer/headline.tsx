@@ -5,6 +5,7 @@ import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
 import { WithCode } from './with-code.tsx';
+import { OUTCOME_STATUS } from '../../verdict/verdict-texts.ts';
 
 /** The verdict: the checklist of a passing run, or the violation with its expected and actual values. */
 export function Headline({
@@ -21,7 +22,7 @@ export function Headline({
     return (
       <header class="headline compact">
         <div class="about">
-          <strong class="passed">✓ Passed</strong>
+          <Badge run={run} />
           <h1>{name}</h1>
           <span>
             {formatCount(eventCount, 'event')} in {duration(run.virtualMicros / 1000)} of virtual time
@@ -99,6 +100,12 @@ export function Headline({
       </div>
     </header>
   );
+}
+
+function Badge({ run: { verdict } }: { readonly run: PageRun }): JSX.Element {
+  const status = OUTCOME_STATUS[verdict];
+  const text = `${STATUS_MARKS[status]} ${verdict.charAt(0).toUpperCase()}${verdict.slice(1)}`;
+  return <strong class={verdict === 'passed' ? verdict : status}>{text}</strong>;
 }
 
 function Checklist({ run: { checklist } }: { readonly run: PageRun }): JSX.Element | null {

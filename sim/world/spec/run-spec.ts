@@ -6,6 +6,7 @@ import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { Violation } from '../../property/violation.ts';
+import type { ExcusedChecks } from '../../property/excuse.ts';
 
 /** Everything that determines a run. The same spec gives the same events on every machine. */
 export interface RunSpec<T extends ProcessTypes> {
@@ -55,9 +56,13 @@ export interface PropertyResult {
   readonly exercised: number;
   /** Why the run ended before the property could be decided, if it did. Its status is then `not-exercised`. */
   readonly undecided?: string;
+  /** A sentence that names the option that would decide it, if one is known. */
+  readonly remedy?: string;
+  /** The checks that were exempt or undecided, by cause. Absent if there were none. */
+  readonly excused?: readonly ExcusedChecks[];
   /** The settings that rule out what the property promises, if any. Its status is then `not-exercised`. */
   readonly exemption?: string;
-  /** Set if it is not exercised, but does not make a campaign vacuous: it is undecided, or had nothing to inspect. */
+  /** Set if it is not exercised although it was reached: it is undecided, or had nothing to inspect. */
   readonly isWaived?: true;
 }
 

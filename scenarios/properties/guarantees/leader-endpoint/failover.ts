@@ -78,11 +78,17 @@ export class FailoverTimer {
       this.endSwitch();
   }
 
-  /** Counts a failover of the balancer that the end of the run cuts short with its time so far, as a lower bound. */
+  /** Records the failovers that the end of the run cuts short, with their times so far. */
   end(): void {
+    const hasNoLeader = this.leader >= 0 && (!this.isLeading || this.view.isPaused(this.leader));
+    const measureOpen = (name: string, since: Micros): void => {
+      const from = since < 0 && hasNoLeader ? this.ableAt : since;
+      if (from >= 0) this.report.measureOpen?.(name, Math.round((this.view.now - from) / 1000));
+    };
+    measureOpen('failoverMs', -1);
     if (this.balancer < 0) return;
-    this.endFailover();
-    this.endSwitch();
+    measureOpen('loadBalancerFailoverMs', this.unroutedSince);
+    measureOpen('balancerSwitchMs', this.unswitchedSince);
   }
 
   private endFailover(): void {

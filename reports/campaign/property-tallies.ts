@@ -1,0 +1,106 @@
+import { isObjective, sumOfExcused } from '../../sim/index.ts';
+import type { PropertyInfo, PropertyResult } from '../../sim/index.ts';
+import type { Seed } from '../seed.ts';
+import type { CampaignProperty } from './campaign-coverage.ts';
+
+/** The counts of one property over the runs so far. */
+export interface PropertyTally extends Pick<
+  CampaignProperty,
+  'exercised' | 'runs' | 'undecidedRuns' | 'firstUndecided' | 'excused' | 'exemption'
+> {
+  readonly violated: boolean;
+  /** Set if some run has reached the property without exercising it. */
+  readonly isWaived?: true;
+}
+
+/** Which properties a campaign or a gate checks, and which of them it must exercise. */
+export interface CheckedProperties {
+  readonly properties: readonly Pick<PropertyInfo, 'id' | 'kind' | 'requirements' | 'objective'>[];
+  readonly required: readonly string[];
+  /** Whether this is one shard, which need not exercise anything by itself. Default: false. */
+  readonly isPart?: boolean;
+}
+
+const NOT_EXERCISED: PropertyTally = { exercised: 0, runs: 0, violated: false };
+
+/** Sums up the results of the properties over runs, which must arrive in order. */
+export class PropertyTallies {
+  private readonly byId = new Map<string, PropertyTally>();
+
+  constructor(ids: readonly string[] = []) {
+    for (const id of ids) this.byId.set(id, NOT_EXERCISED);
+  }
+
+  /** The serialisable state, which {@link PropertyTallies.append} takes. */
+  get state(): readonly (readonly [string, PropertyTally])[] {
+    return [...this.byId];
+  }
+
+  /** Counts the next run. A generated input has no seed. */
+  add(results: readonly PropertyResult[], seed?: Seed): void {
+    for (const { id, exercised, status, isWaived, undecided, remedy, excused, exemption } of results)
+      this.merge(id, {
+        exercised,
+        runs: exercised > 0 ? 1 : 0,
+        violated: status === 'violated',
+        ...(isWaived && { isWaived }),
+        ...(undecided !== undefined && {
+          undecidedRuns: 1,
+          firstUndecided: {
+            ...(seed !== undefined && { seed }),
+            reason: undecided,
+            ...(remedy !== undefined && { remedy }),
+          },
+        }),
+        ...(excused && { excused }),
+        ...(exemption !== undefined && { exemption }),
+      });
+  }
+
+  /** Merges the state of the next runs. */
+  append(state: PropertyTallies['state']): void {
+    for (const [id, tally] of state) this.merge(id, tally);
+  }
+
+  /** Returns the result of each checked property. */
+  results({ properties, required, isPart = false }: CheckedProperties): CampaignProperty[] {
+    return properties.map((info) => {
+      const { id, requirements, kind } = info;
+      const { violated, isWaived, exemption, ...counts } = this.byId.get(id) ?? NOT_EXERCISED;
+      const status = violated ? 'violated' : counts.exercised > 0 ? 'held' : 'not-exercised';
+      const isOpen = counts.undecidedRuns !== undefined;
+      return {
+        id,
+        requirements,
+        kind,
+        status,
+        ...counts,
+        // Having nothing to inspect lifts the requirement, and being undecided does not.
+        required: required.includes(id)
+          ? counts.runs > 0 || isOpen || isWaived !== true
+          : isOpen && isObjective(info) && !isPart,
+        ...(status === 'not-exercised' && exemption !== undefined && { exemption }),
+      };
+    });
+  }
+
+  private merge(id: string, more: PropertyTally): void {
+    const before = this.byId.get(id) ?? NOT_EXERCISED;
+    const undecidedRuns = (before.undecidedRuns ?? 0) + (more.undecidedRuns ?? 0);
+    const firstUndecided = before.firstUndecided ?? more.firstUndecided;
+    const excused = more.excused
+      ? sumOfExcused([...(before.excused ?? []), ...more.excused])
+      : before.excused;
+    const exemption = before.exemption ?? more.exemption;
+    this.byId.set(id, {
+      exercised: before.exercised + more.exercised,
+      runs: before.runs + more.runs,
+      violated: before.violated || more.violated,
+      ...((before.isWaived ?? more.isWaived) && { isWaived: true }),
+      ...(undecidedRuns > 0 && { undecidedRuns }),
+      ...(firstUndecided && { firstUndecided }),
+      ...(excused && { excused }),
+      ...(exemption !== undefined && { exemption }),
+    });
+  }
+}

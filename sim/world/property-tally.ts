@@ -1,0 +1,61 @@
+import type { Excuse } from '../property/excuse.ts';
+import type { Counter, PropertyInfo } from '../property/property.ts';
+import type { PropertyResult } from './spec/run-spec.ts';
+
+/** What the monitors of one run have reported about a property. */
+export class PropertyTally implements Counter {
+  readonly info: PropertyInfo;
+  exercised = 0;
+  /** Whether a violation was discarded, so that the run says nothing about the property. */
+  hasDiscardedViolation = false;
+  /** See `Reporter.nothingToCheck`. */
+  hadNothingToCheck = false;
+  /** See `Reporter.exempt`. */
+  exemption: string | null = null;
+  /** The first check that could not be decided. */
+  private open: Pick<PropertyResult, 'undecided' | 'remedy'> | null = null;
+  private readonly excused = new Map<Excuse, number>();
+
+  constructor(info: PropertyInfo) {
+    this.info = info;
+  }
+
+  add(): void {
+    this.exercised += 1;
+  }
+
+  /** See `Reporter.excuse`. */
+  excuse(excuse: Excuse, seen?: string): void {
+    this.excused.set(excuse, (this.excused.get(excuse) ?? 0) + 1);
+    if (excuse.effect === 'undecided')
+      this.open ??= {
+        undecided: seen === undefined ? excuse.cause : `${excuse.cause}: ${seen}`,
+        remedy: excuse.remedy,
+      };
+  }
+
+  /** See `Reporter.undecided`. */
+  leaveUndecided(reason: string): void {
+    this.open ??= { undecided: reason };
+  }
+
+  result(isViolated: boolean): PropertyResult {
+    const { id, requirements, kind } = this.info;
+    const { open, exemption } = this;
+    const exercised = isViolated || (open === null && !this.hasDiscardedViolation) ? this.exercised : 0;
+    const status = isViolated ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
+    const isIdle = status === 'not-exercised';
+    const excused = Array.from(this.excused, ([{ effect, cause }, checks]) => ({ effect, cause, checks }));
+    return {
+      id,
+      requirements,
+      kind,
+      status,
+      exercised,
+      ...(isIdle && (this.hadNothingToCheck || open !== null) && { isWaived: true }),
+      ...(isIdle && open),
+      ...(isIdle && exemption !== null && { exemption }),
+      ...(excused.length > 0 && { excused }),
+    };
+  }
+}
