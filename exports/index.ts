@@ -30,6 +30,7 @@ export type {
 // Networks, disks and clocks.
 export type {
   ClockProfile,
+  AwaitedState,
   DiskModel,
   DiskProfile,
   NetworkProfile,

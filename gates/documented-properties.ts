@@ -7,7 +7,8 @@ import {
 } from '../runner/built-in/default-system.ts';
 import type { DocumentedRuns } from '../runner/built-in/default-system.ts';
 import { configurationIn, scenarioIn } from '../runner/files/scenario-loader.ts';
-import type { FaultPlan, ProcessTypes } from '../sim/index.ts';
+import { ACTOR, MILLISECOND, PEER } from '../sim/index.ts';
+import type { FaultPlan, ProcessTypes, TimedFault } from '../sim/index.ts';
 import type { Gate } from './gate.ts';
 import { faultPlans } from './plan/fault-plans.ts';
 import { schedules } from './plan/schedules.ts';
@@ -74,7 +75,7 @@ export function documentedProperties(
 
 function plansOf(cluster: DocumentedRuns): fc.Arbitrary<FaultPlan> {
   const { voters, spares, operator, span, timeout } = cluster;
-  return faultPlans(
+  const timed = faultPlans(
     {
       nodes: [...voters, ...spares],
       favourites: ['@leader'],
@@ -85,6 +86,29 @@ function plansOf(cluster: DocumentedRuns): fc.Arbitrary<FaultPlan> {
       atMost: 20,
     },
     schedules({ nodes: [operator], bodies: operatorActions(cluster), span, atMost: 16 }),
+  );
+  return fc.tuple(timed, fc.array(trialsOf(cluster), { maxLength: 8 })).map(([plan, trials]) => ({
+    ...plan,
+    faults: [...plan.faults, ...trials].toSorted((a, b) => a.at - b.at),
+  }));
+}
+
+/** A fault that waits for a step of a protocol, and hits one of its participants. */
+function trialsOf({ steps, span, timeout }: DocumentedRuns): fc.Arbitrary<TimedFault> {
+  return fc.record(
+    {
+      at: fc.constantFrom(0, Math.floor(span / 4), Math.floor(span / 2)),
+      after: fc.record({ state: fc.constantFrom(...steps) }, { noNullPrototype: true }),
+      fault: fc.record(
+        {
+          kind: fc.constantFrom('crash', 'isolate', 'pause'),
+          node: fc.constantFrom(ACTOR, PEER),
+          for: fc.constantFrom(MILLISECOND, Math.ceil(timeout / 5), timeout, 4 * timeout),
+        },
+        { noNullPrototype: true },
+      ),
+    },
+    { noNullPrototype: true },
   );
 }
 

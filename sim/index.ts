@@ -44,6 +44,10 @@ export type {
   TimedFault,
   TimedRequest,
 } from './plan/fault-plan.ts';
+export { ACTOR, PEER, isParticipant } from './plan/awaited-state.ts';
+export type { AwaitedState } from './plan/awaited-state.ts';
+export { messageState } from './world/spec/state-definition.ts';
+export type { Participants, StateDefinition } from './world/spec/state-definition.ts';
 export { SESSION_PHASES } from './plan/fault-plan.ts';
 export type { SessionPhase } from './plan/fault-plan.ts';
 export type { FaultKey } from './faults/descriptor/fault-key.ts';
@@ -313,7 +317,7 @@ export { kindOfFailure } from './shrink/kind-of-failure.ts';
 export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './shrink/retime.ts';
 export { isShrunk, shrunkTitle } from './shrink/shrunk-title.ts';
 export { signatureOf, withCause } from './shrink/signature.ts';
-export { simplerFaults } from './shrink/simpler-fault.ts';
+export { simplerFaults, simplerWaits } from './shrink/simpler-fault.ts';
 export { rounderTimes, smallerNumbers } from './plan/simpler-number.ts';
 
 // Linearizability of operation histories.

@@ -99,7 +99,7 @@ export function describeInput(event: TraceEvent, vocabulary: Vocabulary): string
         : `drops a message from ${text('from')}: ${why}`;
     }
     case 'fault':
-      return `FAULT ${formatFault(event['fault'] as Fault)}`;
+      return `FAULT ${formatFault(event['fault'] as Fault)}${'after' in event ? `, after ${text('after')}` : ''}`;
     case 'fault-end':
       return `fault ends: ${formatFault(event['fault'] as Fault)}`;
     case 'flap':

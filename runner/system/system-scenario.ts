@@ -1,5 +1,6 @@
 import { isMap, isScalar } from 'yaml';
 import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-schemas.ts';
+import { afterField } from '../../sim/format/faults/after-field.ts';
 import { faultVariants } from '../../sim/format/faults/fault-schemas.ts';
 import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import {
@@ -132,10 +133,16 @@ const FIELDS = [
       keyedUnion<TimedFault>({
         noun: 'fault',
         variants: faultVariants(
-          { member: anyNode, anyNode, groups: groupsOf(anyNode, '[[a, b], [c]]'), message: line },
+          {
+            member: anyNode,
+            anyNode,
+            groups: groupsOf(anyNode, '[[a, b], [c]]'),
+            message: line,
+            state: line,
+          },
           ['any', 'versions', 'programs'],
         ),
-        common: ['at', 'for'],
+        common: ['at', 'after', 'for'],
         keyOf: ({ fault }) => faultKey(fault),
       }),
       'faults',
@@ -147,6 +154,7 @@ const FIELDS = [
     listOf(
       record('a request: { at: DURATION, node: NODE, body: … }', [
         required('at', single(durations), 'When it arrives.'),
+        afterField(line),
         required('node', anyNode, 'The node that receives it.'),
         required('body', anything, 'The body of the request.'),
       ]),
@@ -443,7 +451,14 @@ export function scenarioOf(
     ...(plan.faults.length === 0 ? {} : { faults: plan.faults }),
     ...(plan.requests.length === 0
       ? {}
-      : { requests: plan.requests.map(({ at, node, body }) => ({ at, node, body: body as Plain })) }),
+      : {
+          requests: plan.requests.map(({ at, after, node, body }) => ({
+            at,
+            ...(after && { after }),
+            node,
+            body: body as Plain,
+          })),
+        }),
     ...(objectives === undefined ? {} : { objectives }),
   };
 }

@@ -1,6 +1,6 @@
 import { isNode, isScalar, isMap, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { formatDuration, objectiveProperties } from '../../sim/index.ts';
+import { formatDuration, isParticipant, nodesOfFault, objectiveProperties } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
@@ -11,7 +11,7 @@ import type { YamlValue, YamlSource } from '../../sim/format/yaml/yaml-source.ts
 import { isOutsider } from '../raft-cluster/outsiders.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
-import { actionKeyOf } from './scenario.ts';
+import { actionKeyOf, nodesOfAction } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-schemas.ts';
@@ -52,6 +52,7 @@ export function checkScenario(
   checkTimeouts(scenario, report);
   checkHeartbeats(scenario, report);
   checkGroups(scenario, report);
+  checkParticipants(scenario, report);
   checkWeights(scenario, report);
   checkExercise(scenario, report);
   checkBalancer(scenario, report);
@@ -135,7 +136,7 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
       continue;
     }
     const names = of === 'member' ? known.members : [...known.members, ...known.clients, OPERATOR];
-    if (names.includes(name) || SYMBOLS.includes(name)) continue;
+    if (names.includes(name) || SYMBOLS.includes(name) || isParticipant(name)) continue;
     const last = known.members.at(-1) ?? '';
     const clients = known.clients.length === 0 ? '' : `, client1 to ${known.clients.at(-1) ?? ''}`;
     const others = of === 'member' ? '' : `${clients}, operator`;
@@ -214,7 +215,8 @@ function checkGroups(scenario: Scenario, report: ReportProblem): void {
       const seen = new Set<string>();
       fault.groups.forEach((group, g) => {
         group.forEach((name, n) => {
-          if (seen.has(name)) {
+          // Each further `@follower` or `@learner` is another node.
+          if (seen.has(name) && name !== '@follower' && name !== '@learner') {
             report(['faults', index, 'partition', g, n], `${name} a second time`, 'each member in one group');
           }
           seen.add(name);
@@ -224,6 +226,16 @@ function checkGroups(scenario: Scenario, report: ReportProblem): void {
     if ('link' in fault && fault.link.from === fault.link.to) {
       report(['faults', index, actionKeyOf(action)], 'a link from a node to itself', 'two different nodes');
     }
+  });
+}
+
+function checkParticipants({ faults }: Scenario, report: ReportProblem): void {
+  faults?.forEach((action, index) => {
+    const nodes = 'fault' in action ? nodesOfFault(action.fault) : nodesOfAction(action.operator);
+    const participant = nodes.find(isParticipant);
+    if (participant === undefined || action.after !== undefined) return;
+    const expected = 'a state to wait for (after), which says what node that is';
+    report(['faults', index, actionKeyOf(action)], `${participant} without a state`, expected);
   });
 }
 
@@ -286,6 +298,12 @@ function checkOperator({ system, faults, chaos }: Scenario, report: ReportProble
       'episodes',
       'system: controllers, because plain Raft members neither validate joins nor warn',
     );
+  if (chaos?.trialsFor !== undefined)
+    report(
+      ['chaos', 'trialsFor'],
+      'trials',
+      'system: controllers, because most of their protocols are those of controllers',
+    );
   if (chaos?.features !== undefined)
     report(
       ['chaos', 'features'],
@@ -303,7 +321,15 @@ function checkOperator({ system, faults, chaos }: Scenario, report: ReportProble
         'apiDown',
         'system: controllers, because plain Raft members have no API',
       );
-    if (operator.kind !== 'join') return;
+    if (operator.kind !== 'join') {
+      if ('via' in operator && operator.via !== undefined)
+        report(
+          ['faults', index, ...(operator.kind === 'transfer' ? ['transfer'] : []), 'via'],
+          operator.via,
+          expected,
+        );
+      return;
+    }
     if (isOutsider(operator.node)) report(['faults', index, 'join', 'node'], operator.node, expected);
     if (operator.via !== undefined) report(['faults', index, 'join', 'via'], operator.via, expected);
     if (operator.address !== undefined) {

@@ -1,15 +1,17 @@
 import type { NodeRef } from '../../sim/index.ts';
+import { afterField } from '../../sim/format/faults/after-field.ts';
 import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-schemas.ts';
 import type { FaultNames } from '../../sim/format/faults/node-name-schemas.ts';
 import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import type { Schema } from '../../sim/format/yaml/schema.ts';
 import { OUTSIDERS, isOutsider } from '../raft-cluster/outsiders.ts';
+import { CLUSTER_STATES } from '../raft-cluster/states.ts';
 
 /** The role symbols that a plan can use. The cluster resolves them when a fault is injected. */
-export const SYMBOLS: readonly string[] = ['@leader', '@follower', '@learner', '@removed'];
+export const SYMBOLS: readonly string[] = ['@leader', '@follower', '@learner', '@removed', '@newcomer'];
 
-const MEMBER_PATTERN = 'ctrl[1-9]\\d{0,2}|@leader|@follower|@learner|@removed';
+const MEMBER_PATTERN = 'ctrl[1-9]\\d{0,2}|@leader|@follower|@learner|@removed|@newcomer|@actor|@peer';
 const NODE_PATTERN = `${MEMBER_PATTERN}|client[1-9]\\d{0,2}|operator`;
 
 /**
@@ -70,4 +72,9 @@ export const FAULT_NAMES: FaultNames = {
   anyNode,
   groups: groupsOf(member, '[[ctrl1, ctrl2], [ctrl3]]'),
   message: oneOf(MEMBER_MESSAGES),
+  // Every item can have `after`, so the JSON schema would repeat the list of states dozens of times.
+  state: { ...oneOf([...CLUSTER_STATES.keys()]), jsonSchema: () => ({ type: 'string' }) },
 };
+
+/** The `after` field of an operator's action or a client's operation. */
+export const after = afterField(FAULT_NAMES.state);

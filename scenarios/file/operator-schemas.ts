@@ -1,7 +1,7 @@
-import type { Micros, NodeRef } from '../../sim/index.ts';
+import type { AwaitedState, Micros, NodeRef } from '../../sim/index.ts';
 import type { OperatorActionOf, OperatorKind, ScenarioAction } from './scenario.ts';
 import type { Variant } from '../../sim/format/yaml/keyed-union.ts';
-import { requester, joiner, member } from './node-schemas.ts';
+import { after, requester, joiner, member } from './node-schemas.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import { mapSchema } from '../../sim/format/yaml/schema.ts';
@@ -12,12 +12,19 @@ import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
 const by = optional('by', requester, 'The sender of the request. Default: random, usually the operator.');
 
+const via = optional(
+  'via',
+  member,
+  'The controller at which the operator makes the request, without any delay. Default: `by` sends it to any controller.',
+);
+
 /** Every operator's action that a scenario can list, by the key that identifies it. */
 export const operatorVariants: readonly Variant<ScenarioAction>[] = [
   variant(
     'join',
     record('join', [
       at,
+      after,
       required(
         'join',
         record('join: { node: NODE }', [
@@ -49,14 +56,26 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
     ({ join }) => ({ kind: 'join', ...join }),
     (join) => ({ join }),
   ),
-  ofNode(
+  variant(
     'init',
-    'Bootstraps a cluster with this controller alone; rejected while it sees a cluster of its deployment.',
+    record('init', [
+      at,
+      after,
+      required(
+        'init',
+        member,
+        'Bootstraps a cluster with this controller alone; rejected while it sees a cluster of its deployment.',
+      ),
+      by,
+    ]),
+    ({ init }) => ({ kind: 'init', node: init }),
+    ({ node }) => ({ init: node }),
   ),
   variant(
     'apiDown',
     record('apiDown', [
       at,
+      after,
       required(
         'apiDown',
         member,
@@ -78,10 +97,12 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
     'transfer',
     record('transfer', [
       at,
+      after,
       required(
         'transfer',
         record('transfer: { to: NODE }, or transfer: {}', [
           optional('to', member, 'The new leader. Default: the most up-to-date voter.'),
+          via,
         ]),
         'Transfers leadership.',
       ),
@@ -92,31 +113,47 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
   ),
 ];
 
-/** Returns the schema of an operator action whose only argument is a member, such as `remove: ctrl2`. */
-function ofNode(kind: 'init' | 'remove' | 'promote' | 'demote', doc: string): Variant<ScenarioAction> {
+/** Returns the schema of a change to one member, such as `remove: ctrl2`. */
+function ofNode(kind: 'remove' | 'promote' | 'demote', doc: string): Variant<ScenarioAction> {
   return variant(
     kind,
-    record(kind, [at, required(kind, member, doc), by]),
-    (r) => ({ kind, node: r[kind] }),
-    ({ node }) => ({ [kind]: node }) as Record<typeof kind, NodeRef>,
+    record(kind, [at, after, required(kind, member, doc), via, by]),
+    (r) => ({ kind, node: r[kind], ...ifDefined('via', r.via) }),
+    (action) => ({
+      ...({ [kind]: action.node } as Record<typeof kind, NodeRef>),
+      ...ifDefined('via', action.via),
+    }),
   );
 }
 
 /** Returns the schema of one kind of operator action, with its conversions from and to the file's syntax. */
-function variant<K extends OperatorKind, R extends { readonly at: Micros; readonly by?: NodeRef }>(
+function variant<
+  K extends OperatorKind,
+  R extends { readonly at: Micros; readonly after?: AwaitedState; readonly by?: NodeRef },
+>(
   key: K,
   schema: Schema<R>,
   to: (record: R) => OperatorActionOf<K>,
-  from: (action: OperatorActionOf<K>) => Omit<R, 'at' | 'by'>,
+  from: (action: OperatorActionOf<K>) => Omit<R, 'at' | 'after' | 'by'>,
 ): Variant<ScenarioAction> {
   return {
     key,
     schema: mapSchema(
       schema,
-      (record): ScenarioAction => ({ at: record.at, operator: to(record), ...ifDefined('by', record.by) }),
+      (record): ScenarioAction => ({
+        at: record.at,
+        ...ifDefined('after', record.after),
+        operator: to(record),
+        ...ifDefined('by', record.by),
+      }),
       (action) => {
         if (!isActionOf(action, key)) throw new Error(`this is not a ${key}`);
-        return { at: action.at, ...from(action.operator), ...ifDefined('by', action.by) } as R;
+        return {
+          at: action.at,
+          ...ifDefined('after', action.after),
+          ...from(action.operator),
+          ...ifDefined('by', action.by),
+        } as R;
       },
     ),
   };

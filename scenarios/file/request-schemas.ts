@@ -1,5 +1,5 @@
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
-import { anyNode } from './node-schemas.ts';
+import { after, anyNode } from './node-schemas.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { count } from '../../sim/format/yaml/scalars.ts';
 import type { ScenarioRequest } from './scenario.ts';
@@ -15,12 +15,14 @@ const value = required('value', count(0, 1_000_000_000), 'The value to write.');
 
 const put = record('put', [
   at,
+  after,
   client,
   required('put', record('put: { key: COUNT, value: COUNT }', [key, value]), 'Writes a value.'),
 ]);
 
 const cas = record('cas', [
   at,
+  after,
   client,
   required(
     'cas',
@@ -39,6 +41,7 @@ const cas = record('cas', [
 
 const get = record('get', [
   at,
+  after,
   client,
   required('get', record('get: { key: COUNT }', [key]), 'Reads a value.'),
 ]);
@@ -46,7 +49,7 @@ const get = record('get', [
 /** The schema of one client operation: `{ at: 3s, client: client1, put: { key: 1, value: 5 } }`. */
 export const requestSchema: Schema<ScenarioRequest> = keyedUnion<ScenarioRequest>({
   noun: 'operation',
-  common: ['at', 'client'],
+  common: ['at', 'after', 'client'],
   keyOf: (request) => request.operation.op,
   variants: [
     variant(
@@ -79,13 +82,18 @@ function variant<K extends Operation['op'], R extends Omit<ScenarioRequest, 'ope
   op: K,
   schema: Schema<R>,
   to: (record: R) => Operation,
-  from: (operation: Operation & { readonly op: K }) => Omit<R, 'at' | 'client'>,
+  from: (operation: Operation & { readonly op: K }) => Omit<R, 'at' | 'after' | 'client'>,
 ): Variant<ScenarioRequest> {
   return {
     key: op,
     schema: mapSchema(
       schema,
-      (r): ScenarioRequest => ({ at: r.at, client: r.client, operation: to(r) }),
+      (r): ScenarioRequest => ({
+        at: r.at,
+        ...ifDefined('after', r.after),
+        client: r.client,
+        operation: to(r),
+      }),
       ({ operation, ...common }) => {
         if (operation.op !== op) throw new Error(`this is not a ${op}`);
         return { ...common, ...from(operation as Operation & { readonly op: K }) } as R;

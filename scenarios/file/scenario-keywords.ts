@@ -65,6 +65,7 @@ export const EPISODES = [
   'divergeLogs',
   'failTransfer',
   'missReplacement',
+  'partitionCluster',
 ] as const;
 
 /** One of {@link EPISODES}. */

@@ -58,7 +58,7 @@ const properties: Schema<'all' | readonly string[]> = {
 export const actionSchema: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
   noun: 'fault',
   variants: [...faultVariants(FAULT_NAMES), ...operatorVariants],
-  common: ['at', 'for', 'by'],
+  common: ['at', 'after', 'for', 'by'],
   keyOf: actionKeyOf,
 });
 
@@ -118,7 +118,7 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   optional(
     'faults',
     listOf(actionSchema, 'faults'),
-    'What happens at fixed times: faults, and operator requests.',
+    'What happens at fixed times, or in a state: faults, and operator requests.',
   ),
   optional(
     'requests',

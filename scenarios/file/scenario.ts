@@ -1,5 +1,5 @@
 import { faultKey } from '../../sim/index.ts';
-import type { Micros, Objectives, NodeRef, TimedFault } from '../../sim/index.ts';
+import type { AwaitedState, Micros, Objectives, NodeRef, TimedFault } from '../../sim/index.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
@@ -67,6 +67,7 @@ interface ClockSettings {
 /** One client's operation at a fixed time. */
 export interface ScenarioRequest {
   readonly at: Micros;
+  readonly after?: AwaitedState;
   readonly client: string;
   readonly operation: Extract<ClientOperation, { readonly op: 'put' | 'cas' | 'get' }>;
 }
@@ -77,7 +78,12 @@ export interface ScenarioRequest {
  */
 export type ScenarioAction =
   | TimedFault
-  | { readonly at: Micros; readonly operator: OperatorAction; readonly by?: NodeRef };
+  | {
+      readonly at: Micros;
+      readonly after?: AwaitedState;
+      readonly operator: OperatorAction;
+      readonly by?: NodeRef;
+    };
 
 /** The kinds of operator's action. */
 export type OperatorKind = OperatorAction['kind'];
@@ -102,8 +108,8 @@ export function isActionOf<K extends OperatorKind>(action: ScenarioAction, kind:
 
 /** Returns the nodes that an operator's action names. */
 export function nodesOfAction(action: OperatorAction): readonly NodeRef[] {
-  if (action.kind === 'transfer') return action.to === undefined ? [] : [action.to];
-  return action.kind === 'join' && action.via !== undefined ? [action.node, action.via] : [action.node];
+  const subject = action.kind === 'transfer' ? action.to : action.node;
+  return [subject, 'via' in action ? action.via : undefined].filter((ref) => ref !== undefined);
 }
 
 /** Returns a plan's request as an operator's action, or undefined if it is not one. */

@@ -217,6 +217,16 @@ export const chaosSchema = record('chaos: { every, kinds, … }', [
     'The share of the seeds that have each feature, with `system: controllers`. A feature fills in only keys that the file omits. Default: none.',
   ),
   optional(
+    'trialsFor',
+    durationRange(1, MAX_RUN),
+    'The time after the episodes that belongs to trials, with `system: controllers`. A trial waits for a step of a join, removal, transfer, election, snapshot or bootstrap. There a participant fails or is cut off, a message is delayed, or a competing request arrives. Default: no trials.',
+  ),
+  optional(
+    'randomFor',
+    durationRange(1, MAX_RUN),
+    'The min time for the random faults, which come last. A run is extended to fit them and the trials, unless `--duration` is given. Default: what is left of `duration`.',
+  ),
+  optional(
     'fullRecovery',
     share,
     'Share of the runs in which a short `recovery` is extended to its default length, which the liveness properties need. Default 0%.',

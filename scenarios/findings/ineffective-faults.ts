@@ -22,6 +22,10 @@ export function watchIneffectiveFaults({ generated: { plan, stated = [] } }: Fin
    * from which it came.
    */
   const waiting = new Map<Fault, Fault>();
+  /** The state of each fault that has waited for it without success. */
+  const awaited = new Map<Fault, string>();
+  /** The same for requests. Seeds draw such requests too, so they count only if no fault is drawn. */
+  const missed = new Set<string>();
   let hasInjected = false;
   return {
     onFault(fault) {
@@ -34,16 +38,37 @@ export function watchIneffectiveFaults({ generated: { plan, stated = [] } }: Fin
     onFaultSkipped(fault) {
       skipped.push(fault);
     },
+    onStateMissed(item) {
+      if (item.after === undefined) return;
+      if ('fault' in item) {
+        skipped.push(item.fault);
+        awaited.set(item.fault, item.after.state);
+      } else if (inFile.size === planned) missed.add(item.after.state);
+    },
     findings() {
+      const unsent = [...missed].map((state) => {
+        return {
+          kind: 'state-not-reached',
+          subjects: [],
+          text: `a request was not sent: ${notReached(state)}`,
+        };
+      });
       const ineffective = [...skipped, ...waiting.values()].filter((fault) => inFile.has(fault));
-      if (planned === 0 || (hasInjected && ineffective.length === 0)) return [];
-      const named = ineffective.slice(0, MAX_NAMED).map(formatFault);
+      if (planned === 0 || (hasInjected && ineffective.length === 0)) return unsent;
+      const named = ineffective.slice(0, MAX_NAMED).map((fault) => {
+        const state = awaited.get(fault);
+        return `${formatFault(fault)}${state === undefined ? '' : ` (${notReached(state)})`}`;
+      });
       const more = ineffective.length > MAX_NAMED ? [`and ${ineffective.length - MAX_NAMED} more`] : [];
       const which = named.length === 0 ? '' : `: ${[...named, ...more].join('; ')}`;
       const text = hasInjected
         ? `${ineffective.length} of ${inFile.size} planned faults did not take effect${which}`
         : `none of the planned faults (${planned}) took effect${which}`;
-      return [{ kind: 'faults-without-effect', subjects: [], text }];
+      return [{ kind: 'faults-without-effect', subjects: [], text }, ...unsent];
     },
   };
+}
+
+function notReached(state: string): string {
+  return `the state ${state} did not come in time`;
 }

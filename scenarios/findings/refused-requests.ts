@@ -53,9 +53,10 @@ export class RefusedRequests implements ClusterMonitor {
 
   constructor(view: View, { requests }: FaultPlan) {
     this.view = view;
-    this.planned = requests.flatMap(({ at, body }) => {
+    this.planned = requests.flatMap(({ at, after, body }) => {
       const action = actionOf(body as ClusterRequest);
-      return action === undefined ? [] : [{ at, action }];
+      // A request that waits for a state has no fixed time by which to recognise it.
+      return action === undefined || after !== undefined ? [] : [{ at, action }];
     });
   }
 

@@ -1,4 +1,3 @@
-import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { PARTITION_SHAPES } from '../file/scenario-keywords.ts';
@@ -14,10 +13,12 @@ import { generateKinds, occurs } from './fault-kinds.ts';
 import { withFeatureActions } from './features/draw-features.ts';
 import type { DrawnFeatures } from './features/draw-features.ts';
 import type { GeneratedRun } from './generated-run.ts';
+import type { Periods } from './periods.ts';
 import { electionScale } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 import { weightsOf } from './random-values.ts';
 import type { Situation } from './situations.ts';
+import { generateBootstrapTrials, generateTrials } from './trials/trials.ts';
 
 /** The values that are drawn before the faults, which depend on them. */
 interface DrawnSettings extends Pick<GeneratedRun, 'options' | 'profile'> {
@@ -27,15 +28,15 @@ interface DrawnSettings extends Pick<GeneratedRun, 'options' | 'profile'> {
 }
 
 /**
- * Draws the actions of the `chaos` section, apart from its episodes. They lie in the period from `start` to
- * `stop`, except for the openings of features, which precede the episodes.
+ * Draws the actions of the `chaos` section, apart from its episodes. They follow the episodes, except for
+ * the openings of features and the trials of a bootstrap.
  */
 export function generateChaosActions(
   features: DrawnFeatures,
   situation: Situation,
   streams: Streams,
   { size, timing, options, controller, profile }: DrawnSettings,
-  [start, stop]: Range,
+  { trialsFrom, randomFrom: start, end: stop }: Periods,
 ): readonly ScenarioAction[] {
   const { chaos } = features.scenario;
   if (chaos === undefined) return [];
@@ -77,8 +78,19 @@ export function generateChaosActions(
   const faults = end === 0 ? [] : generateChaos(context, kinds, every, situation);
   if (controller === undefined) return delayActions(faults, start);
   const shared = { ...context, controller, clients: size.clients };
+  const opening = { ...shared, end: features.openingLength, earlier: [] };
+  const trials = { ...shared, end: Math.max(0, stop - trialsFrom), earlier: [] };
   return [
-    ...withFeatureActions(features, 'opening', { ...shared, end: features.openingLength, earlier: [] }),
+    ...withFeatureActions(features, 'opening', opening),
+    ...(chaos.trialsFor === undefined
+      ? []
+      : [
+          ...generateBootstrapTrials(opening, streams.stream('draw/trials/bootstrap')),
+          ...delayActions(
+            generateTrials(trials, start - trialsFrom, streams.stream('draw/trials')),
+            trialsFrom,
+          ),
+        ]),
     ...delayActions(withFeatureActions(features, 'chaos', { ...shared, earlier: faults }), start),
   ];
 }

@@ -50,7 +50,7 @@ interface EpisodeParts {
 }
 
 /** The maximum duration to which episodes lengthen a run, whatever the warning threshold is. */
-const MAX_DURATION: Micros = 15 * MINUTE;
+export const MAX_DURATION: Micros = 15 * MINUTE;
 
 /** The number of consecutive messages in an election: a request and a response for the pre-vote and the vote. */
 const ELECTION_MESSAGES = 4;
@@ -67,6 +67,7 @@ const GENERATORS: Readonly<Record<Episode, (context: EpisodeContext, stream: Str
   divergeLogs,
   failTransfer,
   missReplacement,
+  partitionCluster,
 };
 
 /**
@@ -191,6 +192,34 @@ function isolateLeader({ timing, warnAfter }: EpisodeContext, stream: Stream): E
     for: length + drawMultiple(stream, SECOND, 0, 8),
   } as const;
   return { quiet: { actions: [{ at: 0, fault }], length }, needsLeader: true };
+}
+
+/**
+ * Generates the episode in which a cluster with a leader is partitioned for longer than an election takes. That happens
+ * twice, with the leader on either side: once undisturbed, and once among the other faults.
+ */
+function partitionCluster({ size, timing }: EpisodeContext, stream: Stream): EpisodeParts {
+  const { heartbeatTimeout, electionTimeout, latency } = timing;
+  // A follower notices within three heartbeat timeouts that its leader is gone.
+  const election = 3 * heartbeatTimeout + ELECTION_MESSAGES * latency[1];
+  // The first spare joins in most runs.
+  const members = size.voters + Math.min(1, size.spares);
+  const minority = Math.max(1, Math.ceil(members / 2) - 1);
+  const partition = (isLeaderInMinority: boolean): Sequence => {
+    const followers = (count: number): readonly NodeRef[] => Array<NodeRef>(count).fill('@follower');
+    const rest = [
+      ...followers(size.voters + size.spares - minority),
+      ...Array<NodeRef>(size.spares).fill('@learner'),
+    ];
+    const groups = isLeaderInMinority
+      ? [['@leader', ...followers(minority - 1)], rest]
+      : [followers(minority), ['@leader', ...rest]];
+    const length = election + drawMultiple(stream, electionTimeout, 0, 0.5);
+    const after = { state: 'leader-serving' };
+    return { actions: [{ at: 0, after, fault: { kind: 'partition', groups, for: length } }], length };
+  };
+  const isLeaderInMinority = stream.chance(0.5);
+  return { quiet: partition(isLeaderInMinority), later: partition(!isLeaderInMinority) };
 }
 
 /**

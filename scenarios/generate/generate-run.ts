@@ -26,6 +26,7 @@ import { generateDiscovery } from './discovery-services.ts';
 import { generateEpisodes } from './episodes.ts';
 import { drawFeatures, featureLabels } from './features/draw-features.ts';
 import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts';
+import { generatePeriods } from './periods.ts';
 import { generateQueries } from './queries.ts';
 import { generateRaftOptions } from './raft-options.ts';
 import { generateTiming, generatesTimeouts, leaderReturnsWithin } from './raft-timing.ts';
@@ -66,18 +67,19 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     { size, timing, warnAfter, start: features.openingLength },
     streams,
   );
-  const chaos = overrides.duration ?? Math.max(generateDuration(scenario, streams), episodes.minDuration);
+  const periods = generatePeriods(scenario, streams, episodes, overrides.duration);
+  const chaos = periods.end;
   const discovery = generateDiscovery(scenario, streams, size, chaos);
   const recovery = generateRecovery(scenario, streams, timing);
   const settings = { size, timing, options, controller, profile };
   const drawn = [
     ...generateStarts(scenario, streams, size),
     ...episodes.actions(chaos),
-    ...generateChaosActions(features, situation, streams, settings, [episodes.quietUntil, chaos]),
+    ...generateChaosActions(features, situation, streams, settings, periods),
   ];
   const fixed = scenario.faults ?? [];
-  const requests = (scenario.requests ?? []).map(({ at, client, operation }) => {
-    return { at, node: client, body: operation };
+  const requests = (scenario.requests ?? []).map(({ at, after, client, operation }) => {
+    return { at, ...ifDefined('after', after), node: client, body: operation };
   });
   const workload = [
     ...generateWorkload(scenario, streams, size.clients, { chaos, recovery }),
@@ -229,26 +231,27 @@ function planOf(
   for (const request of items.workload) plannedRequests.push(request);
   for (const action of [...items.fixed, ...items.drawn.filter(({ at }) => at < chaos)]) {
     const why = action.at >= chaos ? 'late' : 'absent';
+    const timing = { at: action.at, ...ifDefined('after', action.after) };
     if ('fault' in action) {
-      const what = { at: action.at, fault: action.fault };
+      const what = { ...timing, fault: action.fault };
       if (why === 'late' || !nodesOfFault(action.fault).every(known)) skipped.push({ what, why });
       else faults.push(what);
       continue;
     }
     const { operator, by } = action;
     if (why === 'late' || ![...nodesOfAction(operator), ...(by === undefined ? [] : [by])].every(known)) {
-      skipped.push({ what: { at: action.at, node: OPERATOR, body: operator }, why });
+      skipped.push({ what: { ...timing, node: OPERATOR, body: operator }, why });
       continue;
     }
     if (operator.kind === 'apiDown') {
       // No client sends this request. Like a fault, the outage ends when the recovery begins.
       const body = { ...operator, for: Math.min(operator.for, chaos - action.at) };
-      plannedRequests.push({ at: action.at, node: OPERATOR, body });
+      plannedRequests.push({ ...timing, node: OPERATOR, body });
       continue;
     }
     // Sometimes another client sends the request, so that two changes can be pending at once.
     const node = by ?? (carrier.chance(0.3) ? carrier.pick(carriers) : OPERATOR);
-    plannedRequests.push({ at: action.at, node, body: operator });
+    plannedRequests.push({ ...timing, node, body: operator });
   }
   const plan = { faults: byTime(faults), requests: byTime(plannedRequests) };
   return skipped.length === 0 ? plan : { ...plan, skipped };
@@ -256,20 +259,4 @@ function planOf(
 
 function byTime<A extends { readonly at: Micros }>(items: readonly A[]): readonly A[] {
   return items.toSorted((a, b) => a.at - b.at);
-}
-
-/** The number of steps between the ends of the range in which a run's duration is drawn. */
-const MILLION = 1_000_000;
-
-/**
- * Draws the duration of the chaos phase. Within a range, each doubling of the length is half as likely as the
- * previous one, so that a campaign spends as much time on short runs as on long ones. Most bugs appear early,
- * but some only late.
- */
-function generateDuration({ duration }: Scenario, streams: Streams): Micros {
-  const [shortest, longest] = duration ?? [DEFAULTS.duration, DEFAULTS.duration];
-  if (shortest === longest) return shortest;
-  const share = streams.stream('draw/duration').int(0, MILLION) / MILLION;
-  const length = 1 / (share / shortest + (1 - share) / longest);
-  return Math.min(longest, Math.max(shortest, Math.round(length / SECOND) * SECOND));
 }

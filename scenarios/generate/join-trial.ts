@@ -71,7 +71,8 @@ function generateReturn(node: NodeRef, at: Micros, stream: Stream): readonly Sce
   ];
 }
 
-function joinOf(context: FaultContext, node: NodeRef, stream: Stream): OperatorActionOf<'join'> {
+/** Draws a request to join the node, through any controller, and sometimes with a wrong address. */
+export function joinOf(context: FaultContext, node: NodeRef, stream: Stream): OperatorActionOf<'join'> {
   const via = drawReceiver(context, node, stream);
   return {
     kind: 'join',

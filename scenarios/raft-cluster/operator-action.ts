@@ -28,10 +28,10 @@ export type OperatorAction =
   | { readonly kind: 'init'; readonly node: NodeRef }
   /** Takes a controller's API down while its Raft port stays up. */
   | { readonly kind: 'apiDown'; readonly node: NodeRef; readonly for: Micros }
-  | { readonly kind: 'remove'; readonly node: NodeRef }
-  | { readonly kind: 'promote'; readonly node: NodeRef }
-  | { readonly kind: 'demote'; readonly node: NodeRef }
-  | { readonly kind: 'transfer'; readonly to?: NodeRef };
+  | { readonly kind: 'remove'; readonly node: NodeRef; readonly via?: NodeRef }
+  | { readonly kind: 'promote'; readonly node: NodeRef; readonly via?: NodeRef }
+  | { readonly kind: 'demote'; readonly node: NodeRef; readonly via?: NodeRef }
+  | { readonly kind: 'transfer'; readonly to?: NodeRef; readonly via?: NodeRef };
 
 /**
  * Converts an operator's action to a client operation for plain Raft members. Returns null if it cannot be
@@ -70,9 +70,7 @@ export function operationOf(
 
 /** Whether the operator performs an action directly at one controller, without a client. */
 export function isDirectRequest(action: OperatorAction): boolean {
-  return action.kind === 'join'
-    ? action.via !== undefined
-    : action.kind === 'init' || action.kind === 'apiDown';
+  return action.kind === 'init' || action.kind === 'apiDown' || action.via !== undefined;
 }
 
 /** Converts an action to a direct request at one controller. Returns null if it cannot be performed now. */
@@ -89,13 +87,10 @@ export function directRequest(
     const node = find(action.node);
     return node === undefined ? null : { node, body: { kind: 'api-outage', for: action.for } };
   }
-  if (action.kind !== 'join' || action.via === undefined) return null;
-  const node = find(action.node);
-  const via = find(action.via);
-  if (node === undefined || via === undefined) return null;
-  const address = action.address ?? addressOf(node);
-  const suffrage = action.as === 'learner' ? 'learner' : 'voter';
-  return { node: via, body: { kind: 'join', tag: 0, node, address, suffrage } };
+  const via = action.via === undefined ? undefined : find(action.via);
+  const command = commandOf(action, find, addressOf);
+  if (via === undefined || command?.op !== 'verb') return null;
+  return { node: via, body: { ...command.verb, tag: 0 } };
 }
 
 /**

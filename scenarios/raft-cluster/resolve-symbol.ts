@@ -1,7 +1,14 @@
-import { committedConfiguration, isLeader, isVoter, wasRemoved } from '../../core/raft/index.ts';
+import {
+  committedConfiguration,
+  isLeader,
+  isVoter,
+  lastIndex,
+  memberWithId,
+  wasRemoved,
+} from '../../core/raft/index.ts';
 import type { Configuration } from '../../core/raft/index.ts';
 import type { NodeIndex, NodeRef, WorldView } from '../../sim/index.ts';
-import { asImage, asMember } from './types.ts';
+import { asImage, asMember, diskOf } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 
 /**
@@ -12,12 +19,15 @@ import type { ClusterTypes } from './types.ts';
  *   always hit the same one.
  * - `@removed`: the removed members, whether or not they are running or know of their removal. An operator
  *   wipes their disks before they can join again.
+ * - `@newcomer`: the running nodes without a log that no member counts as a voter, so their disks can be lost safely.
+ *   Those with a reservation or a cluster come first.
  */
 export function resolveSymbol(
   symbol: NodeRef,
   view: WorldView<ClusterTypes>,
   memberCount: number,
 ): readonly NodeIndex[] {
+  if (symbol === '@newcomer') return newcomers(view, memberCount);
   let leader = -1;
   let leaderTerm = -1;
   const followers: NodeIndex[] = [];
@@ -57,6 +67,23 @@ export function resolveSymbol(
     default:
       return [];
   }
+}
+
+function newcomers(view: WorldView<ClusterTypes>, memberCount: number): readonly NodeIndex[] {
+  const nodes = Array.from({ length: memberCount }, (_, node) => node);
+  const states = nodes.map((node) => asMember(view.state(node)));
+  const isNew = (node: NodeIndex): boolean => {
+    const own = states[node];
+    if (own === undefined || lastIndex(own) > 0) return false;
+    return !states.some(
+      (other) => other !== undefined && memberWithId(other.configuration, node)?.suffrage === 'voter',
+    );
+  };
+  const isJoining = (node: NodeIndex): boolean => {
+    const joining = diskOf(view.durable(node))?.membership.joining;
+    return joining !== undefined && (joining.reservation !== null || joining.cluster !== 0);
+  };
+  return nodes.filter(isNew).toSorted((a, b) => Number(isJoining(b)) - Number(isJoining(a)));
 }
 
 /** Returns the latest configuration that any running member knows to be committed. */

@@ -19,6 +19,7 @@ import { isQuery } from './query.ts';
 import type { Query } from './query.ts';
 import { resolveSymbol } from './resolve-symbol.ts';
 import { stateParts } from './state-parts.ts';
+import { CLUSTER_STATES } from './states.ts';
 import type { ClusterTypes } from './types.ts';
 
 /** The size and the settings of a simulated Raft cluster. */
@@ -194,6 +195,7 @@ export function raftCluster(layout: ClusterLayout): System<ClusterTypes> {
     stateParts,
     propertyServedBy,
     resolve: (symbol, view) => resolveSymbol(symbol, view, memberCount),
+    states: CLUSTER_STATES,
     roles: ['@leader'],
     translate(node, body, view) {
       const request = body as ClusterRequest;

@@ -103,7 +103,7 @@ export function withMembers(scenario: Scenario, kept: readonly number[]): Scenar
 function actionAmong(action: ScenarioAction, nameOf: (ref: NodeRef) => NodeRef | null): ScenarioAction[] {
   if ('fault' in action) {
     const fault = mapNodes(action.fault, { node: nameOf });
-    return fault === null ? [] : [{ at: action.at, fault }];
+    return fault === null ? [] : [{ ...action, fault }];
   }
   const operator = requestAmong(action.operator, nameOf);
   return operator === null ? [] : [{ ...action, operator }];
@@ -113,13 +113,13 @@ function requestAmong(
   action: OperatorAction,
   nameOf: (ref: NodeRef) => NodeRef | null,
 ): OperatorAction | null {
-  if (action.kind === 'transfer') {
-    const to = action.to === undefined ? undefined : nameOf(action.to);
-    return to === null ? null : to === undefined ? action : { ...action, to };
+  const via = 'via' in action && action.via !== undefined ? nameOf(action.via) : undefined;
+  if (via === null) return null;
+  const routed = via === undefined ? action : { ...action, via };
+  if (routed.kind === 'transfer') {
+    const to = routed.to === undefined ? undefined : nameOf(routed.to);
+    return to === null ? null : to === undefined ? routed : { ...routed, to };
   }
-  const node = nameOf(action.node);
-  if (node === null) return null;
-  if (action.kind !== 'join' || action.via === undefined) return { ...action, node };
-  const via = nameOf(action.via);
-  return via === null ? null : { ...action, node, via };
+  const node = nameOf(routed.node);
+  return node === null ? null : { ...routed, node };
 }

@@ -126,19 +126,19 @@ function frozenActions(scenario: Scenario, { plan, voters }: GeneratedRun): read
       : Array.from({ length: voters }, (_, index) => memberName(index)),
   );
   const faults = plan.faults.filter(({ fault }) => fault.kind !== 'start' || !off.delete(fault.node));
-  const requests = plan.requests.flatMap(({ at, node, body }): ScenarioAction[] => {
+  const requests = plan.requests.flatMap(({ node, body, ...timing }): ScenarioAction[] => {
     const operator = actionOf(body as ClusterRequest);
     if (operator === undefined || node === BALANCER) return [];
-    return [operator.kind === 'apiDown' ? { at, operator } : { at, operator, by: node }];
+    return [operator.kind === 'apiDown' ? { ...timing, operator } : { ...timing, operator, by: node }];
   });
   return [...faults, ...requests].toSorted((a, b) => a.at - b.at);
 }
 
 /** Returns the clients' requests before the recovery, whose requests are generated automatically. */
 function frozenRequests({ plan, span }: GeneratedRun): readonly ScenarioRequest[] {
-  return plan.requests.flatMap(({ at, node, body }) => {
+  return plan.requests.flatMap(({ node, body, ...timing }) => {
     const operation = body as ClusterRequest;
     const isOfKey = operation.kind === 'operation' && 'key' in operation;
-    return isOfKey && at < span.chaos ? [{ at, client: node, operation }] : [];
+    return isOfKey && timing.at < span.chaos ? [{ ...timing, client: node, operation }] : [];
   });
 }

@@ -1,4 +1,4 @@
-import { firstOf, mapNodes, nodesOfFault, repeated, streams } from '../../sim/index.ts';
+import { firstOf, isParticipant, mapNodes, nodesOfFault, repeated, streams } from '../../sim/index.ts';
 import type { Fault, Micros, NodeRef, Stream, TimedFault, Violation } from '../../sim/index.ts';
 import { exactRange } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
@@ -157,7 +157,7 @@ function rescale(action: ScenarioAction, stream: Stream): ScenarioAction {
     [0.25, 1],
     [3, 2],
   ]);
-  return { at: action.at, fault: { ...action.fault, for: Math.ceil(factor * action.fault.for) } };
+  return { ...action, fault: { ...action.fault, for: Math.ceil(factor * action.fault.for) } };
 }
 
 /**
@@ -209,7 +209,7 @@ function onFewNodes(scenario: Scenario, failure: Violation, stream: Stream): Sce
       .map(memberName),
   );
   const actions = (scenario.faults ?? []).map((action) =>
-    'fault' in action ? { at: action.at, fault: retarget(action.fault, gone, stream) } : action,
+    'fault' in action ? { ...action, fault: retarget(action.fault, gone, stream) } : action,
   );
   const named = new Set(actions.flatMap(namesIn));
   const rank = (node: number): number =>
@@ -232,7 +232,13 @@ function onFewNodes(scenario: Scenario, failure: Violation, stream: Stream): Sce
 function retarget(fault: Fault, gone: ReadonlySet<NodeRef>, stream: Stream): Fault {
   if (fault.kind === 'start') return fault;
   const [first, ...others] = nodesOfFault(fault);
-  if (first === undefined || others.length > 1 || (!gone.has(first) && stream.chance(0.5))) return fault;
+  if (
+    first === undefined ||
+    isParticipant(first) ||
+    others.length > 1 ||
+    (!gone.has(first) && stream.chance(0.5))
+  )
+    return fault;
   const [role, other] = stream.shuffle(['@leader', '@follower']);
   return mapNodes(fault, { node: (ref) => (ref === first ? role : other) ?? ref }) ?? fault;
 }

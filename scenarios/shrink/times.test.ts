@@ -8,7 +8,7 @@ import { parseScenario } from '../file/parse-scenario.ts';
 import { printScenario } from '../file/scenario-schema.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { otherSeeds } from './candidate.ts';
-import { suffixFrom } from './times.ts';
+import { removeTime, suffixFrom } from './times.ts';
 
 const SEEDS = Array.from({ length: 4 }, (_, index) => index + 1);
 
@@ -74,4 +74,10 @@ describe('the last actions of a scenario, run on their own by the shrinker,', ()
     const last = suffixFrom(story, 50 * SECOND, 0);
     expect([...draws({ scenario: last, seed: 'a' })]).toHaveLength(12);
   });
+});
+
+it('removing time moves a fault that waits for a state, and keeps its state and duration', () => {
+  const waiting = { at: 9, after: { state: 'join-bind' }, fault: { kind: 'crash', node: '@peer', for: 5 } };
+  const { faults } = removeTime({ name: 'a', summary: 'a', duration: [20, 20], faults: [waiting] }, 2, 10);
+  expect(faults).toEqual([{ ...waiting, at: 2 }]);
 });

@@ -1,4 +1,4 @@
-import { rounderTimes, simplerFaults } from '../../sim/index.ts';
+import { rounderTimes, simplerFaults, simplerWaits } from '../../sim/index.ts';
 import type { Fault, Micros } from '../../sim/index.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { tryScenarios } from './candidate.ts';
@@ -26,7 +26,8 @@ export const shorterGaps: RunPass = tryScenarios(function* ({ candidate: { scena
 export function removeTime(scenario: Scenario, from: Micros, length: Micros): Scenario {
   const moved = (time: Micros): Micros => (time <= from ? time : Math.max(from, time - length));
   const faults = (scenario.faults ?? []).map((action): ScenarioAction => {
-    if (!('fault' in action)) return { ...action, at: moved(action.at) };
+    // It is not known when a fault that waits for a state begins, so it keeps its duration.
+    if (!('fault' in action) || action.after !== undefined) return { ...action, at: moved(action.at) };
     return { at: moved(action.at), fault: withMovedEnd(action.fault, action.at, moved) };
   });
   const requests = (scenario.requests ?? []).map((request) => ({ ...request, at: moved(request.at) }));
@@ -47,6 +48,7 @@ export const simplerActions: RunPass = tryScenarios(function* ({ candidate: { sc
         yield withAction(scenario, at, simpler);
       continue;
     }
+    for (const simpler of simplerWaits(action)) yield withAction(scenario, at, simpler);
     if (action.by !== undefined && action.by !== 'operator') {
       yield withAction(scenario, at, { ...action, by: 'operator' });
     }

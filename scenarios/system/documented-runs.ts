@@ -2,6 +2,7 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { FaultPlan, Micros, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
+import { PROTOCOLS } from '../generate/trials/protocols.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { undocumentedSettings } from '../properties/guarantees/status-convergence/exemptions.ts';
 import { FOREIGN } from '../raft-cluster/outsiders.ts';
@@ -44,6 +45,8 @@ export interface DocumentedRuns {
   readonly foreign: string;
   /** The node that makes the plan's requests. */
   readonly operator: string;
+  /** The steps of joins, transfers and snapshots, as states that a fault can wait for. */
+  readonly steps: readonly string[];
   /** The time in which faults start. */
   readonly span: Micros;
   /** Faults that last six times this are long enough for the warning. */
@@ -84,6 +87,7 @@ export function documentedRuns(scenario: Scenario, size: number, checksConforman
     spares,
     foreign: FOREIGN,
     operator: OPERATOR,
+    steps: [...PROTOCOLS.join, ...PROTOCOLS.transfer, ...PROTOCOLS.snapshot].map(({ state }) => state),
     span,
     timeout,
     exercise: HEADLINES.map(({ property }) => property).filter((id) => !exempt.has(id)),

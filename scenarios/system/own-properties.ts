@@ -143,10 +143,10 @@ function plannedInput(base: Scenario, { seed, nodes, spares = 0, duration, plan 
   throw new SpecError('plan', `${JSON.stringify(skipped.what)} ${why}`);
 }
 
-function operatorAction({ at, body }: TimedRequest): ScenarioAction {
+function operatorAction({ at, after, body }: TimedRequest): ScenarioAction {
   // `validateRequests` has checked the body.
   const operator = actionOf(body as ClusterRequest);
   if (operator === undefined)
     throw new SpecError('plan', `${JSON.stringify(body)} is not an operator action`);
-  return { at, operator };
+  return { at, ...(after && { after }), operator };
 }

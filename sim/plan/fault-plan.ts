@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import type { AwaitedState } from './awaited-state.ts';
 
 /**
  * A node in a plan: its name, or a symbol such as `@leader`, which {@link System.resolve} resolves when the fault is
@@ -164,6 +165,8 @@ type WithTrigger<F> = F extends unknown ? ('when' extends keyof F ? F : never) :
 /** A fault with its time, in microseconds of true time since the start of the run. */
 export interface TimedFault {
   readonly at: Micros;
+  /** The state that the fault waits for, from `at` on. The fault can then name `@actor` and `@peer`. */
+  readonly after?: AwaitedState;
   readonly fault: Fault;
 }
 
@@ -173,6 +176,8 @@ export interface TimedFault {
  */
 export interface TimedRequest {
   readonly at: Micros;
+  /** The state that the request waits for, from `at` on. `node` and `body` can then name `@actor` and `@peer`. */
+  readonly after?: AwaitedState;
   readonly node: NodeRef;
   readonly body: unknown;
 }

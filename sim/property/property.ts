@@ -1,5 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
-import type { ArmableFault, Fault } from '../plan/fault-plan.ts';
+import type { ArmableFault, Fault, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { Clue } from '../process/clue.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { HeadlineRole } from './headline.ts';
@@ -113,6 +113,8 @@ export interface Monitor<T extends ProcessTypes> {
   onArmed?(fault: ArmableFault, planned: Fault): void;
   /** A planned fault matched no node, or had no effect. */
   onFaultSkipped?(planned: Fault): void;
+  /** The run ends, and the state that this item of the plan has waited for has not come in time. */
+  onStateMissed?(planned: TimedFault | TimedRequest): void;
   /** The condition of a link, a clock or a node has changed. */
   onConditions?(): void;
   /** A time requested with {@link Reporter.wakeAt} has come. */

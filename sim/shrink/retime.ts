@@ -41,10 +41,11 @@ export function withIntervals<I extends SystemInput>(input: I, intervals: readon
     movedTo.set(moment, chaos);
   }
   const moved = (time: Micros): Micros => movedTo.get(time) ?? time - span.chaos + chaos;
-  const faults = plan.faults.map(({ at, fault }) => {
+  const faults = plan.faults.map((timed) => {
+    const { at, fault } = timed;
     const duration = durationOf(fault);
     const ending = duration === undefined ? {} : { for: moved(at + duration) - moved(at) };
-    return { at: moved(at), fault: { ...fault, ...ending } };
+    return { ...timed, at: moved(at), fault: { ...fault, ...ending } };
   });
   const requests = plan.requests.map((request) => ({ ...request, at: moved(request.at) }));
   return { ...input, plan: { ...plan, faults, requests }, span: { ...span, chaos } };

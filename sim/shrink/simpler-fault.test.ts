@@ -152,3 +152,12 @@ it('simplifies a signal, and leaves the message of a phase trigger alone', () =>
   ])
     expect(simpler(fields)).toEqual([crash]);
 });
+
+it('each simpler form of a fault that waits for a state keeps that state', () => {
+  const after = { state: 'ping', delay: 1_234, within: 5_000 };
+  const simpler = [
+    ...simplerFaults({ at: 0, after, fault: { kind: 'crash', node: '@peer', for: 900 } }, 10_000),
+  ];
+  expect(new Set(simpler.map((each) => each.after.state))).toEqual(new Set(['ping']));
+  expect(simpler.map((each) => each.after)).toContainEqual({ state: 'ping', within: 5_000 });
+});

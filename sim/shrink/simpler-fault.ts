@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import type { AwaitedState } from '../plan/awaited-state.ts';
 import type { Fault, TimedFault } from '../plan/fault-plan.ts';
 import { rounderTimes } from '../plan/simpler-number.ts';
 import { descriptorOf } from '../faults/fault-table.ts';
@@ -8,9 +9,25 @@ import { descriptorOf } from '../faults/fault-table.ts';
  * nodes, milder, without a duration, or shorter. Each is strictly simpler by a well-founded measure, so
  * shrinking terminates.
  */
-export function* simplerFaults({ at, fault }: TimedFault, end: Micros): Generator<TimedFault> {
-  for (const simpler of descriptorOf(fault).simpler(fault)) yield { at, fault: simpler };
-  yield* shorterFaults({ at, fault }, end);
+export function* simplerFaults(timed: TimedFault, end: Micros): Generator<TimedFault> {
+  const { fault } = timed;
+  for (const simpler of descriptorOf(fault).simpler(fault)) yield { ...timed, fault: simpler };
+  for (const shorter of shorterFaults(timed, end)) yield { ...timed, ...shorter };
+  yield* simplerWaits(timed);
+}
+
+/**
+ * Yields an item of a plan without the times of its wait, one after the other. The state itself stays: it says why the
+ * moment matters, and keeps the item in place when earlier ones are removed.
+ */
+export function* simplerWaits<Item extends { readonly after?: AwaitedState }>(item: Item): Generator<Item> {
+  if (item.after === undefined) return;
+  const { state, delay, within } = item.after;
+  if (within !== undefined) yield { ...item, after: { state, ...(delay !== undefined && { delay }) } };
+  if (delay === undefined) return;
+  yield { ...item, after: { state, ...(within !== undefined && { within }) } };
+  for (const time of rounderTimes(delay))
+    if (time > 0) yield { ...item, after: { ...item.after, delay: time } };
 }
 
 /**

@@ -199,7 +199,11 @@ function removeTime(input: SystemInput, from: Micros, length: Micros): SystemInp
     span: { ...span, chaos: Math.max(1, moved(span.chaos)) },
     plan: {
       ...plan,
-      faults: plan.faults.map(({ at, fault }) => ({ at: moved(at), fault: ended(fault, at) })),
+      faults: plan.faults.map((timed) => ({
+        ...timed,
+        at: moved(timed.at),
+        fault: ended(timed.fault, timed.at),
+      })),
       requests: plan.requests.map((request) => ({ ...request, at: moved(request.at) })),
     },
   };

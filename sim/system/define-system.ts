@@ -50,6 +50,7 @@ import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
+import { isParticipant } from '../plan/awaited-state.ts';
 
 /** The longest time for which a run waits for programs to recover, unless the system states its `recovery`. */
 const MAX_RECOVERY = 60 * MINUTE;
@@ -365,12 +366,12 @@ function findingsObserver(
 
 /** Returns the input without the faults and requests of nodes that are not in `names`. */
 function restrictToNodes(input: SystemInput, names: readonly string[]): SystemInput {
-  const node = (name: string): string | null => (names.includes(name) ? name : null);
+  const node = (name: string): string | null => (names.includes(name) || isParticipant(name) ? name : null);
   const faults = input.plan.faults.flatMap((timed) => {
     const fault = mapNodes(timed.fault, { node });
     return fault === null ? [] : [{ ...timed, fault }];
   });
-  const requests = input.plan.requests.filter((request) => names.includes(request.node));
+  const requests = input.plan.requests.filter((request) => node(request.node) !== null);
   return { ...input, plan: { ...input.plan, faults, requests } };
 }
 

@@ -12,6 +12,7 @@ import { EffectExecutor } from './events/effect-executor.ts';
 import { EventDispatcher, PROGRAMS_ARE_ASYNC } from './events/event-dispatcher.ts';
 import { GivenOrder, FIXED_PROFILE } from './events/given-order.ts';
 import { Probes } from './events/probes.ts';
+import { StateWaits } from './events/state-waits.ts';
 import { FaultInjector } from './faults/fault-injector.ts';
 import { FaultResolver } from './faults/fault-resolver.ts';
 import { LinkFaults } from './faults/link-faults.ts';
@@ -67,6 +68,7 @@ export class World<T extends ProcessTypes> {
   private readonly injector: FaultInjector<T>;
   private readonly resolver: FaultResolver<T>;
   private readonly agenda: Agenda<T>;
+  private readonly waits: StateWaits<T>;
   private readonly probes: Probes<T>;
   private readonly stallWatch: StallWatch<T>;
   private readonly stormWatch: StormWatch<T>;
@@ -127,6 +129,7 @@ export class World<T extends ProcessTypes> {
     this.injector = new FaultInjector<T>(world, this.power, this.executor, this.resolver, links);
     this.world = world;
     this.agenda = new Agenda<T>(world, spec.plan);
+    this.waits = new StateWaits<T>(world, view, [...spec.plan.faults, ...spec.plan.requests]);
     const { agenda } = this;
     this.additions = new Additions<T>({ world, machines, names, network, links, power, agenda });
     if (order !== undefined) hooks.attach(order.attach({ world, view, power, agenda }));
@@ -200,6 +203,7 @@ export class World<T extends ProcessTypes> {
   /** Runs the checks that follow every event, once all its effects have been performed. */
   private afterEvent(): void {
     const { world, checker } = this;
+    this.waits.checkConditions();
     if (world.events >= this.stormWatch.dueAt) this.checkForStorm(this.stormWatch);
     if (world.events >= this.timerLoopWatch.dueAt) this.checkForStorm(this.timerLoopWatch);
     const stopped = world.recorder !== null && !world.recorder.end();
@@ -277,11 +281,14 @@ export class World<T extends ProcessTypes> {
 
   private injectPlanned(event: WorldEvent<T>): boolean {
     const position = event.number;
-    this.world.pool.release(event);
+    const { chaos } = this.spec.span;
     const planned = this.agenda.fault(position);
+    const reached = planned?.after && this.waits.admit(event, planned, planned.after, chaos);
+    if (reached === null) return false;
+    this.world.pool.release(event);
     if (planned === undefined) return false;
-    if (this.injector.mustWait(planned) && this.agenda.postpone(position, this.spec.span.chaos)) return false;
-    this.injector.inject(planned, position);
+    if (this.injector.mustWait(planned.fault) && this.agenda.postpone(position, chaos)) return false;
+    this.injector.inject(planned.fault, position, reached);
     return true;
   }
 
@@ -290,8 +297,11 @@ export class World<T extends ProcessTypes> {
     const { world } = this;
     const position = event.number;
     const planned = this.agenda.request(position);
-    const request =
-      planned === undefined ? null : world.system.translate(planned.node, planned.body, this.view);
+    const end = world.now < this.spec.span.chaos ? this.spec.span.chaos : this.end;
+    const reached = planned?.after && this.waits.admit(event, planned, planned.after, end);
+    if (reached === null) return false;
+    const bound = reached === undefined ? planned : reached.bind(planned);
+    const request = bound === undefined ? null : world.system.translate(bound.node, bound.body, this.view);
     if (request === null) {
       world.pool.release(event);
       world.handle(DROP, 0, position, PLAN_REQUEST);
@@ -358,6 +368,7 @@ export class World<T extends ProcessTypes> {
     if (!this.wakeUntil(at)) return;
     this.isOver = true;
     this.world.now = at;
+    for (const planned of this.waits.missed()) this.world.hooks.stateMissed(planned);
     this.world.hooks.end();
   }
 

@@ -92,6 +92,11 @@ function anyKind(context: FeatureContext, stream: Stream): RequestKind {
   return kind === 'remove' && mayBootstrapAgain(context) ? 'demote' : kind;
 }
 
+/** Whether any member may be removed or demoted: no voter loses its disk, and wiped nodes cannot bootstrap. */
+export function mayShrinkFreely(context: FeatureContext): boolean {
+  return context.losable.length === 0 && !mayBootstrapAgain(context);
+}
+
 /** Whether removed and wiped nodes could become enough to bootstrap a second cluster, which nobody has asked for. */
 function mayBootstrapAgain({ controller, voters, spares }: FeatureContext): boolean {
   return controller.bootstrapExpect > 0 && controller.bootstrapExpect < voters.length + spares.length;

@@ -10,6 +10,7 @@ import {
 import { SHARE_PATTERN } from '../../../sim/index.ts';
 import type { JsonSchema } from '../../../sim/format/yaml/schema.ts';
 import { anyNode, requester, member } from '../../file/node-schemas.ts';
+import { CLUSTER_STATES } from '../../raft-cluster/states.ts';
 
 /** The parts of a JSON schema that the reference page uses. */
 interface SchemaNode {
@@ -80,6 +81,12 @@ export function scenarioReference(schema: JsonSchema): string {
       part.description ?? '',
       ...(part.items?.anyOf === undefined ? keysOf(key, part) : formsOf(part.items.anyOf)),
     ]),
+    '## States',
+    'The states that `after` can name. In the files of your own system, it names a kind of message.',
+    table(
+      ['state', 'reached when'],
+      [...CLUSTER_STATES].map(([name, { label }]) => [`\`${name}\``, label.replaceAll(/@\w+/g, '`$&`')]),
+    ),
   ]
     .join('\n\n')
     .concat('\n');

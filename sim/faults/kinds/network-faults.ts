@@ -231,10 +231,9 @@ function* simplerPartitions(fault: FaultOf<'partition'>): Generator<Fault> {
   }
   for (const [g, group] of groups.entries()) {
     if (group.length < 2) continue;
-    for (const node of group) {
-      const smaller = group.filter((each) => each !== node);
-      yield { ...fault, groups: groups.with(g, smaller) };
-    }
+    // A symbol such as `@follower` can occur several times, and then stands for as many nodes.
+    for (const node of new Set(group))
+      yield { ...fault, groups: groups.with(g, group.toSpliced(group.indexOf(node), 1)) };
   }
 }
 

@@ -5,6 +5,7 @@ import { record, required } from '../yaml/record.ts';
 import type { AnyField } from '../yaml/record.ts';
 import { UNREADABLE, mapSchema } from '../yaml/schema.ts';
 import type { Schema } from '../yaml/schema.ts';
+import { afterField } from './after-field.ts';
 import { fieldSyntax, inlineLinkSyntax } from './field-syntax.ts';
 import type { FieldSyntax, Written } from './field-syntax.ts';
 import type { FaultNames } from './node-name-schemas.ts';
@@ -30,9 +31,9 @@ export function faultVariants(
 function flatSchema(key: FaultKey, names: FaultNames): Schema<TimedFault> {
   const fields = syntaxOf(key, names);
   return mapSchema(
-    mapping(key, fields, [at]),
-    (written) => ({ at: written['at'] as number, fault: readFault(key, fields, written) }),
-    (timed) => ({ at: timed.at, ...writeFault(timed.fault, fields) }),
+    mapping(key, fields, [at, afterField(names.state)]),
+    (written) => ({ ...timingOf(written), fault: readFault(key, fields, written) }),
+    (timed) => ({ ...timingOf(timed), ...writeFault(timed.fault, fields) }),
   );
 }
 
@@ -40,11 +41,11 @@ function flatSchema(key: FaultKey, names: FaultNames): Schema<TimedFault> {
 function nestedSchema(key: FaultKey, names: FaultNames): Schema<TimedFault> {
   const fields = syntaxOf(key, names);
   const inner = mapping(`${key}: { ${fields.flatMap(({ outline }) => outline ?? []).join(', ')} }`, fields);
-  const keys: readonly AnyField[] = [at, required(key, inner, FAULTS[key].doc)];
+  const keys: readonly AnyField[] = [at, afterField(names.state), required(key, inner, FAULTS[key].doc)];
   return mapSchema<Written, TimedFault>(
     record(key, keys),
-    (written) => ({ at: written['at'] as number, fault: readFault(key, fields, written[key] as Written) }),
-    (timed) => ({ at: timed.at, [key]: writeFault(timed.fault, fields) }),
+    (written) => ({ ...timingOf(written), fault: readFault(key, fields, written[key] as Written) }),
+    (timed) => ({ ...timingOf(timed), [key]: writeFault(timed.fault, fields) }),
   );
 }
 
@@ -88,6 +89,11 @@ function mapping(
     },
     jsonSchema: () => fields.reduce((schema, field) => ({ ...schema, ...field.schema }), schema.jsonSchema()),
   };
+}
+
+function timingOf(item: Written | TimedFault): Omit<TimedFault, 'fault'> {
+  const { at: time, after } = item as Omit<TimedFault, 'fault'>;
+  return { at: time, ...(after !== undefined && { after }) };
 }
 
 function readFault(key: FaultKey, fields: readonly NamedSyntax[], written: Written): Fault {

@@ -17,6 +17,8 @@ export interface FaultNames {
   readonly groups: Schema<readonly (readonly NodeRef[])[]>;
   /** A kind of message, which an armed crash can wait for. */
   readonly message: Schema<string>;
+  /** A state, which any fault can wait for. */
+  readonly state: Schema<string>;
 }
 
 /** Returns the schema of a partition's groups. `example` shows two groups, for error messages. */

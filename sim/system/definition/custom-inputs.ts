@@ -10,6 +10,7 @@ import { findNonJson } from '../../values/plain-json.ts';
 import { SpecError, checkSpec } from '../../world/spec/spec-check.ts';
 import type { System } from '../../world/spec/system.ts';
 import type { SystemDefinition } from './system-definition.ts';
+import { isParticipant } from '../../plan/awaited-state.ts';
 
 type CustomFunctions = Pick<SystemDefinition, 'generate' | 'simplify'>;
 
@@ -113,7 +114,7 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 function checkNodes({ plan }: SystemInput, { nodes }: System<ProcessTypes>): void {
   const names = nodes.map(({ name }) => name);
   const check = (path: string, node: string): void => {
-    if (!names.includes(node))
+    if (!names.includes(node) && !isParticipant(node))
       throw new SpecError(path, `there is no node "${node}"; available: ${names.join(', ')}`);
   };
   for (const [at, { fault }] of plan.faults.entries())

@@ -59,8 +59,8 @@ export class Agenda<T extends ProcessTypes> {
     for (const position of this.requests.keys()) if (!requests.has(position)) this.requests[position] = null;
   }
 
-  fault(position: number): Fault | undefined {
-    return this.faults[position]?.fault;
+  fault(position: number): TimedFault | undefined {
+    return this.faults[position] ?? undefined;
   }
 
   request(position: number): TimedRequest | undefined {

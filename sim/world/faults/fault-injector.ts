@@ -2,6 +2,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { FaultEffect, LinksEffect } from '../../faults/descriptor/fault-effect.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import { descriptorOf, effectOf, stoppedNode } from '../../faults/fault-table.ts';
+import type { ReachedState } from '../../plan/awaited-state.ts';
 import type { ArmableFault, Fault, FaultTrigger, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
 import type { Disk, ProcessTypes } from '../../process/process.ts';
 import { digestOfText } from '../../values/rolling-hash.ts';
@@ -73,11 +74,17 @@ export class FaultInjector<T extends ProcessTypes> {
   }
 
   /** Injects or arms a fault of the plan that is due. `position` is its index in the plan. */
-  inject(planned: Fault, position: number): void {
+  inject(planned: Fault, position: number, after?: ReachedState): void {
     const { world } = this;
-    const fault = this.resolver.resolve(planned);
+    const bound = after === undefined ? planned : after.bind(planned);
+    const fault = bound === undefined ? null : this.resolver.resolve(bound);
     world.handle(FAULT, 0, position, fault === null ? 0 : digestOfText(traceLine(fault)));
-    if (world.recorder !== null) world.recorder.begin('fault', { position, fault: fault ?? planned });
+    if (world.recorder !== null)
+      world.recorder.begin('fault', {
+        position,
+        fault: fault ?? planned,
+        ...(after && { after: after.label }),
+      });
     const stopped = fault === null ? null : stoppedNode(fault);
     const exceedsModel =
       fault !== null && stopped !== null && !isWithinModel(world, fault, this.machine(stopped));

@@ -3,6 +3,7 @@ import { FAULTS, descriptorOf, fieldsOf, isFaultKey } from '../../faults/fault-t
 import { propertiesOf, valuesOf } from '../../faults/field-values.ts';
 import type { FieldValue } from '../../faults/field-values.ts';
 import { MISPLACED_PHASE } from '../../faults/kinds/program-faults.ts';
+import type { AwaitedState } from '../../plan/awaited-state.ts';
 import { SESSION_PHASES } from '../../plan/fault-plan.ts';
 import type { Fault, LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
 import { DISK_MODELS } from '../../process/disk-model.ts';
@@ -79,13 +80,26 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   if (spec.order !== undefined && system.nodes.some(({ process }) => isSettling(process)))
     throw new SpecError('order', 'is for pure processes, and this system has programs');
   const known: KnownNames = { names, messageKinds: system.messageKinds };
-  plan.faults.forEach(({ at, fault }, position) => {
+  const states = [...(system.states?.keys() ?? []), ...system.messageKinds];
+  plan.faults.forEach(({ at, after, fault }, position) => {
+    checkAwaited(`plan.faults[${position}].after`, after, states);
     checkInteger(`plan.faults[${position}].at`, at, 0);
     checkFault(`plan.faults[${position}].fault`, fault, known);
   });
-  plan.requests.forEach(({ at }, position) => {
+  plan.requests.forEach(({ at, after }, position) => {
+    checkAwaited(`plan.requests[${position}].after`, after, states);
     checkInteger(`plan.requests[${position}].at`, at, 0);
   });
+}
+
+function checkAwaited(path: string, after: AwaitedState | undefined, states: readonly string[]): void {
+  if (after === undefined) return;
+  if (typeof after !== 'object' || after === null)
+    throw new SpecError(path, 'must be { state, delay, within }');
+  if (!states.includes(after.state))
+    throw new SpecError(`${path}.state`, unknownNameMessage('state', after.state, [...new Set(states)]));
+  if (after.delay !== undefined) checkInteger(`${path}.delay`, after.delay, 1);
+  if (after.within !== undefined) checkInteger(`${path}.within`, after.within, 1);
 }
 
 interface KnownNames {

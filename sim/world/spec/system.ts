@@ -4,6 +4,7 @@ import type { ProgramTiming } from '../../process/host-outbox.ts';
 import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
 import type { WorldView } from '../../property/world-view.ts';
 import type { FaultModel } from './fault-limits.ts';
+import type { StateDefinition } from './state-definition.ts';
 
 /** One node of a {@link System}. */
 export interface NodeSpec<T extends ProcessTypes> {
@@ -93,6 +94,8 @@ export interface System<T extends ProcessTypes> {
    * Resolves a symbol such as `@leader` to its current nodes, best match first. If there is none, the fault is skipped.
    */
   resolve(symbol: NodeRef, view: WorldView<T>): readonly NodeIndex[];
+  /** The states that faults and requests can wait for, by name, in addition to the kinds of message. */
+  readonly states?: ReadonlyMap<string, StateDefinition<T>>;
   /** A fault that would exceed these limits is skipped. Default: no limits. */
   readonly faultModel?: FaultModel<T['State']>;
   /** The symbols that stand for one node at a time, such as `@leader`. Default: none. */

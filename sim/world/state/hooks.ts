@@ -1,5 +1,5 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { ArmableFault, Fault } from '../../plan/fault-plan.ts';
+import type { ArmableFault, Fault, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Monitor } from '../../property/property.ts';
 import type { StateParts } from '../spec/system.ts';
@@ -62,6 +62,7 @@ export class Hooks<T extends ProcessTypes> {
   private readonly timerListeners: Listeners<T, 'onTimer'> = [];
   private readonly armedListeners: Listeners<T, 'onArmed'> = [];
   private readonly faultSkippedListeners: Listeners<T, 'onFaultSkipped'> = [];
+  private readonly stateMissedListeners: Listeners<T, 'onStateMissed'> = [];
   private readonly startListeners: Listeners<T, 'onStart'> = [];
   private readonly stopListeners: Listeners<T, 'onStop'> = [];
   private readonly faultListeners: Listeners<T, 'onFault'> = [];
@@ -106,6 +107,7 @@ export class Hooks<T extends ProcessTypes> {
     addListener(this.timerListeners, monitor, 'onTimer');
     addListener(this.armedListeners, monitor, 'onArmed');
     addListener(this.faultSkippedListeners, monitor, 'onFaultSkipped');
+    addListener(this.stateMissedListeners, monitor, 'onStateMissed');
     addListener(this.startListeners, monitor, 'onStart');
     addListener(this.stopListeners, monitor, 'onStop');
     addListener(this.faultListeners, monitor, 'onFault');
@@ -219,6 +221,10 @@ export class Hooks<T extends ProcessTypes> {
 
   faultSkipped(planned: Fault): void {
     for (const { monitor, hook } of this.faultSkippedListeners) hook.call(monitor, planned);
+  }
+
+  stateMissed(planned: TimedFault | TimedRequest): void {
+    for (const { monitor, hook } of this.stateMissedListeners) hook.call(monitor, planned);
   }
 
   start(node: NodeIndex, disk: Disk<T>): void {

@@ -1,0 +1,171 @@
+import { PEER, SECOND } from '../../../sim/index.ts';
+import type { AwaitedState, Micros, NodeRef, Stream } from '../../../sim/index.ts';
+import type { ScenarioAction } from '../../file/scenario.ts';
+import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
+import type { FeatureContext } from '../features/feature.ts';
+import { FORMATION_FAULTS_END } from '../features/formation.ts';
+import { mayShrinkFreely } from '../features/operator-sessions.ts';
+import { joinOf } from '../join-trial.ts';
+import { drawMultiple } from '../random-values.ts';
+import { DISTURBANCES, roundTrip } from './disturbances.ts';
+import type { Disturbance, Reaction } from './disturbances.ts';
+import { PROTOCOLS, VALIDATION_STEPS } from './protocols.ts';
+import type { Step } from './protocols.ts';
+
+type Weights = readonly (readonly [disturbance: Disturbance, weight: number])[];
+
+const FAULTS: Weights = [
+  ['crash', 5],
+  ['isolate', 3],
+  ['pause', 2],
+  ['cut', 2],
+  ['delay', 4],
+];
+const OF_MEMBERS: Weights = [...FAULTS, ['request', 5]];
+const OF_JOINS: Weights = [...OF_MEMBERS, ['wipe', 3], ['apiDown', 1]];
+
+/** The max duration of a trial's fault. It outlasts the documented threshold of the leaderless warning. */
+const LONGEST_FAULT: Micros = 25 * SECOND;
+
+/** The share of the runs in which one of the last joins meets an `init`. A second cluster would take the later joins away. */
+const INIT_SHARE = 0.4;
+
+/** The share of the runs in which joins and transfers continue among the random faults. */
+const CONTINUING_SHARE = 0.4;
+
+/** A period in which a trial waits for its step. */
+interface Period {
+  readonly at: Micros;
+  readonly within: Micros;
+}
+
+/**
+ * Generates _trials_: each waits for one step of a protocol, and then disturbs it. Meanwhile, an operator keeps replacing
+ * a member and transferring the leadership, so that these protocols run all the time. No other fault is drawn for
+ * `ownTime`, because these protocols need a leader. In some runs, the trials then continue among the random faults.
+ */
+export function generateTrials(
+  context: FeatureContext,
+  ownTime: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const end = stream.chance(CONTINUING_SHARE) ? context.end : ownTime;
+  // A protocol that is always disturbed would leave the others no leader, so each seed has its own emphasis.
+  const periods = (until: Micros, ...seconds: readonly number[]): readonly Period[] =>
+    periodsOf(until, stream.pick(seconds) * SECOND, stream);
+  // A step that an earlier trial has prevented often comes with the next attempt.
+  const trial = (
+    steps: readonly Step[],
+    weights: Weights,
+    { at, within }: Period,
+  ): readonly ScenarioAction[] =>
+    generateTrial(context, steps, weights, { at, within: 3 * within }, LONGEST_FAULT, stream);
+  const lastJoins = { at: Math.floor(0.7 * ownTime), within: Math.ceil(context.end / 3) };
+  return [
+    ...periods(end, 3, 4).flatMap((period) => [
+      ...replaceMember(context, period, stream),
+      ...(stream.chance(0.2) ? trial(PROTOCOLS.removal, OF_MEMBERS, period) : []),
+      ...trial(PROTOCOLS.join, OF_JOINS, period),
+    ]),
+    ...(stream.chance(INIT_SHARE) ? trial(VALIDATION_STEPS, [['init', 1]], lastJoins) : []),
+    ...periods(end, 5, 12, 30).flatMap((period) => [
+      transfer(period, stream),
+      ...trial(PROTOCOLS.transfer, OF_MEMBERS, { ...period, within: Math.ceil(period.within / 3) }),
+    ]),
+    ...periods(context.end, 20, 60).flatMap((period) => trial(PROTOCOLS.election, OF_MEMBERS, period)),
+    ...periods(context.end, 10, 25).flatMap((period) => trial(PROTOCOLS.snapshot, OF_MEMBERS, period)),
+    ...periods(context.end, 8, 20).flatMap((period) => trial(PROTOCOLS.other, OF_MEMBERS, period)),
+  ];
+}
+
+/** Generates the trials of a bootstrap, if the run begins with one. Their faults end before the episodes. */
+export function generateBootstrapTrials(context: FeatureContext, stream: Stream): readonly ScenarioAction[] {
+  if (context.end <= FORMATION_FAULTS_END) return [];
+  const longest = FORMATION_FAULTS_END / 4;
+  return Array.from({ length: stream.int(1, 4) }, () =>
+    generateTrial(context, PROTOCOLS.bootstrap, FAULTS, { at: 0, within: 3 * longest }, longest, stream),
+  )
+    .flat()
+    .filter((action) => !('fault' in action && 'when' in action.fault));
+}
+
+function generateTrial(
+  context: FeatureContext,
+  steps: readonly Step[],
+  weights: Weights,
+  { at, within }: Period,
+  longest: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const step = stream.pick(steps);
+  const reactions: readonly Reaction[] = DISTURBANCES[stream.weighted(weights)]({
+    context,
+    step,
+    stream,
+    longest,
+  });
+  // The message is then on its way, has just arrived, or has been answered.
+  const lag = stream.chance(0.7) ? 0 : drawMultiple(stream, roundTrip(context), 0, 1);
+  return reactions.map(({ delay = 0, ...what }) => ({
+    at,
+    after: awaited(step.state, within, lag + delay),
+    ...what,
+  }));
+}
+
+/** Divides the time into periods of about `length`. */
+function periodsOf(end: Micros, length: Micros, stream: Stream): readonly Period[] {
+  const periods: Period[] = [];
+  for (let at = drawMultiple(stream, length, 0, 0.3); at < end;) {
+    const within = drawMultiple(stream, length, 0.7, 1.3);
+    periods.push({ at, within });
+    at += within;
+  }
+  return periods;
+}
+
+/** Generates the removal of a member, the wipe of its disk, and its join. A blank node also asks to join by itself. */
+function replaceMember(
+  context: FeatureContext,
+  { at, within }: Period,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const trip = roundTrip(context);
+  const node = memberToReplace(context, stream);
+  const spare = stream.pick(context.spares.length > 0 ? context.spares : context.voters);
+  const serving = (delay?: Micros): AwaitedState => awaited('leader-serving', within, delay);
+  const join = (joiner: NodeRef): OperatorAction => ({ via: '@leader', ...joinOf(context, joiner, stream) });
+  const wipe = { kind: 'diskWipe', node: '@removed', for: stream.int(1, trip) } as const;
+  // These also complete an earlier replacement that has been interrupted.
+  const addition: readonly ScenarioAction[] = [
+    { at, fault: wipe },
+    { at, fault: { kind: 'start', node: spare } },
+    { at, after: serving(trip), operator: join(spare) },
+  ];
+  if (node === null) return addition;
+  const wiped = stream.int(1, trip);
+  const removed = (delay: Micros): AwaitedState => awaited('removal-committed', within + 2 * trip, delay);
+  return [
+    ...addition,
+    { at, after: serving(), operator: { kind: 'remove', node, via: '@leader' } },
+    // Sometimes the operator forgets the wipe, and the join must be refused.
+    ...(stream.chance(0.85) ? [{ at, after: removed(wiped), fault: wipe }] : []),
+    { at, after: removed(wiped + wipe.for + stream.int(1, trip)), operator: join(PEER) },
+  ];
+}
+
+function memberToReplace(context: FeatureContext, stream: Stream): NodeRef | null {
+  if (mayShrinkFreely(context) && context.voters.length > 2 && stream.chance(0.25))
+    return stream.pick(['@leader', '@follower']);
+  return context.dismissible.length === 0 ? null : stream.pick(context.dismissible);
+}
+
+function transfer({ at, within }: Period, stream: Stream): ScenarioAction {
+  const via = stream.pick(['@leader', '@follower']);
+  const operator = { kind: 'transfer', via, ...(stream.chance(0.6) && { to: '@follower' }) } as const;
+  return { at, after: awaited('leader-serving', within), operator };
+}
+
+function awaited(state: string, within: Micros, delay: Micros = 0): AwaitedState {
+  return { state, ...(delay > 0 && { delay }), within };
+}

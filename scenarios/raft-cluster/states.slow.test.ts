@@ -1,0 +1,88 @@
+import { expect, it } from 'vitest';
+import { run } from '../../sim/index.ts';
+import { parseScenario } from '../file/parse-scenario.ts';
+import { printScenario } from '../file/scenario-schema.ts';
+import { generateRun } from '../generate/generate-run.ts';
+import { freezeScenario } from '../shrink/freeze.ts';
+import { VOCABULARY } from '../system/known-properties.ts';
+import { prepare } from '../system/prepare.ts';
+
+const fileWith = (faults: string[]) =>
+  `name: states
+summary: ctrl4 joins, becomes the leader, and removes ctrl1
+system: controllers
+cluster: { nodes: 3, spares: 1, config: { raft: { snapshotThreshold: 1, trailingLogs: 0 } } }
+workload: { clients: 0 }
+duration: 60s
+recovery: 0s
+faults:\n${faults.map((fault) => `  - ${fault}\n`).join('')}`;
+
+function parse(text: string) {
+  const parsed = parseScenario('states.yaml', text, VOCABULARY);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  return parsed.scenario;
+}
+
+const STORY = [
+  '{ at: 0s, after: { state: leader-serving, delay: 2s }, start: ctrl4 }',
+  "{ at: 0s, after: { state: promotion-committed, delay: 1s }, transfer: { to: '@peer', via: '@actor' } }",
+  "{ at: 45s, after: leader-serving, remove: ctrl1, via: '@actor' }",
+];
+
+const STATES = [
+  'leader-serving',
+  'join-finding-state',
+  'join-reserved',
+  'addition-proposed',
+  'addition-committed',
+  'snapshot-installed',
+  'promotion-proposed',
+  'promotion-committed',
+  'transfer-begun',
+  'timeout-now',
+  'removal-proposed',
+  'removal-committed',
+];
+
+/** A fault without any effect, whose event shows when the state was reached. */
+const marker = (state: string) => `{ at: 0s, after: ${state}, drift: { node: '@actor', ppm: 0ppm } }`;
+
+it('the states of a join, a transfer and a removal come in order, with their participants', () => {
+  const scenario = parse(fileWith([...STORY, ...STATES.toReversed().map(marker)]));
+  const reached: string[] = [];
+  const event = ({ fault, after }: { fault?: { kind: string }; after?: string }) =>
+    fault?.kind !== 'drift' || reached.push(after) > 0;
+  const { violation } = run({ ...prepare(generateRun(scenario, 1)), trace: { event } });
+  const [leader] = reached[0].split(' ');
+  expect(violation).toBeNull();
+  expect(reached).toEqual([
+    `${leader} serves as the leader`,
+    `ctrl4 has sent join-finding (state) to ${leader}`,
+    `ctrl4 has sent join-reserved to ${leader}`,
+    `${leader} has proposed the addition of ctrl4`,
+    `${leader} has committed the addition of ctrl4`,
+    'ctrl4 has installed a snapshot',
+    `${leader} has proposed the promotion of ctrl4`,
+    `${leader} has committed the promotion of ctrl4`,
+    `${leader} has begun a transfer to ctrl4`,
+    `${leader} has sent timeout-now to ctrl4`,
+    'ctrl4 has proposed the removal of ctrl1',
+    'ctrl4 has committed the removal of ctrl1',
+  ]);
+});
+
+it('a stored scenario keeps what its faults and requests wait for', () => {
+  const scenario = parse(fileWith(STORY));
+  const generated = generateRun(scenario, 1);
+  const text = printScenario(freezeScenario(scenario, generated, 'one-leader-per-term'));
+  const { plan } = generateRun(parse(text), 1);
+  expect(plan).toEqual(generated.plan);
+  expect([...plan.faults, ...plan.requests].filter(({ after }) => after !== undefined)).toHaveLength(3);
+});
+
+it.each([
+  ['{ at: 1s, after: join-reservd, crash: ctrl1 }', /join-reservd.*join-reserved/],
+  ["{ at: 1s, crash: '@peer' }", /@peer without a state/],
+])('%s is refused', (fault, message) => {
+  expect(() => parse(fileWith([fault]))).toThrow(message);
+});
