@@ -21,7 +21,10 @@ duration: 70s..110s
 recovery: 20s
 chaos:
   # These exercise the four documented properties in every run, before any other fault.
-  episodes: [joinBlank, joinInitialized, isolateLeader]
+  episodes: [joinBlank, joinInitialized, partitionCluster, isolateLeader]
+  # The trials and the random faults each get their own time, however long the episodes take.
+  trialsFor: 18s..32s
+  randomFor: 22s..42s
   # The share of the seeds that draw each feature. After a change, measure it as CONTRIBUTING.md describes.
   features:
     bootstrap: 25%
@@ -47,20 +50,17 @@ chaos:
     idleClients: 85%
     frequentFaults: 65%
     lostDisks: 20%
-    interruptedJoins: 35%
     quorumLoss: 15%
     longOutages: 30%
-    missedReplacement: 40%
     secondCluster: 20%
     hastyOperators: 65%
     lateMessages: 50%
   lasts: 500ms..12s
   armed: 40%
   absent: 30%
-  fullRecovery: 25%
+  fullRecovery: 15%
   kinds:
     {
-      joinTrial: 6,
       isolate: 3,
       partition: 2,
       cut: 2,

@@ -78,13 +78,16 @@ describe('the seeds of the default scenario', () => {
     expect(all.filter((key) => !injected.has(key))).toEqual(['suspend']);
   });
 
-  it('draw every feature', () => {
+  it('draw every feature, except those that the trials replace', () => {
     const drawn = new Set(runs.flatMap(({ features }) => features.drawn));
     expect(drawn).toEqual(new Set(runs[0].features.all));
-    expect(drawn.size).toBe(FEATURE_NAMES.length);
+    expect(FEATURE_NAMES.filter((name) => !(name in chaos.chaos.features))).toEqual([
+      'interruptedJoins',
+      'missedReplacement',
+    ]);
   });
 
-  it('have the documented settings and network, and isolate the leader, even in a one-minute run', () => {
+  it('have the documented settings and network, partition the cluster and isolate its leader, even in a one-minute run', () => {
     fc.assert(
       fc.property(fc.nat(), fc.constantFrom({}, { duration: MINUTE }, { nodes: 2 }), (seed, overrides) => {
         const { controller, profile, plan } = generateRun(chaos, seed, overrides);
@@ -93,6 +96,7 @@ describe('the seeds of the default scenario', () => {
         expect(plan.faults.map(({ fault }) => fault)).toContainEqual(
           expect.objectContaining({ kind: 'isolate', node: '@leader' }),
         );
+        expect(plan.faults.find(({ after, fault }) => after && fault.kind === 'partition')).toBeDefined();
         expect(plan.skipped).toBeUndefined();
       }),
       { seed: 1, numRuns: 100 },
@@ -101,6 +105,18 @@ describe('the seeds of the default scenario', () => {
 
   it('start with as many voters as --nodes gives', () => {
     expect(new Set(SEEDS.map((seed) => generateRun(chaos, seed, { nodes: 7 }).voters))).toEqual(new Set([7]));
+  });
+
+  it('give the trials and the random faults the same time, whatever the threshold of the warning is', () => {
+    const faultsWith = (warnAfter: number) => {
+      const raft = {
+        warnWhenLeaderlessFor: [warnAfter, warnAfter],
+        criticalWhenLeaderlessFor: [MINUTE * 5, MINUTE * 5],
+      };
+      const scenario = withSetting(chaos, ['cluster', 'config', 'raft'], raft);
+      return SEEDS.slice(0, 10).flatMap((seed) => generateRun(scenario, seed).plan.faults).length;
+    };
+    expect(faultsWith(MINUTE) / faultsWith(10 * SECOND)).toBeGreaterThan(0.9);
   });
 
   it('draw no setting with --config', () => {
