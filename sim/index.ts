@@ -102,6 +102,7 @@ export type {
 export { defineExcuse, sumOfExcused } from './property/excuse.ts';
 export type { Excuse, ExcusedChecks } from './property/excuse.ts';
 export { SEARCH_LIMIT } from './invariants/search-limit.ts';
+export type { RunningStep } from './world/world.ts';
 export type { Violation } from './property/violation.ts';
 export type { LinkView, WorldView } from './property/world-view.ts';
 export { SpecError } from './world/spec/spec-check.ts';

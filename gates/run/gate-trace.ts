@@ -1,9 +1,10 @@
 import { isTestConfiguration } from '../../runner/replay/trace-of-test.ts';
 import type { TestConfiguration } from '../../runner/replay/trace-of-test.ts';
-import { TRACE_SCHEMA, TraceWriter, replayTrace } from '../../sim/index.ts';
+import { TRACE_SCHEMA, TraceWriter, beginReplay } from '../../sim/index.ts';
 import type { ProcessTypes, Replay, RunSpec, Trace, TraceHeader } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
+import { watchToEnd } from '../../runner/run/run-world.ts';
 
 /** A writer of the trace of a gate's run. Its header holds the generated value, from which the run follows. */
 export function gateTrace<T extends ProcessTypes>(
@@ -37,5 +38,7 @@ export function replayGateTrace<D, T extends ProcessTypes>(
 ): Replay {
   const found = gateInputOf(trace);
   if (found === null) throw new Error('the trace was not written by a gate');
-  return replayTrace(trace, () => spec(found.input as D));
+  const { world, finish } = beginReplay(trace, () => spec(found.input as D));
+  watchToEnd(world);
+  return finish();
 }

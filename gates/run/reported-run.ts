@@ -9,6 +9,7 @@ import {
 import type { RunReport, Vocabulary } from '../../reports/index.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec, TraceEvent, TraceSink } from '../../sim/index.ts';
+import { watchToEnd } from '../../runner/run/run-world.ts';
 
 /** The information that a gate's report needs besides the run itself. */
 export interface ReportOptions {
@@ -48,7 +49,7 @@ export function reportedRun<T extends ProcessTypes>(
     },
   });
   const start = performance.now();
-  while (world.step());
+  watchToEnd(world);
   const realMs = performance.now() - start;
   const result = world.result();
   if (result.violation === null) return { result, lines: [], summary: [] };

@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
-import { kindOfFailure, run, traceLine, withCause } from '../../sim/index.ts';
+import { kindOfFailure, traceLine, withCause } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { expectRepeatable } from './same-run.ts';
 import { GateEvidence } from '../gate-evidence.ts';
+import { watchedRun } from '../../runner/run/run-world.ts';
 
 /** A generated input whose run fails, with the run's result. */
 interface FailingTrial<D> {
@@ -121,7 +122,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
 
   private firstPasses(input: D): boolean {
     const spec = this.spec(input);
-    const result = run(spec);
+    const result = watchedRun(spec);
     this.hashes.push(result.hash);
     this.evidence.add(result);
     for (const { id, exercised } of result.properties) {
@@ -149,7 +150,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
       this.tried.add(key);
       this.attempts += 1;
       const spec = this.spec(draw);
-      const result = run(spec);
+      const result = watchedRun(spec);
       if (result.violation === null || kindOfFailure(withCause(result.violation), spec) !== kind) continue;
       this.best = { input: draw, result };
       return false;

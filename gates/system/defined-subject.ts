@@ -12,6 +12,8 @@ import type { DefinedSystem, ProcessTypes, RunResult, RunSpec } from '../../sim/
 import type { TestLocation } from '../test-location.ts';
 import { yieldNow } from './subject.ts';
 import type { ObservedRun, GateSubject } from './subject.ts';
+import { locateLoop } from '../../runner/run/endless-steps.ts';
+import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
 
 /**
  * Wraps a system that a test has defined or imported in the interface through which a gate runs, reports and
@@ -71,5 +73,5 @@ export async function resultOf(
 }
 
 function specOf(system: DefinedSystem, seed: Seed): RunSpec<ProcessTypes> {
-  return system.build(system.generate(seed), true);
+  return withStoppableSteps(system.build(system.generate(seed), true), locateLoop);
 }

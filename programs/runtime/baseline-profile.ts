@@ -2,6 +2,7 @@ import { MILLISECOND, SECOND, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, ProgramProfile, RunSpec, WorldView } from '../../sim/index.ts';
 import { isProgram } from './loadable-process.ts';
 import { runToEnd } from './settle.ts';
+import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
 
 /** Duration of the fault-free observation run. */
 const OBSERVED_MICROS = 15 * SECOND;
@@ -26,7 +27,7 @@ export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramP
   const spec = system.build({ ...input, span, plan: { ...plan, faults: [] } }, true);
   const senders = new Set<number>();
   const watch = () => ({ onSend: (from: number) => void senders.add(from) });
-  const world = createWorld({ ...spec, properties: [], watch });
+  const world = createWorld({ ...withStoppableSteps(spec), properties: [], watch });
   try {
     await runToEnd(world);
   } catch {

@@ -20,6 +20,7 @@ import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
 import { runToEnd } from './settle.ts';
 import { WriteGapRecorder } from './windows/write-gaps.ts';
+import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
 
 /**
  * The maximum time that calibration waits for a service to start. Once one of the servers or programs that
@@ -63,7 +64,7 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramProfile)
   const probe = new ReadinessProbe([...targets.keys()]);
   const writes = new WriteGapRecorder();
   const world = createWorld({
-    ...spec,
+    ...withStoppableSteps(spec),
     properties,
     watch: [(view) => probe.monitor(view), (view) => writes.monitor(view)],
   });

@@ -3,6 +3,7 @@ import type { DefinedSystem, RunResult } from '../../sim/index.ts';
 import { loadPrograms } from './load-programs.ts';
 import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
 import { runToEnd } from './settle.ts';
+import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
 
 /**
  * Runs a system with one seed. Unlike the synchronous `run`, it supports programs.
@@ -14,7 +15,7 @@ import { runToEnd } from './settle.ts';
 export function runSystem(system: DefinedSystem, seed: number | string): Promise<RunResult> {
   return withNeutralLocale(async () => {
     await loadPrograms(system);
-    const world = createWorld(system.build(system.generate(seed), true));
+    const world = createWorld(withStoppableSteps(system.build(system.generate(seed), true)));
     await runToEnd(world);
     return world.result();
   });

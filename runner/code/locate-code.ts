@@ -7,6 +7,7 @@ import type { KnownReaders } from './executed-lines.ts';
 import { rankLines } from './rank-lines.ts';
 import { linesOfStacks } from './stack-lines.ts';
 import { takenSteps } from './taken-steps.ts';
+import { isRunaway } from '../run/endless-steps.ts';
 
 /** The number of most important steps that are executed again. Each takes a stack trace at every read. */
 const MAX_STEPS = 8;
@@ -30,7 +31,7 @@ export async function withCode(
 ): Promise<FailureContext> {
   const { chain } = context;
   const last = chain.at(-1);
-  if (last === undefined) return context;
+  if (last === undefined || (code !== undefined && isRunaway(violation))) return context;
   const withLines = (lines: readonly CodeLine[]): FailureContext =>
     lines.length === 0 ? context : { ...context, chain: chain.with(-1, { ...last, code: lines }) };
   if (code === undefined) return withLines(linesOfStacks(chain, stacks));

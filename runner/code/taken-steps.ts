@@ -81,6 +81,7 @@ export async function takenSteps(
     {
       view: world.view,
       unsettled: false,
+      runningStep: world.runningStep,
       step: () => world.view.events < last && world.step(),
       settle: () => world.settle(),
     },

@@ -1,4 +1,5 @@
 import type { CodePoint, ReachedPoints } from '../../reports/index.ts';
+import { withCleanup } from '../../programs/runtime/watchdog/stoppable.ts';
 
 /** The variable through which instrumented code calls its {@link Probes}. */
 export const PROBES = '__lockstepProbes';
@@ -49,11 +50,7 @@ export class Probes {
   inStep<Result>(step: () => Result): Result {
     const before = this.hits;
     this.hits = this.byNodes;
-    try {
-      return step();
-    } finally {
-      this.hits = before;
-    }
+    return withCleanup(step, () => void (this.hits = before));
   }
 
   hit(index: number): void {

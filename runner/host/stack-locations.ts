@@ -43,6 +43,11 @@ export function formatLocation({ file, line, column }: FilePosition): string {
   return [file, line, column].filter((part) => part !== undefined).join(':');
 }
 
+/** Formats a frame with the name of its function, such as `decide (lock.ts:12:5)`. */
+export function formatFrame({ name, position }: StackLocation): string {
+  return name === null ? formatLocation(position) : `${name} (${formatLocation(position)})`;
+}
+
 /**
  * Matches the location in a line of a stack trace, either in parentheses after the function's name or alone.
  */

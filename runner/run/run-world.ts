@@ -1,12 +1,26 @@
 import { RunDriver } from '../../programs/runtime/settle.ts';
 import type { UnsettledRun } from '../../programs/runtime/settle.ts';
+import { tick } from '../../programs/runtime/watchdog/heartbeat.ts';
+import { runawayError } from '../../programs/runtime/watchdog/stoppable-steps.ts';
+import { stoppable } from '../../programs/runtime/watchdog/stoppable.ts';
 import { createWorld } from '../../sim/index.ts';
-import type { ProcessTypes, RunSpec, SystemRun, Watch, World } from '../../sim/index.ts';
+import type {
+  ProcessTypes,
+  RunResult,
+  RunSpec,
+  RunningStep,
+  SystemRun,
+  Watch,
+  World,
+} from '../../sim/index.ts';
 import type { Outcome, PreparedRun } from '../backend/simulation-backend.ts';
 import type { RunPosition, YieldNow } from '../host/slices.ts';
+import { endlessCode, locateLoop } from './endless-steps.ts';
 
 /** A run that is executed event by event. */
 interface SteppableRun extends UnsettledRun {
+  /** Absent if its steps cannot be stopped. */
+  readonly runningStep?: RunningStep;
   readonly view: RunPosition;
 }
 
@@ -29,9 +43,8 @@ export async function inSlices(
   const { hasPrograms = false } = world;
   try {
     for (;;) {
-      let left = SLICE_EVENTS;
-      for (; left > 0 && !hasPrograms && !world.unsettled; left -= 1) if (!world.step()) return;
-      if ((hasPrograms || world.unsettled) && !(await driver.advance(left))) return;
+      if (!hasPrograms && !world.unsettled && !watchedSteps(world, SLICE_EVENTS)) return;
+      if ((hasPrograms || world.unsettled) && !(await driver.advance(SLICE_EVENTS))) return;
       const { now, events } = world.view;
       const position = { now, events };
       await yieldNow(
@@ -41,6 +54,41 @@ export async function inSlices(
   } finally {
     driver.end();
   }
+}
+
+/**
+ * Handles up to `events` events, until one leaves the run unsettled. A step that never returns violates `no-crash`.
+ * Returns false if the run is over.
+ *
+ * @throws {CommandError} of kind `system` if other code never returns, such as a property
+ */
+function watchedSteps(run: SteppableRun, events: number): boolean {
+  const steps = (): boolean => {
+    for (let left = events; left > 0 && !run.unsettled; left -= 1) {
+      tick();
+      if (!run.step()) return false;
+    }
+    return true;
+  };
+  const { runningStep } = run;
+  const ended = stoppable(steps, () => runningStep?.isRunning() === true);
+  if ('result' in ended) return ended.result;
+  if (runningStep === undefined || !ended.wasInStep) throw endlessCode('a property or a callback', ended);
+  runningStep.abort(runawayError(ended, locateLoop(ended)));
+  return true;
+}
+
+/** Steps a run of pure processes to its end. */
+export function watchToEnd(run: SteppableRun): void {
+  // `step` rejects a run with programs.
+  while (watchedSteps(run, Infinity)) if (run.unsettled) run.step();
+}
+
+/** Like `run` of the simulator, but a step that never returns is a violation. */
+export function watchedRun<T extends ProcessTypes>(spec: RunSpec<T>): RunResult {
+  const world = createWorld(spec);
+  watchToEnd(world);
+  return world.result();
 }
 
 /** Runs code of a system, and attributes its errors to the system or to Lockstep. */

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { ImpureProcessError, LocatedError, isSettling, withProcesses } from '../../sim/index.ts';
 import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
-import { formatLocation } from '../host/stack-locations.ts';
-import type { StackOf, StackLocation } from '../host/stack-locations.ts';
+import { formatFrame } from '../host/stack-locations.ts';
+import type { StackOf } from '../host/stack-locations.ts';
+import { locateLoopsWith } from '../run/endless-steps.ts';
 
 /** The maximum number of stack frames that a message names, starting with the innermost. */
 const MAX_LOCATIONS = 4;
@@ -10,6 +11,7 @@ const MAX_LOCATIONS = 4;
 /** Wraps the processes of a run so that their errors include the source location. */
 export function withErrorLocations<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: StackOf): RunSpec<T> {
   const { system } = spec;
+  locateLoopsWith(stackOf);
   const nodes = system.nodes.map((node) =>
     isSettling(node.process) ? node : withProcesses(node, (process) => locatedProcess(process, stackOf)),
   );
@@ -44,8 +46,4 @@ function locatedProcess<T extends ProcessTypes>(process: Process<T>, stackOf: St
       }
     },
   };
-}
-
-function formatFrame({ name, position }: StackLocation): string {
-  return name === null ? formatLocation(position) : `${name} (${formatLocation(position)})`;
 }

@@ -1,4 +1,5 @@
 import type { ImpureCall } from '../../sim/index.ts';
+import { withCleanup } from '../../programs/runtime/watchdog/stoppable.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 
@@ -51,11 +52,9 @@ export function withImpureCalls<R>(action: () => R, onCall: (call: ImpureCall) =
       return replaceProperty(owner, key, replacement);
     }),
   ];
-  try {
-    return action();
-  } finally {
+  return withCleanup(action, () => {
     for (const each of restore) each();
-  }
+  });
 }
 
 function dateLater(onCall: (call: ImpureCall) => void): DateConstructor {

@@ -1,17 +1,18 @@
 import { ConfigurationError } from '../../programs/runtime/program-error.ts';
-import { run, strictly } from '../../sim/index.ts';
+import { strictly } from '../../sim/index.ts';
 import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { RepeatedRun } from '../backend/simulation-backend.ts';
 import { formatLocation } from '../host/stack-locations.ts';
 import type { StackOf } from '../host/stack-locations.ts';
+import { watchedRun } from '../run/run-world.ts';
 
 /** Repeats a run with the real clock shifted, and reports the impure calls that it makes. */
 export function repeatLater<T extends ProcessTypes>(spec: () => RunSpec<T>, stackOf: StackOf): RepeatedRun {
   const calls = new Map<string, ImpureCall>();
   const result = withImpureCalls(
-    () => run(spec()),
+    () => watchedRun(spec()),
     (call) => {
       if (!calls.has(call.name)) calls.set(call.name, call);
     },

@@ -1,17 +1,18 @@
 import type { Seed } from '../../reports/index.ts';
-import { SearchError, createWorld, run, shortened, shrunkTitle } from '../../sim/index.ts';
+import { SearchError, createWorld, shortened, shrunkTitle } from '../../sim/index.ts';
 import type { EventOrder, PropertyInfo, SystemInput, Violation } from '../../sim/index.ts';
 import type { SearchableSystem } from '../backend/simulation-backend.ts';
 import { pathFrom } from '../files/system-path.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
-import { inSlices } from '../run/run-world.ts';
+import { inSlices, watchedRun } from '../run/run-world.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { specOf, systemRun } from './system-run.ts';
 import { inputOf, printSystemScenario, scenarioOf } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
+import { locateLoopsWith, stoppableSearch } from '../run/endless-steps.ts';
 
 /** The seed, input and properties that a scenario fixes for a search. */
 interface SearchedRun {
@@ -40,12 +41,13 @@ export function searchableOf(
     throw new CommandError('usage', `explore searches pure processes, and ${name} runs programs`, {
       notes: ['A running program cannot be copied, so the search cannot backtrack. Test it with --seeds.'],
     });
+  locateLoopsWith(loaded.stackOf);
   const invariants = whole.invariants.filter(({ id }) => properties.some((each) => each.id === id));
   const ids = ['no-crash', ...invariants.map(({ id }) => id)];
   const scenarioWith = (order: EventOrder, title: Omit<SystemScenario, 'steps'>): SystemScenario =>
     scenarioOf(title, { ...input, order });
   const violationOf = (ordered: SystemInput): Violation | null =>
-    run(specOf(loaded, { input: ordered, selected: ids }, false)).violation;
+    watchedRun(specOf(loaded, { input: ordered, selected: ids }, false)).violation;
   const orderedInput = (order: EventOrder): SystemInput =>
     inputOf(scenarioWith(order, { name, summary: '', system: '', properties: ids }), seed, system);
   const guarded = <R>(work: () => R): R => {
@@ -55,14 +57,15 @@ export function searchableOf(
       throw error instanceof SearchError ? faultOf(error, loaded.path) : attributeError(loaded, error);
     }
   };
+  const { nodes, watch } = stoppableSearch(whole.nodes);
   return {
-    subject: { ...whole, invariants },
+    subject: { ...whole, nodes, invariants },
     unchecked: properties.filter(({ id }) => !ids.includes(id) && !EVERYWHERE.includes(id)),
-    guarded: (work) => guarded(() => expectPure(work, loaded)),
-    watchRun: (watch, yieldNow) =>
+    guarded: (work) => guarded(() => expectPure(() => watch(work), loaded)),
+    watchRun: (observe, yieldNow) =>
       withUserErrors(loaded, async () => {
         const spec = specOf(loaded, { input, selected: null });
-        await inSlices(createWorld({ ...spec, families: [], watch: [watch] }), yieldNow);
+        await inSlices(createWorld({ ...spec, families: [], watch: [observe] }), yieldNow);
       }),
     minimize: (order) => guarded(() => shortened(orderedInput(order), violationOf)),
     failure(order, folder) {

@@ -7,7 +7,6 @@ import {
   TrialWatch,
   clientObserver,
   createWorld,
-  run as runOf,
   withMeasuresCheckedAtEnd,
 } from '../../sim/index.ts';
 import type {
@@ -30,12 +29,14 @@ import { sourceMapper } from '../code/source-lines.ts';
 import { withMeasuredSteps } from '../coverage/measured-run.ts';
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
-import { inSlices } from '../run/run-world.ts';
+import { inSlices, watchedRun } from '../run/run-world.ts';
 import { withErrorLocations } from './error-locations.ts';
 import { extendingForm } from './extending-form.ts';
 import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
+import { locateLoop } from '../run/endless-steps.ts';
+import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
 
 /** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
@@ -128,7 +129,7 @@ function processSystem(loaded: LoadedSystem, recipe: RunRecipe): ProcessSystem {
       reload === null
         ? null
         : guarded(() => ({
-            result: runOf(specOf({ ...loaded, system: reload() }, recipe)),
+            result: watchedRun(specOf({ ...loaded, system: reload() }, recipe)),
             causes: [LEFT_BEHIND],
           })),
   };
@@ -211,7 +212,10 @@ export function specOf(
   const plain = system.build(input, true);
   const built = measuresToEnd ? { ...plain, families: plain.families.map(withMeasuresCheckedAtEnd) } : plain;
   const spec = probes === undefined ? built : withMeasuredSteps(built, probes);
-  const own = isShipped === true ? spec : withErrorLocations(quick ? spec : strictRun(spec), stackOf);
+  const own =
+    isShipped === true
+      ? spec
+      : withStoppableSteps(withErrorLocations(quick ? spec : strictRun(spec), stackOf), locateLoop);
   if (selected === null) return own;
   // A scenario may name properties that do not apply to the nodes that its seed has generated.
   const known = new Set(

@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { KeptPlan } from '../world/events/agenda.ts';
-import type { World } from '../world/world.ts';
+import type { RunningStep, World } from '../world/world.ts';
 import type { WorldView } from '../property/world-view.ts';
 
 /** The point at which a branch leaves its original run, and how the branch continues. */
@@ -40,6 +40,10 @@ export class BranchedRun<T extends ProcessTypes> {
   /** See {@link World.hasPrograms}. */
   get hasPrograms(): boolean {
     return this.world.hasPrograms;
+  }
+
+  get runningStep(): RunningStep {
+    return this.world.runningStep;
   }
 
   /** See {@link World.unsettled}. */

@@ -52,6 +52,14 @@ import {
 import type { WorldEvent } from './state/world-event.ts';
 import { WorldState } from './state/world-state.ts';
 
+/** The step that a process is executing, for a caller that can discard the stack of {@link World.step}. */
+export interface RunningStep {
+  /** Whether a process has been called, and has not returned. */
+  isRunning(): boolean;
+  /** Completes the event whose stack was discarded, as if its step had thrown the error. */
+  abort(error: Error): void;
+}
+
 /** A simulation run in progress, which the caller advances event by event with {@link World.step}. */
 export class World<T extends ProcessTypes> {
   /** The read-only view of the whole simulation that monitors get. */
@@ -148,6 +156,17 @@ export class World<T extends ProcessTypes> {
    */
   get unsettled(): boolean {
     return this.dispatcher.isUnsettled;
+  }
+
+  get runningStep(): RunningStep {
+    const { dispatcher, world } = this;
+    return {
+      isRunning: () => dispatcher.stepping >= 0,
+      abort: (error) => {
+        dispatcher.reportError(world.machine(dispatcher.stepping), error);
+        this.afterEvent();
+      },
+    };
   }
 
   /** Whether any node runs a program. */

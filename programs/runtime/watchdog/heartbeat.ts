@@ -6,7 +6,10 @@ const sharedInteger = (): Int32Array => new Int32Array(new SharedArrayBuffer(Int
  */
 export const heartbeat = sharedInteger();
 
-/** 1 while the watchdog may stop steps, and otherwise 0. */
+/**
+ * What the watchdog may stop: 0 for nothing, 1 for programs, 2 for state machines, and 3 for state machines of which one
+ * has already been stopped.
+ */
 export const watching = sharedInteger();
 
 /** The time after which a claim is ignored, because the watchdog thread must have failed. */
@@ -43,4 +46,22 @@ export function suspendHeartbeat(suspends: boolean): void {
 /** Whether the program's code has returned to the simulator since the watchdog thread claimed its step. */
 export function isLeavingStep(): boolean {
   return isLeaving;
+}
+
+/**
+ * Updates the heartbeat before a step of a state machine. Those steps are too short for an atomic operation, so this
+ * overwrites a claim, and the watchdog's interrupt checks {@link isClaimed}.
+ */
+export function tick(): void {
+  heartbeat[0] = current = beats = (beats % 1_000_000_000) + 1;
+}
+
+/** Sets the heartbeat to 0 after the last {@link tick}. */
+export function rest(): void {
+  heartbeat[0] = current = 0;
+}
+
+/** Whether the step that the watchdog thread has claimed is still running. */
+export function isClaimed(): boolean {
+  return Atomics.load(heartbeat, 0) < 0;
 }

@@ -3,6 +3,9 @@ import type { NodeWorker, Profiler, Runtime, Session } from 'node:inspector';
 /** The limit that a step has exceeded. */
 export type Resource = 'time' | 'memory';
 
+/** Why a step is interrupted. `suspicion`: it is long, and may be a loop that was stopped before. */
+export type Alarm = Resource | 'suspicion';
+
 /** The thread that a watchdog thread watches, and the limits of its steps. */
 export interface WatchedThread {
   readonly threadId: number;
@@ -10,7 +13,7 @@ export interface WatchedThread {
   readonly statFile: string | null;
   readonly heartbeat: Int32Array;
   readonly watching: Int32Array;
-  /** An expression for the function that stops a step. It takes a {@link Resource}, and returns false to be retried. */
+  /** An expression for the function that stops a step. It takes an {@link Alarm}, and returns false to be retried. */
   readonly stop: string;
   readonly maxStepSeconds: number;
   readonly maxStepBytes: number;
@@ -35,6 +38,7 @@ interface Step {
   readonly compareAt: Record<Resource, number>;
   /** Set once the step must be stopped. `retryAt` is the thread's CPU time for the next attempt. */
   verdict: { readonly exceeded: Resource; retryAt: number } | null;
+  readonly suspicion: { readonly exceeded: Alarm; retryAt: number };
 }
 
 type Post = <Result>(method: string, params?: object) => Promise<Result>;
@@ -121,7 +125,8 @@ export async function watchThread(watched: WatchedThread): Promise<never> {
   /** Returns the share of its memory limit that a step uses, or Infinity if the heap is full. */
   async function memoryShare(post: Post, step: Step): Promise<number> {
     const heap = await post<HeapUsage>('Runtime.getHeapUsage');
-    if (heap.usedSize > watched.maxHeapBytes) return Infinity;
+    // A run of state machines may fill the heap with its trace, for which the current step is not to blame.
+    if (heap.usedSize > watched.maxHeapBytes && Atomics.load(watching, 0) < 2) return Infinity;
     step.heap ??= heap;
     // Buffers show only in the size of the process. Its growth is attributed to threads by their page faults.
     const ownPart = (threadFaults() - step.threadFaults) / Math.max(1, processFaults() - step.processFaults);
@@ -157,7 +162,9 @@ export async function watchThread(watched: WatchedThread): Promise<never> {
       step.verdict = { exceeded: 'memory', retryAt: 0 };
     if (step.verdict === null && (await exceeds(post, step, 'time', timeShare)))
       step.verdict = { exceeded: 'time', retryAt: 0 };
-    const { verdict, beat } = step;
+    const isSuspect = Atomics.load(watching, 0) === 3 && timeShare >= REPEAT_SHARE.time;
+    const verdict = step.verdict ?? (isSuspect ? step.suspicion : null);
+    const { beat } = step;
     if (verdict === null || threadSeconds() < verdict.retryAt) return;
     if (Atomics.compareExchange(heartbeat, 0, beat, -beat) !== beat) return;
     const expression = `${watched.stop}('${verdict.exceeded}')`;
@@ -180,6 +187,7 @@ export async function watchThread(watched: WatchedThread): Promise<never> {
       processFaults: processFaults(),
       heap: null,
       verdict: null,
+      suspicion: { exceeded: 'suspicion', retryAt: 0 },
     };
   }
 

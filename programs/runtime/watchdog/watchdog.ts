@@ -6,10 +6,11 @@ import type { Clue } from '../../../sim/index.ts';
 import { ExitError, currentProgramOrNull } from '../current.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { MAX_HEAP_BYTES, isHeapFull } from './heap.ts';
-import { heartbeat, isLeavingStep, watching } from './heartbeat.ts';
+import { heartbeat, isLeavingStep, rest, watching } from './heartbeat.ts';
 import { forgetTimedScripts, isScriptTimingOut } from './script-timeouts.ts';
 import { watchThread } from './watchdog-thread.ts';
-import type { Resource, WatchedThread } from './watchdog-thread.ts';
+import type { Alarm, WatchedThread } from './watchdog-thread.ts';
+import { runInThisContext } from 'node:vm';
 
 /** The default limit on the CPU time of one step, in seconds. `LOCKSTEP_STEP_LIMIT` overrides it. */
 const DEFAULT_LIMIT = 10;
@@ -26,11 +27,18 @@ const CRITICAL = /^node:internal\/(?:async_hooks|timers|fixed_queue|process\/exe
 const THREAD_STAT = '/proc/thread-self/stat';
 
 const MAX_REPORTED_FRAMES = 3;
-const ENDLESS_LOOP = 'endless loop';
+
+/** The `cause` of a violation by a step that never returns. */
+export const ENDLESS_LOOP = 'endless loop';
+
+/** The hint for such a violation. */
+export const STEP_LIMIT_HINT = `The limit is ${DEFAULT_LIMIT} s by default; LOCKSTEP_STEP_LIMIT sets another, in seconds.`;
 
 /** Null until the first `setWatchdog` reads it. With 0, there is no watchdog thread and no heap check. */
 let limitSeconds: number | null = null;
 let uncheckedSteps = 0;
+/** What takes the place of `stopStep` while state machines run. */
+let stopStateMachine: ((alarm: Alarm) => boolean) | null = null;
 
 /**
  * Turns the watchdog on or off. It stops a step that never ends or exhausts the memory, and fails that step's
@@ -54,6 +62,22 @@ export function setWatchdog(isOn: boolean): void {
 }
 
 /**
+ * Turns the watchdog on for steps of state machines, and returns the function that restores it. `stop` is called on top of
+ * a step's stack, and returns false to be called again at once. With `isRepeat`, it is also called for a suspicion.
+ */
+export function watchStateMachines(stop: (alarm: Alarm) => boolean, isRepeat: boolean): () => void {
+  const [before = 0] = watching;
+  setWatchdog(true);
+  if (watching[0] !== 0) watching[0] = isRepeat ? 3 : 2;
+  stopStateMachine = stop;
+  return () => {
+    rest();
+    stopStateMachine = null;
+    watching[0] = before;
+  };
+}
+
+/**
  * Fails the run if the heap is almost full. It is called at the end of each step, because short steps can
  * fill the heap between two inspections by the watchdog thread.
  */
@@ -70,8 +94,9 @@ export function checkHeap(program: RunningProgram): void {
 function startWatchdogThread(maxStepSeconds: number): void {
   // A thread can load several copies of Lockstep, each with its own watchdog.
   let key = 'lockstep.watchdog';
-  while (Symbol.for(key) in globalThis) key += '+';
-  Object.defineProperty(globalThis, Symbol.for(key), { configurable: true, value: stopStep });
+  const global = runInThisContext('globalThis') as object;
+  while (Symbol.for(key) in global) key += '+';
+  Object.defineProperty(global, Symbol.for(key), { configurable: true, value: stopStep });
   const workerData: WatchedThread = {
     threadId,
     statFile: existsSync(THREAD_STAT) ? realpathSync(THREAD_STAT) : null,
@@ -92,9 +117,10 @@ function startWatchdogThread(maxStepSeconds: number): void {
  * Fails the run of a step that has exceeded a limit. The watchdog thread calls it on top of that step's stack.
  * Returns false if the stack cannot be discarded at this moment.
  */
-function stopStep(exceeded: Resource): boolean {
+function stopStep(exceeded: Alarm): boolean {
+  if (stopStateMachine !== null) return stopStateMachine(exceeded);
   const program = currentProgramOrNull();
-  if (program === null) return true;
+  if (program === null || exceeded === 'suspicion') return true;
   const frames = interruptedFrames();
   const own = frames.filter((frame) =>
     program.sourceLocations?.machineLocation(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
@@ -118,7 +144,7 @@ function endlessLoop(clues: readonly Clue[], isGo: boolean): RunawayError {
     clues,
     expected: 'every step returns',
     seen: 'it was stopped at the limit of CPU time for one step',
-    remedy: `The limit is ${DEFAULT_LIMIT} s by default; LOCKSTEP_STEP_LIMIT sets another, in seconds.`,
+    remedy: STEP_LIMIT_HINT,
   });
 }
 

@@ -42,6 +42,8 @@ export class EventDispatcher<T extends ProcessTypes> {
   private readonly nextIncarnation: (machine: SimulatedNode<T>) => number;
   private readonly observer: ProcessObserver;
   private requestsSoFar = 0;
+  /** The node whose process has been called, and has not returned; -1 if there is none. */
+  stepping: NodeIndex = -1;
   /** The node whose step is still pending after its call has returned, and the input of that step. */
   private unsettled: { readonly machine: SimulatedNode<T>; readonly input: Input<T> | null } | null = null;
 
@@ -179,6 +181,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       this.reportError(machine, error);
       return true;
     }
+    this.stepping = -1;
     if (machine.program === null) this.executor.completeStep(machine, state, null);
     else this.beginSettling(machine, state);
     return true;
@@ -237,6 +240,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       this.reportError(machine, error);
       return true;
     }
+    this.stepping = -1;
     // This is inlined on purpose, because it runs for every event.
     if (machine.program === null) this.executor.completeStep(machine, state, input);
     else this.beginSettling(machine, state);
@@ -249,6 +253,7 @@ export class EventDispatcher<T extends ProcessTypes> {
    */
   private beginStep(machine: SimulatedNode<T>, input: Input<T> | null): RecordingOutbox<T> {
     const { outbox } = this;
+    this.stepping = machine.index;
     outbox.timers = machine.process.timers;
     if (machine.program !== null) {
       this.unsettled = { machine, input };
@@ -273,7 +278,8 @@ export class EventDispatcher<T extends ProcessTypes> {
    *
    * @throws {ImpureProcessError} again, because it is a programming error and not a failure of the node
    */
-  private reportError(machine: SimulatedNode<T>, error: unknown): void {
+  reportError(machine: SimulatedNode<T>, error: unknown): void {
+    this.stepping = -1;
     this.unsettled = null;
     if (error instanceof ImpureProcessError) throw error;
     this.executor.abandonStep();

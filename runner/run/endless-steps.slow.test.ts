@@ -1,0 +1,84 @@
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+
+const LAUNCHER = join(import.meta.dirname, '../../cli/launch.mjs');
+
+/** Runs the command on two state machines, whose fourth step runs `statement`. The limit of a step is 0.5 s. */
+function command(statement: string, nodes: string, ...argv: string[]) {
+  const cwd = temporaryProject({
+    'idle.mjs': 'setInterval(() => {}, 1000);',
+    'system.mjs': `import { always, defineSystem, program } from 'lockstep';
+      const isEven = (n) => JSON.stringify([n]).length > 0 && n % 2 === 0;
+      function fourth(n) { ${statement}; return n + 1; }
+      const timed = (out, n) => (out.setTimer(0, 1e6, 2e6), { n });
+      const machine = {
+        timers: ['tick'],
+        start: (_self, _disk, _incarnation, _now, out) => timed(out, 0),
+        step: ({ n }, _input, _now, out) => timed(out, n === 3 ? fourth(n) : n + 1),
+      };
+      export default defineSystem({ nodes: { ${nodes} }, faults: [], chaos: 1e7, properties: [always('true', () => true)] });`,
+  });
+  const env = { ...process.env, LOCKSTEP_STEP_LIMIT: '0.5' };
+  const options = { cwd, env, encoding: 'utf8', timeout: 100_000, killSignal: 'SIGKILL' } as const;
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    [LAUNCHER, 'sim', ...argv, '--system', './system.mjs', '--json'],
+    options,
+  );
+  return { status, document: JSON.parse(stdout) as unknown };
+}
+
+const LOOP = 'while (!isEven(n)) n = (n + 2) % 1000';
+const violation = {
+  property: 'no-crash',
+  node: 'a',
+  message: 'A step never returns.',
+  clues: [
+    {
+      label: 'running',
+      lines: expect.arrayContaining([expect.stringMatching(/^at fourth \(.*system\.mjs:3:/)]) as unknown,
+    },
+  ],
+};
+
+it(
+  'a step that never returns fails each seed of a campaign, with its node and line',
+  { timeout: 120_000 },
+  () => {
+    expect(command(LOOP, 'a: machine', '--seeds', '1..2', '--jobs', '2', '--no-shrink')).toMatchObject({
+      status: 1,
+      document: {
+        failures: [
+          { seed: 1, violation },
+          { seed: 2, violation },
+        ],
+      },
+    });
+  },
+);
+
+it('it also fails a run that has programs', { timeout: 120_000 }, () => {
+  expect(command(LOOP, "a: machine, b: program('./idle.mjs')", '--seed', '1', '--no-shrink')).toMatchObject({
+    status: 1,
+    document: { violation },
+  });
+});
+
+it('it ends a search with an error that has its line', { timeout: 120_000 }, () => {
+  expect(command(LOOP, 'a: machine', 'explore', '--timers', '5', '--jobs', '1')).toMatchObject({
+    status: 2,
+    document: {
+      error: { message: expect.stringContaining('a step of a never returns') as unknown, line: 3 },
+    },
+  });
+});
+
+it('a step that gets no CPU time, as on a busy machine, is not stopped', { timeout: 120_000 }, () => {
+  const pause = 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1500)';
+  expect(command(pause, 'a: machine', '--seed', '1')).toMatchObject({
+    status: 0,
+    document: { verdict: 'passed' },
+  });
+});
