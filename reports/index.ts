@@ -83,7 +83,12 @@ export type { RecordedRun } from './page/run-recorder.ts';
 export { RunRecorder } from './page/run-recorder.ts';
 export { COMMAND, withActualCommand } from './command-name.ts';
 export { columns } from './terminal/columns.ts';
-export { campaignReport, campaignTables, campaignVerdictLine } from './terminal/campaign-report.ts';
+export {
+  campaignReport,
+  campaignTables,
+  campaignVerdictLine,
+  formatFailureKinds,
+} from './terminal/campaign-report.ts';
 export { campaignSummary } from './terminal/campaign-summary.ts';
 export type { DecisiveEvent } from './terminal/decisive-event-report.ts';
 export { decisiveEventReport } from './terminal/decisive-event-report.ts';

@@ -6,6 +6,7 @@ import { ProtectedFiles } from '../../runner/files/inputs.ts';
 import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { CommandHost } from '../command-host.ts';
+import { COMPLETED } from '../../reports/junit/junit-suite.ts';
 
 /**
  * The file of `--junit`. It is written as soon as there is a result, and rewritten when there is more, so that an
@@ -58,7 +59,10 @@ export class JunitFile {
       this.write(this.path);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
-      throw new CommandError('output', error.message, { notes: summarize(this.suite), cause: error });
+      throw new CommandError('output', error.message, {
+        notes: [...earlier, this.suite].flatMap(summarize),
+        cause: error,
+      });
     }
   }
 
@@ -92,7 +96,10 @@ function summarize({ name, cases }: JunitSuite): string[] {
   const wrong = cases.flatMap(({ name: id, outcome }) =>
     'message' in outcome ? [`Unwritten result of ${name}: ${id}: ${outcome.message}`] : [],
   );
-  return wrong.length === 0 ? [`Unwritten result of ${name}: passed`] : wrong;
+  const isComplete = cases.every(({ name: id, outcome }) => id !== COMPLETED || outcome.kind === 'held');
+  return wrong.length === 0
+    ? [`Unwritten result of ${name}: ${isComplete ? 'passed' : 'incomplete'}`]
+    : wrong;
 }
 
 /**

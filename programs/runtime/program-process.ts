@@ -41,6 +41,7 @@ import { withPowerOutage } from './windows/power-outage.ts';
 import { withRestartOfAll } from './windows/restart-all.ts';
 import { withStallsUnderLoad } from './windows/stalls-under-load.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
+import { callbackFailure } from './host-failure.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
@@ -94,8 +95,7 @@ export function createProgramProcess(
     if (exitCode === null && exposeState === null) return stateFor(program, new HiddenState());
     if (text === 'null') return stateFor(program, new UnseenState());
     const state = JSON.parse(text) as unknown;
-    if (!isObject(state))
-      throw new TypeError(`the option 'state' of ${invocation.file} must return an object, not ${text}`);
+    if (!isObject(state)) throw new TypeError(`it must return an object, not ${text}`);
     return stateFor(program, state);
   };
   const stateFor = (program: RunningProgram, state: object): object => {
@@ -354,6 +354,8 @@ function runAsObserver<R>(program: RunningProgram, compute: () => R): R {
   files.disk.begin(kernel);
   try {
     return compute();
+  } catch (error) {
+    throw callbackFailure(`the option 'state' of ${program.name}`, error);
   } finally {
     kernel.isObserved = false;
   }

@@ -12,6 +12,7 @@ import { restartDelay } from './restart.ts';
 import type { Restart } from './restart.ts';
 import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
 import { isTolerated } from './tolerated-errors.ts';
+import { hostFailureOf } from './host-failure.ts';
 
 /** A trace note: a program has exited. */
 export interface EndNote {
@@ -148,7 +149,9 @@ export class Termination {
 
   private crash(process: SimulatedProcess, error: unknown, code = 1): void {
     this.lastError = summarizeError(error);
-    if (this.ended !== null) this.thrown = { error };
+    const ofHost = hostFailureOf(error);
+    if (ofHost !== null) this.failure = { error: ofHost };
+    else if (this.ended !== null) this.thrown = { error };
     else if (this.expects(error)) log('error', format('Uncaught', error));
     else this.failure ??= { error };
     this.exit(process, code);

@@ -129,7 +129,7 @@ describe('the explanation of why nothing was tested', () => {
     const programs = [ENDED, { ...ENDED, node: 'job' }, { ...ENDED, node: 'db', runs: 2 }];
     const repeated = [NOTHING_TESTED, 'unanswered', 'program-ended'].map((kind) => ({
       kind,
-      text: 'app exits',
+      text: 'app exited with: Error: no',
     }));
     const kept = [
       { kind: 'program-ended', text: 'db exits' },

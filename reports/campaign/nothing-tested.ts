@@ -66,12 +66,15 @@ export function withoutRepeatedRemarks<R extends Pick<Finding, 'kind' | 'text' |
   const rank = ({ kind, isAssertion }: R): number =>
     -[kind === PROGRAM_ENDED, isAssertion === true, kind === NOTHING_TESTED].lastIndexOf(true);
   if (nothingTested(evidence).length === 0) return remarks.toSorted((a, b) => rank(a) - rank(b));
-  const reportedNodes = evidence.programs.filter(neverRuns).map(({ node }) => `${node} `);
+  // The explanation quotes only the last error of a program.
+  const isQuoted = (text: string): boolean =>
+    evidence.programs.some(
+      (each) =>
+        neverRuns(each) && text.startsWith(`${each.node} `) && text.endsWith(`: ${formatError(each)}`),
+    );
   return remarks.filter(
     ({ kind, text }) =>
-      kind !== NOTHING_TESTED &&
-      kind !== 'unanswered' &&
-      (kind !== PROGRAM_ENDED || !reportedNodes.some((name) => text.startsWith(name))),
+      kind !== NOTHING_TESTED && kind !== 'unanswered' && (kind !== PROGRAM_ENDED || !isQuoted(text)),
   );
 }
 
@@ -109,12 +112,19 @@ function describeUnauthorized(attempts: readonly Attempts[]): readonly string[] 
   ];
 }
 
-function formatEnd({ node, starts, lastError, neverStarted }: ProgramEvidence): readonly string[] {
+function formatError({ lastError }: ProgramEvidence): string {
   const { message = '', place = null } = lastError ?? {};
-  const times = starts === 1 ? 'its only start' : `each of ${count(starts)} starts`;
+  return place === null ? message : `${message} (${place})`;
+}
+
+function formatEnd(program: ProgramEvidence): readonly string[] {
+  const { node, starts, ends, lastError, neverStarted } = program;
+  const { message = '' } = lastError ?? {};
+  const times =
+    starts === 1 ? 'its only start' : `${ends < starts ? count(ends) : 'each'} of ${count(starts)} starts`;
   const log = (neverStarted?.log ?? []).filter((line) => !line.includes(message) && !message.includes(line));
   return [
-    `${node} exited at ${times}, last with: ${message}${place === null ? '' : ` (${place})`}`,
+    `${node} exited at ${times}, last with: ${formatError(program)}`,
     ...log.map((line) => `${node} logged: ${line}`),
   ];
 }

@@ -280,3 +280,11 @@ function untilCoveredLines({ coverage, untilCovered, seeds, end }: CampaignSumma
     ...facts([[`not seen${yet}`, missing.join(', ')]], paint.dim),
   ];
 }
+
+/** Names each kind of failure in one line, for an error that ends a campaign. */
+export function formatFailureKinds({ kinds }: CampaignSummary): string[] {
+  return kinds.map(
+    ({ property, failures, first: { seed, violation } }) =>
+      `${property} was violated in ${formatCount(failures, 'run')}, first by seed ${seed}: ${violationTexts(violation).message}`,
+  );
+}

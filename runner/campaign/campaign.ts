@@ -166,24 +166,16 @@ async function executeCampaign(
       record.close(tally, elapsed(), extraFields());
     },
   });
+  let summary: CampaignSummary | undefined;
   try {
-    const slowest = await source.count().catch((error: unknown) => {
-      progress.end();
-      // The error ends the campaign, but the results of the earlier runs are still reported.
-      listener.failed?.({ summary: tally.summary(elapsed(), 'broken-off'), rerun });
-      throw error;
-    });
-    progress.end();
+    const slowest = await source.count().finally(() => progress.end());
     // Ctrl-C during the very last run cuts nothing short.
     const cut = interrupt.pressed() && !isSatisfied() && (to === null || tally.runs < to - from + 1);
+    summary = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
     if (!cut) record.remove();
     else if (tally.runs > 0) record.write(tally, elapsed(), extraFields());
-    const counted = tally.summary(elapsed(), cut ? 'interrupted' : 'ended');
-    listener.counted?.({ summary: counted, rerun });
-    let summary = await source.explainFailures(counted).catch((error: unknown) => {
-      listener.failed?.({ summary: counted, rerun });
-      throw error;
-    });
+    listener.counted?.({ summary, rerun });
+    summary = await source.explainFailures(summary);
     const inputFiles = inputsOfRun(request);
     if (request.page === true) {
       const place = { out: request.out, inputs: inputFiles };
@@ -217,6 +209,10 @@ async function executeCampaign(
     if (pointTally === undefined || shard !== undefined || tally.runs === 0) return result;
     const output = { scenario: scenario.name, out: request.out, inputs: inputFiles };
     return { ...result, coverage: writeCoverage(pointTally, output, host) };
+  } catch (error) {
+    // The error ends the campaign, but its results so far are still reported.
+    listener.failed?.({ summary: summary ?? tally.summary(elapsed(), 'broken-off'), rerun });
+    throw error;
   } finally {
     await source.close();
   }

@@ -159,7 +159,13 @@ async function runRows(
       violation !== null &&
       tally.wouldShow(violation) &&
       (request.page || !tally.objectives.has(violation.property));
-    return isWanted ? pool.files(at, run.seed) : Promise.resolve({});
+    if (!isWanted) return Promise.resolve({});
+    // The failure must not be lost with its files.
+    return pool.files(at, run.seed).catch((error: unknown) => {
+      if (!(error instanceof CommandError) || !['output', 'interrupted'].includes(error.kind)) throw error;
+      if (error.kind === 'output') host.progress.warning(error.message);
+      return {};
+    });
   };
   try {
     await runSeeds(

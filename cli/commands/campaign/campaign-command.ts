@@ -1,4 +1,4 @@
-import { campaignSuite, campaignVerdict } from '../../../reports/index.ts';
+import { campaignSuite, campaignVerdict, formatFailureKinds } from '../../../reports/index.ts';
 import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { runCampaign } from '../../../runner/campaign/campaign.ts';
@@ -15,6 +15,7 @@ import type { Printer } from '../../output/printer.ts';
 import { showKept } from '../run/show-run.ts';
 import type { Action } from '../../subcommand.ts';
 import { showCampaign } from './show-campaign.ts';
+import { asCommandError } from '../../../runner/host/command-error.ts';
 
 /** Runs a campaign, prints its summary, and returns the exit code. */
 export async function executeCampaign(
@@ -24,11 +25,14 @@ export async function executeCampaign(
   backend: SimulationBackend,
 ): Promise<ExitCode> {
   const { queue, shard } = request;
+  /** With `--json`, an error takes the place of the document, so it has to name the failures. */
+  let unprinted: readonly string[] = [];
   const listener: CampaignListener = {
     counted: ({ summary, rerun }) => show.suite(() => campaignSuite(summary, rerun)),
     failed({ summary, rerun }) {
       show.suiteSoFar(() => campaignSuite(summary, rerun));
-      if (!show.json && summary.seeds.done > 0) showCampaign(summary, rerun, show);
+      if (show.json) unprinted = formatFailureKinds(summary);
+      else if (summary.seeds.done > 0) showCampaign(summary, rerun, show);
     },
   };
   const sourceFor = queue && ((course: RunningCampaign) => runsByWorkers(course, queue, backend));
@@ -38,7 +42,9 @@ export async function executeCampaign(
     backend,
     listener,
     sourceFor,
-  );
+  ).catch((error: unknown) => {
+    throw unprinted.length === 0 ? error : asCommandError(error).withNote(unprinted.join('\n'));
+  });
   show.suite(() => campaignSuite(summary, rerun, show.requiresComplete));
   showCampaign(summary, rerun, show, coverage);
   for (const { shrunk } of summary.failures) showKept(shrunk?.kept, show);

@@ -10,6 +10,7 @@ const RECURSION_HINT = 'Check that it ends, or use less deeply nested data.';
  * an errno for that: it would go on, and then pass or fail for a reason that Linux does not have.
  */
 export function boundaryFailure(cause: unknown): never {
+  if (cause instanceof ImpureProcessError) currentProgramOrNull()?.termination.failRun(cause);
   if (cause instanceof ImpureProcessError || cause instanceof ExitError) throw cause;
   const inner = cause instanceof Error ? cause : new Error(String(cause));
   // A trap, such as an access outside the memory, is the program's crash, as a segmentation fault is on Linux.

@@ -1,4 +1,5 @@
 import { setFlagsFromString } from 'node:v8';
+import { outOfHostMemory } from '../../runtime/host-failure.ts';
 
 /** What is used of `WebAssembly`, which the types of Node leave out. */
 interface WebAssembly {
@@ -115,7 +116,9 @@ export class GoInstance {
     const missing = end - mem.buffer.byteLength;
     try {
       if (missing > 0) mem.grow((Math.ceil(missing / GROWTH_BYTES) * GROWTH_BYTES) / PAGE_BYTES);
-    } catch {
+    } catch (error) {
+      // Only the memory's max size is a limit of the program.
+      if (!String(error).includes('Maximum memory size exceeded')) throw outOfHostMemory(error);
       return false;
     }
     this.reserved = Math.max(this.reserved, end);

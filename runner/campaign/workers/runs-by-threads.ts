@@ -43,7 +43,11 @@ export async function runsByThreads(
           take: async (run) => {
             inputs.add(run.inputs);
             await repeatCheck.take(run, pool);
-            const files = await filesOf(run, course, pool);
+            const files = await filesOf(run, course, pool).catch((error: unknown) => {
+              // The failure must not be lost with its files.
+              if (error instanceof CommandError && error.kind === 'output') tally.add({ ...run, files: {} });
+              throw error;
+            });
             // Ctrl-C came before its files were written: the violation is counted now, and --resume repeats the run.
             if (files === null) course.close();
             slowest.add(run);
