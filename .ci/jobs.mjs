@@ -164,6 +164,19 @@ export const LONG = [
         task(`versions ${shard}`, `node .ci/programs.mjs ${shard} ${NODE_VERSIONS.join(' ')}`, 150),
       ),
   },
+  {
+    name: 'last-release',
+    covers:
+      "what the last release fails among the examples and the found bugs does not pass; needs git's history",
+    debian: DATABASES,
+    tasks: () => [
+      task('build the last release', 'node .ci/last-release.mjs build', 30),
+      ...shards(2, (shard) => ({
+        ...task(`last release ${shard}`, `node .ci/last-release.mjs ${shard}`, 400),
+        after: ['build the last release'],
+      })),
+    ],
+  },
   libraries('libraries-databases-1', 'half of the database packages', 'databases', ['1/4', '2/4']),
   libraries('libraries-databases-2', 'the other database packages', 'databases', ['3/4', '4/4']),
   libraries('libraries-others', 'the packages without a database', 'others', ['1/2', '2/2']),

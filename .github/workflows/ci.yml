@@ -37,6 +37,8 @@ jobs:
         job: ${{ fromJSON(needs.plan.outputs.jobs) }}
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: ${{ matrix.job == 'last-release' && '0' || '1' }}
       # The oldest supported version. The jobs install the others themselves.
       - uses: actions/setup-node@v7
         with:
