@@ -2,7 +2,8 @@ import { expect, it } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
-import { programsRestart } from './programs-restart.ts';
+import { DISK_LOST, programsRestart } from './programs-restart.ts';
+import { testExcuse } from '../../sim/testing/test-excuse.ts';
 
 type Program = ReturnType<MockWorld['start']>;
 
@@ -49,8 +50,12 @@ it.each<[string, (world: MockWorld) => unknown, boolean]>([
   ['runs in between', (world) => fail(fail(fail(world, 2), 1, undefined, 1), 2), false],
   ['is a job', (world) => (world.start(ANN), fail(world.exit(ANN, 0), 3)), false],
   ['is not restarted', (world) => fail(world, 3, once), false],
-  ['has lost its disk', (world) => fail(world.emit('onFault', { kind: 'diskWipe' }), 3), false],
-  ['has a corrupt disk', (world) => fail(world.emit('onFault', { kind: 'diskCorrupt' }), 3), false],
+  ['has lost its disk', (world) => fail(world.emit('onFault', { kind: 'diskWipe', node: 'ann' }), 3), false],
+  [
+    'has a corrupt disk',
+    (world) => fail(world.emit('onFault', { kind: 'diskCorrupt', node: 'ann' }), 3),
+    false,
+  ],
 ])('decides on a program that has run, and then %s', (_name, history, isViolated) => {
   const world = fail(new MockWorld(programsRestart), 1, undefined, 1);
   history(world);
@@ -95,3 +100,12 @@ it.each<[string, (world: MockWorld) => unknown, number[]]>([
   }).toEqual({ atOnce, after30s, atEnd });
   expect(world.violation).toBeNull();
 });
+
+/** A program that has run cannot start again after the disk of a node has been wiped. */
+const afterWipeOf = (node: string): MockWorld =>
+  fail(
+    fail(new MockWorld(programsRestart), 1, undefined, 1).emit('onFault', { kind: 'diskWipe', node }),
+    3,
+  ).end();
+
+testExcuse(DISK_LOST, { alone: () => afterWipeOf('ann'), withBug: () => afterWipeOf('bob') });

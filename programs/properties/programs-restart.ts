@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
-import { SECOND } from '../../sim/index.ts';
+import { SECOND, defineExcuse } from '../../sim/index.ts';
 import type {
   Fault,
   Micros,
@@ -24,6 +24,9 @@ import { excuseOfExit } from './tolerated-exits.ts';
 
 /** The id of the built-in property that programs can restart. Every system with a `program()` has it. */
 export const PROGRAMS_RESTART = 'programs-restart';
+
+/** A program may rightly refuse to start if its own disk, or that of a node that it needs, was wiped or corrupted. */
+export const DISK_LOST = defineExcuse({ effect: 'exempt', cause: 'after the loss of a disk' });
 
 /**
  * The minimum uptime of a successful start. A program that exits sooner without having received a request has
@@ -110,8 +113,8 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   private readonly report: Reporter;
   private readonly nodes = new Map<NodeIndex, StartHistory>();
   private hasFault = false;
-  /** Whether a disk was wiped or corrupted, in which case a program may rightly refuse to start. */
-  private needsOperator = false;
+  /** The names of the nodes whose disks were wiped or corrupted. */
+  private readonly lostDisks = new Set<string>();
   private hasRequests = false;
   private hasServed = false;
   private readonly wait: RecoveryWait;
@@ -152,9 +155,9 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     else this.hasFault ||= isServiceFault(observed);
   }
 
-  onFault({ kind }: Fault): void {
+  onFault(fault: Fault): void {
     this.hasFault = true;
-    this.needsOperator ||= kind === 'diskWipe' || kind === 'diskCorrupt';
+    if (fault.kind === 'diskWipe' || fault.kind === 'diskCorrupt') this.lostDisks.add(fault.node);
   }
 
   onRequest(): void {
@@ -189,6 +192,8 @@ class RestartMonitor implements Monitor<ProcessTypes> {
 
   onEnd(): void {
     this.giveUp(({ count, restarts }) => !restarts || count >= SUSPECT_AFTER_FAILURES);
+    for (const [node, failing] of this.failingNodes())
+      if (this.needsOperator(node, failing)) this.report.excuse?.(PROGRAMS_RESTART, DISK_LOST);
     const violation = this.violationAt(this.view.now);
     if (violation !== null) this.report.violate(PROGRAMS_RESTART, violation);
   }
@@ -292,10 +297,14 @@ class RestartMonitor implements Monitor<ProcessTypes> {
    * after a fault.
    */
   private stuckNodes(): readonly (readonly [NodeIndex, FailedStarts, StartHistory])[] {
-    if (this.needsOperator) return [];
     return this.failingNodes().filter(
-      ([, { restarts, followsFault }, { hasRun }]) => restarts && (hasRun || followsFault),
+      ([node, failing, { hasRun }]) =>
+        failing.restarts && (hasRun || failing.followsFault) && !this.needsOperator(node, failing),
     );
+  }
+
+  private needsOperator(node: NodeIndex, { dependsOnOthers }: FailedStarts): boolean {
+    return dependsOnOthers ? this.lostDisks.size > 0 : this.lostDisks.has(this.view.name(node));
   }
 
   private deadlineOf({ since }: FailedStarts): Micros {

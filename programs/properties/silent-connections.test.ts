@@ -3,9 +3,15 @@ import { MINUTE, SECOND, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, SystemParts } from '../../sim/index.ts';
 import { loadPrograms } from '../runtime/load-programs.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
-import { blackholeFamilies, hasSilenceInRecovery } from './silent-connections.ts';
+import {
+  AFTER_SILENCE,
+  WHILE_SILENT,
+  blackholeFamilies,
+  hasSilenceInRecovery,
+} from './silent-connections.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
+import { testExcuse } from '../../sim/testing/test-excuse.ts';
 
 const HUB = `(await import('node:net')).createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7000);`;
 
@@ -136,6 +142,31 @@ describe('a silent connection', () => {
       Array.from({ length: times }, () => [faults[0].fault]),
     );
   });
+});
+
+/** Runs the meter beside a program that has no connection, and whose call hangs if `hasBug`. */
+function besideSilence(guard: string, hasBug: boolean) {
+  const other = programWith(`export const work = () => ${hasBug ? 'new Promise(() => {})' : 'true'};`);
+  const nodes = { hub: programWith(HUB), meter: programWith(meter(guard)), other };
+  const calls = [
+    { at: 5 * SECOND, node: 'meter', body: { call: 'measure' } },
+    { at: 8 * SECOND, node: 'other', body: { call: 'work' } },
+  ];
+  return observedRun(systemWith(guard, { nodes }), { faults, requests: calls });
+}
+
+testExcuse(WHILE_SILENT, { alone: () => besideSilence('', false), withBug: () => besideSilence('', true) });
+
+const NO_RECONNECT = heartbeat(4, 'isStopped = true; own.destroy()');
+
+testExcuse(AFTER_SILENCE, {
+  alone: () => besideSilence(NO_RECONNECT, false),
+  withBug: () => besideSilence(NO_RECONNECT, true),
+});
+
+it('a connection that is given up late in the recovery excuses nothing after that', async () => {
+  const guard = heartbeat(120, 'isStopped = true; own.destroy()');
+  expect((await outcomeOf(guard, { faults: { also: ['blackhole'] } })).violated).toBe('answers-in-the-end');
 });
 
 /** A world in which the second of two connections from ann to db goes silent at second 2. */

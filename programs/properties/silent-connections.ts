@@ -59,6 +59,8 @@ export const AFTER_SILENCE = defineExcuse({
     "To decide it, name the fault, as with faults: { also: ['blackhole'] }, or leave it out with `except`.",
 });
 
+type AffectedNodes = Pick<ViolationDetail, 'node' | 'others'>;
+
 /** A connection that has gone silent. */
 interface SilentConnection extends BlackholeNote {
   readonly since: Micros;
@@ -106,9 +108,24 @@ export function hasSilenceInRecovery(view: WorldView<ProcessTypes>): boolean {
  */
 export function silenceBehind(
   view: WorldView<ProcessTypes>,
-  violation: () => ViolationDetail,
+  violation: () => AffectedNodes,
 ): 'pending' | 'final' | null {
   return monitors.get(view)?.silenceBehind(violation) ?? null;
+}
+
+/** Whether a connection that can affect a node has gone silent in this run. */
+export function isBehindSilence(view: WorldView<ProcessTypes>, node: NodeIndex): boolean {
+  return (monitors.get(view)?.linkedTo({ node }).length ?? 0) > 0;
+}
+
+/** Sorts stuck things so that those that no silent connection explains come first. A property reports only the first. */
+export function unexplainedFirst<T>(
+  view: WorldView<ProcessTypes>,
+  stuck: Iterable<T>,
+  nodeOf: (each: T) => NodeIndex,
+): readonly T[] {
+  const rank = (each: T): number => Number(isBehindSilence(view, nodeOf(each)));
+  return [...stuck].sort((a, b) => rank(a) - rank(b));
 }
 
 /** Warns of each silent connection from which a program never recovered. */
@@ -154,7 +171,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     return this.silent.some(({ givenUpAt }) => (givenUpAt ?? Infinity) > this.view.recoveryFrom);
   }
 
-  silenceBehind(violation: () => ViolationDetail): 'pending' | 'final' | null {
+  silenceBehind(violation: () => AffectedNodes): 'pending' | 'final' | null {
     if (this.silent.length === 0) return null;
     const lasting = this.linkedTo(violation()).filter((each) => this.lasts(each));
     if (lasting.length === 0) return null;
@@ -237,7 +254,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   }
 
   /** Returns the silent connections whose clients can affect the nodes of a violation, by messages or shared files. */
-  private linkedTo({ node, others = [] }: ViolationDetail): readonly SilentConnection[] {
+  linkedTo({ node, others = [] }: AffectedNodes): readonly SilentConnection[] {
     const sharesFiles = (each: NodeIndex): boolean =>
       programOf(this.view.state(each))?.kernel.sharesFiles === true;
     return this.silent.filter(

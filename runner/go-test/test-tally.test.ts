@@ -1,7 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import type { TestRun } from '../../reports/go-test/test-results.ts';
+import type { TestResult, TestRun } from '../../reports/go-test/test-results.ts';
 import { TestTally } from './test-tally.ts';
+import { LACKS_SOMETHING, testVerdict } from '../../reports/go-test/test-verdict.ts';
+import { testExcuse } from '../../sim/testing/test-excuse.ts';
 
 const failed = (failure: string) => ({ kind: 'failed', failure, summary: '', details: [] });
 
@@ -52,4 +54,18 @@ it('gives the same result in whatever order the runs end', () => {
     },
   );
   fc.assert(property, { seed: 1 });
+});
+
+function verdictOf(...kinds: readonly string[]) {
+  const test = { ...resultOf(kinds), name: 'TestSum', replay: '' } as TestResult;
+  const { outcome, undecided } = testVerdict([
+    { kind: 'tested', importPath: 'app', tests: [test], realMs: 1 },
+  ]);
+  const isExcused = undecided[0]?.example?.remedy === LACKS_SOMETHING.remedy;
+  return { causes: isExcused ? [LACKS_SOMETHING.cause] : [], violation: outcome === 'violated' || null };
+}
+
+testExcuse(LACKS_SOMETHING, {
+  alone: () => verdictOf('fail-refused', 'fail-refused'),
+  withBug: () => verdictOf('fail-refused', 'fail'),
 });

@@ -33,6 +33,7 @@ import {
 import type { Operation } from './operations.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
+import { isBehindSilence, unexplainedFirst } from '../silent-connections.ts';
 
 /** The id of the property of `answersInTheEnd`. */
 export const ANSWERS_IN_THE_END = 'answers-in-the-end';
@@ -55,6 +56,11 @@ interface TimedOut {
   /** The request without its timeout. */
   readonly untimed: object;
   triesLeft: number;
+}
+
+/** Requests at one node that hang or fail. */
+interface Failure extends Omit<Outstanding, 'isOverdue'> {
+  readonly node: NodeIndex;
 }
 
 /**
@@ -193,15 +199,16 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
 
   /** Nothing is sent while a request hangs, because a later request could wake it, and hide the bug. */
   private outstanding(): Outstanding | null {
-    const { now } = this.view;
-    const [oldest] = this.open;
-    const failure =
-      oldest !== undefined && now - oldest.requestedAt >= DEFAULT_TIMEOUT
-        ? this.hanging(oldest)
-        : this.failing();
+    const { view } = this;
+    const [oldest] = unexplainedFirst(view, this.open, ({ node }) => node);
+    const isHanging = oldest !== undefined && view.now - oldest.requestedAt >= DEFAULT_TIMEOUT;
+    const failures = [isHanging ? this.hanging(oldest) : null, this.failing()].filter(
+      (each) => each !== null,
+    );
+    const [failure = null] = unexplainedFirst(view, failures, ({ node }) => node);
     if (!this.wait.isWaiting) {
       this.isOverdue =
-        failure !== null && this.wasCatchingUp === false && now - this.progressAt >= PROGRESS_WINDOW;
+        failure !== null && this.wasCatchingUp === false && view.now - this.progressAt >= PROGRESS_WINDOW;
       this.report.exercise(ANSWERS_IN_THE_END, this.open.size + this.comparable().length);
     }
     if (failure !== null) return { ...failure, isOverdue: this.isOverdue };
@@ -210,10 +217,11 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     return unconfirmed === null ? null : { ...this.hanging(unconfirmed), isOverdue: false };
   }
 
-  private hanging(operation: Operation): Omit<Outstanding, 'isOverdue'> {
+  private hanging(operation: Operation): Failure {
     const age = Math.floor((this.view.now - operation.requestedAt) / SECOND) * SECOND;
     return {
       subject: operation,
+      node: operation.node,
       forbidsJump: true,
       violation: () => ({
         ...violationOf(
@@ -254,14 +262,16 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     });
   }
 
-  private failing(): Omit<Outstanding, 'isOverdue'> | null {
-    const failing = this.comparable().filter(
+  private failing(): Failure | null {
+    const unserved = this.comparable().filter(
       ({ tries }) => !tries.some((each) => hasSucceeded(each) || isServed(each.response) === null),
     );
+    const failing = unexplainedFirst(this.view, unserved, ({ last }) => last.node);
     if (failing[0] === undefined) return null;
     const { tries, last, earlier } = failing[0];
     return {
       subject: tries[0],
+      node: last.node,
       forbidsJump: hangs(this.view, last),
       violation: (waited) =>
         violationOf(
@@ -271,7 +281,10 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
           earlier,
         ),
       retry: () => {
-        if (this.open.size > 0) return;
+        // Only a request that hangs behind silence, and so cannot be woken by these, does not hold them back.
+        const isApart = (node: NodeIndex): boolean =>
+          isBehindSilence(this.view, node) && !isBehindSilence(this.view, last.node);
+        if (![...this.open].every(({ node }) => isApart(node))) return;
         for (const each of failing) this.report.probe?.(each.last.node, each.last.request);
       },
     };

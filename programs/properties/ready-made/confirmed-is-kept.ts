@@ -28,6 +28,7 @@ import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
 import { ExpiryProbe } from '../recovery/expiry-probe.ts';
 import { defineExcuse } from '../../../sim/index.ts';
+import { unexplainedFirst } from '../silent-connections.ts';
 
 /** Options of {@link confirmedIsKept}. */
 export interface ConfirmedIsKeptOptions extends QuietOptions {
@@ -120,7 +121,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       const wait = new RecoveryWait(view, report, {
         id: CONFIRMED_IS_KEPT,
         quiet,
-        outstanding: () => [...failed.values()][0] ?? null,
+        outstanding: () => unexplainedFirst(view, failed.values(), ({ subject }) => subject.node)[0] ?? null,
       });
       const probe = new ExpiryProbe(view, report, CONFIRMED_IS_KEPT);
       const retry = (): void => {

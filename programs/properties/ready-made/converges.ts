@@ -193,8 +193,7 @@ function sameStatesMonitor(
           !(view.state(node) instanceof HiddenState),
       );
       if (first === undefined || others.length === 0) return null;
-      if (view.state(first) instanceof UnseenState) report.nothingToCheck?.(ID);
-      else report.exercise(ID);
+      if (!(view.state(first) instanceof UnseenState)) report.exercise(ID);
       const other = others.find((node) => !isDeepStrictEqual(view.state(node), view.state(first)));
       if (other === undefined) return null;
       const seen = [first, other]

@@ -16,6 +16,7 @@ import type { Ask } from './request-template.ts';
 import { QuietPeriod, QuietTimer, bursts } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
+import { unexplainedFirst } from '../silent-connections.ts';
 
 /** Options of {@link doneAtLeastOnce} and {@link doneAtMostOnce}. */
 export interface JobOptions extends QuietOptions {
@@ -79,7 +80,9 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
         id,
         quiet,
         outstanding() {
-          const [job, accepted] = [...submitted].find(([each]) => !done.has(each)) ?? [];
+          const open = [...submitted].filter(([each]) => !done.has(each));
+          const [job, accepted] =
+            unexplainedFirst(view, open, ([, { operation }]) => operation.node)[0] ?? [];
           if (accepted === undefined) return null;
           const { operation, acknowledged } = accepted;
           const remedy =

@@ -10,6 +10,9 @@ import {
 } from '../../../exports/index.ts';
 import type { SystemParts } from '../../../exports/index.ts';
 import { observedRun, programWith } from '../../testing/observed-run.ts';
+import { testExcuse } from '../../../sim/testing/test-excuse.ts';
+import { AFTER_CLOCK_JUMP } from '../../../sim/world/property-checker.ts';
+import { MAY_HAVE_EXPIRED } from './expiry-probe.ts';
 
 const CHAOS = 2 * SECOND;
 
@@ -183,4 +186,30 @@ describe('a wait ends soon', () => {
     expect(violation?.message).toBe('An acknowledged write is lost.');
     expect(events).toBeLessThan(10_000);
   });
+});
+
+/** A store that is locked for ten minutes, and whose values expire after five. `onLock` runs when a call finds it locked. */
+function lockedStore(expires: boolean, onLock = '') {
+  const store = `let data = {};
+    export const set = (key, value) => void (data[key] = { value, at: age() });
+    export function get(key) {
+      if (isBlocked()) { ${onLock}; throw new Error('locked'); }
+      return ${expires} && age() - data[key]?.at > 5 ? null : data[key]?.value;
+    }`;
+  return runOf({
+    nodes: { app: blockedFor(10, store) },
+    properties: [confirmedIsKept({ write: 'set', read: 'get' })],
+  });
+}
+
+testExcuse(MAY_HAVE_EXPIRED, {
+  alone: () => lockedStore(true),
+  withBug: () => lockedStore(false, 'data = {}'),
+});
+
+const neverOld = always<{ isOld: boolean }>('nothing expires', (world) => world.state('app')?.isOld !== true);
+
+testExcuse(AFTER_CLOCK_JUMP, {
+  alone: () => runOf({ nodes: { app: blockedFor(10) }, properties: [...asks, neverOld] }),
+  withBug: () => runOf({ nodes: { app: blockedFor(1500) }, properties: [...asks, neverOld] }),
 });

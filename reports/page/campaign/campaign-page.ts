@@ -37,9 +37,9 @@ export interface CampaignPageParts {
 
 /** The HTML report of a campaign. It needs no script, no server and no other file. */
 export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts): string {
-  const { scenario, verdict, seeds } = summary;
+  const { scenario, seeds } = summary;
   return [
-    ...pageOpening(`${verdict} · ${scenario}, ${formatCount(seeds.done, 'seed')}`),
+    ...pageOpening(`${campaignVerdict(summary).outcome} · ${scenario}, ${formatCount(seeds.done, 'seed')}`),
     `<style>${CAMPAIGN_STYLE}</style>`,
     '<main>',
     ...header(summary),

@@ -121,6 +121,10 @@ class ClientOperationsMonitor implements ClusterMonitor {
     this.operatorResponses.onStop(node);
   }
 
+  onEnd(): void {
+    this.linearizable.onEnd();
+  }
+
   onConditions(): void {
     this.responses.onConditions();
     this.operatorResponses.onConditions();

@@ -1,4 +1,4 @@
-import { LinearizabilityWatch } from '../../../../sim/index.ts';
+import { LinearizabilityWatch, SEARCH_LIMIT } from '../../../../sim/index.ts';
 import type { LinearizabilityVerdict, Operation } from '../../../../sim/index.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import { ClockTrust, leaseHint } from '../../tracking/clock-trust.ts';
@@ -9,7 +9,7 @@ import type { StoreInput, StoreOutput } from './store-model.ts';
 /**
  * The maximum number of search steps that the linearizability checker may take for one response. Responses
  * include the value that was found, so there is rarely more than one order to try. If operations with unknown
- * outcomes leave too many, the response is neither checked nor counted.
+ * outcomes leave too many, a later response can still decide the history.
  */
 const STEPS_PER_RESPONSE = 20_000;
 
@@ -83,6 +83,10 @@ export class LinearizabilityCheck {
       case 'unknown':
         this.watch.info(open.id);
     }
+  }
+
+  onEnd(): void {
+    if (this.watch.verdict === 'unknown') this.report.excuse?.('linearizable', SEARCH_LIMIT);
   }
 
   /** Marks the operation of a client that has stopped as having an unknown outcome. */
