@@ -4,9 +4,7 @@ import { join, resolve } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { paymentService, program, simulate } from 'lockstep';
 import { formatted } from '../../dev/lint/testing/format.ts';
-import { simulatedModules } from '../node/modules.ts';
-import { unsupportedModuleHints } from '../node/unsupported/modules.ts';
-import { asCode, libraryFiles, rowOf } from './testing/compatibility-table.ts';
+import { libraryFiles, rowOf } from './testing/compatibility-table.ts';
 
 const DOCUMENT = resolve('docs/compatibility.md');
 
@@ -17,22 +15,6 @@ const HEAD = `${PAGE.slice(0, PAGE.indexOf('## Packages'))}## Packages
 
 | packages | works | remarks |
 | --- | --- | --- |
-`;
-
-const listed = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
-
-const TAIL = `
-## Node's modules
-
-Simulated: ${listed(simulatedModules())}.
-
-| refused | instead |
-| --- | --- |
-${unsupportedModuleHints()
-  .map(([name, hint]) => `| \`${name}\` | ${asCode(hint)} |`)
-  .join('\n')}
-
-New keys, and the random parts of signatures and encryption, follow from the seed.
 `;
 
 const INSTALLED = resolve('build/compatibility');
@@ -51,7 +33,7 @@ it(
     const rows = [];
     for (const file of libraryFiles())
       rows.push(`| ${(await rowOf(file, join(INSTALLED, 'libraries'))).join(' | ')} |`);
-    const text = await formatted(DOCUMENT, `${HEAD}${rows.join('\n')}\n${TAIL}`);
+    const text = await formatted(DOCUMENT, `${HEAD}${rows.join('\n')}\n`);
     await expect(text).toMatchFileSnapshot(DOCUMENT);
   },
 );

@@ -26,7 +26,7 @@ import { vm } from './globals/vm.ts';
 import { httpModule } from './http/http.ts';
 import { httpsModule } from './http/https.ts';
 import { http2Module } from './http2/http2.ts';
-import { invalidType, invalidValue, withCode } from './internal/argument-errors.ts';
+import { expectBoolean, invalidType, invalidValue, withCode } from './internal/argument-errors.ts';
 import { withDeprecations } from './internal/deprecations.ts';
 import { withDetailsOf } from './internal/function-details.ts';
 import { utilModule } from './internal/inspect.ts';
@@ -48,6 +48,7 @@ import stream from 'node:stream';
 import decoder from 'node:string_decoder';
 import * as legacyTimers from './timers/legacy-timers.ts';
 import * as timers from './timers/timers.ts';
+import { withApiGuards } from './api/guard-api.ts';
 
 type Require = (name: string) => unknown;
 
@@ -157,6 +158,11 @@ function realModule(name: string): unknown {
     : undefined;
 }
 
+/** Applies the table of Node's API to a module. `startProgram` has done so for `process`. */
+function guarded(name: string, module: unknown): unknown {
+  return name === 'process' ? module : withApiGuards(name === 'sys' ? 'util' : name, module);
+}
+
 function internalModule(name: string): object {
   return process.getBuiltinModule(name) ?? {};
 }
@@ -196,7 +202,7 @@ export function createBuiltinRequire(): Require {
     const module =
       make === undefined
         ? unsupportedModule(bare)
-        : withDetailsOf(realModule(bare), withDeprecations(bare, make(require)));
+        : withDetailsOf(realModule(bare), withDeprecations(bare, guarded(bare, make(require))));
     if (module === null)
       throw withCode(new Error(`No such built-in module: ${name}`), 'ERR_UNKNOWN_BUILTIN_MODULE');
     if (make !== undefined) watchModule(module as object, SHARED.test(bare));
@@ -243,12 +249,29 @@ const COMPILE_CACHE = {
   getCompileCacheDir: () => undefined,
 };
 
+/** The settings for source maps. They are only stored, because stack traces are always mapped. */
+function sourceMapsSupport(): object {
+  let details = { nodeModules: false, generatedCode: false };
+  return {
+    getSourceMapsSupport: () => ({
+      enabled: Reflect.get(program().process, 'sourceMapsEnabled') as unknown,
+      ...details,
+    }),
+    setSourceMapsSupport(isEnabled: unknown, { nodeModules = false, generatedCode = false } = {}) {
+      expectBoolean('enabled', isEnabled);
+      Reflect.defineProperty(program().process, 'sourceMapsEnabled', { value: isEnabled });
+      details = { nodeModules, generatedCode };
+    },
+  };
+}
+
 /** Creates the simulated `node:module` for the current program. */
 function createModuleModule(require: Require): object {
   const Module = program().loader?.Module ?? class Module {};
   const real = process.getBuiltinModule('node:module');
   return Object.assign(Module, {
-    ...('enableCompileCache' in real && COMPILE_CACHE),
+    ...COMPILE_CACHE,
+    ...sourceMapsSupport(),
     Module,
     SourceMap: real.SourceMap,
     builtinModules,
@@ -267,6 +290,7 @@ function createModuleModule(require: Require): object {
     isBuiltin,
     register: registerHooksModule,
     registerHooks: unsupportedFunction('module.registerHooks', HOOKS_HINT),
+    stripTypeScriptTypes: Reflect.get(real, 'stripTypeScriptTypes') as unknown,
     syncBuiltinESMExports() {},
     wrap: (text: string) => WRAPPER.join(text),
     wrapper: WRAPPER,

@@ -8,6 +8,7 @@ let current: LogNote['level'] | null = null;
 /** Writes a line to the trace. */
 export function log(level: LogNote['level'], text: string): void {
   const { kernel, sourceLocations } = program();
+  program().lastLog = text;
   for (const [own, entry] of splitLogEntries(text, current ?? level))
     kernel.note({
       kind: 'log',

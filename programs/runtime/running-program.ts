@@ -88,6 +88,10 @@ export class RunningProgram {
    * none.
    */
   addonHint: string | null = null;
+  /** Returns one of the program's built-in modules. A program that runs no JavaScript of the user has none. */
+  requireBuiltin: (name: string) => unknown = () => undefined;
+  /** The last text that the program has written to its log. */
+  lastLog = '';
   /** Whether callbacks keep their async context. Off until needed: it is slow, and few programs use it. */
   keepsContext = false;
   /** Binds a callback to the active domain; null if the program does not use domains. */

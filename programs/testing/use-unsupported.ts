@@ -11,11 +11,7 @@ import * as vm from 'node:vm';
 import { WASI } from 'node:wasi';
 import { describe, test } from 'node:test';
 
-declare const EventSource: new (url: string) => unknown;
-declare const WebSocket: new (url: string) => unknown;
 declare const WebAssembly: { compileStreaming(source: unknown): unknown };
-declare const localStorage: { getItem(key: string): unknown };
-declare const sessionStorage: { setItem(key: string, value: string): unknown };
 
 const bindingOf = Reflect.get(process, 'binding') as (
   name: string,
@@ -24,16 +20,7 @@ const bindingOf = Reflect.get(process, 'binding') as (
  * Calls of Node APIs that are not simulated, keyed by the name that their error message gives. Each ends the
  * run, even if the program catches the error.
  */
-/** These calls use APIs that only some versions of Node have. */
-const NEWER: Readonly<Record<string, () => unknown>> = {
-  EventSource: () => new EventSource('http://server'),
-  WebSocket: () => new WebSocket('ws://server'),
-  'localStorage.getItem': () => localStorage.getItem('key'),
-  'sessionStorage.setItem': () => sessionStorage.setItem('key', 'value'),
-};
-
 const USES: Readonly<Record<string, () => unknown>> = {
-  ...Object.fromEntries(Object.entries(NEWER).filter(([name]) => (name.split('.')[0] ?? '') in globalThis)),
   'child_process.spawn': () => childProcess.spawn('true'),
   'child_process.exec': () => childProcess.exec('true'),
   'child_process.execFile': () => childProcess.execFile('true'),

@@ -162,6 +162,10 @@ export class StatementSync {
     this.options.allowUnknownNamedParameters = isOn;
   }
 
+  [Symbol.dispose](): void {
+    this.close();
+  }
+
   close(): void {
     this.requireOpen();
     this.isClosed = true;

@@ -14,6 +14,7 @@ import {
 } from './node-sqlite-statement.ts';
 import type { StatementOptions } from './node-sqlite-statement.ts';
 import type { ConversionFailure } from './values.ts';
+import { reportIgnoredOptions } from '../../node/api/ignored-options.ts';
 
 const READ_ONLY = 1;
 const READ_WRITE = 2 | 4;
@@ -62,6 +63,7 @@ class DatabaseSync {
     if (options.timeout !== undefined && !Number.isInteger(options.timeout))
       throw invalidType('The "options.timeout" argument must be an integer.');
     this.options = options;
+    reportIgnoredOptions('sqlite.DatabaseSync', options);
     if (options.open !== false) this.open();
   }
 
@@ -89,6 +91,10 @@ class DatabaseSync {
   close(): void {
     this.connection.close();
     this.current = null;
+  }
+
+  [Symbol.dispose](): void {
+    if (this.isOpen) this.close();
   }
 
   exec(sql: unknown): void {
@@ -249,7 +255,14 @@ export function nodeSqlite(): object {
     throw nodeError('Illegal constructor', 'ERR_ILLEGAL_CONSTRUCTOR');
   };
   Object.defineProperty(Statement, 'prototype', { value: StatementSync.prototype });
-  return { DatabaseSync, StatementSync: Statement, backup, constants: constantsForNode() };
+  return {
+    Database: DatabaseSync,
+    DatabaseSync,
+    Statement,
+    StatementSync: Statement,
+    backup,
+    constants: constantsForNode(),
+  };
 }
 
 function pathOf(path: unknown): string {

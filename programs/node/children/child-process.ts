@@ -22,6 +22,7 @@ import type { Serialise } from './ipc-channel.ts';
 import { MessagePort } from './message-ports.ts';
 import { startChild } from './start-child.ts';
 import type { ChildSource } from './start-child.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 const START_MICROS = 40_000;
 const FOR_EVER = 1e13;
@@ -81,6 +82,7 @@ export class ChildProcess extends EventEmitter {
 
   constructor({ spawned, source, args, execArgv, options, stdio }: ChildStart) {
     super();
+    reportIgnoredOptions('child_process', options);
     const parent = program();
     const { childProcesses, kernel } = parent;
     childProcesses.processes += 1;
@@ -186,6 +188,10 @@ export class ChildProcess extends EventEmitter {
     }
     signal.addEventListener('abort', abort, { once: true });
     this.once('exit', () => signal.removeEventListener('abort', abort));
+  }
+
+  [Symbol.dispose](): void {
+    if (!this.killed) this.kill();
   }
 
   kill(signal: unknown = 'SIGTERM'): boolean {

@@ -16,10 +16,13 @@ import { pathOf } from '../fs/arguments.ts';
 import { cloneMessage } from './message-copies.ts';
 import { MessageChannel, MessagePort } from './message-ports.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
+import { locks, shareLocks } from './locks.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 /** The values that `node:worker_threads` exposes inside a worker thread. */
 interface Thread {
   readonly threadId: number;
+  readonly threadName: string;
   readonly parentPort: MessagePort;
   readonly workerData: unknown;
   readonly resourceLimits: object;
@@ -33,6 +36,7 @@ interface WorkerOptions {
   readonly env?: Readonly<Record<string, unknown>> | symbol | null;
   readonly eval?: boolean;
   readonly execArgv?: readonly string[];
+  readonly name?: string;
   readonly resourceLimits?: object;
   readonly stderr?: boolean;
   readonly stdin?: boolean;
@@ -113,6 +117,7 @@ export class Worker extends EventEmitter {
     eventLoopUtilization: (): object => ({ idle: 0, active: 0, utilization: 0 }),
   };
   readonly #threadId: number;
+  readonly #threadName: string;
   readonly #port: MessagePort;
   readonly #thread: RunningProgram;
   readonly #streams: {
@@ -132,9 +137,11 @@ export class Worker extends EventEmitter {
     expectWorkerArguments(file, options);
     super();
     const parent = program();
+    reportIgnoredOptions('worker_threads.Worker', options);
     const { childProcesses, kernel, files } = parent;
     childProcesses.threads += 1;
     this.#threadId = childProcesses.threads;
+    this.#threadName = options.name?.trim() ?? '';
     const [own, inside] = MessagePort.pair();
     this.#port = own;
     for (const name of ['message', 'messageerror']) own.on(name, (value) => this.emit(name, value));
@@ -193,9 +200,11 @@ export class Worker extends EventEmitter {
           ...(env === SHARE_ENV && { env: parent.process.env }),
         });
         input?.giveTo(started.process);
+        shareLocks(parent, started, this.#threadId);
         ownThread.set(
           {
             threadId: this.#threadId,
+            threadName: this.#threadName,
             parentPort: inside,
             workerData: data.data,
             resourceLimits: { ...DEFAULT_LIMITS, stackSizeMb: 4, ...options.resourceLimits },
@@ -223,6 +232,10 @@ export class Worker extends EventEmitter {
 
   get threadId(): number {
     return this.#hasEnded ? -1 : this.#threadId;
+  }
+
+  get threadName(): string | null {
+    return this.#hasEnded ? null : this.#threadName;
   }
 
   get stdin(): Writable | null {
@@ -264,6 +277,10 @@ export class Worker extends EventEmitter {
     // A worker that is terminated before it is online exits with code 0.
     this.#thread.termination.stop(this.#isOnline ? TERMINATED : 0);
     return new Promise((resolve) => this.once('exit', resolve));
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await this.terminate();
   }
 
   ref(): void {
@@ -315,6 +332,7 @@ export function workerThreadsModule(): object {
     isInternalThread: false,
     isMainThread: thread === null,
     isMarkedAsUntransferable: Reflect.get(real, 'isMarkedAsUntransferable') as unknown,
+    locks,
     markAsUncloneable: Reflect.get(real, 'markAsUncloneable') as unknown,
     markAsUntransferable: real.markAsUntransferable,
     moveMessagePortToContext(port: unknown) {
@@ -330,6 +348,7 @@ export function workerThreadsModule(): object {
     setEnvironmentData: (name: unknown, value: unknown) =>
       void (value === undefined ? shared.delete(name) : shared.set(name, structuredClone(value))),
     threadId: thread?.threadId ?? 0,
+    threadName: thread?.threadName ?? '',
     workerData: thread?.workerData ?? null,
   };
 }

@@ -62,8 +62,18 @@ function randomFill(target: Fillable, ...given: unknown[]): void {
 
 function randomUUID(options?: crypto.RandomUUIDOptions): string {
   if (options !== undefined) crypto.randomUUID(options);
+  return formatUuid(bytesOf(16), 4);
+}
+
+function randomUUIDv7(options?: crypto.RandomUUIDOptions): string {
+  if (options !== undefined) crypto.randomUUID(options);
   const bytes = bytesOf(16);
-  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x40;
+  bytes.writeUIntBE(Math.floor(program().kernel.readMilliseconds()), 0, 6);
+  return formatUuid(bytes, 7);
+}
+
+function formatUuid(bytes: Buffer, version: number): string {
+  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | (version << 4);
   bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
   return bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
@@ -185,9 +195,7 @@ export const simulatedCrypto = {
       .filter((name) => name in crypto)
       .map((name) => [name, Reflect.get(crypto, name) as unknown]),
   ),
-  ...('encapsulate' in crypto && {
-    encapsulate: unsupportedFunction('crypto.encapsulate', 'Agree on a key with diffieHellman.'),
-  }),
+  encapsulate: unsupportedFunction('crypto.encapsulate', 'Agree on a key with diffieHellman.'),
   ...seededClassExports('DiffieHellman', createDiffieHellman, 'createDiffieHellman'),
   ...seededClassExports(
     'DiffieHellmanGroup',
@@ -197,6 +205,7 @@ export const simulatedCrypto = {
   ),
   ...seededClassExports('ECDH', createECDH, 'createECDH'),
   ...seededClassExports('Sign', createSign, 'createSign'),
+  fips: crypto.getFips(),
   generateKey: callbackify(generateKeySync, crypto.generateKey),
   generateKeyPair,
   generateKeyPairSync,
@@ -213,6 +222,7 @@ export const simulatedCrypto = {
   randomFillSync,
   randomInt,
   randomUUID,
+  randomUUIDv7,
   setEngine: unsupportedFunction('crypto.setEngine', PROCESS_WIDE_HINT),
   setFips,
   sign,

@@ -6,6 +6,7 @@ import { SEQUENCE, encodeElement, elementAt, encodeInteger } from './der.ts';
 import { bitLength, bigIntToBytes, modInverse, bytesToBigInt, modPow, randomBelow } from './numbers.ts';
 import { applyMgf1Mask, rawRsa } from './padding.ts';
 import { seededBytes } from './seeded-bytes.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
 
 /** Signature options. */
 export interface SigningOptions {
@@ -100,4 +101,13 @@ function pssSignature(digest: Buffer, hash: string, key: KeyObject, options: Sig
   const hidden = applyMgf1Mask(block, proof, mgf1HashAlgorithm);
   hidden[0] = (hidden[0] ?? 0) & (0xff >> (8 * size - bits));
   return rawRsa(key, Buffer.concat([hidden, proof, Buffer.from([0xbc])]));
+}
+
+/** Matches the post-quantum signature schemes, whose randomness Node takes from the real machine. */
+const POST_QUANTUM = /^(?:ml|slh)-dsa/i;
+
+/** Ends the run if signatures with this algorithm cannot follow from the seed. */
+export function expectSeededSignature(algorithm: string, callee: (...given: never[]) => unknown): void {
+  if (POST_QUANTUM.test(algorithm))
+    unsupported(`a signature with ${algorithm}`, 'Sign with Ed25519 in the simulation.', callee);
 }

@@ -2,7 +2,7 @@ import crypto from 'node:crypto';
 import type { KeyObject } from 'node:crypto';
 import { rsaEncrypt } from './encryption.ts';
 import type { EncryptionOptions } from './encryption.ts';
-import { isRandomized, randomSignature } from './signatures.ts';
+import { expectSeededSignature, isRandomized, randomSignature } from './signatures.ts';
 import type { SigningOptions } from './signatures.ts';
 import { callbackify } from '../internal/callbackify.ts';
 
@@ -34,6 +34,7 @@ function makeReproducible(
   digest: () => Buffer,
 ): Buffer {
   const key = toKeyObject(given, crypto.createPrivateKey);
+  expectSeededSignature(key.asymmetricKeyType ?? '', makeReproducible);
   const options = optionsIn(given) as SigningOptions;
   return isRandomized(key, options) ? randomSignature(digest(), hash, key, options) : nativeSignature;
 }

@@ -3,7 +3,7 @@ import type { webcrypto } from 'node:crypto';
 import { rsaEncrypt } from './encryption.ts';
 import { newKeyPair } from './key-pairs.ts';
 import type { KeyOptions } from './key-pairs.ts';
-import { randomSignature } from './signatures.ts';
+import { expectSeededSignature, randomSignature } from './signatures.ts';
 import { seededBytes } from './seeded-bytes.ts';
 import { runRealWork } from '../../runtime/real-work.ts';
 import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
@@ -71,6 +71,7 @@ async function sign(...given: Parameters<typeof real.sign>): Promise<ArrayBuffer
   const nativeResult = await real.sign(...given);
   const [algorithm, key, data] = given;
   const { name } = key.algorithm;
+  expectSeededSignature(name, sign);
   if (name !== 'ECDSA' && name !== 'RSA-PSS') return nativeResult;
   const hash = hashOf((name === 'ECDSA' ? algorithm : key.algorithm) as Algorithm);
   const { saltLength = 0 } = algorithm as Algorithm;
@@ -99,8 +100,17 @@ async function wrapKey(...given: Parameters<typeof real.wrapKey>): Promise<Array
   return bufferOf(rsaEncrypt(crypto.KeyObject.from(wrapping), data, options));
 }
 
+/** The format of a secret key's bytes. The algorithms that came with `SubtleCrypto.supports` accept only the new name. */
+const SECRET_FORMAT = 'supports' in real.constructor ? 'raw-secret' : 'raw';
+
 const SHORT_BITS = 1024;
-const PUBLIC_KEY_USAGES: readonly string[] = ['verify', 'encrypt', 'wrapKey'];
+const PUBLIC_KEY_USAGES: readonly string[] = [
+  'verify',
+  'encrypt',
+  'wrapKey',
+  'encapsulateBits',
+  'encapsulateKey',
+];
 
 async function generateKey(
   algorithm: string | Algorithm,
@@ -118,7 +128,7 @@ async function generateKey(
   if (!('privateKey' in example)) {
     const { symmetricKeySize = 0 } = crypto.KeyObject.from(example);
     const key = seededBytes(symmetricKeySize);
-    return real.importKey('raw', key, example.algorithm, isExtractable, usages);
+    return real.importKey(SECRET_FORMAT as 'raw', key, example.algorithm, isExtractable, usages);
   }
   const found = example.privateKey.algorithm as Algorithm;
   const { type, options } = keyPairArguments(found, modulusLength);
@@ -167,6 +177,9 @@ const DETERMINISTIC_METHODS = [
   'deriveBits',
   'deriveKey',
   'unwrapKey',
+  'getPublicKey',
+  'decapsulateBits',
+  'decapsulateKey',
 ] as const;
 
 const UNSUPPORTED_HINT = 'Use the functions of node:crypto, such as createHash, createHmac and sign.';
@@ -193,9 +206,9 @@ const methods = withUnsupportedStubs(
   UNSUPPORTED_HINT,
   {
     ...Object.fromEntries(
-      DETERMINISTIC_METHODS.map((name) => [
+      DETERMINISTIC_METHODS.filter((name) => name in real).map((name) => [
         name,
-        serializeCalls((...given: never[]) => (real[name] as Work).call(real, ...given)),
+        serializeCalls((...given: never[]) => (Reflect.get(real, name) as Work).call(real, ...given)),
       ]),
     ),
     encrypt: serializeCalls(encrypt),

@@ -70,17 +70,26 @@ export function diagnosticsChannelModule(): object {
     if (typeof name !== 'string' && typeof name !== 'symbol') return real.channel(name as string);
     return channels.get(name) ?? createChannel(name);
   };
+  /** The channels of a tracing or bounded channel, which Node would look up in its own registry. */
+  const channelsOf = (given: unknown): unknown =>
+    typeof given === 'string'
+      ? Object.fromEntries(TRACING_EVENTS.map((event) => [event, channel(`tracing:${given}:${event}`)]))
+      : given;
+  const BoundedChannel = new Proxy(
+    (Reflect.get(real, 'BoundedChannel') ?? Object) as new (given: unknown) => object,
+    {
+      construct: (target, [given], type) => Reflect.construct(target, [channelsOf(given)], type) as object,
+    },
+  );
   return {
     ...real,
+    BoundedChannel,
+    boundedChannel: (given: unknown) => new BoundedChannel(given),
     channel,
     hasSubscribers: (name: string) => channels.get(name)?.hasSubscribers ?? false,
     subscribe: (name: string, listener: ChannelListener) => channel(name).subscribe(listener),
     unsubscribe: (name: string, listener: ChannelListener) => channel(name).unsubscribe(listener),
     tracingChannel: (given: unknown) =>
-      (real.tracingChannel as (channels: unknown) => object)(
-        typeof given === 'string'
-          ? Object.fromEntries(TRACING_EVENTS.map((event) => [event, channel(`tracing:${given}:${event}`)]))
-          : given,
-      ),
+      (real.tracingChannel as (channels: unknown) => object)(channelsOf(given)),
   };
 }

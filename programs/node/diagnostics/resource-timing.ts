@@ -1,3 +1,4 @@
+import real from 'node:perf_hooks';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { BOOT_MS } from './event-loop-load.ts';
@@ -9,6 +10,7 @@ import {
 } from './performance-entries.ts';
 import type { EntryFields } from './performance-entries.ts';
 import { setImmediate } from '../timers/timers.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /** Default size of the resource timing buffer. */
 const DEFAULT_BUFFER_SIZE = 250;
@@ -31,13 +33,39 @@ const STARTS = [
 const ENDS = ['responseStart', 'responseEnd'];
 const NEVER = ['workerStart', 'redirectStart', 'redirectEnd', 'secureConnectionStart'];
 
+/** The size of a response's body, and its status. */
+interface FetchResult {
+  readonly bytes: number;
+  readonly status: number;
+}
+
+/** The fields of newer versions that the running Node has, with their values for a `fetch`. */
+const NEWER_FIELDS = Object.fromEntries(
+  Object.entries({
+    deliveryType: '',
+    finalResponseHeadersStart: 0,
+    firstInterimResponseStart: 0,
+    renderBlockingStatus: 'non-blocking',
+    contentType: '',
+    contentEncoding: '',
+  }).filter(([name]) => name in real.PerformanceResourceTiming.prototype),
+);
+
 /** Simulates `PerformanceResourceTiming`, the timeline entry of a `fetch` request. */
 export class PerformanceResourceTiming extends PerformanceEntry {
   readonly #bytes: number = 0;
+  readonly #status: number = 0;
 
-  constructor(own: unknown, name: string, startTime: number, duration: number, bytes: number) {
+  constructor(
+    own: unknown,
+    name: string,
+    startTime: number,
+    duration: number,
+    { bytes, status }: FetchResult,
+  ) {
     super(own, name, 'resource', startTime, duration);
     this.#bytes = bytes;
+    this.#status = status;
   }
 
   override toJSON(): object {
@@ -54,6 +82,8 @@ export class PerformanceResourceTiming extends PerformanceEntry {
       transferSize: this.#bytes + HEADER_BYTES,
       encodedBodySize: this.#bytes,
       decodedBodySize: this.#bytes,
+      ...NEWER_FIELDS,
+      ...(NODE_VERSION >= 22 && { responseStatus: this.#status }),
     };
   }
 }
@@ -64,7 +94,7 @@ for (const name of [
   'transferSize',
   'encodedBodySize',
   'decodedBodySize',
-].concat(NEVER, STARTS, ENDS))
+].concat(NEVER, STARTS, ENDS, Object.keys(NEWER_FIELDS), 'responseStatus'))
   Object.defineProperty(PerformanceResourceTiming.prototype, name, {
     configurable: true,
     enumerable: true,
@@ -141,7 +171,7 @@ export function timeOfRequest(): number {
 /**
  * Records the resource timing of a completed `fetch`. `startTime` is from `timeOfRequest`, in milliseconds.
  */
-export function recordFetchTiming(url: string, startTime: number, bytes: number): void {
+export function recordFetchTiming(url: string, startTime: number, result: FetchResult): void {
   const duration = timeOfRequest() - startTime;
-  bufferEntry(new PerformanceResourceTiming(CONSTRUCTOR_TOKEN, url, startTime, duration, bytes), null);
+  bufferEntry(new PerformanceResourceTiming(CONSTRUCTOR_TOKEN, url, startTime, duration, result), null);
 }

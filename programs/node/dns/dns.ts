@@ -11,6 +11,7 @@ import { registerPatchable } from '../internal/replaced-functions.ts';
 import { timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { settingOf } from '../internal/settings.ts';
 import { bindToContext, captureContext } from '../timers/timers.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 type Call = (...given: unknown[]) => unknown;
 type Done = (error: Error | null, ...found: unknown[]) => void;
@@ -143,6 +144,7 @@ function resolverOf(Real: { readonly prototype: object }): new (options?: Resolv
       const { timeout = -1, tries = 4 } = { ...options };
       expectInteger('options.timeout', timeout, -1, MAX_INT32);
       expectInteger('options.tries', tries, 1, MAX_INT32);
+      reportIgnoredOptions('dns.Resolver', options);
       this._handle = new NameServer(timeout, tries);
     }
   }

@@ -66,7 +66,19 @@ export class Dir {
     return undefined;
   }
 
-  async *[Symbol.asyncIterator](): AsyncGenerator<Dirent> {
+  [Symbol.dispose](): void {
+    if (!this.isClosed) this.closeSync();
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (!this.isClosed) await this.close();
+  }
+
+  [Symbol.asyncIterator](): AsyncGenerator<Dirent> {
+    return this.entries();
+  }
+
+  async *entries(): AsyncGenerator<Dirent> {
     try {
       for (let entry = await this.read(); entry !== null && entry !== undefined; entry = await this.read())
         yield entry;

@@ -11,6 +11,7 @@ import type { AnyStats } from './stats.ts';
 import { fileStreams } from './streams.ts';
 import type { FileStreams } from './streams.ts';
 import { readWhole, writeToDescriptor } from './whole-files.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 type Done = (error: Error | null, ...results: unknown[]) => void;
 
@@ -179,7 +180,7 @@ export class FileHandle extends EventEmitter {
   }
 
   /** Streams the file in chunks. */
-  readableWebStream(): ReadableStream {
+  readableWebStream({ autoClose = false } = {}): ReadableStream {
     const problem =
       this.fd < 0 ? 'closed' : this.closing !== null ? 'closing' : this.isLocked ? 'locked' : null;
     if (problem !== null)
@@ -189,6 +190,7 @@ export class FileHandle extends EventEmitter {
       type: 'bytes',
       pull: async (controller) => {
         const { bytesRead, buffer } = await this.read();
+        if (bytesRead === 0 && autoClose && NODE_VERSION >= 22) await this.close();
         if (bytesRead === 0) controller.close();
         else controller.enqueue(new Uint8Array(buffer.subarray(0, bytesRead)));
       },

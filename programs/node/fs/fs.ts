@@ -23,6 +23,10 @@ import { streamsFor } from './file-handle.ts';
 import { sync } from './sync.ts';
 import { FSWatcher, StatWatcher, fileWatchers, watch } from './watch.ts';
 import { appendWhole, readWhole, writeWhole } from './whole-files.ts';
+import { loadedOnUse, nodeModule } from '../internal/node-source.ts';
+import type { Require } from '../internal/node-source.ts';
+import { mkdtempDisposable, mkdtempDisposableSync } from './disposable-folders.ts';
+import { globFunctions } from './glob.ts';
 
 /** Marks a function for which Node validates the callback after the other arguments, rather than first. */
 const isCheckedLast = true;
@@ -164,7 +168,11 @@ const HINT = 'Programs can read, write, move, watch and sync files and folders. 
  * Creates the simulated `node:fs`, which operates on the disk of the program's machine. Each program gets its
  * own copy, which it may modify.
  */
-export function fsModule(): object {
+export function fsModule(require: Require): object {
+  const { glob, globSync, iterate } = globFunctions(require);
+  const Utf8Stream = loadedOnUse('Utf8Stream', () =>
+    nodeModule('internal/streams/fast-utf8-stream', require),
+  );
   const module: object = {};
   const { ReadStream, WriteStream } = streamsFor(module);
   const own = {
@@ -179,6 +187,10 @@ export function fsModule(): object {
     ReadStream,
     StatWatcher,
     Stats,
+    // A getter keeps the isolation from loading the class.
+    get Utf8Stream() {
+      return Utf8Stream;
+    },
     WriteStream,
     _toUnixTimestamp: secondsOf,
     constants: fsConstants,
@@ -189,9 +201,16 @@ export function fsModule(): object {
     createWriteStream: function createWriteStream(path: PathLike, options?: object) {
       return new WriteStream(path, options);
     },
+    glob,
+    globSync,
+    mkdtempDisposableSync,
     openAsBlob,
     opendirSync: openFolderSync,
-    promises: withUnsupportedStubs('fs.promises', fs.promises, HINT, promises),
+    promises: withUnsupportedStubs('fs.promises', fs.promises, HINT, {
+      ...promises,
+      glob: iterate,
+      mkdtempDisposable,
+    }),
     watch,
   };
   return Object.defineProperties(

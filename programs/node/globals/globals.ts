@@ -1,5 +1,5 @@
 import { program, currentProgramOrNull } from '../../runtime/current.ts';
-import { unsupportedFunction, withUnsupportedStubs, unsupported } from '../unsupported/unsupported.ts';
+import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { BroadcastChannel } from '../children/broadcast-channel.ts';
 import { CompressionStream, DecompressionStream } from '../zlib/compression-streams.ts';
 import { webCrypto } from '../crypto/crypto.ts';
@@ -25,9 +25,13 @@ import {
   setTimeout,
 } from '../timers/timers.ts';
 import { SimulatedWebAssembly } from './web-assembly.ts';
+import { withApiGuards } from '../api/guard-api.ts';
+import { locks } from '../children/locks.ts';
+import { webClients } from '../http/web-socket.ts';
+import { simulatedTemporal } from '../timers/temporal.ts';
+import { createSessionStorage } from './session-storage.ts';
 
 const BLOCKING_HINT = 'Await a promise or a timer: a program that blocks stops the whole simulation.';
-const STORAGE_HINT = 'Keep the values in a variable, or in a file.';
 
 const navigator = {
   hardwareConcurrency: 1,
@@ -37,6 +41,7 @@ const navigator = {
   get languages(): readonly string[] {
     return [program().locale.language];
   },
+  locks,
   platform: 'linux',
   userAgent: 'Node.js',
 };
@@ -50,27 +55,6 @@ function waitUntilTimeout(cells: Int32Array, at: number, value: number, ms = Inf
   if (!Number.isFinite(Number(ms))) return unsupported('Atomics.wait', BLOCKING_HINT, waitUntilTimeout);
   program().kernel.spend(Math.max(0, Number(ms)) * 1000);
   return 'timed-out';
-}
-
-function storage(api: string): object {
-  const methods = Object.fromEntries(
-    ['getItem', 'setItem', 'removeItem', 'clear', 'key'].map((key) => [key, null]),
-  );
-  for (const key of Object.keys(methods))
-    Object.assign(methods, { [key]: unsupportedFunction(`${api}.${key}`, STORAGE_HINT) });
-  return methods;
-}
-
-/**
- * Creates a `Temporal` whose `Temporal.Now` is unsupported, because it would read the real clock. Returns
- * undefined before Node 26.
- */
-function simulatedTemporal(): object | undefined {
-  const real = Reflect.get(globalThis, 'Temporal') as { readonly Now: object } | undefined;
-  const now =
-    real &&
-    withUnsupportedStubs('Temporal.Now', real.Now, 'Use Date.now(), and Temporal to calculate with it.');
-  return real && (Object.create(real, { Now: { value: now } }) as object);
 }
 
 /**
@@ -87,10 +71,6 @@ const REPLACEMENTS = {
   CompressionStream,
   Date: SimulatedDate,
   DecompressionStream,
-  EventSource: unsupportedFunction(
-    'EventSource',
-    'Read the body of a fetch, or use the package eventsource.',
-  ),
   File: SimulatedFile,
   FinalizationRegistry: SimulatedFinalizationRegistry,
   Function: SimulatedFunction,
@@ -106,17 +86,16 @@ const REPLACEMENTS = {
   Temporal: simulatedTemporal(),
   WeakRef: SimulatedWeakRef,
   WebAssembly: SimulatedWebAssembly,
-  WebSocket: unsupportedFunction('WebSocket', 'Use the package ws.'),
   clearImmediate,
   clearInterval,
   clearTimeout,
   crypto: webCrypto,
   eval: simulatedEval,
   fetch,
-  localStorage: storage('localStorage'),
+  // As in Node without the option --localstorage-file.
+  localStorage: undefined,
   navigator,
   performance,
-  sessionStorage: storage('sessionStorage'),
   setImmediate,
   setInterval,
   setTimeout,
@@ -163,7 +142,7 @@ function describeGlobals(own: readonly string[]): readonly GlobalProperty[] {
   for (const name of SHARED) if (name in globalThis) shared[name] = Reflect.get(globalThis, name);
   const values: Record<string, unknown> = { ...shared, ...GLOBALS };
   return [...new Set([...Object.getOwnPropertyNames(globalThis), ...Object.keys(values), ...own])]
-    .filter((name) => name in values || own.includes(name))
+    .filter((name) => name in globalThis && (name in values || own.includes(name)))
     .map((name) => {
       const value = values[name];
       const hasOwn = own.includes(name) || ACCESSOR_GLOBALS.includes(name);
@@ -193,6 +172,8 @@ export function globalObject(process: unknown, console: object, changed: (name: 
   const global = {};
   // Programs replace `Math.random`, and `reflect-metadata` adds to `Reflect`.
   const own: Record<string, unknown> = {
+    ...webClients.get(),
+    ...('sessionStorage' in globalThis && { sessionStorage: createSessionStorage() }),
     process,
     console,
     globalThis: global,
@@ -216,5 +197,9 @@ export function globalObject(process: unknown, console: object, changed: (name: 
         descriptorLike(globalThis, name, name in own ? own[name] : value, ACCESSOR_GLOBALS.includes(name)),
     );
   Object.defineProperty(global, Symbol.toStringTag, { value: 'global', configurable: true });
-  return withFreeNames(global, changed, () => currentProgramOrNull()?.global ?? {});
+  return withFreeNames(
+    withApiGuards('globalThis', global),
+    changed,
+    () => currentProgramOrNull()?.global ?? {},
+  );
 }

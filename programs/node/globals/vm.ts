@@ -4,6 +4,7 @@ import { program } from '../../runtime/current.ts';
 import { runTimedScript } from '../../runtime/watchdog/script-timeouts.ts';
 import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 /** ECMAScript globals that access or depend on the real machine: contexts get the program's versions. */
 const PROGRAM_GLOBALS = [
@@ -85,12 +86,14 @@ class Script {
   constructor(code: string, options?: object | string) {
     this.#script = new real.Script(code, options);
     this.#code = `${code}`;
+    reportIgnoredOptions('vm.Script', options);
     // Copies the cached-data properties.
     Object.assign(this, this.#script);
   }
 
   runInThisContext(options?: unknown): unknown {
     if (options !== undefined) EMPTY_SCRIPT.runInThisContext(options as RunningCodeOptions);
+    reportIgnoredOptions('vm.runInThisContext', options);
     return simulatedEval(this.#code);
   }
 

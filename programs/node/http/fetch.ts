@@ -9,6 +9,7 @@ import { recordFetchTiming, timeOfRequest } from '../diagnostics/resource-timing
 import { setTimeout } from '../timers/timers.ts';
 import type { CookieJar } from '../../runtime/requests/cookie-jar.ts';
 import { fetchPool } from './client/client-pool.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 type Options = RequestInit & { readonly signal?: AbortSignal | null };
 
@@ -48,6 +49,7 @@ export async function fetchWithCookies(
 ): Promise<Response> {
   const signal = options.signal ?? (input instanceof Request ? input.signal : null);
   signal?.throwIfAborted();
+  reportIgnoredOptions('fetch', options);
   const redirect = options.redirect ?? (input instanceof Request ? input.redirect : 'follow');
   let sent = buildSimpleRequest(input, options) ?? (await buildGeneralRequest(input, options));
   validateRequest(sent);
@@ -214,7 +216,8 @@ function sendRequest(sent: OutgoingRequest, signal: AbortSignal | null): Promise
       failed: (error) => reject(fetchError(error)),
       ended() {
         signal?.removeEventListener('abort', abort);
-        if (response !== null) recordFetchTiming(url.href, start, response.body.bytes);
+        if (response !== null)
+          recordFetchTiming(url.href, start, { bytes: response.body.bytes, status: response.status });
       },
     });
     signal?.addEventListener('abort', abort, { once: true });

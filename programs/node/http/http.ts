@@ -9,6 +9,8 @@ import { makeCallable } from '../internal/callable-class.ts';
 import { RequestLimits, whenClosed } from './request-limits.ts';
 import type { ServedSocket } from './request-limits.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
+import { webClients } from './web-socket.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 /** Cache of the last `Date` header: most responses fall in the same second as the previous one. */
 let lastDate = { second: NaN, text: '' };
@@ -62,6 +64,7 @@ class ServerResponse extends http.ServerResponse {
 class Agent extends http.Agent {
   constructor(options?: http.AgentOptions) {
     super(options);
+    reportIgnoredOptions('http.Agent', options);
     this.maxSockets = options?.maxSockets || (Reflect.get(Agent, 'defaultMaxSockets') as number);
   }
 }
@@ -200,19 +203,6 @@ const SimulatedResponse = makeCallable(ServerResponse);
 const SimulatedServer = makeCallable(Server);
 
 /**
- * Stubs for the exports of `node:http` that are not simulated. A stub exists only if this version of Node has
- * the export, because packages test for its presence.
- */
-const NOT_SIMULATED = Object.fromEntries(
-  Object.entries({
-    setGlobalProxyFromEnv: 'Give the requests an agent of their own.',
-    WebSocket: 'Use the package ws.',
-  })
-    .filter(([name]) => name in http)
-    .map(([name, hint]) => [name, unsupportedFunction(`http.${name}`, hint)]),
-);
-
-/**
  * Creates the simulated `node:http`, which runs Node's implementation on the simulated network. Each program
  * gets its own copy, which it may modify.
  */
@@ -226,7 +216,14 @@ export function httpModule(): object {
     createServer: (...given: unknown[]) => new Server(...given),
     request,
     get,
-    ...NOT_SIMULATED,
+    setGlobalProxyFromEnv: unsupportedFunction(
+      'http.setGlobalProxyFromEnv',
+      'Give the requests an agent of their own.',
+    ),
+    // A getter keeps the isolation from loading the class.
+    get WebSocket() {
+      return webClients.get().WebSocket;
+    },
     get globalAgent() {
       return globalAgent.get();
     },

@@ -14,7 +14,7 @@ const wrappers = new WeakMap<object, Callable>();
  * functions, whereas an arrow function or a method would throw. Any other value is returned as it is.
  */
 export function acceptingNew(key: PropertyKey, real: unknown, replacement: unknown): unknown {
-  if (typeof replacement !== 'function' || replacement.prototype !== undefined) return replacement;
+  if (typeof replacement !== 'function' || Object.hasOwn(replacement, 'prototype')) return replacement;
   if (typeof real !== 'function' || real.prototype === undefined || !FACTORY.test(String(key)))
     return replacement;
   const wrapper = wrappers.get(replacement) ?? wrap(replacement as Callable);

@@ -29,8 +29,8 @@ export function withDetailsOf<M>(own: unknown, simulated: M): M {
     if (real === replacement || processed.has(replacement)) continue;
     processed.add(replacement);
     copyNameAndLength(replacement, real);
-    if (isObject(real.prototype) && isObject(replacement.prototype))
-      copyMethodDetails(replacement.prototype, real.prototype);
+    const prototype = valueOf(replacement, 'prototype');
+    if (isObject(real.prototype) && isObject(prototype)) copyMethodDetails(prototype, real.prototype);
   }
   return simulated;
 }

@@ -1,27 +1,39 @@
 import util from 'node:util';
+import { program } from '../../runtime/current.ts';
+import { deprecate } from './deprecation.ts';
+import { getCallSites } from './call-sites.ts';
+import { loadedOnUse, nodeModule } from './node-source.ts';
+import type { Require } from './node-source.ts';
 import {
   getSystemErrorMap,
   getSystemErrorMessage,
   getSystemErrorName,
 } from '../../os/linux/error-numbers.ts';
-import { program } from '../../runtime/current.ts';
-import { deprecate } from './deprecation.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 
 /**
- * Creates the simulated `node:util`. It replaces the functions that would read the real process's arguments
- * or terminal, or write to that terminal.
+ * Creates the simulated `node:util`. It replaces the functions that would read the real process's arguments,
+ * clock, stack or terminal, or write to that terminal.
  */
-export function utilModule(): object {
+export function utilModule(require: Require): object {
+  const onProgramTimers = (name: string): object =>
+    loadedOnUse(name, () => nodeModule(`internal/util/${name}`, require));
   return {
     ...util,
+    debounce: onProgramTimers('debounce'),
+    throttle: onProgramTimers('throttle'),
+    getCallSite: getCallSites,
+    getCallSites,
+    // It only adds a stack trace to what a terminal shows after Ctrl+C.
+    setTraceSigInt() {},
     debug: silent,
     debuglog: silent,
     deprecate,
     getSystemErrorMap,
-    ...('getSystemErrorMessage' in util && { getSystemErrorMessage }),
+    getSystemErrorMessage,
     getSystemErrorName,
+    log: (...values: unknown[]) => logWithTime(require('console') as Console, values),
     parseArgs: (config: util.ParseArgsConfig = {}) =>
       util.parseArgs({ args: program().process.argv.slice(2), ...config }),
     styleText(style: unknown, text: string, options: { readonly validateStream?: boolean } = {}) {
@@ -32,6 +44,13 @@ export function utilModule(): object {
       return options.validateStream === false || forced !== '0' ? styled : text;
     },
   };
+}
+
+/** Implements `util.log`, which Node 23 has removed. */
+function logWithTime(console: Console, values: readonly unknown[]): void {
+  const now = new Date(program().kernel.readMilliseconds());
+  const [, month, day, , time] = now.toString().split(' ');
+  console.log('%s - %s', `${Number(day)} ${month} ${time}`, util.format(...values));
 }
 
 function silent(): object {

@@ -13,6 +13,9 @@ import { endpointsOf } from './socket-endpoints.ts';
 import { normalizeArgs } from './socket-options.ts';
 import { expectHost, expectPort, isOwnAddress } from './socket-target.ts';
 import { createSocketFile, pathIn, portAt, removeSocketFile } from './unix-socket.ts';
+import type { BlockList } from 'node:net';
+import { isBlocked } from './block-list.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
 
 /** A dummy file descriptor, for packages that check whether the server is open. */
 const DESCRIPTOR = 19;
@@ -103,6 +106,7 @@ interface ServerInternals extends EventEmitter {
   readonly pauseOnConnect: boolean;
   readonly highWaterMark: number;
   readonly maxConnections?: number;
+  readonly blockList?: BlockList;
   _emitCloseIfDrained(): void;
   close(): unknown;
   address: Server['address'];
@@ -181,6 +185,7 @@ export class Listener {
     const listener = given.find((value) => typeof value === 'function');
     if (listener !== undefined) server.once('listening', listener as () => void);
     this.backlog = options.backlog ?? given.slice(1, 3).find((value) => typeof value === 'number') ?? 0;
+    reportIgnoredOptions('net.Server.listen', options);
     const { signal } = options;
     const close = (): void => void server.close();
     if (signal?.aborted === true) process.nextTick(close);
@@ -268,6 +273,13 @@ export class Listener {
         remotePort: peer.port,
         remoteFamily: peer.family,
       });
+      return;
+    }
+    if (
+      server.blockList &&
+      isBlocked(server.blockList, endpointsOf(program().kernel, connection, host).peer.address ?? '')
+    ) {
+      connection.close();
       return;
     }
     const socket = Socket.fromAccepted(

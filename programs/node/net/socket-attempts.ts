@@ -7,6 +7,8 @@ import type { Socket } from './socket.ts';
 import { familySettings, resolveTarget } from './socket-target.ts';
 import type { Target } from './socket-target.ts';
 import { portAt, pathConnectError } from './unix-socket.ts';
+import { withCode } from '../internal/argument-errors.ts';
+import { isBlocked } from './block-list.ts';
 
 /** The minimum timeout of one connection attempt, in milliseconds, as in Node. */
 const MIN_ATTEMPT_TIMEOUT_MS = 10;
@@ -65,6 +67,10 @@ export class ConnectionAttempts {
     const { kernel } = program();
     const [address = '', port] = [addresses[tried.length], Number(target.port)];
     tried.push(`${address}:${port}`);
+    if (isBlocked(target.blockList, address)) {
+      this.tryNext(withCode(new Error(`IP(${address}) is blocked by net.BlockList`), 'ERR_IP_BLOCKED'));
+      return;
+    }
     const peer = nodeOf(kernel, address);
     if (peer === null) {
       this.tryNext(hostNotFound(address, port));

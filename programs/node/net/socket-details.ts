@@ -3,6 +3,9 @@ import { NO_ADDRESS } from './socket-endpoints.ts';
 import type { Endpoint, Endpoints } from './socket-endpoints.ts';
 import type { Handle } from './socket-handle.ts';
 import type { SocketOptions } from './socket-options.ts';
+import { expectInteger } from '../internal/argument-errors.ts';
+import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /**
  * The base class of `Socket`, which holds its addresses and TCP options but transfers no data. The subclasses
@@ -21,6 +24,7 @@ export class SocketDetails extends Duplex {
   #ends: Endpoints | null = null;
   /** The peer's address, cached once the program has read it. It outlasts `ends`, until `undestroy`. */
   #knownPeer: Endpoint | undefined;
+  #typeOfService = 0;
   #hasNoDelay: boolean;
   #keepsAlive: boolean;
   #keepAliveSeconds: number;
@@ -94,7 +98,33 @@ export class SocketDetails extends Duplex {
     return this;
   }
 
-  setKeepAlive(given?: unknown, delayMs = 0): this {
+  /** The type of service is only stored: the simulated network has no priorities. */
+  setTypeOfService(tos: unknown): this {
+    expectInteger('tos', tos, 0, 255);
+    this.#typeOfService = tos;
+    return this;
+  }
+
+  getTypeOfService(): number {
+    return this.#typeOfService;
+  }
+
+  setKeepAlive(given?: unknown, delayMs = 0, interval?: unknown, count?: unknown): this {
+    if (NODE_VERSION >= 24 && typeof given === 'object' && given !== null) {
+      const options = given as {
+        enable?: unknown;
+        initialDelay?: number;
+        interval?: unknown;
+        count?: unknown;
+      };
+      return this.setKeepAlive(
+        Boolean(options.enable),
+        options.initialDelay,
+        options.interval,
+        options.count,
+      );
+    }
+    reportIgnoredOptions('net.Socket.setKeepAlive', { interval, count });
     const [enable, seconds] = [Boolean(given), Math.trunc(delayMs / 1000)];
     const isNew = enable !== this.#keepsAlive || (enable && seconds !== this.#keepAliveSeconds);
     if (isNew) this._handle?.setKeepAlive?.(enable, seconds);

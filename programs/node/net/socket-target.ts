@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events';
 import { ADDRCONFIG, ALL, V4MAPPED } from 'node:dns';
 import { getDefaultAutoSelectFamily, isIP } from 'node:net';
-import type { LookupFunction } from 'node:net';
+import type { BlockList, LookupFunction } from 'node:net';
 import { addressOf, nodeOf } from '../../os/tcp/addresses.ts';
 import { program } from '../../runtime/current.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
@@ -34,6 +34,8 @@ export interface Target {
   readonly hints?: number | undefined;
   /** The path of a Unix domain socket. */
   readonly path?: string | null | undefined;
+  /** The addresses to which the socket must not connect. */
+  readonly blockList?: BlockList | undefined;
   readonly localAddress?: string | undefined;
   readonly localPort?: number | undefined;
   readonly autoSelectFamily?: boolean | null | undefined;

@@ -22,6 +22,7 @@ import { getActiveHandles, getActiveResourcesInfo } from './active-resources.ts'
 import { logWarning } from './console.ts';
 import { binding } from './process-bindings.ts';
 import { processUsers } from './process-users.ts';
+import { finalization } from './finalization.ts';
 
 const UNSUPPORTED_HINTS: Readonly<Record<string, string>> = {
   abort: 'Use process.exit.',
@@ -180,6 +181,13 @@ function assert(value: unknown, message?: string): void {
   if (!value) throw Object.assign(new Error(message ?? 'assertion error'), { code: 'ERR_ASSERTION' });
 }
 
+/** Implements `process.ref` and `process.unref`. */
+function callRefMethod(target: unknown, name: 'ref' | 'unref'): void {
+  const object = Object(target) as object;
+  const method: unknown = Reflect.get(object, Symbol.for(`nodejs.${name}`)) ?? Reflect.get(object, name);
+  if (typeof method === 'function') Reflect.apply(method, target, []);
+}
+
 /** The fields of `process.resourceUsage()`, all 0. */
 const NO_USAGE = Object.fromEntries(
   `userCPUTime systemCPUTime maxRSS sharedMemorySize unsharedDataSize unsharedStackSize minorPageFault majorPageFault swappedOut
@@ -192,9 +200,10 @@ const NO_USAGE = Object.fromEntries(
 export const processCalls = withDetailsOf(process, {
   ...processUsers,
   ...Object.fromEntries(
-    Object.entries(UNSUPPORTED_HINTS)
-      .filter(([name]) => name in process)
-      .map(([name, hint]) => [name, unsupportedFunction(`process.${name}`, hint)]),
+    Object.entries(UNSUPPORTED_HINTS).map(([name, hint]) => [
+      name,
+      unsupportedFunction(`process.${name}`, hint),
+    ]),
   ),
   assert: deprecate(
     assert,
@@ -210,11 +219,14 @@ export const processCalls = withDetailsOf(process, {
   emitWarning,
   _getActiveHandles: getActiveHandles,
   _getActiveRequests: (): unknown[] => [],
+  finalization,
   getActiveResourcesInfo,
   hasUncaughtExceptionCaptureCallback: (): boolean => program().termination.capture !== null,
   kill,
   _kill: sendSignal,
   loadEnvFile,
+  ref: (target: unknown): void => callRefMethod(target, 'ref'),
+  unref: (target: unknown): void => callRefMethod(target, 'unref'),
   resourceUsage: (): object => ({ ...NO_USAGE, maxRSS: 64_000 }),
   _rawDebug: (...values: unknown[]): void => log('error', format(...values)),
   openStdin(): unknown {

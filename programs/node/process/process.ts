@@ -204,6 +204,7 @@ export function processOf(
       hrtime: Object.assign(hrtime, { bigint: () => BigInt(kernel.read()) * 1000n }),
       memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),
       cpuUsage,
+      threadCpuUsage: cpuUsage,
       exit(code?: number): never {
         normalizeExitCode(code);
         // Packages that clean up at the end replace `reallyExit`.

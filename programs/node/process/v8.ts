@@ -51,6 +51,10 @@ class GCProfiler {
     if (startTime === null) return undefined;
     return { version: 1, startTime, statistics: [], endTime: program().kernel.now / 1000 };
   }
+
+  [Symbol.dispose](): void {
+    this.stop();
+  }
 }
 
 /** Passes an invalid argument to Node's function, which then only throws its validation error. */
@@ -74,6 +78,11 @@ export const v8 = withUnsupportedStubs('v8', real, 'Measure the real program, ou
   getHeapCodeStatistics: () => CODE,
   getHeapSpaceStatistics: () => SPACES,
   getHeapStatistics: () => HEAP,
+  promiseHooks: withUnsupportedStubs(
+    'v8.promiseHooks',
+    real.promiseHooks,
+    'Use createHook of node:async_hooks.',
+  ),
   serialize: real.serialize,
   setFlagsFromString: (flags: unknown) =>
     validateWithNode('setFlagsFromString', typeof flags === 'string', flags),

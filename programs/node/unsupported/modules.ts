@@ -18,6 +18,7 @@ const UNSUPPORTED: Readonly<Record<string, UnsupportedModule>> = {
     kept: () => ({ url: () => undefined }),
   },
   repl: { hint: 'Give the program its input as requests.', names: ['start', 'REPLServer'] },
+  sea: { hint: 'Start the program from its files.', kept: () => ({ isSea: () => false }) },
   test: {
     hint: TEST_HINT,
     names: ['test', 'it', 'describe', 'suite', 'before', 'after', 'beforeEach', 'afterEach', 'run'],
@@ -31,7 +32,7 @@ export function unsupportedModuleHints(): readonly (readonly [module: string, hi
   return Object.entries(UNSUPPORTED).map(([name, { hint }]) => [name, hint]);
 }
 
-const DEFAULT_HINT = 'Use one of the modules that docs/compatibility.md lists.';
+const DEFAULT_HINT = 'Use one of the modules that docs/node-api.md lists.';
 
 /**
  * Returns the stub that programs get for a Node module that is not simulated, or null if Node has no module

@@ -1,6 +1,7 @@
 import { ImpureProcessError } from '../../../sim/index.ts';
 import { PRISMA_HINT, isPrismaEngine } from '../../runtime/addons/prisma.ts';
-import { program } from '../../runtime/current.ts';
+import { isRunning, program } from '../../runtime/current.ts';
+import { ProgramLocal } from '../../runtime/program-local.ts';
 
 type Callee = (...values: never[]) => unknown;
 
@@ -21,6 +22,23 @@ export function unsupported(api: string, hint: string, callee: Callee): never {
   const error = unsupportedError(api, hint, callee);
   program().termination.failRun(error);
   throw error;
+}
+
+/** A trace note: a program has used something that is not simulated, and has continued without it. */
+export interface IgnoredNote {
+  readonly kind: 'api-ignored';
+  /** Such as `the option timeout of dns.Resolver`. */
+  readonly what: string;
+  readonly hint: string;
+}
+
+const reported = new ProgramLocal(() => new Set<string>());
+
+/** Warns in the run's report, once per start of a program, that it uses something which has no effect here. */
+export function reportUnsimulated(what: string, hint: string): void {
+  if (!isRunning() || reported.get().has(what)) return;
+  reported.get().add(what);
+  program().kernel.note({ kind: 'api-ignored', what, hint } satisfies IgnoredNote);
 }
 
 function errorAt(message: string, callee: Callee): Error {

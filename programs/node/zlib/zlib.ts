@@ -110,6 +110,8 @@ export function zlibModule(): object {
   const properties: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(zlib);
   for (const [name, property] of Object.entries(properties)) {
     const real: unknown = property.value;
+    // The table of Node's API may replace an export; `withDetailsOf` restores this afterwards.
+    property.configurable = true;
     if (ARCHIVES.includes(name)) {
       const value = unsupportedFunction(`zlib.${name}`, 'Use a package in plain JavaScript, such as fflate.');
       properties[name] = { value, enumerable: true, configurable: true, writable: true };

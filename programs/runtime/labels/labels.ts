@@ -34,6 +34,7 @@ import type { EndNote, StartNote } from '../termination.ts';
 import { readableLine } from './log-lines.ts';
 import type { LogNote } from './log-lines.ts';
 import { shorten, shortenContent } from './short-text.ts';
+import type { IgnoredNote } from '../../node/unsupported/unsupported.ts';
 
 const SEGMENTS: Readonly<Record<Exclude<Segment['kind'], 'data' | 'datagram'>, string>> = {
   syn: 'a connection request',
@@ -94,6 +95,7 @@ export const programLabels: ReportFormatters = {
       | ServiceNote
       | AddonNote
       | CommandNote
+      | IgnoredNote
       | UnsimulatedNote
       | null;
     switch (typedNote?.kind) {
@@ -115,6 +117,7 @@ export const programLabels: ReportFormatters = {
         return `cannot load the native addon ${typedNote.addon}`;
       case 'command-missing':
         return `cannot find the command ${typedNote.command}`;
+      case 'api-ignored':
       case 'call-unsimulated':
         return `cannot use ${typedNote.what}`;
       case 'mishap':

@@ -16,6 +16,10 @@ import { SourceLocations } from './source-locations.ts';
 import { startProgram } from './start-program.ts';
 import type { Preload } from './start-program.ts';
 import { scanProject } from './static-scan.ts';
+import { reportIgnoredFlags } from '../../node/api/ignored-options.ts';
+import { patchObjectUrls } from '../../node/globals/object-urls.ts';
+import { guardUnexported } from '../../node/api/guard-api.ts';
+import { loadBeforeNextRun } from '../pending-loads.ts';
 
 /** The code of a program, ready to be started any number of times. */
 export interface Code {
@@ -64,6 +68,10 @@ export interface CodeOptions extends Pick<Code, 'command'> {
   readonly namedIn?: string;
   /** The modules to load before the entry file, resolved from the working directory. */
   readonly preloads?: readonly Preload[];
+  /** Whether TypeScript is compiled as by Node's own type stripping, which reads no `tsconfig.json`. */
+  readonly stripsTypes?: boolean;
+  /** The options of the `node` command that have no effect, for the report. */
+  readonly ignoredFlags?: readonly string[];
   /**
    * Maps a specifier to the real file that is loaded in its place. The replacement file itself can still
    * import the original.
@@ -131,7 +139,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   const replaced = new Map(
     Object.entries(replacements).map(([name, file]) => [name, realpathSync(entryFile(file))]),
   );
-  const modules = new ProjectModules(layout, replaced, addons);
+  const modules = new ProjectModules(layout, replaced, addons, options.stripsTypes);
   const file = modules.add(realpathSync(real));
   const preloaded = preloads.flatMap(({ kind, specifier }) => {
     const found = modules.resolve(specifier, posix.join(layout.directory, '[preload]'), kind);
@@ -141,7 +149,9 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   const covered = scanProject(modules, [file, ...preloaded, ...others], isProvided);
   guardConstructors();
   patchEventTimeStamp();
+  patchObjectUrls();
   guardLocale();
+  loadBeforeNextRun(guardUnexported);
   const loaded = (): Summary => {
     const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();
     const text = JSON.stringify([file, layout.directory, preloads, [...replaced.keys()], command, files]);
@@ -160,6 +170,9 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
     ...(command !== undefined && { command }),
     project: modules.files,
     measure: (meter) => modules.measure(meter),
-    start: () => startProgram(project, { path: file }, preloads),
+    start() {
+      reportIgnoredFlags(options.ignoredFlags ?? []);
+      return startProgram(project, { path: file }, preloads);
+    },
   };
 }

@@ -13,6 +13,7 @@ import type { ProjectLayout } from './project-layout.ts';
 import { Resolver, TYPESCRIPT_FILE } from './resolver.ts';
 import type { Condition } from './resolver.ts';
 import { debugCommentFor } from './source-maps.ts';
+import type { CompilerOptions } from './compile/transpile.ts';
 
 /**
  * The result of resolving a specifier: a simulated path or a `node:` module, null if no file was found, or the error that Node
@@ -24,6 +25,9 @@ export type Resolved = string | { readonly code: string; readonly message: strin
  * The maximum number of generated modules in the cache. A program may generate different ones in each run.
  */
 const MAX_TEXTS = 2000;
+
+/** The options with which a compiler does what Node's type stripping does. */
+const TYPE_STRIPPING: CompilerOptions = { verbatimModuleSyntax: true, useDefineForClassFields: true };
 
 const isRelative = (specifier: string): boolean => /^\.\.?(?:\/|$)/.test(specifier);
 
@@ -50,6 +54,7 @@ export class ProjectModules {
    * `tsconfig.json`.
    */
   private allowsCommonJs = true;
+  private readonly stripsTypes: boolean;
   private readonly resolver = new Resolver();
   /** The transform cache on the real disk; null if the project has no package folder. */
   private readonly cache: TransformCache | null;
@@ -74,7 +79,9 @@ export class ProjectModules {
     layout: ProjectLayout,
     replacements: ReadonlyMap<string, string>,
     addons: readonly string[] = [],
+    stripsTypes = false,
   ) {
+    this.stripsTypes = stripsTypes;
     this.addons = addons;
     this.layout = layout;
     this.files = new ProjectFiles(layout);
@@ -253,7 +260,10 @@ export class ProjectModules {
     const isCommonJs = /^\.c[jt]s$/.test(extension);
     const isModule = /^\.m[jt]s$/.test(extension) || (isModuleFolder && /^(?:\.[jt]sx?)?$/.test(extension));
     const isOwn = this.isOwn(path);
-    const compilerOptions = language !== 'js' && isOwn ? this.resolver.compilerOptions(file) : {};
+    const configured = language !== 'js' && isOwn ? this.resolver.compilerOptions(file) : {};
+    // Node cannot strip a file with legacy decorators or JSX, so such a project must have another compiler.
+    const isStripped = this.stripsTypes && language === 'ts' && configured.experimentalDecorators !== true;
+    const compilerOptions = isStripped ? TYPE_STRIPPING : configured;
     const { module = '', emitDecoratorMetadata = false } = compilerOptions;
     const targetsCommonJs = module === '' ? emitDecoratorMetadata : /^(?:commonjs|node)/i.test(module);
     const emitsCommonJs = isTyped && !isModule && (isCommonJs || targetsCommonJs) && this.allowsCommonJs;

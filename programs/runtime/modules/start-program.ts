@@ -8,6 +8,8 @@ import type { Entry } from './program-loader.ts';
 import type { ProjectModules } from './project-modules.ts';
 import type { SourceLocations } from './source-locations.ts';
 import { programConsole } from '../../node/process/console.ts';
+import { guardRealApi, withApiGuards } from '../../node/api/guard-api.ts';
+import { capturePrimordials } from '../../node/internal/node-source.ts';
 
 /** A module that runs before the entry, as with `node --require` or `node --import`. */
 export interface Preload {
@@ -31,8 +33,11 @@ export function startProgram(
   preloads: readonly Preload[] = [],
 ): unknown {
   const started = program();
+  guardRealApi();
+  capturePrimordials();
   isolate(started);
   const require = createBuiltinRequire();
+  started.requireBuiltin = require;
   const loader = new Loader(started, modules, require);
   started.global = globalObject(started.process, programConsole.get(started), (name) =>
     loader.globalChanged(name),
@@ -41,6 +46,7 @@ export function startProgram(
   started.sourceLocations = sourceLocations;
   started.runChildEntry = (childEntry) => void startProgram({ modules, sourceLocations }, childEntry);
   Object.assign(started.process, { getBuiltinModule: createGetBuiltinModule(require) });
+  withApiGuards('process', started.process);
   for (const path of started.invocation.envFiles ?? []) loadEnvFile(path);
   const importer = started.files.absolutePath('[preload]');
   // Await only if a module does, so that otherwise all top-level code runs before the first tick.

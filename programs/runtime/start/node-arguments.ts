@@ -39,10 +39,7 @@ export function parseOptions(
 
 const PRELOADS = ['-r', '--require', '--import', '--loader', '--experimental-loader'];
 const ENV_FILES = ['--env-file', '--env-file-if-exists'];
-/**
- * The options of `node` that are rejected because they would change what is loaded. All other options, such
- * as `--watch` or `--inspect`, make no difference in a simulation.
- */
+/** The options of `node` that are rejected because they would change what is loaded. */
 const UNSUPPORTED = ['-e', '--eval', '-p', '--print', '-C', '--conditions', '--test', '--run'];
 
 /** The options of `node`, `tsx` and `ts-node` that take a value. */
@@ -105,4 +102,32 @@ export function parseNodeArguments(argv: readonly string[]): NodeArguments & { r
       .map(({ name, value }) => ({ path: value, isOptional: name !== '--env-file' }))
       .reverse(),
   };
+}
+
+/** Matches a preloaded module that is likely to register a TypeScript loader. */
+const REGISTERS_HOOKS = /register|loader|hooks/;
+
+/** Whether `node` runs TypeScript with these arguments by its own type stripping, rather than through a loader. */
+export function usesTypeStripping(argv: readonly string[]): boolean {
+  const { options, rest } = parseOptions(argv, NODE_OPTIONS_WITH_VALUE);
+  const hasLoader = options.some(
+    ({ name, value }) =>
+      PRELOADS.includes(name) && (isTypeScriptLoader(value) || REGISTERS_HOOKS.test(value)),
+  );
+  return (
+    Boolean(Reflect.get(process.features, 'typescript')) && !hasLoader && /\.[cm]?ts$/.test(rest[0] ?? '')
+  );
+}
+
+/** Matches the options of `node` for debugging and tuning, and those that switch on what the simulation always has. */
+const WITHOUT_CONSEQUENCE =
+  /^--(?:watch|inspect|trace-|max[-_](?:old|semi)[-_]space[-_]size|(?:cpu|heap)-prof|heapsnapshot|report-|disable-warning|no-(?:warnings|deprecation)|enable-source-maps|experimental-(?:(?:strip|transform)-types|(?:json-)?modules|(?:require|detect)-module|specifier-resolution|sqlite|fetch))/;
+
+/** The options among the arguments of `node` that the simulation ignores, although they change how a program behaves. */
+export function ignoredFlagsIn(argv: readonly string[]): readonly string[] {
+  return parseOptions(argv, NODE_OPTIONS_WITH_VALUE)
+    .options.map(({ name }) => name)
+    .filter(
+      (name) => !PRELOADS.includes(name) && !ENV_FILES.includes(name) && !WITHOUT_CONSEQUENCE.test(name),
+    );
 }

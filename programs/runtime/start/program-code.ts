@@ -54,6 +54,8 @@ export async function programCode(
       ...common,
       cwd: start.cwd,
       preloads: start.preloads,
+      ignoredFlags: start.ignoredFlags ?? [],
+      stripsTypes: start.stripsTypes === true,
       command: { args: start.args, env: start.env, envFiles },
     });
   };

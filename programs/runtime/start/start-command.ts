@@ -2,7 +2,13 @@ import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { packageRootOf } from '../modules/project-layout.ts';
 import { ProgramError } from '../program-error.ts';
-import { NODE_OPTIONS_WITH_VALUE, parseNodeArguments, parseOptions } from './node-arguments.ts';
+import {
+  NODE_OPTIONS_WITH_VALUE,
+  ignoredFlagsIn,
+  parseNodeArguments,
+  parseOptions,
+  usesTypeStripping,
+} from './node-arguments.ts';
 import type { NodeArguments } from './node-arguments.ts';
 import { binOf, isFile, manifestIn, readJson } from './package-manifest.ts';
 import { CommandError, parseCommands } from './shell-line.ts';
@@ -12,6 +18,10 @@ export interface ResolvedCommand extends NodeArguments {
   /** The absolute path of the entry file. */
   readonly file: string;
   readonly cwd: string;
+  /** Set if Node's own type stripping runs the project's TypeScript. */
+  readonly stripsTypes?: true;
+  /** The options of `node` that would change the program's behaviour, and have no effect here. Absent if there are none. */
+  readonly ignoredFlags?: readonly string[];
   /** The variables that the command sets. */
   readonly env: Readonly<Record<string, string>>;
 }
@@ -101,6 +111,7 @@ function resolveCommand(argv: readonly string[], outer: CommandContext): Resolve
     case 'dotenv':
       return resolveEnvWrapper(args, ['-e'], context);
     case 'node':
+      return resolveNode(args, context, 'node');
     case 'ts-node':
     case 'ts-node-esm':
     case 'ts-node-dev':
@@ -265,7 +276,11 @@ function executableOf(name: string, { cwd }: CommandContext): string {
 
 const EXTENSIONS = ['', '.js', '.ts', '.mjs', '.cjs', '.mts', '.tsx'];
 
-function resolveNode(argv: readonly string[], context: CommandContext): ResolvedCommand {
+function resolveNode(
+  argv: readonly string[],
+  context: CommandContext,
+  runner: 'node' | 'other' = 'other',
+): ResolvedCommand {
   const { cwd, env, outerEnv, skipped } = context;
   const [inherited = []] = parseCommands(outerEnv['NODE_OPTIONS'] ?? env['NODE_OPTIONS'] ?? '', {});
   const { entry, ...start } = parseNodeArguments([...inherited, ...argv]);
@@ -279,5 +294,16 @@ function resolveNode(argv: readonly string[], context: CommandContext): Resolved
     const steps = skipped.length === 0 ? 'build the project' : `run '${skipped.join(' && ')}'`;
     throw new CommandError(`${path} does not exist. Lockstep runs no build step: ${steps} first`);
   }
-  return { ...start, file: realpathSync(file), cwd, env, envFiles: [...context.envFiles, ...start.envFiles] };
+  const stripsTypes = runner === 'node' && usesTypeStripping([...inherited, ...argv]);
+  const ignoredFlags = runner === 'node' ? ignoredFlagsIn([...inherited, ...argv]) : [];
+  const envFiles = [...context.envFiles, ...start.envFiles];
+  return {
+    ...start,
+    file: realpathSync(file),
+    cwd,
+    env,
+    envFiles,
+    ...(stripsTypes && { stripsTypes }),
+    ...(ignoredFlags.length > 0 && { ignoredFlags }),
+  };
 }

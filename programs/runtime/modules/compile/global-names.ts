@@ -1,17 +1,17 @@
-/** The globals of Node 20 to 26 that do not begin with a capital letter, without `eval` and `undefined`. */
-const LOWER_CASE =
-  `atob btoa clearImmediate clearInterval clearTimeout console crypto decodeURI decodeURIComponent encodeURI
-  encodeURIComponent escape fetch global globalThis isFinite isNaN localStorage navigator parseFloat parseInt performance process
-  queueMicrotask sessionStorage setImmediate setInterval setTimeout structuredClone unescape`.split(/\s+/);
-
-const CANDIDATE = new RegExp(String.raw`\b(?:[A-Z]\w+|${LOWER_CASE.join('|')})\b`, 'g');
+/**
+ * Matches the globals that a module cannot declare, the variables of CommonJS that `node -e` makes global, and the
+ * internals of tools such as test runners.
+ */
+const NOT_VARIABLES = /^(?:Infinity|NaN|eval|exports|module|require|undefined|_.*|.*\W.*)$/;
 
 /** The names that the real global object has before any program has run. */
 const GLOBAL_NAMES: ReadonlySet<string> = new Set(
-  Object.getOwnPropertyNames(globalThis).filter(
-    (name) => name.match(CANDIDATE)?.[0] === name && name !== 'Infinity' && name !== 'NaN',
-  ),
+  Object.getOwnPropertyNames(globalThis).filter((name) => !NOT_VARIABLES.test(name)),
 );
+
+const LOWER_CASE = [...GLOBAL_NAMES].filter((name) => !/^[A-Z]\w/.test(name));
+
+const CANDIDATE = new RegExp(String.raw`\b(?:[A-Z]\w+|${LOWER_CASE.join('|')})\b`, 'g');
 
 /** Returns whether a name is a global for which each program has its own variable. */
 export function isGlobalName(name: string): boolean {

@@ -1,0 +1,74 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { asCode } from '../../programs/compatibility/testing/compatibility-table.ts';
+import { API_TABLE, treatmentsOf } from '../../programs/node/api/api-table.ts';
+import { IGNORED_OPTIONS } from '../../programs/node/api/ignored-options.ts';
+import { NORMALISATIONS } from '../../programs/node/api/normalisations.ts';
+import { simulatedModules } from '../../programs/node/modules.ts';
+import { unsupportedModuleHints } from '../../programs/node/unsupported/modules.ts';
+import { formatted } from '../lint/testing/format.ts';
+
+const PAGE = join(import.meta.dirname, '../../docs/node-api.md');
+
+const listed = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
+const tableOf = (head: string[], rows: string[][]) =>
+  [head, head.map(() => '-'), ...rows].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
+
+const namesAt = (path: string, wanted: string) =>
+  [...treatmentsOf(path)].filter(([, each]) => each === wanted).map(([name]) => name);
+const count = (treatment: string) =>
+  Object.keys(API_TABLE)
+    .flatMap((path) => namesAt(path, treatment))
+    .length.toLocaleString('en-US');
+
+const refusedMembers = Object.keys(API_TABLE)
+  .map((path) => [
+    listed([path.replace(/^(?:globalThis|unexported)\./, '')]),
+    listed(namesAt(path, 'refused')),
+  ])
+  .filter(([, names]) => names !== '');
+
+const TEXT = `<!-- Generated from the source; do not edit. To renew: npx vitest run dev/documents/node-api --update -->
+
+# Node's API
+
+A [program](programs.md) gets the API of the Node that runs Lockstep, from version 20 to 26. A table classifies the globals, the exports and the members of their classes: ${count('pure')} are _pure_, so Node's own code runs; ${count('simulated')} are _simulated_; and ${count('refused')} are _refused_. Whatever a newer Node adds is refused too.
+
+These modules are available: ${listed(simulatedModules())}.
+
+## What is refused
+
+Importing something that is refused is harmless. Calling it ends the run with exit code 3, and the error has its name.
+
+Where a simulated object lacks the member, it is \`undefined\`, so a program that tests for it takes its fallback. The report then has a warning. If the program fails because it relies on the member, the run ends with exit code 3.
+
+${tableOf(
+  ['module', 'instead'],
+  unsupportedModuleHints().map(([name, hint]) => [listed([name]), asCode(hint)]),
+)}
+
+${tableOf(['object', 'members'], refusedMembers)}
+
+Signatures with ML-DSA and SLH-DSA are refused, because their randomness cannot follow from the seed.
+
+## Ignored options
+
+These options have no effect, and the report warns of each one that a program sets. It also warns of an option of the \`node\` command that changes behaviour, such as \`--permission\`.
+
+${tableOf(
+  ['API', 'options'],
+  Object.entries(IGNORED_OPTIONS).map(([api, options]) => [listed([api]), listed(Object.keys(options))]),
+)}
+
+## What is the same in every version
+
+These differences from the running Node are deliberate. They let a seed give the same run on other machines and versions.
+
+${tableOf(['subject', 'in the simulation'], Object.entries(NORMALISATIONS))}
+
+[Limits](limits.md#differences-from-node) has the other differences.
+`;
+
+it("the manual lists what is refused, ignored and normalised in Node's API; `-u` updates its page", async () => {
+  await expect(await formatted(PAGE, TEXT)).toMatchFileSnapshot(PAGE);
+});

@@ -1,0 +1,20 @@
+/** What programs deliberately see in the same way on every machine and in every version of Node, for the manual. */
+export const NORMALISATIONS: Readonly<Record<string, string>> = {
+  'the machine':
+    'It is Linux on x64, with one processor and no terminal. `navigator.userAgent` has no version.',
+  'memory and CPU time':
+    'Memory statistics are constant, CPU time is zero, and `Buffer.allocUnsafe` returns zeros.',
+  'garbage collection': 'A `WeakRef` keeps its target, and a `FinalizationRegistry` never calls back.',
+  randomness:
+    'Random numbers, UUIDs, new keys, and the random parts of signatures and encryption follow from the seed.',
+  'language and time zone': "They are `en-US` and UTC, unless the program's environment sets others.",
+  streams: 'The default `highWaterMark` is 16 KiB, and `Blob.stream` yields its chunks in the same way.',
+  '`fetch`': 'Its default headers and its keep-alive timeout do not depend on the version.',
+  '`node:http2`': 'Sessions and streams behave as in Node 20.',
+  '`node:sqlite`': 'It exists in Node 20 too, and always has the same version of SQLite.',
+  TypeScript:
+    "It runs in every version, with enums and decorators. Only `node app.ts` follows Node's own type stripping, where Node has it.",
+  'stack traces': "They have only the program's own frames, with paths on the simulated machine.",
+  warnings:
+    'Experimental features give no warning, and deprecations that came after Node 22 give none either.',
+};
