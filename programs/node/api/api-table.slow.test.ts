@@ -32,6 +32,7 @@ describe('in a Node with members that the table lacks', () => {
     ['the first static method of a class', 'string_decoder.StringDecoder.newer'],
     ['a function of the language', 'Math.newer'],
     ['a method of a simulated class', 'net.Socket.prototype.newer'],
+    ['a static method of a simulated class', 'fs.Dir.newer'],
     ['a method of an unexported class', 'Timeout.prototype.newer'],
     ['a missing function', 'process.newer'],
     ['a missing function, by another name', 'process.newer'],

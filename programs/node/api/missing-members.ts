@@ -38,7 +38,10 @@ export function watchMissingMember(object: object, member: Member, hint: string)
     if (found !== undefined) recordRead(found, get);
     return Reflect.get(target, key, receiver);
   };
-  Reflect.setPrototypeOf(object, new Proxy(Object.create(Reflect.getPrototypeOf(object)) as object, { get }));
+  // The parent of a class must stay a constructor.
+  const parent = Reflect.getPrototypeOf(object);
+  const target = typeof parent === 'function' ? parent : (Object.create(parent) as object);
+  Reflect.setPrototypeOf(object, new Proxy(target, { get }));
 }
 
 const reads = new ProgramLocal((owner) => {

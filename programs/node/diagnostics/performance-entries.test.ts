@@ -15,7 +15,7 @@ it('times functions, operations and requests on the virtual clock', () =>
     const [startTime, histogram] = [timeOfRequest(), createHistogram()];
     performance.timerify(() => kernel.spend(3000), { histogram })();
     emitEntry('dns', 'lookup', startTime, {});
-    recordFetchTiming('http://app/', startTime, 5);
+    recordFetchTiming('http://app/', startTime, { bytes: 5, status: 200 });
     const timing = { startTime, duration: near(3) };
     expect(observer.takeRecords()).toMatchObject([
       timing,

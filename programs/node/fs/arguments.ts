@@ -10,6 +10,7 @@ import {
   invalidValue,
   outOfRange,
 } from '../internal/argument-errors.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /** The options of many `fs` functions. */
 export interface FileOptions {
@@ -211,6 +212,8 @@ export function partToFill(buffer: unknown, given: readonly unknown[]): BufferRa
   expectInteger('offset', offset, 0);
   const count = named.length ?? (isNamed ? buffer.byteLength - offset : 0);
   const size = Number(count) | 0;
+  // Before Node 24, the position of an empty read is not validated.
+  const start = size === 0 && NODE_VERSION < 24 ? null : positionToRead(named.position, size);
   if (size !== 0 && buffer.byteLength === 0)
     throw invalidValue('buffer', buffer, 'is empty and cannot be written');
   if (size < 0) throw outOfRange('length', '>= 0', size);
@@ -218,19 +221,19 @@ export function partToFill(buffer: unknown, given: readonly unknown[]): BufferRa
     throw outOfRange('length', `<= ${buffer.byteLength - offset}`, size);
   return {
     part: new Uint8Array(buffer.buffer, buffer.byteOffset + (size === 0 ? 0 : offset), size),
-    position: size === 0 ? null : positionToRead(named.position),
+    position: start,
   };
 }
 
 const MAX_BIGINT = 2n ** 63n - 1n;
 
-function positionToRead(given: unknown): number | null {
+function positionToRead(given: unknown, size: number): number | null {
   if (given === null || given === undefined) return null;
   if (typeof given !== 'number' && typeof given !== 'bigint')
     throw invalidType('position', 'of type bigint or integer', given);
+  const [min, max] = NODE_VERSION >= 22 ? [-1n, MAX_BIGINT - BigInt(size)] : [-MAX_BIGINT - 1n, MAX_BIGINT];
   if (typeof given === 'number') expectInteger('position', given, -1);
-  else if (given < -MAX_BIGINT - 1n || given > MAX_BIGINT)
-    throw outOfRange('position', `>= ${-MAX_BIGINT - 1n} && <= ${MAX_BIGINT}`, given);
+  else if (given < min || given > max) throw outOfRange('position', `>= ${min} && <= ${max}`, given);
   return given < 0 ? null : Number(given);
 }
 

@@ -24,6 +24,7 @@ import { changeMode } from './metadata-calls.ts';
 import { writeEagerlyIfLogged, isStdoutOrStderr, writeToLog } from './standard-streams.ts';
 import { asCall, callNow, nextChunk } from './system-call.ts';
 import type { Action } from './system-call.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 const MAX_BYTES = 2 ** 31 - 1;
 
@@ -131,7 +132,7 @@ export const contentCalls = withDiskUses({
     };
   },
   truncate: (path: unknown, size: unknown = 0): Action<void> => {
-    if (typeof path === 'number') {
+    if (typeof path === 'number' && NODE_VERSION < 24) {
       warnOnce(TRUNCATE_WARNING, 'DEP0081');
       return contentCalls.ftruncate(path, size);
     }

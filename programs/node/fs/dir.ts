@@ -7,6 +7,7 @@ import { calls } from './calls.ts';
 import { callAsync } from './async-calls.ts';
 import { callNow } from './system-call.ts';
 import type { Dirent } from './stats.ts';
+import { KEEPS_LINKS } from './directory-calls.ts';
 
 type Done = (error: Error | null, entry?: Dirent | null) => void;
 
@@ -118,7 +119,7 @@ export function openFolder(path: unknown, given?: unknown): () => Dir {
   const { bufferSize = 32 } = options as { readonly bufferSize?: unknown };
   expectInteger('options.bufferSize', bufferSize, 1, MAX_ENTRIES);
   const { recursive = false, encoding = null } = options;
-  const read = calls.readdir(at, { recursive, encoding, withFileTypes: true });
+  const read = calls.readdir(at, { recursive, encoding, withFileTypes: true, [KEEPS_LINKS]: true });
   const open = (): Dir => {
     try {
       return new Dir(at, read() as Dirent[]);

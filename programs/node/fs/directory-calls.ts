@@ -63,9 +63,13 @@ function expectLinkType(type: unknown): void {
   throw withCode(new Error(message), 'ERR_FS_INVALID_SYMLINK_TYPE');
 }
 
-/** Whether a recursive `readdir` descends into an entry. Symlinks are followed only without `withFileTypes`. */
-function shouldDescend(path: string, { kind }: Inode, withFileTypes: boolean): boolean {
-  return kind === 'folder' || (kind === 'link' && !withFileTypes && isFolderAt(path));
+/** An option of `readdir` that `opendir` sets, because it never follows symlinks. */
+export const KEEPS_LINKS = Symbol('keepsLinks');
+
+/** Whether a recursive `readdir` descends into an entry. Node 20 follows symlinks only without `withFileTypes`. */
+function shouldDescend(path: string, { kind }: Inode, options: FileOptions): boolean {
+  const followsLinks = !(KEEPS_LINKS in options) && (!options.withFileTypes || NODE_VERSION >= 22);
+  return kind === 'folder' || (kind === 'link' && followsLinks && isFolderAt(path));
 }
 
 /** The `fs` functions that list, resolve, create and remove the entries of directories. See `calls.ts`. */
@@ -112,7 +116,7 @@ export const directoryCalls = withDiskUses({
               ? new Dirent(encodeName(name, options), posix.join(top, below), node)
               : encodeName(inside, options),
           );
-          if (recursive === true && shouldDescend(posix.join(top, inside), node, withFileTypes))
+          if (recursive === true && shouldDescend(posix.join(top, inside), node, options))
             folders.push(inside);
         }
       }

@@ -102,7 +102,9 @@ export class FileHandle extends EventEmitter {
           ? first
           : { offset: first ?? 0, length: length ?? undefined, position }
         : named;
-      const at = positionOf((options as { position?: unknown }).position);
+      const { position: wanted } = options as { position?: unknown };
+      // Before Node 24, an invalid position means the current one.
+      const at = NODE_VERSION >= 24 ? wanted : positionOf(wanted);
       const bytesRead = await callAsync(calls.read(fd, buffer, { ...options, position: at }));
       return withNullPrototype({ bytesRead, buffer });
     });

@@ -4,6 +4,8 @@ import url from 'node:url';
 import { FILE_URL_PARSERS, machineUrlOf } from '../../os/linux/file-urls.ts';
 import { currentProgramOrNull } from '../../runtime/current.ts';
 import { warnOnce } from '../internal/deprecation.ts';
+import { NODE_VERSION } from '../process/version.ts';
+import { callingPackage } from '../unsupported/unsupported.ts';
 
 /** The working directory of the program. */
 const directory = (): string => currentProgramOrNull()?.files.directory ?? '/';
@@ -33,10 +35,14 @@ export const simulatedPath: PlatformPath = Object.assign(posix, {
 /** Matches a URL with a non-numeric port, which Node parses as part of the path. */
 const INVALID_PORT = /^\s*[a-z][a-z\d+.-]*:\/\/(?:[^/?#]*@)?[^/?#@:[]+:\d*[^\d/?#@]/i;
 
+const PARSE_WARNING =
+  '`url.parse()` behavior is not standardized and prone to errors that have security implications. Use the WHATWG URL API instead. CVEs are not issued for `url.parse()` vulnerabilities.';
+
 const parse = Reflect.get(url, 'parse') as (...given: unknown[]) => url.Url;
 
-/** Implements `url.parse`, with the DEP0170 warning for an invalid port emitted in the calling program. */
+/** Implements `url.parse`, with its deprecation warnings emitted in the calling program. */
 function parseWithWarning(...given: unknown[]): url.Url {
+  if (NODE_VERSION >= 24 && callingPackage(parseWithWarning) === null) warnOnce(PARSE_WARNING, 'DEP0169');
   const result = parse(...given);
   const text = String(given[0]);
   if (result.pathname?.startsWith('/:') === true && INVALID_PORT.test(text))

@@ -1,12 +1,13 @@
 import { http2Error } from './protocol/errors.ts';
 import { PREFACE } from './protocol/frames.ts';
-import { REQUEST_PSEUDO_HEADERS, fieldsOf, headersFromList } from './protocol/headers.ts';
+import { expectHeaders, REQUEST_PSEUDO_HEADERS, fieldsOf, headersFromList } from './protocol/headers.ts';
 import type { Headers } from './protocol/headers.ts';
 import { expectBoolean, expectObjectIfGiven } from '../internal/argument-errors.ts';
 import { Http2Session } from './session.ts';
 import type { SessionSocket, SessionOptions } from './session.ts';
 import { ClientHttp2Stream } from './stream.ts';
 import type { RequestOptions } from './stream.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /** Max concurrent streams until the server's SETTINGS arrive. */
 const MAX_CONCURRENT = 100;
@@ -38,9 +39,14 @@ export class ClientHttp2Session extends Http2Session {
 
   request(given: Headers | readonly unknown[] = {}, options: RequestOptions = {}): ClientHttp2Stream {
     const { authority, scheme } = this.defaults;
-    if (this.destroyed) throw http2Error('ERR_HTTP2_INVALID_SESSION');
-    if (this.closed) throw http2Error('ERR_HTTP2_GOAWAY_SESSION');
-    expectObjectIfGiven('headers', given);
+    const refusal = this.destroyed
+      ? 'ERR_HTTP2_INVALID_SESSION'
+      : this.closed
+        ? 'ERR_HTTP2_GOAWAY_SESSION'
+        : null;
+    // Since Node 24, the stream gets this error instead.
+    if (refusal !== null && NODE_VERSION < 24) throw http2Error(refusal);
+    expectHeaders(given);
     expectObjectIfGiven('options', options);
     const headers = Object.assign(
       Object.create(null) as Headers,
@@ -58,6 +64,10 @@ export class ClientHttp2Session extends Http2Session {
     }
     if (options.endStream !== undefined) expectBoolean('options.endStream', options.endStream);
     const stream = new ClientHttp2Stream(this, headers, fieldsOf(headers, REQUEST_PSEUDO_HEADERS), options);
+    if (refusal !== null) {
+      process.nextTick(() => stream.destroy(http2Error(refusal)));
+      return stream;
+    }
     this.queuedStreams.add(stream);
     if (!this.connecting) this.openQueuedStreams();
     return stream;

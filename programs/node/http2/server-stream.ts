@@ -1,6 +1,6 @@
 import { http2Error } from './protocol/errors.ts';
 import { END_STREAM } from './protocol/frames.ts';
-import { fieldsOf, headersFromList } from './protocol/headers.ts';
+import { expectHeaders, fieldsOf, headersFromList } from './protocol/headers.ts';
 import type { Headers } from './protocol/headers.ts';
 import type { Field } from './protocol/header-block.ts';
 import { unsupportedFunction } from '../unsupported/unsupported.ts';
@@ -42,7 +42,7 @@ export class ServerHttp2Stream extends Http2Stream {
     if (this.destroyed || this.closed) throw http2Error('ERR_HTTP2_INVALID_STREAM');
     if (this.headersSent) throw http2Error('ERR_HTTP2_HEADERS_SENT');
     expectObjectIfGiven('options', options);
-    expectObjectIfGiven('headers', given);
+    expectHeaders(given);
     const headers = { ...(Array.isArray(given) ? headersFromList(given) : (given as Headers)) };
     const status = Number(headers[':status'] ?? 200);
     if (!(status >= 200 && status <= 599))

@@ -83,6 +83,8 @@ function copyMethodDetails(replacement: object, real: object): void {
     const [method, own] = [valueOf(replacement, key), property.value as unknown];
     if (method === own) continue;
     defineProperty(replacement, key, { enumerable: property.enumerable === true });
-    if (typeof method === 'function' && typeof own === 'function') copyNameAndLength(method, own);
+    // A method that is also an export, such as `net.connect`, keeps the export's name.
+    if (typeof method === 'function' && typeof own === 'function' && !processed.has(method))
+      copyNameAndLength(method, own);
   }
 }

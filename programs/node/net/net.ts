@@ -67,11 +67,13 @@ export function netModule(): object {
 
 const net = {
   /** A deprecated function that does nothing, as in Node. */
-  _setSimultaneousAccepts: deprecate(
-    (): void => undefined,
-    'net._setSimultaneousAccepts() is deprecated and will be removed.',
-    'DEP0121',
-  ),
+  ...('_setSimultaneousAccepts' in real && {
+    _setSimultaneousAccepts: deprecate(
+      (): void => undefined,
+      'net._setSimultaneousAccepts() is deprecated and will be removed.',
+      'DEP0121',
+    ),
+  }),
   /** Node's internal argument parser, which packages that mock sockets call. */
   _normalizeArgs: Reflect.get(real, '_normalizeArgs') as unknown,
   Socket: SimulatedSocket,

@@ -30,6 +30,7 @@ import type { WrittenChunk } from './written-bytes.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import { watchPools } from './database-pools.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /**
  * Simulates `net.Socket` on the simulated network: it ties a stream to a connection, from `connect` to `close`.
@@ -359,6 +360,11 @@ export class Socket extends SocketDetails implements ConnectionUser {
   }
 
   override _final(done: Done): void {
+    // Since Node 22, a socket that is not even connecting finishes at once.
+    if (NODE_VERSION >= 22 && this.pending && !this.connecting) {
+      done();
+      return;
+    }
     if (this.pending) {
       this.once('connect', () => this._final(done));
       return;

@@ -23,6 +23,7 @@ import { logWarning } from './console.ts';
 import { binding } from './process-bindings.ts';
 import { processUsers } from './process-users.ts';
 import { finalization } from './finalization.ts';
+import { NODE_VERSION } from './version.ts';
 
 const UNSUPPORTED_HINTS: Readonly<Record<string, string>> = {
   abort: 'Use process.exit.',
@@ -234,7 +235,7 @@ export const processCalls = withDetailsOf(process, {
     return stdin.resume();
   },
   setSourceMapsEnabled(isEnabled: unknown): void {
-    expectBoolean('val', isEnabled);
+    expectBoolean(NODE_VERSION >= 22 ? 'enabled' : 'val', isEnabled);
     Reflect.defineProperty(program().process, 'sourceMapsEnabled', { value: isEnabled });
   },
   setUncaughtExceptionCaptureCallback,

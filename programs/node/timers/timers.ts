@@ -10,6 +10,7 @@ import { SimulatedAsyncResource } from '../diagnostics/resources.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { TimerIds } from './timer-ids.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 type Callback = (...values: unknown[]) => void;
 
@@ -20,6 +21,9 @@ const NO_VALUES: readonly unknown[] = [];
 
 /** The longest timer delay that Node allows, in milliseconds. Node replaces a longer one with 1 ms. */
 export const TIMEOUT_MAX_MS = 2 ** 31 - 1;
+
+/** What is left of the callback of a timer that is cleared. Since Node 24, its arguments are dropped too. */
+const CLEARED = NODE_VERSION >= 24 ? undefined : null;
 
 /** The delay from which a timer can still be pending when a system is found stuck, and so needs its source line. */
 const LONG_DELAY_MS = 20_000;
@@ -40,8 +44,8 @@ export const isRefedTimerRunning = (): boolean => runningTimer?.hasRef() === tru
 export class Timeout {
   /** The delay in milliseconds; -1 once cancelled. */
   _idleTimeout: number;
-  _onTimeout: Callback | null;
-  readonly _timerArgs: readonly unknown[] | undefined;
+  _onTimeout: Callback | null | undefined;
+  _timerArgs: readonly unknown[] | undefined;
   /** The repeat interval. Programs set it to turn a timeout into an interval, or the reverse. */
   _repeat: number | null;
   /** Whether the timer is cancelled or has fired for the last time. `refresh` restarts only the latter. */
@@ -100,7 +104,8 @@ export class Timeout {
   }
 
   close(): this {
-    this._onTimeout = null;
+    this._onTimeout = CLEARED;
+    if (CLEARED === undefined) this._timerArgs = undefined;
     if (this._destroyed) return this;
     this.stop();
     this._destroyed = true;
@@ -209,8 +214,8 @@ function inspectAs(
 
 /** The result of `setImmediate`. */
 export class Immediate {
-  _onImmediate: Callback | null;
-  readonly _argv: readonly unknown[] | undefined;
+  _onImmediate: Callback | null | undefined;
+  _argv: readonly unknown[] | undefined;
   readonly #timer: Timer;
   [REFED] = true;
 
@@ -226,13 +231,18 @@ export class Immediate {
     try {
       if (callback) Reflect.apply(callback, this, values ?? NO_VALUES);
     } finally {
-      this._onImmediate = null;
+      this.clearCallback();
     }
   }
 
   close(): void {
     this.#timer.callback = null;
-    this._onImmediate = null;
+    this.clearCallback();
+  }
+
+  private clearCallback(): void {
+    this._onImmediate = CLEARED;
+    if (CLEARED === undefined) this._argv = undefined;
   }
 
   /** Whether the immediate has run or was cancelled. */

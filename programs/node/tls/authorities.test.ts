@@ -1,3 +1,4 @@
+import tls from 'node:tls';
 import { expect, it } from 'vitest';
 import { certificateFiles } from '../../testing/certificates.ts';
 import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
@@ -7,7 +8,7 @@ const PROGRAM = `import tls from 'node:tls';
   tls.setDefaultCACertificates([]);
   console.log(tls.getCACertificates().length);`;
 
-it.each([
+it.runIf('getCACertificates' in tls).each([
   ['certificates/authority.pem', ['1 1 0', '0']],
   ['', ['0 0 0', '0']],
   ['none.pem', [expect.stringContaining('Ignoring extra certs from `none.pem`'), '0 0 0', '0']],

@@ -1,3 +1,5 @@
+import { NODE_VERSION } from '../process/version.ts';
+
 /** OpenSSL's handshake failure reasons, with their codes. */
 const REASONS = {
   'no suitable key share': 101,
@@ -16,6 +18,7 @@ const REASONS = {
   'sslv3 alert bad record mac': 1020,
   'sslv3 alert handshake failure': 1040,
   'sslv3 alert illegal parameter': 1047,
+  'tlsv1 alert decrypt error': 1051,
   'tlsv1 alert no application protocol': 1120,
   'tlsv1 alert protocol version': 1070,
   'tlsv1 alert unknown psk identity': 1115,
@@ -31,16 +34,24 @@ export type Reason = keyof typeof REASONS;
  */
 const FIRST_ALERT = 1000;
 
+/** A reason as the running Node's OpenSSL spells it. */
+const spelled = (reason: Reason): string =>
+  NODE_VERSION >= 22 ? reason.replace('sslv3', 'ssl/tls') : reason;
+
 function messageOf(reason: Reason): string {
   const number = REASONS[reason];
   const alert = number < FIRST_ALERT ? '' : `:SSL alert number ${number - FIRST_ALERT}`;
-  return `error:0A${number.toString(16).toUpperCase().padStart(6, '0')}:SSL routines::${reason}${alert}`;
+  return `error:0A${number.toString(16).toUpperCase().padStart(6, '0')}:SSL routines::${spelled(reason)}${alert}`;
 }
 
 /** An error of OpenSSL, such as `wrong version number`, as Node reports it. */
 export function sslError(reason: Reason): Error {
-  const code = `ERR_SSL_${reason.toUpperCase().replaceAll(' ', '_')}`;
-  return Object.assign(new Error(messageOf(reason)), { library: 'SSL routines', reason, code });
+  const code = `ERR_SSL_${spelled(reason).toUpperCase().replaceAll(' ', '_')}`;
+  return Object.assign(new Error(messageOf(reason)), {
+    library: 'SSL routines',
+    reason: spelled(reason),
+    code,
+  });
 }
 
 /** An OpenSSL error that fails a pending write. */

@@ -14,6 +14,7 @@ import { proofOf, deriveSecret, newNonce } from './secrets.ts';
 import { MAX_VERSION_INDEX, commonVersion, chainToSend } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
 import { canResume, newTicket } from './tickets.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 type ClientHello = Handshake & { readonly kind: 'client-hello' };
 
@@ -94,6 +95,8 @@ export class ServerHandshake implements Negotiator {
 
   receive(message: Handshake, channel: TlsChannel): void {
     if (message.kind === 'client-hello') {
+      // Since Node 22, a socket has the name even if no version is agreed.
+      if (NODE_VERSION >= 22 && message.servername !== null) this.end.onServerName?.(message.servername);
       const version = commonVersion(message.versions, this.context.versions);
       if (version === null)
         this.failWithAlert(['unsupported protocol', 'tlsv1 alert protocol version'], channel);
@@ -158,12 +161,13 @@ export class ServerHandshake implements Negotiator {
 
   /**
    * Continues the handshake with the secure context that was selected for the client's server name. Its
-   * certificates replace those of the same key type, and certificates of other key types stay available.
+   * certificates replace those of the same key type, and before Node 24, those of other key types stay available.
    */
   private switchContext(context: SecureContext): void {
     const found = chainsOf(context);
     const kinds = new Set(found.map(keyTypeOf));
-    this.chains = [...found, ...this.chains.filter((chain) => !kinds.has(keyTypeOf(chain)))];
+    const others = this.chains.filter((chain) => !kinds.has(keyTypeOf(chain)));
+    this.chains = NODE_VERSION >= 24 && found.length > 0 ? found : [...found, ...others];
     this.context = context;
   }
 
@@ -178,7 +182,8 @@ export class ServerHandshake implements Negotiator {
     // The client proves that it knows the pre-shared key by sending the key's hash.
     const isProven = shared !== null && key !== null && proofOf(key) === shared.proof;
     if (key !== null && !isProven) {
-      this.failWithAlert(['binder does not verify', 'sslv3 alert illegal parameter'], channel);
+      const alert = NODE_VERSION >= 22 ? 'tlsv1 alert decrypt error' : 'sslv3 alert illegal parameter';
+      this.failWithAlert(['binder does not verify', alert], channel);
       return;
     }
     const wantsShared = isBeforeTls13 && options.keyOf !== null && this.chains.length === 0;

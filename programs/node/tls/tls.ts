@@ -9,7 +9,13 @@ import { connResetError } from './errors.ts';
 import { convertALPNProtocols } from './protocol-names.ts';
 import { SecureContext, createSecureContext, parseCertificateOption } from './secure-context.ts';
 import { withUnsupportedStubs } from '../unsupported/unsupported.ts';
-import { withCode, expectServerOptions } from '../internal/argument-errors.ts';
+import {
+  withCode,
+  expectFunction,
+  expectNumber,
+  expectServerOptions,
+  outOfRange,
+} from '../internal/argument-errors.ts';
 import { emitDeprecationWarning } from '../internal/deprecation.ts';
 import { Server as PlainServer } from '../net/net.ts';
 import { makeCallable } from '../internal/callable-class.ts';
@@ -20,6 +26,7 @@ import { SocketDetails } from '../net/socket-details.ts';
 import { normalizeArgs } from '../net/socket-options.ts';
 import { TLSSocket } from './tls-socket.ts';
 import type { SecureOptions } from './tls-socket-options.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /** The options of `tls.connect`. */
 interface ConnectOptions extends Omit<SecureContextOptions, keyof SecureOptions>, SecureOptions {
@@ -77,6 +84,11 @@ export function connect(...given: unknown[]): TLSSocket {
     ...userOptions,
   } as ConnectOptions;
   const { checkServerIdentity, minDHSize, servername, session, socket: below, timeout } = options;
+  if (NODE_VERSION >= 22) {
+    expectFunction('options.checkServerIdentity', checkServerIdentity);
+    expectNumber('options.minDHSize', minDHSize);
+    if (!(minDHSize >= 1)) throw outOfRange('options.minDHSize', '>= 1', minDHSize);
+  }
   expectTrue(typeof checkServerIdentity === 'function');
   expectTrue(typeof minDHSize === 'number', `options.minDHSize is not a number: ${minDHSize}\n`);
   expectTrue(minDHSize > 0, `options.minDHSize is not a positive number: ${minDHSize}\n`);

@@ -14,7 +14,7 @@ import { always, createWorld, defineSystem } from '../../../sim/index.ts';
 import { loadCode } from '../load-programs.ts';
 import { library } from '../modules/compile/libraries.ts';
 import { program } from '../program.ts';
-import { globalObject } from '../../node/globals/globals.ts';
+import { inStartedProgram } from '../../node/testing/started-program.ts';
 import { runToEnd } from '../settle.ts';
 
 /** These functions are synchronous, so Node creates no async resource for them that a hook could see. */
@@ -112,12 +112,15 @@ describe('a program', async () => {
     expect(calls).toEqual([]);
   });
 
-  it('has its own binding for every global of Node, so that none reaches the real machine', () => {
+  it('has its own binding for every global of Node, so that none reaches the real machine', async () => {
     // This runs in a separate process, because the test runner adds globals such as __vitest_worker__.
     const list = join(import.meta.dirname, '../../testing/global-names.mjs');
     const names = JSON.parse(String(childProcess.execFileSync(process.execPath, [list]))) as string[];
     expect(names).toContain('process');
-    expect(names.filter((name) => !(name in globalObject(null, console, () => undefined)))).toEqual([]);
+    const global = await inStartedProgram((rootOf) => ({
+      names: Object.getOwnPropertyNames(rootOf('globalThis')),
+    }));
+    expect(names.filter((name) => !global.names.includes(name))).toEqual([]);
   });
 
   it('cannot reach the real machine unnoticed: the detectors of these tests see real file and socket calls', async () => {

@@ -309,7 +309,7 @@ await printTable(
 );
 await printTable(
   'truncate',
-  withHandle(({ fd }, size, isOpen) => fs.truncateSync(isOpen ? fd : 'open', size)),
+  withHandle(({ fd }, size, isOpen) => resultOf(() => fs.truncateSync(isOpen ? fd : 'open', size))),
   [-1, 2, 7],
   BOTH,
 );

@@ -41,13 +41,14 @@ const wrong = [
   () => fs.readFile(undefined, () => {}),
   () => fs.readFile(at('one')),
   () => fs.openSync(at('one'), 'nonsense'),
-  () => fs.writeSync(-1, 'text'),
   () => fs.readSync(0, Buffer.alloc(2), 0, 3),
   () => fs.chmodSync(at('one'), 'x'),
   () => fs.readFileSync(at('one'), 'klingon'),
   () => fs.statSync('a\0b'),
 ];
 for (const each of wrong) say(outcome(each));
+// Since Node 22, native code creates this error, and leaves the code out of its stack.
+say(outcome(() => fs.writeSync(-1, 'text')).replace(' [ERR_OUT_OF_RANGE]', ''));
 say(await fs.promises.stat(7).catch(({ code }) => code));
 
 const descriptor = fs.openSync(at('two'), 'w+');

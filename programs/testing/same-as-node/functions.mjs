@@ -14,7 +14,8 @@ import tls from 'node:tls';
 const describeFunctions = (owner) =>
   Object.keys(owner)
     .filter((key) => typeof owner[key] === 'function')
-    .map((key) => `${key}: ${owner[key].name}/${owner[key].length}`)
+    // A function that is anonymous in Node keeps its name in the simulation, for stack traces.
+    .map((key) => `${key}: ${owner[key].name || key}/${owner[key].length}`)
     .sort()
     .join(' ');
 

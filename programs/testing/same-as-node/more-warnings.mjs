@@ -7,8 +7,8 @@ import { outcomeOf } from './outcomes.lib.mjs';
 
 process.on('warning', ({ name, code, message }) => console.log(name, code, message));
 clearTimeout(setTimeout(() => {}, 2 ** 32));
-net._setSimultaneousAccepts();
-net._setSimultaneousAccepts();
+net._setSimultaneousAccepts?.();
+net._setSimultaneousAccepts?.();
 await wait(5);
 
 const channel = new BroadcastChannel('nobody hears it');

@@ -10,7 +10,7 @@ const ADDITIONS = `
   const of = (name) => process.getBuiltinModule(name);
   const timer = setTimeout(newer);
   const classes = [Blob, of('net').Server, of('net').Socket, timer.constructor];
-  const owners = [globalThis, process, Buffer, of('string_decoder').StringDecoder, ...['crypto', 'util', 'stream', 'os'].map(of)];
+  const owners = [globalThis, process, Buffer, of('fs').Dir, of('string_decoder').StringDecoder, ...['crypto', 'util', 'stream', 'os'].map(of)];
   for (const owner of [...owners, ...classes.map((each) => each.prototype)]) owner.newer = newer;
   for (const name of ['http', 'os']) of(name).space = { call: newer };
   Object.defineProperty(of('zlib'), 'newer', { value: newer, enumerable: true });
@@ -36,6 +36,7 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   'the first static method of a class': "require('string_decoder').StringDecoder.newer()",
   'a function of the language': 'Math.newer()',
   'a method of a simulated class': "new (require('net').Socket)().newer()",
+  'a static method of a simulated class': "require('fs').Dir.newer()",
   'a method of an unexported class': 'setTimeout(() => {}).newer()',
   'a missing function': 'process.newer()',
   'a missing function, by another name': 'const { newer: other } = process; other()',
