@@ -18,8 +18,6 @@ import type { Preload } from './start-program.ts';
 import { scanProject } from './static-scan.ts';
 import { reportIgnoredFlags } from '../../node/api/ignored-options.ts';
 import { patchObjectUrls } from '../../node/globals/object-urls.ts';
-import { guardUnexported } from '../../node/api/guard-api.ts';
-import { loadBeforeNextRun } from '../pending-loads.ts';
 
 /** The code of a program, ready to be started any number of times. */
 export interface Code {
@@ -151,7 +149,6 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   patchEventTimeStamp();
   patchObjectUrls();
   guardLocale();
-  loadBeforeNextRun(guardUnexported);
   const loaded = (): Summary => {
     const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();
     const text = JSON.stringify([file, layout.directory, preloads, [...replaced.keys()], command, files]);

@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
+import { guardUnexported } from '../../node/api/guard-api.ts';
 import type { EarlierRelease } from '../loadable-process.ts';
 import { loadProgramCode, withNext } from '../modules/code.ts';
 import type { Code, CodeOptions } from '../modules/code.ts';
@@ -62,6 +63,7 @@ export async function programCode(
   const current = (text: string): Code =>
     isCommand(text, folder) ? codeOfCommand(text, directory) : codeOfFile(pathOf(text, folder));
 
+  await guardUnexported();
   const released = (await earlier?.program(path)) ?? null;
   if (released === null)
     return next === undefined ? current(entry) : withNext(current(entry), { code: current(next) });
