@@ -83,7 +83,7 @@ type Place = Pick<Member, 'path' | 'key'>;
 
 /** Matches the members that Node has only on some systems, in some processes or with some options. */
 const DEPENDS_ON_HOST =
-  /^(?:process\.(?:send|disconnect|connected|channel|mainModule|execve|\w+Deprecation|\w+ProcessWarnings|(?:get|set|init)e?(?:[ug]id|groups))|cluster\.\w+)$/;
+  /^(?:process\.(?:send|disconnect|connected|channel|mainModule|\w+Deprecation|\w+ProcessWarnings|(?:get|set|init)e?(?:[ug]id|groups))|cluster\.\w+)$/;
 
 const lacked = new Map<string, readonly Place[]>();
 

@@ -13,7 +13,7 @@ export const NORMALISATIONS: Readonly<Record<string, string>> = {
   '`node:http2`': 'Its frames and default settings do not depend on the version.',
   '`node:sqlite`': 'It exists in Node 20 too, and always has the same version of SQLite.',
   TypeScript:
-    "It runs in every version, with enums and decorators. Only `node app.ts` follows Node's own type stripping, where Node has it.",
+    "It runs in every version, with enums and decorators, so `process.features.typescript` is `transform`. Only `node app.ts` follows Node's own type stripping, where Node has it.",
   'stack traces': "They have only the program's own frames, with paths on the simulated machine.",
   warnings:
     'Experimental features give no warning, and neither do most deprecations that came after Node 22.',

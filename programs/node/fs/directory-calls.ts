@@ -163,6 +163,9 @@ export const directoryCalls = withDiskUses({
   },
   rmdir: (path: unknown, given?: unknown): Action<void> => {
     const target = pathOf(path);
+    const { recursive: removed } = Object(given) as FileOptions;
+    if (NODE_VERSION >= 25 && removed !== undefined)
+      throw invalidValue('options.recursive', removed, 'is no longer supported');
     const { recursive } = removalOptionsOf(given);
     if (recursive) warnOnce(RMDIR_WARNING, 'DEP0147');
     return () => {

@@ -4,6 +4,7 @@ import { program, currentProgramOrNull } from '../../runtime/current.ts';
 import { CALLBACK_CALL_OWNER, LOOP_TURN_MICROS } from '../../runtime/timer-queue.ts';
 import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { captureContext } from '../timers/timers.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 type Call = (...given: unknown[]) => unknown;
 
@@ -92,6 +93,7 @@ const DECODERS = new Map<string, () => Transform>([
   ['deflate', () => zlib.createInflate(LENIENT)],
   ['br', () => zlib.createBrotliDecompress({ finishFlush: zlib.constants.BROTLI_OPERATION_FLUSH })],
 ]);
+if (NODE_VERSION >= 24) DECODERS.set('zstd', Reflect.get(zlib, 'createZstdDecompress') as () => Transform);
 
 /**
  * Creates the streams through which a body with this `Content-Encoding` passes, in order. If any of its codings

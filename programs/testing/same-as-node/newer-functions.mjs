@@ -2,12 +2,14 @@ import { resolveObjectURL } from 'node:buffer';
 import crypto from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
+import http from 'node:http';
 import net from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import hooks from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import util from 'node:util';
+import zlib from 'node:zlib';
 
 /** Logs a feature's result, or that this version of Node lacks it. */
 async function probe(name, feature, use) {
@@ -84,6 +86,17 @@ await probe(
   (path) => typeof path,
 );
 await probe('process.assert', process.assert, (assert) => typeof assert);
+
+await probe('zstd', zlib.zstdCompressSync, async (compress) => {
+  const headers = { 'content-encoding': 'zstd', connection: 'close' };
+  const server = http.createServer((_request, response) =>
+    response.writeHead(200, headers).end(compress('text')),
+  );
+  await once(server.listen(0), 'listening');
+  const response = await fetch(`http://localhost:${server.address().port}`);
+  server.close();
+  return (await response.text()) === 'text';
+});
 
 const url = URL.createObjectURL(new Blob(['content']));
 console.log(url.length, await resolveObjectURL(url).text(), URL.revokeObjectURL(url), resolveObjectURL(url));
