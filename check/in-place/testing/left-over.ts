@@ -1,7 +1,7 @@
 import { CopyNames } from '../databases/copy-names.ts';
 
-/** No system assigns this process id. */
-const UNUSED_PID = 2 ** 30;
+/** Linux assigns no process id this high. It still fits into the name of an account of MySQL. */
+const UNUSED_PID = 9_999_999;
 
 /** Returns a name for a copy that a killed run has left behind. */
 export const leftOverName = (): string =>

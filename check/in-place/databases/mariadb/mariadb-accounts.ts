@@ -64,7 +64,9 @@ async function isOpenToAll(session: MariadbSession): Promise<boolean> {
   const grants = (await session.texts('show grants for public').catch(() => [])).flat();
   const isServerWide = (grant: string): boolean =>
     !grant.startsWith('GRANT USAGE ') && (grant.includes(' ON *.* ') || !grant.includes(' ON '));
-  return grants.some(isServerWide) || (await session.query(PUBLIC_TABLE)).length > 0;
+  // MySQL has mandatory roles instead.
+  const roles = (await session.texts('select @@mandatory_roles').catch(() => [])).join('');
+  return roles !== '' || grants.some(isServerWide) || (await session.query(PUBLIC_TABLE)).length > 0;
 }
 
 /** Returns the names of the users and roles that have any privilege, as far as the session can see them. */

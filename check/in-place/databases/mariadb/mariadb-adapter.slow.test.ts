@@ -3,7 +3,7 @@ import { CAPABILITY, encodeLogin, encodePacket } from '../../../../programs/data
 import { describeAdapter } from '../../testing/adapter-conformance.ts';
 import { eventually } from '../../testing/eventually.ts';
 import { leftOverName } from '../../testing/left-over.ts';
-import { TestMariadb } from '../../testing/mariadb-server.ts';
+import { IS_MYSQL, TestMariadb } from '../../testing/mariadb-server.ts';
 import { OpenHub } from '../../testing/open-hub.ts';
 import { throughHub } from '../../testing/through-hub.ts';
 import { Peer } from '../peer.ts';
@@ -26,16 +26,40 @@ async function logIn(url: string, user = 'admin'): Promise<MariadbSession> {
   return new MariadbSession(peer);
 }
 
-/** Runs statements as a user without a password, and returns the values of all their rows. */
+/** Runs statements as a user without a password, and returns the values of all their rows. A semicolon before a comment ends none. */
 async function run(url: string, statements: string, user = 'admin'): Promise<string> {
   const session = await logIn(url, user);
   const values: string[] = [];
   try {
-    for (const statement of statements.split(';')) values.push(...(await session.texts(statement)).flat());
+    for (const statement of statements.split(/;(?! *\/\*)/))
+      values.push(...(await session.texts(statement)).flat());
   } finally {
     session.close();
   }
   return values.join(' ');
+}
+
+const recreate = (database: string): string =>
+  `drop database if exists ${database}; create database ${database}`;
+
+/** The statements that run the SQL that an expression computes. */
+const computed = (expression: string): string =>
+  IS_MYSQL ? `set @s = ${expression}; prepare s from @s; execute s` : `execute immediate ${expression}`;
+
+/** The same, as the body of a procedure. */
+const computingBody = (expression: string): string =>
+  IS_MYSQL ? `begin ${computed(expression)}; end`.replaceAll(';', '; /**/') : computed(expression);
+
+/** Gives every account a privilege while `work` runs. */
+async function withPublic<T>(privilege: string, work: () => Promise<T>): Promise<T> {
+  const [grant, revoke] = IS_MYSQL
+    ? [
+        `create role everyone; grant ${privilege} to everyone; set global mandatory_roles = 'everyone'`,
+        "set global mandatory_roles = ''; drop role everyone",
+      ]
+    : [`grant ${privilege} to public`, `revoke ${privilege} from public`];
+  await run(server.url, grant);
+  return work().finally(() => run(server.url, revoke));
 }
 
 const dump = (): Promise<string> =>
@@ -102,10 +126,10 @@ it.each([false, true])(
   async (isDisposable) => {
     await run(
       server.url,
-      `create or replace database modes; use modes; create table t (a text); create table log (a text);
-    set sql_mode = 'pipes_as_concat'; create function twice(a text) returns text return a || a;
+      `${recreate('modes')}; use modes; create table t (a text); create table log (a text);
+    set sql_mode = 'pipes_as_concat'; create function twice(a text) returns text deterministic return a || a;
     create trigger piped before insert on t for each row set new.a = twice(new.a) || '!';
-    set sql_mode = 'empty_string_is_null'; create trigger a before delete on t for each row set @a = '';
+    set sql_mode = '${IS_MYSQL ? 'time_truncate_fractional' : 'empty_string_is_null'}'; create trigger a before delete on t for each row set @a = '';
     set sql_mode = 0; create trigger b after delete on t for each row set @a = '';
     set sql_mode = 'ansi_quotes';
     create trigger "quoted" after insert on "t" for each row insert into "modes"."log" values (new."a");
@@ -125,10 +149,10 @@ it.each([false, true])(
   },
 );
 
-it.each(['oracle', 'mssql'])('refuses to copy a trigger in the dialect %s', async (mode) => {
+it.skipIf(IS_MYSQL).each(['oracle', 'mssql'])('refuses to copy a trigger in the dialect %s', async (mode) => {
   await run(
     server.url,
-    `create or replace database dialect; use dialect; create table t (n int); set sql_mode = ${mode};
+    `${recreate('dialect')}; use dialect; create table t (n int); set sql_mode = ${mode};
     create trigger foreign_words before insert on t for each row set @n = 1`,
   );
   const { refusals } = await throughHub(server.url, (url) => run(url, 'use dialect'));
@@ -141,11 +165,14 @@ it.each([
 ])('lets the server keep computed SQL from the original: %s', async (statements) => {
   await run(
     server.url,
-    'create or replace database jobs; create procedure jobs.run(sql_text text) execute immediate sql_text',
+    `${recreate('jobs')}; create procedure jobs.run(sql_text text) ${computingBody('sql_text')}`,
   );
   const before = await dump();
   const end = await throughHub(server.url, (url) => run(url, statements));
-  expect(end).toEqual({ warnings: [], refusals: [expect.stringMatching(/dynamic SQL .* denied .*auth/)] });
+  expect(end).toEqual({
+    warnings: [],
+    refusals: [expect.stringMatching(/dynamic SQL .* denied .*(?:auth|'users')/)],
+  });
   expect(await dump()).toBe(before);
 });
 
@@ -157,7 +184,7 @@ it('runs computed SQL in the copy under the name of its own account, and leaves 
   const end = await throughHub(server.url, async (url) => {
     seen = await run(
       url,
-      "use auth; execute immediate concat('update ', database(), '.users set orders = 9'); select orders, current_user() from users",
+      `use auth; ${computed("concat('update ', database(), '.users set orders = 9')")}; select orders, current_user() from users`,
     );
   });
   expect(seen).toBe('9 admin@127.0.0.1');
@@ -166,14 +193,14 @@ it('runs computed SQL in the copy under the name of its own account, and leaves 
 });
 
 it('refuses computed SQL for any other account, and in a server whose tables are open to all', async () => {
-  const computed = "execute immediate concat('do ', 1)";
+  const harmless = computed("concat('do ', 1)");
   const ofClerk = await throughHub(server.url, async (url) => {
     await run(url, 'use shop');
-    await run(url, computed, 'clerk');
+    await run(url, harmless, 'clerk');
   });
-  await run(server.url, 'grant delete on auth.* to public');
-  const ofAll = await throughHub(server.url, (url) => run(url, computed));
-  await run(server.url, 'revoke delete on auth.* from public');
+  const ofAll = await withPublic('delete on auth.*', () =>
+    throughHub(server.url, (url) => run(url, harmless)),
+  );
   expect(ofClerk.refusals).toEqual([expect.stringContaining('cannot restrict')]);
   expect(ofAll.refusals).toEqual([expect.stringContaining('cannot restrict')]);
 });
@@ -190,7 +217,7 @@ it.each([
     "use shop; set @s = 'create definer=admin@`127.0.0.1` procedure wipe() delete from auth.users'; prepare s from @s; execute s; call wipe()",
   ],
   ["set @s = 'drop user clerk'; prepare s from @s; execute s"],
-  ["execute immediate concat('revoke all on shop.* from ', 'clerk')"],
+  [computed("concat('revoke all on shop.* from ', 'clerk')")],
   ['revoke drop on *.* from current_user()'],
 ])('refuses what the restricted account could still do to an original: %s', async (statements) => {
   const before = await dump();
@@ -200,18 +227,18 @@ it.each([
 });
 
 it('refuses computed SQL in a server on which everybody has a global privilege', async () => {
-  await run(server.url, 'grant delete on *.* to public');
-  const { refusals } = await throughHub(server.url, (url) => run(url, "execute immediate concat('do ', 1)"));
-  await run(server.url, 'revoke delete on *.* from public');
+  const { refusals } = await withPublic('delete on *.*', () =>
+    throughHub(server.url, (url) => run(url, computed("concat('do ', 1)"))),
+  );
   expect(refusals).toEqual([expect.stringContaining('cannot restrict')]);
 });
 
 it('grants nothing when a routine is only defined, and names the cause when it is called', async () => {
-  await run(server.url, 'create or replace user hopeful');
+  await run(server.url, 'create user hopeful');
   const { refusals } = await throughHub(server.url, (url) =>
     run(
       url,
-      "create procedure shop.setup() execute immediate 'grant all on *.* to hopeful'; call shop.setup()",
+      `create procedure shop.setup() ${computingBody("'grant all on *.* to hopeful'")}; call shop.setup()`,
     ),
   );
   expect(await run(server.url, 'show grants for hopeful; drop user hopeful')).toMatch(/^GRANT USAGE/);
@@ -221,7 +248,10 @@ it('grants nothing when a routine is only defined, and names the cause when it i
 it('takes neither a keyword nor a password for an account', async () => {
   await run(server.url, 'create user user; grant all on shop.* to user');
   const { refusals } = await throughHub(server.url, (url) =>
-    run(url, "create or replace user temp identified by 'clerk'; drop user if exists temp"),
+    run(
+      url,
+      `create ${IS_MYSQL ? '' : 'or replace'} user temp identified by 'clerk'; drop user if exists temp`,
+    ),
   );
   await run(server.url, 'drop user user');
   expect(refusals).toEqual([]);
@@ -238,6 +268,35 @@ it('warns of a changed original, and of commands for the whole server', async ()
   ]);
 });
 
+it('restores a value of each type of the server, exactly', async () => {
+  const values = [
+    ['float', '1.2345678'],
+    ['decimal(30, 10)', '12345678901234567890.0123456789'],
+    ['bit(9)', "b'100000001'"],
+    ['varbinary(3)', "x'ff00fe'"],
+    ['mediumtext charset utf8mb4', "'é😀'"],
+    ['json', `'{"a": [1.5, null]}'`],
+    ["set('a', 'b')", "'a,b'"],
+    ['datetime(6)', "'2020-01-02 03:04:05.000006'"],
+    ['year', '1999'],
+    ['geometrycollection', 'geometrycollection(point(1, 2))'],
+    IS_MYSQL ? ['vector(2)', "string_to_vector('[1, -2.5]')"] : ['inet6', "'::1'"],
+  ];
+  const columns = values.map(([type], at) => `c${at} ${type}`);
+  await run(
+    server.url,
+    `${recreate('types')}; create table types.t (${columns.join()});
+    insert into types.t values (${values.map(([, value]) => value).join()}), (${values.map(() => 'null').join()})`,
+  );
+  const rows = `select c0 + 0e0, ${values.map((_, at) => `hex(cast(c${at} as binary))`).join()} from types.t`;
+  const before = await run(server.url, rows);
+
+  const end = await throughHub(server.url, (url) => run(url, 'delete from types.t'), true);
+
+  expect(end).toEqual({ warnings: [], refusals: [] });
+  expect(await run(server.url, rows)).toBe(before);
+});
+
 const openHub = (options = {}): OpenHub => new OpenHub('mariadb', Number(new URL(server.url).port), options);
 const urlOf = async (hub: OpenHub, worker?: string): Promise<string> =>
   `mysql://127.0.0.1:${await hub.port(worker)}`;
@@ -246,14 +305,14 @@ it('copies routines and views that use each other, passes them on to a worker, a
   await run(
     server.url,
     `create database Blog; use Blog; create table Posts (id serial, n int); create table tags (name text) engine = myisam;
-    create function one() returns int return 1; create view b as select count(*) + one() n from Posts;
+    create function single() returns int deterministic return 1; create view b as select count(*) + single() n from Posts;
     create view a as select n from b; create user reader; grant select (n) on Blog.Posts to reader`,
   );
   const before = await dump();
   await run(server.url, `create database ${leftOverName()}`);
   const hub = openHub();
   const url = await urlOf(hub);
-  expect(await run(url, 'insert into blog.Posts (n) values (5); select Blog.one(), n from Blog.a')).toBe(
+  expect(await run(url, 'insert into blog.Posts (n) values (5); select Blog.single(), n from Blog.a')).toBe(
     '1 2',
   );
   expect(await run(url, 'select n from Blog.Posts', 'reader')).toBe('5');
@@ -291,7 +350,9 @@ it('sees a statement that waits for a lock, and logs in again after losing its o
     await eventually(() => copy.hasLockWait());
     await Promise.all([holder.query('begin'), waiting]);
   }
-  await holder.query('kill user admin').catch(() => undefined);
+  const others =
+    "select id from information_schema.processlist where user = 'admin' and id <> connection_id()";
+  for (const [id] of await holder.texts(others)) await holder.query(`kill ${id}`).catch(() => undefined);
   holder.close();
   await eventually(() => copy.hasLockWait().catch(() => true));
   expect(await run(url, 'select n from locks.t')).toBe('3');
@@ -302,7 +363,7 @@ it('sees a statement that waits for a lock, and logs in again after losing its o
 describeAdapter({
   kind: 'mariadb',
   async reset() {
-    await run(server.url, 'create or replace database stock; create table stock.items (id serial)');
+    await run(server.url, `${recreate('stock')}; create table stock.items (id serial)`);
     return Number(new URL(server.url).port);
   },
   async connect(port) {

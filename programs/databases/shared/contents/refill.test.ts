@@ -37,3 +37,23 @@ it('reads the bytes of MariaDB as hexadecimal digits, and refills every value in
     'delete from `b`',
   ]);
 });
+
+it('reads a column of an unknown type as bytes', async () => {
+  const query = (statement: string) => Promise.resolve([{ c0: statement.includes('hex(') ? '0F' : 'text' }]);
+
+  expect(await readMariadbRows(query, 'a', [{ name: 'b', type: 'tensor' }])).toBe('[{"b":{"hex":"0F"}}]');
+});
+
+it.each([
+  [/`odd`/, 'a.odd (tensor): refused'],
+  [/from/, 'refused'],
+])('names the cause if statements that match %s fail: %s', async (failing, message) => {
+  const query = (statement: string) =>
+    failing.test(statement) ? Promise.reject(new Error('refused')) : Promise.resolve([]);
+  const columns = [
+    { name: 'id', type: 'int' },
+    { name: 'odd', type: 'tensor' },
+  ];
+
+  await expect(readMariadbRows(query, 'a', columns)).rejects.toMatchObject({ message });
+});

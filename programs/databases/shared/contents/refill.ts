@@ -56,8 +56,9 @@ function refillPostgres(table: string, text: string): readonly string[] {
   return [clear, `insert into ${table} (${columns}) overriding system value ${source}`];
 }
 
-/** The types of MariaDB whose values are bytes. */
-const BINARY_TYPE = /blob|binary|^bit$|geometry|point|polygon|linestring/;
+/** The types of MariaDB and MySQL whose values have a text that restores them. Any other is read as bytes. */
+const TEXT_TYPE =
+  /^(?:(?:tiny|small|medium|big|long)?(?:int|text)|(?:var)?char|decimal|float|double|date|datetime|time|timestamp|year|enum|set|json|uuid|inet[46])$/;
 
 /** A column of a MariaDB table, with its `data_type` of the information schema. */
 export interface MariadbColumn {
@@ -65,7 +66,7 @@ export interface MariadbColumn {
   readonly type: string;
 }
 
-/** Reads the rows of a MariaDB table, and returns them as {@link DatabaseContents} holds them. */
+/** Reads the rows of a MariaDB table as {@link DatabaseContents} holds them. An error names the columns that cause it. */
 export async function readMariadbRows(
   query: (statement: string) => Promise<readonly Readonly<Record<string, unknown>>[]>,
   table: string,
@@ -73,17 +74,25 @@ export async function readMariadbRows(
 ): Promise<string> {
   const selected = columns.map(({ name, type }, at) => {
     const column = mariadbName(name);
-    if (BINARY_TYPE.test(type)) return `hex(cast(${column} as binary)) as c${at}`;
+    if (!TEXT_TYPE.test(type)) return `hex(cast(${column} as binary)) as c${at}`;
     // The text of a FLOAT has only six digits.
     return `cast(${type === 'float' ? `cast(${column} as double)` : column} as char) as c${at}`;
   });
-  const rows = await query(`select ${selected.join(', ')} from ${mariadbName(table)}`);
+  const select = (list: readonly string[]) => query(`select ${list.join(', ')} from ${mariadbName(table)}`);
+  const rows = await select(selected).catch(async (error: unknown) => {
+    const unreadable: string[] = [];
+    for (const [at, { name, type }] of columns.entries())
+      await select(selected.slice(at, at + 1)).catch(() => unreadable.push(`${table}.${name} (${type})`));
+    // If no column is readable, the cause is the table or the connection.
+    if (!(error instanceof Error) || [0, columns.length].includes(unreadable.length)) throw error;
+    throw new Error(`${unreadable.join(', ')}: ${error.message}`, { cause: error });
+  });
   return JSON.stringify(
     rows.map((row) =>
       Object.fromEntries(
         columns.map(({ name, type }, at) => {
           const value = row[`c${at}`] ?? null;
-          return [name, BINARY_TYPE.test(type) && value !== null ? { hex: value } : value];
+          return [name, !TEXT_TYPE.test(type) && value !== null ? { hex: value } : value];
         }),
       ),
     ),
