@@ -31,7 +31,7 @@ export interface GoProgramOptions extends Pick<
 
 /**
  * A node that runs an unchanged Go program on a simulated machine. `folder` holds its package `main`, and is relative
- * to the calling module. Lockstep builds it for WebAssembly, which needs Go 1.26. This function is experimental.
+ * to the calling module. Lockstep builds it for WebAssembly, which needs Go 1.26 or 1.27. This function is experimental.
  *
  * ```ts
  * nodes: { server: goProgram('./cmd/server', { args: ['-port', '8080'] }), ann: httpClient() },
@@ -54,8 +54,9 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
   checkTolerated('goProgram', options.tolerate);
 
   const calledHere = new Error('called here');
-  const load = (folderOf: FolderOf = folderInStack): Promise<Code> =>
-    codeOf(pathOf(folder, folderOf(calledHere)), coverage);
+  let code: GoCode | undefined;
+  const load = async (folderOf: FolderOf = folderInStack): Promise<Code> =>
+    (code = await codeOf(pathOf(folder, folderOf(calledHere)), coverage));
   const process = createProgramProcess(
     load,
     { file: `/${basename(folder)}`, args, env, files, restart, tolerate: options.tolerate },
@@ -63,6 +64,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
   );
   return {
     ...process,
+    goVersion: () => code?.goVersion,
     hasRealTls: true,
     takesPaths: true,
     instanceOf: folder,
@@ -70,13 +72,17 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
   };
 }
 
+interface GoCode extends Code {
+  readonly goVersion: string;
+}
+
 /** The packages that this thread has built, by folder and `coverage`. All nodes and runs of a package share its compiled code. */
-const built = new Map<string, Code>();
+const built = new Map<string, GoCode>();
 
 /** The latest build. Builds run in turn, because concurrent ones would each compile the packages that they share. */
 let latest: Promise<unknown> = Promise.resolve();
 
-function codeOf(folder: string, covered: readonly string[]): Promise<Code> {
+function codeOf(folder: string, covered: readonly string[]): Promise<GoCode> {
   const key = JSON.stringify([folder, covered]);
   const code = latest.then(async () => {
     const known = built.get(key) ?? (await buildCode(folder, covered));
@@ -87,7 +93,7 @@ function codeOf(folder: string, covered: readonly string[]): Promise<Code> {
   return code;
 }
 
-async function buildCode(folder: string, covered: readonly string[]): Promise<Code> {
+async function buildCode(folder: string, covered: readonly string[]): Promise<GoCode> {
   const build = await buildGoPackage(folder, process.env, covered);
   const createProcess = processesOf(build);
   let reached: ReachedCode | undefined;
@@ -98,6 +104,7 @@ async function buildCode(folder: string, covered: readonly string[]): Promise<Co
   };
   return {
     digest: build.digest,
+    goVersion: build.version,
     file: `/${basename(folder)}`,
     hasAssertions: hasAssertions(build),
     start,

@@ -9,6 +9,8 @@ export interface RecheckReport {
   readonly recordedSimulator: string | null;
   /** Digest of this simulator. */
   readonly simulator: string;
+  /** The version of Go with which the failure was stored, and the current one. Present only if they differ. */
+  readonly go?: { readonly recorded: string; readonly current: string };
   /** The number of runs that were made with other seeds and timings. */
   readonly runs: number;
   /**

@@ -13,12 +13,23 @@ export const STALE_CAMPAIGN_NOTE: readonly string[] = wrapped(
   WIDTH,
 );
 
+/** Says that a failure was found with another version of Go. */
+export function otherGoNote({ recorded, current }: NonNullable<RecheckReport['go']>): string {
+  return `This failure was found with ${recorded}, and this is ${current}, with which runs differ.`;
+}
+
+/** Gives the result of rerunning a stored failure with other timings. */
+export function recheckResult({ property, runs, reproduced }: RecheckReport): string {
+  return reproduced
+    ? `Its own run passes, but the bug is still there: run ${runs} with another seed and timing violates ${property}.`
+    : `It passes, and ${property} also holds in ${formatCount(runs, 'run')} with other seeds and timings.`;
+}
+
 /**
  * Explains why a shrunk scenario was rerun with other timings, and gives the result. Ends with an empty line.
  */
-export function recheckLines({ property, runs, reproduced }: RecheckReport): string[] {
-  const result = reproduced
-    ? `Its own run passes, but the bug is still there: run ${runs} with another seed and timing violates ${property}. --keep stores a newly shrunk scenario.`
-    : `It passes, and ${property} also holds in ${formatCount(runs, 'run')} with other seeds and timings.`;
-  return [...wrapped(`${REASON} ${result}`, WIDTH), ''];
+export function recheckLines(report: RecheckReport): string[] {
+  const reason = report.go === undefined ? REASON : otherGoNote(report.go);
+  const advice = report.reproduced ? ' --keep stores a newly shrunk scenario.' : '';
+  return [...wrapped(`${reason} ${recheckResult(report)}${advice}`, WIDTH), ''];
 }

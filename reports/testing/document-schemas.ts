@@ -212,6 +212,7 @@ export const runDocumentSchema = z.strictObject({
       property: z.string(),
       recordedSimulator: z.string().nullable(),
       simulator: z.string(),
+      go: z.strictObject({ recorded: z.string(), current: z.string() }).optional(),
       runs: count,
       reproduced: z.boolean(),
     })

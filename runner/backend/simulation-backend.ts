@@ -292,6 +292,8 @@ export interface OpenTrace {
   readonly mutant?: string;
   /** The path of the user's system module, if its code has changed since the trace was written. */
   readonly changed?: string;
+  /** Present if the trace has a failure that was found with another version of Go. */
+  readonly stale?: StaleFailure;
   /** Set to false if the command can only display the trace, and cannot repeat its run. */
   readonly isRepeatable?: false;
   /** Runs again and compares each event with its line. */
@@ -349,11 +351,16 @@ export interface SearchableSystem {
   failure(order: EventOrder, folder: string): { readonly prepared: PreparedRun; readonly file: string };
 }
 
+/** A stored failure that may pass only because timings have changed, with the runs near it. */
+export interface StaleFailure extends Omit<RecheckReport, 'runs' | 'reproduced'> {
+  readonly varied: Pick<OpenScenario, 'prepare'>;
+}
+
 /**
  * A shrunk scenario that another version of the simulator wrote. It may pass only because timings have
  * changed since, although its bug still exists.
  */
-export interface StaleScenario extends Omit<RecheckReport, 'runs' | 'reproduced'> {
+export interface StaleScenario extends StaleFailure {
   /** The same scenario, in which each seed also varies the times of the plan. */
   readonly varied: OpenScenario;
 }

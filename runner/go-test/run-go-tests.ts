@@ -8,12 +8,16 @@ import type { TestPackage } from '../../programs/go/tests/test-packages.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { testVerdict } from '../../reports/go-test/test-verdict.ts';
 import type { PackageResult } from '../../reports/go-test/test-results.ts';
+import { otherGoNote } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
 import { startTestPool } from './test-job.ts';
 import { testPackage } from './test-package.ts';
 import type { GoTestRequest } from './test-request.ts';
+
+/** The number of seeds in which a failure of another version of Go is searched. */
+const NEARBY_SEEDS = 200;
 
 /**
  * Builds and runs the tests of Go packages, one package after the other. Each gets an equal share of the time that is
@@ -22,12 +26,13 @@ import type { GoTestRequest } from './test-request.ts';
  * @throws {CommandError} of kind `system` if Go, the module or a package is missing; and as {@link testPackage} does
  */
 export async function runGoTests(
-  request: GoTestRequest,
+  given: GoTestRequest,
   host: Host,
   onPackage: (result: PackageResult) => void,
 ): Promise<void> {
   const began = host.clock();
-  const { go, packages } = openModule(request, host);
+  const { go, packages } = openModule(given, host);
+  const request = withSeedsFor(go.version, given, host);
   await interruptible(host, async (interrupt) => {
     const pool = await startTestPool(request.jobs ?? host.processors, host, interrupt);
     const resultOf = async (each: TestPackage, packagesLeft: number): Promise<PackageResult> => {
@@ -62,6 +67,16 @@ export async function runGoTests(
       await pool.close();
     }
   });
+}
+
+/** With another Go, the seed of a failure gives another run, whose pass would prove nothing. So more seeds take its place. */
+function withSeedsFor(current: string, request: GoTestRequest, host: Host): GoTestRequest {
+  const { failedWith: recorded, seeds } = request;
+  if (recorded === null || recorded === current || !('only' in seeds)) return request;
+  host.progress.notes([
+    `${otherGoNote({ recorded, current })} Searching the seeds 1..${NEARBY_SEEDS} for it.`,
+  ]);
+  return { ...request, seeds: { from: 1, to: NEARBY_SEEDS } };
 }
 
 function openModule(

@@ -34,6 +34,8 @@ export interface GoTestRequest extends TestSettings {
   readonly run: string;
   /** One seed, or a range. `to` is Infinity if only `forMs` ends it. */
   readonly seeds: { readonly only: Seed } | { readonly from: number; readonly to: number };
+  /** The version of Go with which the one seed has failed, if that is given. */
+  readonly failedWith: string | null;
   readonly forMs: number | null;
   /** Null for one job per processor. */
   readonly jobs: number | null;
@@ -76,12 +78,23 @@ export function binaryArguments({
   ];
 }
 
-/** The command that repeats one run. `target` names the package, and `pattern` is the test's value of `-run`. */
-export function replayCommandOf(settings: TestSettings, target: string, pattern: string, seed: Seed): string {
+/**
+ * The command that repeats one run. `target` names the package, `pattern` is the test's value of `-run`, and `go` is
+ * the version of Go that has built the test.
+ */
+export function replayCommandOf(
+  settings: TestSettings,
+  {
+    target,
+    pattern,
+    seed,
+    go,
+  }: { readonly target: string; readonly pattern: string; readonly seed: Seed; readonly go: string },
+): string {
   const { folder, companions, count, timeout, checksLeaks, env, args } = settings;
   const words = [
     ...(folder === '.' ? [] : ['-C', folder]),
-    ...[target, '-run', pattern, '--seed', String(seed), '-v'],
+    ...[target, '-run', pattern, '--seed', String(seed), '--failed-with', go, '-v'],
     ...(companions === null ? [] : ['--with', companions]),
     ...sharedFlags(settings),
     ...(count === 1 ? [] : [`-count=${count}`]),

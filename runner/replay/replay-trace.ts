@@ -2,11 +2,13 @@ import {
   COMMAND,
   FailureTimeline,
   evidenceIn,
+  otherGoNote,
+  recheckResult,
   replayRunCommand,
   shellQuote,
   substituteOf,
 } from '../../reports/index.ts';
-import type { FailureContext, RunReport, Seed } from '../../reports/index.ts';
+import type { FailureContext, RecheckReport, RunReport, Seed } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 import { openTrace } from '../backend/expect-mutants.ts';
@@ -14,6 +16,7 @@ import type { TraceRequest } from '../backend/run-request.ts';
 import type {
   Divergence,
   OpenTrace,
+  PreparedRun,
   ReplayOutcome,
   SimulationBackend,
 } from '../backend/simulation-backend.ts';
@@ -25,6 +28,7 @@ import { listenForInterrupt } from '../host/interrupt.ts';
 import { metered } from '../host/progress.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { ExecutedRun } from '../run/execute.ts';
+import { recheck } from '../shrink/recheck.ts';
 
 /** The result of a replay. */
 export interface ReplayResult extends Pick<ExecutedRun, 'report' | 'context'> {
@@ -64,16 +68,19 @@ async function replayOpened(
 ): Promise<ReplayResult> {
   const { file } = request;
   const start = host.clock();
-  const replayed = await guarded(file, () => trace.replay(yieldNow));
+  const own = await guarded(file, () => trace.replay(yieldNow));
   const realMs = host.clock() - start;
-  const { divergence, result } = replayed;
+  const { divergence } = own;
   const sameCode =
     isKnown(trace, host.codeDigest) && trace.codeDigest === host.codeDigest && trace.changed === undefined;
   // Changed code may legitimately diverge, but never in the header: a difference there means that the file
   // was edited.
   if (divergence !== null && (sameCode || divergence.line === 1)) throw divergenceError(file, divergence);
 
-  const { prepared } = trace;
+  const nearby =
+    own.result.violation === null ? await guarded(file, () => searchNearby(trace, yieldNow)) : null;
+  const { prepared, replayed } = nearby?.failure ?? { prepared: trace.prepared, replayed: own };
+  const { result } = replayed;
   const report: RunReport = {
     scenario: prepared.scenario,
     ...substituteOf(prepared),
@@ -89,13 +96,33 @@ async function replayOpened(
     rerun: null,
     ...(host.gate === undefined ? {} : { replay: replayRunCommand(file, host.gate) }),
     files: { trace: file },
+    ...(nearby && { recheck: nearby.report }),
     ...(request.mutant !== null && { mutant: request.mutant }),
     ...evidenceIn(replayed),
     ...(replayed.operator === undefined ? {} : { operator: replayed.operator }),
     ...(replayed.account === undefined ? {} : { account: replayed.account }),
   };
-  const context = await contextOf(file, trace, result, yieldNow);
-  return { report, context, comparison: comparisonOf(replayed, trace, host.codeDigest) };
+  const context = await contextOf(file, prepared, result, yieldNow);
+  const sentences = [
+    ...(trace.stale?.go === undefined ? [] : [otherGoNote(trace.stale.go)]),
+    nearby === null ? comparisonOf(own, trace, host.codeDigest) : recheckResult(nearby.report),
+  ];
+  return { report, context, comparison: sentences.join(' ') };
+}
+
+/** The result of a search for a trace's failure in nearby runs, with the first run that has it. */
+interface NearbyRuns {
+  readonly report: RecheckReport;
+  readonly failure?: { readonly prepared: PreparedRun; readonly replayed: Omit<ReplayOutcome, 'divergence'> };
+}
+
+/** Returns null unless the trace is stale. */
+async function searchNearby({ stale }: OpenTrace, yieldNow: YieldNow): Promise<NearbyRuns | null> {
+  if (stale === undefined) return null;
+  const report = await recheck(stale, yieldNow);
+  if (!report.reproduced) return { report };
+  const prepared = stale.varied.prepare(report.runs);
+  return { report, failure: { prepared, replayed: await prepared.run(yieldNow) } };
 }
 
 /** Whether both the trace's and the current code digest are known. Tests run without one. */
@@ -136,7 +163,7 @@ function divergenceError(file: string, { line, event, expected, seen }: Divergen
 /** Explains a reproduced violation by repeating the run with every event recorded. */
 async function contextOf(
   file: string,
-  { prepared }: OpenTrace,
+  prepared: PreparedRun,
   { violation }: RunResult,
   yieldNow: YieldNow,
 ): Promise<FailureContext | null> {

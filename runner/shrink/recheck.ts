@@ -4,7 +4,7 @@ import { SpecError, prolonged, retimed } from '../../sim/index.ts';
 import type { CommonScenario, RunResult, SystemInput } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
-import type { StaleScenario } from '../backend/simulation-backend.ts';
+import type { StaleFailure, StaleScenario } from '../backend/simulation-backend.ts';
 
 /** The maximum number of runs of a recheck. Their seeds are 1 to this number. */
 const MAX_RUNS = 60;
@@ -25,18 +25,27 @@ const SPREADS = [5, 20, 50];
 const PROLONGED = 1.5;
 
 /**
- * Returns the property and the simulator digests of a shrunk scenario that another simulator version wrote,
- * or null for any other scenario.
+ * Returns the property and the simulator digests of a shrunk scenario that was written with another version of
+ * the simulator or of Go, or null for any other scenario.
  */
 export function stalenessOf(
   scenario: CommonScenario,
   simulatorDigest: () => string,
+  currentGo?: string,
 ): Omit<StaleScenario, 'varied'> | null {
   const stored = storedFailure(scenario);
   if (stored === null) return null;
   const simulator = simulatorDigest();
-  if (stored.simulator === simulator) return null;
-  return { property: stored.property, recordedSimulator: stored.simulator, simulator };
+  const go = otherGo(stored.go, currentGo);
+  if (stored.simulator === simulator && go === undefined) return null;
+  return { property: stored.property, recordedSimulator: stored.simulator, simulator, ...(go && { go }) };
+}
+
+/** Returns both versions, if a failure was stored with another Go. One that names none is from the time of Go 1.26. */
+export function otherGo(stored: string | undefined, current: string | undefined): RecheckReport['go'] {
+  const recorded = stored ?? 'go1.26';
+  const isSame = stored === undefined ? current?.startsWith(recorded) : current === stored;
+  return current === undefined || isSame === true ? undefined : { recorded, current };
 }
 
 /** Varies the times of an input's plan and prolongs its run, for {@link StaleScenario.varied}. */
@@ -55,7 +64,7 @@ export function isOwnSeed({ seeds = [] }: Pick<OpenScenario, 'seeds'>, seed: See
  * again or the limits are reached. After a violation, the report's `runs` is also the failing seed.
  */
 export async function recheck(
-  { varied, ...stale }: StaleScenario,
+  { varied, ...stale }: StaleFailure,
   yieldNow: YieldNow,
 ): Promise<RecheckReport> {
   let runs = 0;
@@ -71,7 +80,11 @@ export async function recheck(
 }
 
 /** Runs one seed of the varied scenario. Returns null if the system rejects the varied plan. */
-async function resultOf(varied: OpenScenario, seed: number, yieldNow: YieldNow): Promise<RunResult | null> {
+async function resultOf(
+  varied: StaleFailure['varied'],
+  seed: number,
+  yieldNow: YieldNow,
+): Promise<RunResult | null> {
   try {
     return (await varied.prepare(seed, true).run(yieldNow)).result;
   } catch (error) {

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import { basename, dirname, parse, relative, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import type { BuildFailure } from 'esbuild';
+import { isProgram } from '../../programs/runtime/loadable-process.ts';
 import * as lockstep from '../../exports/index.ts';
 import * as raft from '../../exports/raft.ts';
 import type { Flow } from '../../exports/index.ts';
@@ -85,11 +86,13 @@ export async function loadSystem(
   };
   const programs = await prepare(system, folderOf, release).catch(refuse);
   const probes = measured && (await probesOf(system, measured.probes, directory).catch(refuse));
+  const versions = (system.programs ?? []).filter(isProgram).flatMap((each) => each.goVersion?.() ?? []);
   return {
     path,
     name: parse(file).name,
     // Traces and campaign records hold the digest, so it must not depend on the probes.
     digest: createHash('sha256').update(plain.code).update(programs).digest('hex').slice(0, 16),
+    ...(versions.length > 0 && { go: [...new Set(versions)].sort().join('+') }),
     system,
     programSupport: PROGRAM_SUPPORT,
     ...(release && { upgrade: { commit: release.commit.id, note: describeUpgradedNodes(system, release) } }),

@@ -46,6 +46,7 @@ export function plainForm(
   directory: string,
 ): ScenarioForm<SystemScenario, SystemInput, SystemInput> {
   const { system, path } = loaded;
+  const builtWith = loaded.go === undefined ? {} : { go: loaded.go };
   // Requirement ids only apply to the built-in clusters.
   const everywhere = BUILT_IN.map((info) => ({ ...info, requirements: [] }));
   const properties = (objectives: Objectives = {}): readonly PropertyInfo[] => {
@@ -115,7 +116,9 @@ export function plainForm(
         system: pathFrom(folder, path, directory),
         ...upgraded,
         properties: [violation.property],
-        ...(simulator !== undefined && { shrunkWith: { simulator, property: violation.property } }),
+        ...(simulator !== undefined && {
+          shrunkWith: { simulator, property: violation.property, ...builtWith },
+        }),
       };
       const kindOf = (failure: Violation): string =>
         kindOfFailure(withCause(failure), system.build(input, true));
@@ -144,6 +147,7 @@ export function plainForm(
         system: MODULE,
         module: path,
         moduleDigest: loaded.digest,
+        ...builtWith,
         profile,
         span,
         selected,
@@ -177,6 +181,8 @@ export interface SystemConfiguration {
   /** Path of the module, from the directory in which the command was given. */
   readonly module: string;
   readonly moduleDigest: string;
+  /** The version of Go that has built the system's Go programs, if it has any. */
+  readonly go?: string;
   /** The commit whose code the programs start with. If absent, they start with the working tree. */
   readonly upgradeFrom?: string;
   readonly profile: SystemInput['profile'];
@@ -202,6 +208,7 @@ export function isSystemConfiguration(value: unknown): value is SystemConfigurat
     system,
     module,
     moduleDigest,
+    go = '',
     upgradeFrom = '',
     profile,
     span,
@@ -213,6 +220,7 @@ export function isSystemConfiguration(value: unknown): value is SystemConfigurat
     system === MODULE &&
     typeof module === 'string' &&
     typeof moduleDigest === 'string' &&
+    typeof go === 'string' &&
     typeof upgradeFrom === 'string' &&
     [profile, span].every((part) => typeof part === 'object' && part !== null) &&
     (order === undefined ||

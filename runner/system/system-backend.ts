@@ -11,7 +11,7 @@ import { isScenarioPath } from '../files/inputs.ts';
 import { expectBundledWith } from '../backend/expect-mutants.ts';
 import { expectUneditedHeader, replayAgainstTrace } from '../run/replayed-run.ts';
 import { scenarioIn, readInputText } from '../files/scenario-loader.ts';
-import { stalenessOf, variedInput } from '../shrink/recheck.ts';
+import { otherGo, stalenessOf, variedInput } from '../shrink/recheck.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import type {
   OpenScenario,
@@ -22,6 +22,7 @@ import type {
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
+import { isSystemConfiguration } from './plain-form.ts';
 import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
 import { withUserErrors } from './user-errors.ts';
 import type { RunRecipe } from './system-run.ts';
@@ -192,7 +193,7 @@ export function openSystem(
     changes.durationMicros !== null ||
     changes.config !== null ||
     keys !== undefined;
-  const stale = isChanged || 'steps' in scenario ? null : stalenessOf(scenario, simulator);
+  const stale = isChanged || 'steps' in scenario ? null : stalenessOf(scenario, simulator, loaded.go);
   if (stale === null || !checked.has(stale.property)) return opened(statedInput);
   const varied = opened((seed, quick) => variedInput(statedInput(seed, quick)));
   return { ...opened(statedInput), stale: { ...stale, varied } };
@@ -240,10 +241,18 @@ export function openSystemTrace(
   if (typeof chosen === 'string') throw new CommandError('trace', chosen, { position: { file, line: 1 } });
   expectUneditedHeader(trace, file);
   const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
+  const recipe = { scenario, ...substituteOf(header), ...chosen, properties };
+  const { configuration } = header;
+  const go = isSystemConfiguration(configuration) ? otherGo(configuration.go, loaded.go) : undefined;
+  const property = trace.footer.violation?.property;
+  const prepare: OpenScenario['prepare'] = (seed, quick) =>
+    systemRun(loaded, { ...recipe, input: variedInput({ ...chosen.input, seed }) }, host, quick);
+  const versions = { recordedSimulator: codeDigest, simulator: host.codeDigest };
   return {
-    prepared: systemRun(loaded, { scenario, ...substituteOf(header), ...chosen, properties }, host),
+    prepared: systemRun(loaded, recipe, host),
     codeDigest,
     ...opened,
+    ...(go && property !== undefined && { stale: { property, ...versions, go, varied: { prepare } } }),
     async replay(yieldNow) {
       const observer = observerOf(loaded, chosen.input, true);
       const { watches: watch } = observer;

@@ -34,6 +34,7 @@ export const GO_TEST: Subcommand<GoTestCommand> = {
     ['--parallel <N>', `the subtests that may run at once (default: ${DEFAULT_PARALLEL})`],
     ['--failfast', 'start no run after the first failure'],
     ['-C <DIR>', 'change to this folder first'],
+    ['--failed-with <GO>', 'the Go with which --seed has failed; another tries more seeds'],
     ['--leaks', 'fail a test that leaves a goroutine blocked forever'],
     ['--native', 'run a test that fails with every seed with the real go test too'],
   ],

@@ -94,6 +94,17 @@ describe('go test', { timeout: 600_000 }, () => {
     expect(stdout).toContain(`hash ${hash}`);
   });
 
+  it('searches other seeds for a failure that another version of Go has found', () => {
+    const { failedSeeds, replay } = tests['TestFlaky'];
+    const passing = Array.from({ length: 20 }, (_, at) => at + 1).find((seed) => !failedSeeds.includes(seed));
+    const command = replay.replace(/--seed \d+/, `--seed ${passing} --jobs 1`);
+    const withOther = shell(command.replace(/--failed-with \S+/, '--failed-with go1.25.0'));
+
+    expect(shell(command).status).toBe(0);
+    expect(withOther.stderr).toContain('found with go1.25.0');
+    expect(withOther.status).toBe(1);
+  });
+
   it('replays a flaky failure as one, although the test has looked for something that is not simulated', () => {
     expect(shell(tests['TestFlakyWithLookup'].replay).status).toBe(1);
   });

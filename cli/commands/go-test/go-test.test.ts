@@ -62,13 +62,15 @@ describe('the arguments of go test', () => {
     const line =
       '-C sub -tags a,b -short -skip B --with C -count 2 -parallel 9 -timeout 90s --leaks --env A=b -args -x';
     const request = requestOf(...line.split(' '));
-    const replay = replayCommandOf(request, './a', 'TestA', 7).replace(/.* go test /, '');
+    const run = { target: './a', pattern: 'TestA', seed: 7, go: 'go1.27.3' };
+    const replay = replayCommandOf(request, run).replace(/.* go test /, '');
 
     expect(requestOf(...replay.split(' '))).toEqual({
       ...request,
       patterns: ['./a'],
       run: 'TestA',
       seeds: { only: 7 },
+      failedWith: 'go1.27.3',
       verbose: true,
       keepsOutput: true,
     });

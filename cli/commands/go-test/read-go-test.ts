@@ -50,6 +50,7 @@ export function readGoTest({
     env: Object.fromEntries((repeated['env'] ?? []).map(variableValue)),
     args: repeated['arg'] ?? [],
     seeds: seedsOf(raw),
+    failedWith: text('failedWith') ?? null,
     forMs: raw.for === undefined ? null : durationValue('--for', raw.for) / 1000,
     jobs: jobsOf(raw),
     failsFast: own['failfast'] === true,

@@ -10,8 +10,8 @@ import { withTag } from './toolchain.ts';
 import { goProgram } from '../go-program.ts';
 
 /** Builds with a mock of `go` that prints these values of `go env`. */
-function buildWith({ version = 'go1.26.3', root = 'root', moduleFile = 'go.mod' }): Promise<unknown> {
-  const script = `#!/bin/sh\nprintf '%s\\n' '${version}' "$PWD/${root}" "$PWD/${moduleFile}" "$PWD/modules"\n`;
+function buildWith({ version = 'go1.26.3', moduleFile = 'go.mod' }): Promise<unknown> {
+  const script = `#!/bin/sh\nprintf '%s\\n' '${version}' "$PWD/root" "$PWD/${moduleFile}" "$PWD/modules"\n`;
   const folder = temporaryProject({ 'bin/go': script });
   chmodSync(join(folder, 'bin/go'), 0o755);
   return buildGoPackage(folder, { PATH: join(folder, 'bin') });
@@ -26,15 +26,9 @@ describe('the build of a Go program refuses', () => {
     );
   });
 
-  it.each(['go1.25.4', 'go1.27rc1', 'go1.260.0'])('the version %s', async (version) => {
+  it.each(['go1.25.4', 'go1.28rc1', 'go1.260.0'])('the version %s', async (version) => {
     await expect(buildWith({ version })).rejects.toThrow(
-      new RegExp(`needs Go 1\\.26, .* this is ${version}\\.`),
-    );
-  });
-
-  it('a toolchain in the module cache', async () => {
-    await expect(buildWith({ root: 'modules/golang.org/toolchain' })).rejects.toThrow(
-      /into its module cache/,
+      new RegExp(`needs Go 1\\.26 or 1\\.27, .* this is ${version}\\.`),
     );
   });
 

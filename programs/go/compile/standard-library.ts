@@ -1,5 +1,5 @@
 import { ProgramError } from '../../runtime/program-error.ts';
-import { SUPPORTED_RELEASE } from './toolchain.ts';
+import { SUPPORTED_GO } from './toolchain.ts';
 
 /** The packages of the standard library that use the operating system. The others keep their files for js/wasm. */
 export const STANDARD_ON_LINUX: ReadonlySet<string> = new Set([
@@ -168,7 +168,7 @@ export function patched(path: string, original: string): string {
     const parts = text.split(find);
     if (parts.length !== 2)
       throw new ProgramError(
-        `this installation of Go is not supported: Lockstep patches "${find}", which Go ${SUPPORTED_RELEASE} ` +
+        `this installation of Go is not supported: Lockstep patches "${find}", which ${SUPPORTED_GO} ` +
           `has once in this file, and finds it ${parts.length - 1} times.`,
         { file: path },
       );

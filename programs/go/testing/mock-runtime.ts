@@ -37,7 +37,13 @@ export class MockRuntime {
       attach: (imports: Imports) => (this.imports = imports),
       reserve: (end: number) => end <= this.memory.length,
     };
-    const build = { wasm: new Uint8Array(), digest: '', packages: new Set(packages), probed: [] };
+    const build = {
+      wasm: new Uint8Array(),
+      digest: '',
+      version: '',
+      packages: new Set(packages),
+      probed: [],
+    };
     this.process = new GoProcess(this.running, build, instance as object as GoInstance);
     this.process.start();
   }

@@ -14,8 +14,13 @@ export const SHRUNK_WITH = optional(
       'Digest of the code of Lockstep.',
     ),
     required('property', propertySchema, 'Id of the violated property.'),
+    optional(
+      'go',
+      text('a version of Go', 'go[0-9a-z.+]+', 64),
+      'The version that has built the Go programs.',
+    ),
   ]),
-  'Shrinking writes it. If the file passes under another simulator, Lockstep tries other seeds and timings of its plan against this property before it reports a pass.',
+  'Shrinking writes it. If the file passes under another simulator or Go, Lockstep tries other seeds and timings of its plan against this property before it reports a pass.',
 );
 
 /** The failure that a scenario was shrunk from. */
@@ -23,6 +28,8 @@ export interface StoredFailure {
   /** The digest of the simulator that shrank the scenario, or null if the file does not record it. */
   readonly simulator: string | null;
   readonly property: string;
+  /** The version of Go that has built the system's Go programs, if the file records one. */
+  readonly go?: string;
 }
 
 /**

@@ -20,8 +20,8 @@ export interface CommonScenario {
   readonly seed?: number | string;
   /** The ids of the properties to check. Default: all. */
   readonly properties?: 'all' | readonly string[];
-  /** The digest of the simulator that shrank a failure to this scenario, and the violated property. */
-  readonly shrunkWith?: { readonly simulator: string; readonly property: string };
+  /** The digest of the simulator that shrank a failure to this scenario, the violated property, and the version of Go. */
+  readonly shrunkWith?: { readonly simulator: string; readonly property: string; readonly go?: string };
 }
 
 /** The input of a run, and the ids of the selected properties, or null for all. */
