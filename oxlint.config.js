@@ -82,6 +82,12 @@ const SYSTEM_IN_TESTS = {
   message: `Import the system from ${DEFAULT_SYSTEM}.`,
 };
 
+const RELATIVE_OF_HOST = {
+  name: 'node:path',
+  importNames: ['relative'],
+  message: 'A path that is printed or stored has forward slashes: use relativePath of reports/paths.ts.',
+};
+
 const PROGRAMS_IN_CHECK = {
   group: ['../**/programs/**', '!../**/programs/api/*'],
   message: 'check uses programs only through the files in programs/api/.',
@@ -102,7 +108,7 @@ const ON_THE_MACHINE = [
 const READS_THE_HOST = [
   'programs/os/linux/*.ts',
   'programs/node/fs/path.ts',
-  'programs/runtime/{program,program-options,modules/source-maps}.ts',
+  'programs/runtime/{real-frame,program-options,modules/source-maps}.ts',
 ];
 
 /** The layers of `programs/`, each with the folders above it, which it must not import. */
@@ -278,6 +284,11 @@ export default defineConfig({
       files: ['check/agent/**/*.ts'],
       excludeFiles: TESTS,
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_AGENT] }] },
+    },
+    {
+      files: ['runner', 'cli', 'gates'].map((folder) => `${folder}/**/*.ts`),
+      excludeFiles: TESTS,
+      rules: { 'no-restricted-imports': ['error', { paths: [RELATIVE_OF_HOST] }] },
     },
     ...Object.entries(LAYERS_ABOVE).map(([layer, above]) => layerRule(layer, above)),
     {

@@ -44,8 +44,9 @@ function project(
         'dev/released/*/project/**',
         ...exclude,
       ],
-      // The output of the command must be the same on GitHub, where it would print annotations.
-      env: { GITHUB_ACTIONS: '' },
+      // The output of the command must be the same on GitHub, where it would print annotations, and on
+      // Windows, where it would print commands for PowerShell.
+      env: { GITHUB_ACTIONS: '', SHELL: process.env['SHELL'] ?? '/bin/sh' },
       pool: 'threads',
       // Lint rules ensure that modules keep no state between runs, so a worker can load them once for all of
       // its files.

@@ -1,5 +1,5 @@
-import { relative } from 'node:path';
-import { shellQuote } from '../reports/index.ts';
+import { relativePath } from '../reports/paths.ts';
+import { shellQuote, withVariables } from '../reports/index.ts';
 
 /** The test that a gate is in. */
 export interface TestLocation {
@@ -15,7 +15,7 @@ export interface TestLocation {
 
 /** Converts a test file's path to the form of {@link TestLocation.file}. */
 export function testFileOf(path: string): string {
-  return relative(process.cwd(), path).replaceAll('\\', '/');
+  return relativePath(process.cwd(), path);
 }
 
 /** The command that runs this test alone, with these variables set. */
@@ -23,14 +23,13 @@ export function commandOf(
   { test, file, runner }: TestLocation,
   variables: Readonly<Record<string, string>>,
 ): string {
-  const set = Object.entries(variables).map(([name, value]) => `${name}=${shellQuote(value)}`);
   // Runners look for a pattern in the names of suites and test, with spaces between them.
   const pattern = test.split(' > ').map(escapeRegExp).join('.+');
   const parts =
     runner === 'node:test'
       ? ['node --test', `--test-name-pattern=${shellQuote(pattern)}`, shellQuote(file)]
       : [runner === 'jest' ? 'npx jest' : 'npx vitest run', shellQuote(file), '-t', shellQuote(pattern)];
-  return [...set, ...parts].join(' ');
+  return withVariables(variables, parts.join(' '));
 }
 
 /** Escapes a text for use in a regular expression. */

@@ -60,15 +60,8 @@ export type { GateCommand, Rerun } from './rerun.ts';
 export { campaignCommand, explainCommand, replayRunCommand, runCommand, scenarioCommand } from './rerun.ts';
 export { nextAfterRun } from './run/next-after-run.ts';
 export type { Seed } from './seed.ts';
-export {
-  MAX_SEED,
-  parseSeed,
-  replayCommand,
-  runDirectory,
-  seedArguments,
-  shellQuote,
-  whyCommand,
-} from './seed.ts';
+export { MAX_SEED, parseSeed, replayCommand, runDirectory, seedArguments, whyCommand } from './seed.ts';
+export { posixQuote, shellQuote, withVariables } from './shell.ts';
 export { mermaidDiagram } from './exports/mermaid-diagram.ts';
 export { perfettoTrace } from './exports/perfetto-trace.ts';
 export { shivizLog } from './exports/shiviz-log.ts';

@@ -1,6 +1,7 @@
+import { shellQuote, withVariables } from './shell.ts';
 import { seedsToConfirm } from './campaign/confirming-seeds.ts';
 import { COMMAND } from './command-name.ts';
-import { decisionCommand, replayCommand, seedArguments, shellQuote } from './seed.ts';
+import { decisionCommand, replayCommand, seedArguments } from './seed.ts';
 import type { Seed } from './seed.ts';
 
 /**
@@ -60,7 +61,7 @@ export function confirmingCommand(failures: number, runs: number, next: number, 
 
 /** Returns the command that replays a trace. */
 export function replayRunCommand(trace: string, rerun: Rerun): string {
-  if ('test' in rerun) return `LOCKSTEP_REPLAY=${shellQuote(trace)} ${rerun.test}`;
+  if ('test' in rerun) return withVariables({ LOCKSTEP_REPLAY: trace }, rerun.test);
   return replayCommand(trace, mutantOf(rerun));
 }
 
@@ -77,5 +78,5 @@ function mutantOf(rerun: readonly string[]): string | undefined {
 }
 
 function gateCommand(seed: Seed, runs: number, { test }: GateCommand): string {
-  return `LOCKSTEP_GATE_SEED=${shellQuote(String(seed))} LOCKSTEP_GATE_RUNS=${runs} ${test}`;
+  return withVariables({ LOCKSTEP_GATE_SEED: String(seed), LOCKSTEP_GATE_RUNS: String(runs) }, test);
 }

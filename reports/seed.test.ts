@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_SEED, parseSeed, runDirectory, seedArguments, shellQuote } from './seed.ts';
+import { shellQuote } from './shell.ts';
+import { MAX_SEED, parseSeed, runDirectory, seedArguments } from './seed.ts';
 
 describe('a seed', () => {
   it('is a number exactly in canonical decimal form from 0 to 2^53−1', () => {

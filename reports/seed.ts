@@ -1,5 +1,6 @@
 import type { Seed } from '../sim/format/seed.ts';
 import { COMMAND } from './command-name.ts';
+import { shellQuote } from './shell.ts';
 import { printable } from './terminal/printable.ts';
 
 export { MAX_SEED, parseSeed } from '../sim/format/seed.ts';
@@ -10,24 +11,10 @@ export function seedText(seed: Seed): string {
   return printable(String(seed)).replaceAll('\n', '\\u{a}');
 }
 
-/** Formats a seed as a `--seed` option, quoted for a POSIX shell if necessary. */
+/** Formats a seed as a `--seed` option, quoted for the shell if necessary. */
 export function seedArguments(seed: Seed): string {
   const text = String(seed);
   return text.startsWith('-') ? `--seed=${shellQuote(text)}` : `--seed ${shellQuote(text)}`;
-}
-
-/** Quotes a text as a single argument for a POSIX shell. Control characters are written as octal escapes. */
-export function shellQuote(text: string): string {
-  if (/^[A-Za-z0-9_./:=@%+,-]+$/.test(text)) return text;
-  if (!/[\p{Cc}\p{Cf}]/u.test(text)) return `'${text.replaceAll("'", `'\\''`)}'`;
-  const escaped = text.replace(/[%\\']|[\p{Cc}\p{Cf}]/gu, (sign) => {
-    const bytes = Array.from(
-      new TextEncoder().encode(sign),
-      (byte) => `\\${byte.toString(8).padStart(3, '0')}`,
-    );
-    return sign === '%' ? '%%' : bytes.join('');
-  });
-  return `"$(printf '${escaped}')"`;
 }
 
 /** The directory of a run's files below the output directory. */

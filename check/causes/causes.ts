@@ -1,4 +1,5 @@
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import { relativePath } from '../../reports/paths.ts';
 import type { Defect } from '../../experiments/verdict/defect.ts';
 import { shownId } from '../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
@@ -61,9 +62,9 @@ export class Causes {
         ? second.find((each) => !first.includes(each))
         : this.fork(first, second);
     const common = line === undefined ? undefined : functions.at(line);
-    const location = line === undefined ? null : relative(directory, line);
+    const location = line === undefined ? null : relativePath(directory, line);
     if (typeof common?.name === 'string')
-      return { mechanism, tables, name: common.name, file: relative(directory, common.file), location };
+      return { mechanism, tables, name: common.name, file: relativePath(directory, common.file), location };
     const id = shownId(finding).slice(finding.kind.length + 1);
     const name =
       id.startsWith('middleware (') || finding.kind === 'race' ? id.replace(/ \([^()]*\)$/, '') : id;

@@ -4,7 +4,7 @@ import { isCommand, packageRootOf, pathOf } from '../../programs/api/project.ts'
 import type { ProgramCall } from '../../programs/api/project.ts';
 import { bundleScript } from '../../programs/api/sandbox.ts';
 import type { HasTestServer, Migration } from '../../programs/api/sandbox.ts';
-import { shellQuote } from '../../reports/index.ts';
+import { posixQuote } from '../../reports/index.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { readEnvFile } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
@@ -28,7 +28,7 @@ export function variablesOf(call: ProgramCall): Variables {
 /** Returns the command or script that starts a node's program on the real machine. */
 export async function realStartOf(call: ProgramCall): Promise<Migration> {
   const { entry, options, folder } = call;
-  const args = (options.args ?? []).map(shellQuote);
+  const args = (options.args ?? []).map(posixQuote);
   const command = (words: readonly string[]): Migration => ({
     kind: 'command',
     command: [...words, ...args].join(' '),
@@ -37,7 +37,7 @@ export async function realStartOf(call: ProgramCall): Promise<Migration> {
   });
   if (isCommand(entry, folder)) return command([entry]);
   const file = pathOf(entry, folder);
-  if (/\.[cm]?js$/.test(file)) return command(['node', shellQuote(file)]);
+  if (/\.[cm]?js$/.test(file)) return command(['node', posixQuote(file)]);
   return {
     kind: 'script',
     file,

@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { basename, dirname, join, relative, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { stripVTControlCharacters } from 'node:util';
+import { relativePath } from '../../reports/paths.ts';
 import { ProgramError } from '../../programs/api/project.ts';
 import type { ProgramCall } from '../../programs/api/project.ts';
 import { inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
@@ -130,13 +131,13 @@ export async function recordTests(
               notes: [
                 ...notes.concat(lossNote ?? []),
                 ...lastLines(outcome.output),
-                `The whole output is in ${relative(directory, logPath)}.`,
+                `The whole output is in ${relativePath(directory, logPath)}.`,
               ],
             },
           );
         if (outcome.failure !== null)
           notes.unshift(
-            `The tests failed (${outcome.failure}), so requests may be missing: see ${relative(directory, logPath)}.`,
+            `The tests failed (${outcome.failure}), so requests may be missing: see ${relativePath(directory, logPath)}.`,
           );
         if (outcome.wasIdle) notes.push('The tests did not exit, and were ended once they were idle.');
         for (const node of empty) notes.push(...offerSchema(node, requests, loaded.path, directory));
@@ -163,7 +164,7 @@ export async function recordTests(
             ],
           });
         host.progress.notes([
-          `Recorded ${formatCount(requests.length, 'request')} in ${relative(directory, path)}`,
+          `Recorded ${formatCount(requests.length, 'request')} in ${relativePath(directory, path)}`,
           ...notes,
         ]);
         return recording;

@@ -1,4 +1,5 @@
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import { relativePath } from '../../reports/paths.ts';
 import { plainPaint, printable } from '../../reports/index.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { byCause, checkVerdict } from '../check-report.ts';
@@ -28,7 +29,7 @@ export function checkAnnotations(
   const ofFindings = byCause(report).map(([finding, ...others]) => {
     const [title = '', ...lines] = findingLines(finding, plainPaint, false, others);
     const [, path, line = ''] = /^(.*):(\d+)$/s.exec(lineOf(finding) ?? '') ?? [];
-    const location = path === undefined ? {} : { file: relative(root, resolve(directory, path)), line };
+    const location = path === undefined ? {} : { file: relativePath(root, resolve(directory, path)), line };
     return command('error', { ...location, title }, lines);
   });
   return [...ofData, ...ofFindings];

@@ -1,5 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
+import { relativePath } from '../../reports/paths.ts';
 import { ProgramError, resolveStart } from '../../programs/api/project.ts';
 import { readProjectFile } from '../project/text-file.ts';
 import type { Guess } from './guess.ts';
@@ -67,7 +68,7 @@ export function guessStart(
   ];
   const starts = commands.flatMap((command) => {
     try {
-      return [{ command, file: relative(directory, resolveStart(command, directory).file) }];
+      return [{ command, file: relativePath(directory, resolveStart(command, directory).file) }];
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       if (command.startsWith('npm')) problems.push(error.message);

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import type { TestLocation } from '../test-location.ts';
 
 /** The paths of a counterexample's files, relative to the directory in which the tests were started. */
@@ -13,7 +13,7 @@ const MAX_NAME_LENGTH = 100;
 /** The files of a test's newest counterexample. */
 export function filesOf(location: TestLocation): CounterexampleFiles {
   const directory = directoryOf(location);
-  return { trace: join(directory, 'trace.jsonl'), report: join(directory, 'report.txt') };
+  return { trace: joinPath(directory, 'trace.jsonl'), report: joinPath(directory, 'report.txt') };
 }
 
 /** Returns the output directory of a test. Each test has its own. */
@@ -24,5 +24,5 @@ export function directoryOf({ file, test }: TestLocation): string {
     .replace(/[^\p{L}\p{N}]+/gu, '-')
     .slice(0, MAX_NAME_LENGTH)
     .replace(/^-+|-+$/g, '');
-  return join('reports', 'out', 'gates', name);
+  return joinPath('reports', 'out', 'gates', name);
 }

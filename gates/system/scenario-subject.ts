@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import { recheckLines } from '../../reports/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
@@ -54,6 +55,6 @@ export async function scenarioSubject(named: string, location: TestLocation): Pr
  */
 function besideTest(path: string, { file }: TestLocation): string | null {
   if (!isScenarioPath(path) || existsSync(path)) return null;
-  const beside = join(dirname(file), path).replaceAll('\\', '/');
+  const beside = joinPath(dirname(file), path);
   return existsSync(beside) ? `./${beside}` : null;
 }

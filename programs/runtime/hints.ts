@@ -35,7 +35,7 @@ function hintForUnhandledErrorEvent(error: unknown): string | undefined {
   const [, name = 'EventEmitter'] =
     /^Emitted 'error' event on (\S+?)\d* instance/m.exec(String(enhanceStack.call(error))) ?? [];
   // A pg pool listens for errors on idle connections, but not on checked-out ones.
-  const listeners = /node_modules\/pg(-pool)?\//.test(error.stack ?? '')
+  const listeners = /node_modules[\\/]pg(-pool)?[\\/]/.test(error.stack ?? '')
     ? "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use"
     : "on('error', …) to it";
   return `nothing listens for the event 'error' of a ${name}: add ${listeners}. If a supervisor restarts the program after such an error, declare that in the system: program(…, { restart: '1s' })`;

@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { parseRealFrame } from './real-frame.ts';
 import type { Code } from './modules/code.ts';
 import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-process.ts';
 import { validateMounts } from '../os/machines/mounts.ts';
@@ -168,6 +168,6 @@ export { expectKnown };
  */
 export function folderInStack({ stack = '' }: Error): string | undefined {
   const [, , caller = ''] = stack.split('\n');
-  const [, place] = /\(?((?:file:)?\/.*?):\d+:\d+\)?$/.exec(caller) ?? [];
-  return place === undefined ? undefined : dirname(place.startsWith('file:') ? fileURLToPath(place) : place);
+  const frame = parseRealFrame(caller);
+  return frame === null ? undefined : dirname(frame.file);
 }

@@ -1,5 +1,5 @@
-import { isAbsolute, join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { parseRealFrame } from '../runtime/real-frame.ts';
+import { joinPath, relativePath } from '../../reports/paths.ts';
 import { duration } from '../../sim/format/text/number-format.ts';
 import type { RunResult, ReportFormatters } from '../../sim/index.ts';
 import { lastEvents } from './last-events.ts';
@@ -33,7 +33,7 @@ export function buildFailureError(
 ): Error {
   const place = callSiteOf(calledAt);
   const name = place.replace(/^.*\//, '').replace(/(\.[cm]?[jt]sx?)?:(\d+)$/, '-$2');
-  const file = join('reports', 'out', 'simulate', `${name}-seed-${seed}`, 'trace.jsonl');
+  const file = joinPath('reports', 'out', 'simulate', `${name}-seed-${seed}`, 'trace.jsonl');
   trace.write(file, { name, place, seed, result });
   const details = [
     `seed ${seed}, after ${duration(result.virtualMicros / 1000)} of virtual time. The last events:`,
@@ -85,7 +85,6 @@ function appendToMessage(error: Error, details: string): Error {
  */
 function callSiteOf({ stack = '' }: Error): string {
   const [, caller = ''] = stack.split('\n');
-  const [, path = 'script', line = '0'] = /((?:file:\/\/)?\/[^()]+):(\d+):\d+\)?$/.exec(caller) ?? [];
-  const file = path.startsWith('file:') ? fileURLToPath(path) : path;
-  return `${isAbsolute(file) ? relative('', file) : file}:${line}`;
+  const frame = parseRealFrame(caller);
+  return frame === null ? 'script:0' : `${relativePath('', frame.file)}:${frame.line}`;
 }

@@ -1,4 +1,5 @@
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { dirname, resolve } from 'node:path';
+import { joinPath, relativePath } from '../../reports/paths.ts';
 import { campaignPage, runDirectory } from '../../reports/index.ts';
 import type { CampaignSummary, Rerun, SlowSeed } from '../../reports/index.ts';
 import type { Host } from '../host/host.ts';
@@ -54,10 +55,10 @@ export function writeCampaignPage(
   const path = new ProtectedFiles(inputs, directory).unprotectedPath(resolve(directory, out, name));
   // A run's folder name may contain characters that are special in a URL.
   const linkTo = (file: string): string =>
-    relative(dirname(path), resolve(directory, file)).split(sep).map(encodeURIComponent).join('/');
+    relativePath(dirname(path), resolve(directory, file)).split('/').map(encodeURIComponent).join('/');
   writeFileWhole(
     path,
     campaignPage(summary, { properties, slowest: slowest.slice(0, SLOWEST), rerun, linkTo }),
   );
-  return join(out, relative(resolve(directory, out), path));
+  return joinPath(out, relativePath(resolve(directory, out), path));
 }

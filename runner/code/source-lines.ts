@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { relativePath } from '../../reports/paths.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 import { stackInFiles } from '../host/stack-locations.ts';
 import type { StackOf } from '../host/stack-locations.ts';
@@ -26,10 +26,10 @@ export function sourceMapper(stackOf: StackOf, directory: string): SourceOf {
   const map: SourceOf = (frame) => {
     const error = Object.assign(new Error(), { stack: frame });
     const location = stackOf(error)[0] ?? stackInFiles(error)[0];
-    if (location?.position.line === undefined || HARNESS.test(relative(root, location.path))) return null;
+    if (location?.position.line === undefined || HARNESS.test(relativePath(root, location.path))) return null;
     const { name, path } = location;
     return {
-      file: relative(directory, path),
+      file: relativePath(directory, path),
       line: location.position.line,
       ...(name !== null && { inFunction: nameInSource(name, path) }),
     };

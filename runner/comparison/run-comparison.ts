@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { dirname, join, relative, resolve, sep } from 'node:path';
+import { dirname, resolve } from 'node:path';
+import { joinPath, relativePath } from '../../reports/paths.ts';
 import {
   RowTally,
   compareRows,
@@ -59,11 +60,11 @@ export function runComparison(
       .update(JSON.stringify([rerunOptions(request), varied, from, to]))
       .digest('hex');
     const folderOf = ({ name }: OpenScenario): string =>
-      join(request.out, runDirectory(name, `vary-${digest.slice(0, 8)}`));
+      joinPath(request.out, runDirectory(name, `vary-${digest.slice(0, 8)}`));
     const rows = combinationsOf(varied).map((values, at) => {
       const options = { ...request, keys: [...values, ...(request.keys ?? [])] };
       const scenario = backend.open(request.scenario, changesOf(options));
-      return rowOf(scenario, values, { ...options, out: join(folderOf(scenario), String(at + 1)) }, host);
+      return rowOf(scenario, values, { ...options, out: joinPath(folderOf(scenario), String(at + 1)) }, host);
     });
     const { scenario } = rows[0] ?? missing('the first row');
     host.progress.notes(scenario.notes);
@@ -223,7 +224,7 @@ function withPage(
     resolve(directory, folder, 'index.html'),
   );
   const linkTo = (file: string): string =>
-    relative(dirname(path), resolve(directory, file)).split(sep).map(encodeURIComponent).join('/');
+    relativePath(dirname(path), resolve(directory, file)).split('/').map(encodeURIComponent).join('/');
   writeFileWhole(path, comparisonPage(comparison, linkTo));
-  return { ...comparison, page: join(folder, relative(resolve(directory, folder), path)) };
+  return { ...comparison, page: joinPath(folder, relativePath(resolve(directory, folder), path)) };
 }

@@ -1,4 +1,5 @@
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import {
   coverageReport,
   coverageSummary,
@@ -52,12 +53,12 @@ export function writeCoverage(
   { scenario, out, inputs }: CoverageOutput,
   { directory }: Pick<Host, 'directory'>,
 ): CoverageResult {
-  const folder = join(out, runDirectory(scenario, 'coverage'));
+  const folder = joinPath(out, runDirectory(scenario, 'coverage'));
   const protectedFiles = new ProtectedFiles(inputs, directory);
   const write = (name: string, text: string): string => {
     const path = protectedFiles.unprotectedPath(resolve(directory, folder, name));
     writeFileWhole(path, text);
-    return join(folder, basename(path));
+    return joinPath(folder, basename(path));
   };
   const summary = coverageSummary(coverage);
   const report = write('coverage.txt', printableFile(coverageReport(summary, 'full', plainPaint)));

@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
-import { basename, dirname, extname, relative, sep } from 'node:path';
+import { basename, dirname, extname } from 'node:path';
 import type { Loader, Plugin } from 'esbuild';
 import MagicString from 'magic-string';
 import type { Node } from 'oxc-parser';
+import { relativePath } from '../../reports/paths.ts';
 import type { CodePoint } from '../../reports/index.ts';
 import { instrument } from './instrument.ts';
 import { PROBES } from './probes.ts';
@@ -44,7 +45,7 @@ export async function instrumentSystem(system: SystemSources): Promise<Instrumen
       builder.onLoad({ filter: /\.[cm]?[jt]sx?$/ }, ({ path }) => {
         if (!system.isMeasured(path)) return undefined;
         const source = changed.get(path) ?? readFileSync(path, 'utf8');
-        const file = relative(directory, path).split(sep).join('/');
+        const file = relativePath(directory, path);
         const { code, points } = instrument(file, source, next);
         loaded.push({ path, file, source, first: next });
         next += points.length;

@@ -1,5 +1,5 @@
 import { realpathSync } from 'node:fs';
-import { relative, sep } from 'node:path';
+import { relativePath } from '../../reports/paths.ts';
 import type { CodeMeter, InstrumentedText } from '../../programs/runtime/code-meter.ts';
 import { isProgram } from '../../programs/runtime/loadable-process.ts';
 import { loadSourceMap, originalPosition } from '../../programs/runtime/modules/source-maps.ts';
@@ -71,6 +71,6 @@ class ProgramMeter implements CodeMeter {
   }
 
   private nameOf(file: string): string {
-    return relative(this.directory, file).split(sep).join('/');
+    return relativePath(this.directory, file);
   }
 }

@@ -1,4 +1,5 @@
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import { scenarioCommand } from '../../reports/index.ts';
 import type { SearchReport, Seed } from '../../reports/index.ts';
 import { boundsOf, validateBounds, missedBy } from '../../sim/index.ts';
@@ -103,11 +104,11 @@ async function writeFailure(
   { name, scenario, seed, mutant, out }: ExploreRequest & { readonly name: string },
   host: Host,
 ): Promise<SearchReport['failure']> {
-  const directory = join(out, `${name}-explored`);
+  const directory = joinPath(out, `${name}-explored`);
   const absolute = resolve(host.directory, directory);
   const inputs = new ProtectedFiles(inputsOfRun({ scenario, config: null }), host.directory);
   const { prepared, file: text } = searchable.failure(order, absolute);
-  const file = join(directory, basename(inputs.unprotectedPath(join(absolute, 'scenario.yaml'))));
+  const file = joinPath(directory, basename(inputs.unprotectedPath(joinPath(absolute, 'scenario.yaml'))));
   const rerun = ['--scenario', file, ...(mutant === null ? [] : ['--mutant', mutant])];
   const { report, context } = await execute(() => prepared, {
     host,

@@ -1,5 +1,6 @@
 import { realpathSync, statSync } from 'node:fs';
-import { join, parse, resolve, sep } from 'node:path';
+import { parse, resolve, sep } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import { isSystemPath } from './system-path.ts';
 
@@ -58,7 +59,7 @@ export class ProtectedFiles {
   unprotectedPath(path: string): string {
     const { dir, name, ext } = parse(path);
     let free = path;
-    for (let next = 2; this.has(free); next += 1) free = join(dir, `${name}-${next}${ext}`);
+    for (let next = 2; this.has(free); next += 1) free = joinPath(dir, `${name}-${next}${ext}`);
     return free;
   }
 }

@@ -1,5 +1,6 @@
-import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { dirname, isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { joinPath, relativePath } from '../../reports/paths.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 
 /**
@@ -30,7 +31,7 @@ export function pathOfModule(named: string): string {
 /** The path of the module that a scenario's file names: an absolute one, or one from the folder of that file. */
 export function pathFromScenario(scenario: string, named: string): string {
   const path = pathOfModule(named);
-  return isAbsolute(path) || path.startsWith(SHIPPED) ? path : join(dirname(scenario), path);
+  return isAbsolute(path) || path.startsWith(SHIPPED) ? path : joinPath(dirname(scenario), path);
 }
 
 /**
@@ -39,6 +40,6 @@ export function pathFromScenario(scenario: string, named: string): string {
  */
 export function pathFrom(folder: string, module: string, directory: string): string {
   if (module.startsWith(SHIPPED)) return module;
-  const path = relative(folder, resolve(directory, module)).split(sep).join('/');
+  const path = relativePath(folder, resolve(directory, module));
   return path.startsWith('.') ? path : `./${path}`;
 }

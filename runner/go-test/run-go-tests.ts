@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
-import { relative, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import { relativePath } from '../../reports/paths.ts';
 import { buildTarget, toolchainIn } from '../../programs/go/compile/build.ts';
 import type { GoBuild } from '../../programs/go/compile/build.ts';
 import type { Toolchain } from '../../programs/go/compile/toolchain.ts';
@@ -109,7 +110,7 @@ async function buildTests(go: Toolchain, importPath: string, host: Host): Promis
 
 /** A package below the folder in which `go` runs is named by its path, and any other by its import path. */
 function targetOf(go: Toolchain, { folder, importPath }: TestPackage): string {
-  const path = relative(go.folder, folder);
+  const path = relativePath(go.folder, folder);
   if (path.startsWith('..')) return importPath;
   return path === '' ? '.' : `./${path}`;
 }

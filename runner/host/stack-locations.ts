@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { relativePath } from '../../reports/paths.ts';
 import type { FilePosition } from './command-error.ts';
 
 /** One frame of an error's stack: a function, and a position in its source file. */
@@ -28,7 +28,7 @@ export function parseStackLocations(frames: readonly string[]): readonly StackLo
     const [, place = '', line, column] = FRAME.exec(frame) ?? [];
     const file = place.startsWith('file:') ? fileURLToPath(place) : place;
     if (/[\\/]node_modules[\\/]/.test(file) || !existsSync(file)) return [];
-    const position = { file: relative(process.cwd(), file), line: Number(line), column: Number(column) };
+    const position = { file: relativePath(process.cwd(), file), line: Number(line), column: Number(column) };
     return [{ name: functionOf(frame), position, path: file }];
   });
 }

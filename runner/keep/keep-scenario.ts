@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isScalar, parseDocument } from 'yaml';
+import { joinPath, relativePath } from '../../reports/paths.ts';
 import { shellQuote } from '../../reports/index.ts';
 import type { KeptTest } from '../../reports/index.ts';
 import { isScenarioPath } from '../files/inputs.ts';
@@ -54,7 +55,7 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
   const folder =
     system === null
       ? builtInFolder
-      : relative(directory, resolve(directory, dirname(system.path), 'regressions'));
+      : relativePath(directory, resolve(directory, dirname(system.path), 'regressions'));
   const keptText =
     system === null
       ? text
@@ -62,12 +63,12 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
         yamlPath(pathFrom(resolve(directory, folder), system.path, directory)) +
         text.slice(system.end);
   const name = `${property.slice(0, MAX_NAME_LENGTH)}-${digestOf(keptText)}`;
-  const keptScenario = join(folder, `${name}.yaml`);
+  const keptScenario = joinPath(folder, `${name}.yaml`);
 
   const convention: TestConvention = isCheckout
     ? { runner: 'vitest', folder, suffix: '.test.ts', isCommonJs: false }
     : testConventionOf(directory, folder);
-  const test = join(convention.folder, `${name}${convention.suffix}`);
+  const test = joinPath(convention.folder, `${name}${convention.suffix}`);
   const fromTest = pathFrom(resolve(directory, convention.folder), keptScenario, directory);
   writeUnlessPresent(resolve(directory, keptScenario), keptText);
   writeUnlessPresent(resolve(directory, test), testText(property, fromTest, convention));

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import { manifestAt } from '../host/package-manager.ts';
 
 /** A test runner that Lockstep has a `gate` for. */
@@ -38,7 +39,7 @@ interface TestFile {
  */
 export function testConventionOf(root: string, fallbackFolder: string): TestConvention {
   const manifest = manifestAt(root);
-  const tests = testFilesIn(root).map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));
+  const tests = testFilesIn(root).map((path) => ({ path, text: readFileSync(joinPath(root, path), 'utf8') }));
   const gate = tests.find(({ text }) => LOCKSTEP_IMPORT.test(text));
   const runner =
     (LOCKSTEP_IMPORT.exec(gate?.text ?? '')?.[1] as TestRunner | undefined) ?? runnerOf(manifest);
@@ -89,7 +90,7 @@ function testFilesIn(root: string): string[] {
     folders = entries
       .filter(({ path, isFolder }) => isFolder && !GENERATED.has(basename(path)))
       .map(({ path }) => path)
-      .filter((path) => !existsSync(join(root, path, 'package.json')));
+      .filter((path) => !existsSync(joinPath(root, path, 'package.json')));
   }
   return files;
 }
@@ -97,10 +98,10 @@ function testFilesIn(root: string): string[] {
 /** The entries of a folder that are not hidden, sorted by name. A folder that cannot be read, such as a database's volume, has none. */
 function entriesOf(root: string, folder: string): { path: string; isFile: boolean; isFolder: boolean }[] {
   try {
-    return readdirSync(join(root, folder), { withFileTypes: true })
+    return readdirSync(joinPath(root, folder), { withFileTypes: true })
       .filter(({ name }) => !name.startsWith('.'))
       .map((entry) => ({
-        path: join(folder, entry.name),
+        path: joinPath(folder, entry.name),
         isFile: entry.isFile(),
         isFolder: entry.isDirectory(),
       }))

@@ -1,4 +1,4 @@
-import { shellQuote } from '../../reports/index.ts';
+import { withVariables } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 
 /** The configuration in the header of a trace from a fast-check gate. Only its test can repeat the run. */
@@ -26,6 +26,6 @@ export function testOnlyError({ command }: TestConfiguration, file: string): Com
   const run = typeof command === 'string' ? command : 'npx vitest run';
   return new CommandError('trace', 'this run comes from a test, which replays it', {
     position: { file },
-    notes: [`Replay it with: LOCKSTEP_REPLAY=${shellQuote(file)} ${run}`],
+    notes: [`Replay it with: ${withVariables({ LOCKSTEP_REPLAY: file }, run)}`],
   });
 }

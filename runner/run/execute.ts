@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import type {
   FailureFiles,
   FailureContext,
@@ -238,9 +239,9 @@ function fileOf(
   execution: Execution,
   name: string,
 ): string {
-  const { out, directory = join(out, runDirectory(scenario, seed)), inputs, host } = execution;
+  const { out, directory = joinPath(out, runDirectory(scenario, seed)), inputs, host } = execution;
   const free = inputs.unprotectedPath(resolve(host.directory, directory, name));
-  return join(directory, basename(free));
+  return joinPath(directory, basename(free));
 }
 
 /** Returns the command that repeats a run. */

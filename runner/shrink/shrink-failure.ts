@@ -1,4 +1,5 @@
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import { runDirectory, scenarioCommand } from '../../reports/index.ts';
 import type { RunReport, Seed, ShrunkReport } from '../../reports/index.ts';
 import { isShrunk } from '../../sim/index.ts';
@@ -79,7 +80,7 @@ export function warnNotShrunk(
 
 /** Returns the directory of a failure's files, relative to the current directory. */
 export function shrunkDirectory(scenario: string, seed: Seed, { out }: Pick<RunOptions, 'out'>): string {
-  return join(out, runDirectory(scenario, seed));
+  return joinPath(out, runDirectory(scenario, seed));
 }
 
 /** The time limit for analysing the shrunk run, unless the user has set one. The scenario does not depend on it. */
@@ -109,7 +110,7 @@ export async function writeShrunk(
   const absolute = resolve(host.directory, directory);
   const inputs = new ProtectedFiles(inputsOfRun(options), host.directory);
   setAside(absolute, inputs, ['scenario.yaml', 'shrunk']);
-  const file = join(directory, basename(inputs.unprotectedPath(join(absolute, 'scenario.yaml'))));
+  const file = joinPath(directory, basename(inputs.unprotectedPath(joinPath(absolute, 'scenario.yaml'))));
   writeFileWhole(resolve(host.directory, file), smallest.text);
   const bug = options.mutant === null ? [] : ['--mutant', options.mutant];
   const rerun = ['--scenario', file, ...bug];
@@ -124,8 +125,8 @@ export async function writeShrunk(
     host,
     inputs,
     out: options.out,
-    directory: join(directory, 'shrunk'),
-    joins: join(directory, 'report.html'),
+    directory: joinPath(directory, 'shrunk'),
+    joins: joinPath(directory, 'report.html'),
     ...(nearestPass === undefined ? {} : { nearestPass }),
     trace: true,
     watched: false,

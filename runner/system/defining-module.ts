@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
-import { relative, resolve, sep } from 'node:path';
+import { resolve } from 'node:path';
+import { relativePath } from '../../reports/paths.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { loadSystem } from './load-system.ts';
@@ -20,7 +21,7 @@ export async function definingModule(
   for (const file of new Set(callers.map(({ position }) => resolve(position.file)))) {
     // Skip a test or a helper module. Bundling it with all its imports would take seconds.
     if (!EXPORTS_DEFAULT.test(readFileSync(file, 'utf8'))) continue;
-    const path = relative(directory, file).split(sep).join('/');
+    const path = relativePath(directory, file);
     try {
       const loaded = await loadSystem(path.startsWith('.') ? path : `./${path}`, directory);
       if (await isSame(loaded)) return loaded;

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { relative, resolve, sep } from 'node:path';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { relativePath } from '../../reports/paths.ts';
 import type { ExternalInputs } from '../backend/external-inputs.ts';
 
 type Callable = (...values: unknown[]) => unknown;
@@ -84,7 +85,7 @@ export class InputRecorder {
   private nameOf(path: unknown): string | null {
     if (typeof path !== 'string' && !(path instanceof URL) && !Buffer.isBuffer(path)) return null;
     const file = path instanceof URL ? fileURLToPath(path) : path.toString();
-    return relative(this.directory, resolve(file)).split(sep).join('/');
+    return relativePath(this.directory, resolve(file));
   }
 
   private record(name: string, value: unknown): void {

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { basename, dirname, parse, relative, resolve } from 'node:path';
+import { basename, dirname, parse, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import type { BuildFailure } from 'esbuild';
+import { relativePath } from '../../reports/paths.ts';
 import { isProgram } from '../../programs/runtime/loadable-process.ts';
 import * as lockstep from '../../exports/index.ts';
 import * as raft from '../../exports/raft.ts';
@@ -82,7 +83,7 @@ export async function loadSystem(
     if (!(error instanceof ProgramError)) throw error;
     const { message, position } = error;
     if (position === null) throw systemError(message, { file: path });
-    throw systemError(message, { ...position, file: relative(directory, position.file) });
+    throw systemError(message, { ...position, file: relativePath(directory, position.file) });
   };
   const programs = await prepare(system, folderOf, release).catch(refuse);
   const probes = measured && (await probesOf(system, measured.probes, directory).catch(refuse));

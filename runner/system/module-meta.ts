@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { dirname, extname, relative, resolve, sep } from 'node:path';
+import { dirname, extname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Loader, Plugin } from 'esbuild';
+import { relativePath } from '../../reports/paths.ts';
 
 /** What `import.meta` is called in the bundle. */
 export const MODULE_META = '__lockstepMeta';
@@ -29,7 +30,7 @@ export function moduleMeta(folder: string, changed: ReadonlyMap<string, string>)
       build.onLoad({ filter: /\.[cm]?[jt]sx?$/ }, ({ path }) => {
         if (/[\\/]node_modules[\\/]/.test(path) && !changed.has(path)) return undefined;
         const text = changed.get(path) ?? readFileSync(path, 'utf8');
-        const name = JSON.stringify(relative(folder, path).split(sep).join('/'));
+        const name = JSON.stringify(relativePath(folder, path));
         const contents = text.replace(
           /\bimport\.meta\.(?=(?:url|dirname|filename)\b)/g,
           `${MODULE_META}(${name}).`,

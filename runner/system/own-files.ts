@@ -1,5 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import type { AnyForm, CatalogueEntry } from '../../sim/index.ts';
 import { CommandError, reasonOf } from '../host/command-error.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
@@ -17,11 +18,11 @@ export function scenariosOf(
 ): readonly CatalogueEntry[] {
   const { path, system } = loaded;
   if (system.scenarios === undefined) return [];
-  const folder = join(dirname(path), system.scenarios);
+  const folder = joinPath(dirname(path), system.scenarios);
   return filesOf(loaded, folder, directory)
     .filter((name) => /\.ya?ml$/.test(name))
     .map((name) => {
-      const id = join(folder, name);
+      const id = joinPath(folder, name);
       const { summary } = scenarioIn(id, readInputText('scenario', id, resolve(directory, id)), form);
       return { id, summary, requirements: [] };
     });
@@ -38,11 +39,11 @@ type StatedBug = Omit<Mutant, 'scenario'> & { readonly scenario?: unknown };
 export function bugsOf(loaded: LoadedSystem, directory: string): ReadonlyMap<string, StatedBug> {
   const { path, system } = loaded;
   if (system.knownBugs === undefined) return new Map();
-  const folder = join(dirname(path), system.knownBugs.folder);
+  const folder = joinPath(dirname(path), system.knownBugs.folder);
   const names = filesOf(loaded, folder, directory).filter((name) => name.endsWith('.json'));
   return new Map(
     names.map((name) => {
-      const file = join(folder, name);
+      const file = joinPath(folder, name);
       try {
         return [file, parseBug(readInputFile(resolve(directory, file), MAX_YAML_BYTES).toString())];
       } catch (error) {
@@ -86,7 +87,7 @@ export function mutantsOf(loaded: LoadedSystem, directory: string): readonly Mut
         notes: [`It takes the path of a scenario file, from the folder of ${path}.`],
       });
     if (typeof named !== 'string') throw refusal(`${JSON.stringify(named)} is not a path`);
-    const scenario = join(dirname(path), named);
+    const scenario = joinPath(dirname(path), named);
     let text: string;
     try {
       text = readFileSync(resolve(directory, scenario), 'utf8');

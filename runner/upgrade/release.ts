@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, renameSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
-import { basename, dirname, isAbsolute, join, posix, relative, sep } from 'node:path';
+import { basename, dirname, isAbsolute, join, posix } from 'node:path';
+import { relativePath } from '../../reports/paths.ts';
 import type { EarlierRelease } from '../../programs/runtime/loadable-process.ts';
 import { missing } from '../../sim/errors/missing.ts';
 import { reasonOf } from '../host/command-error.ts';
@@ -69,8 +70,8 @@ export class Release implements EarlierRelease {
 
   /** The path in the repository; null for a file outside of it. */
   private pathOf(file: string): string | null {
-    const path = relative(realpathSync(this.commit.top), realPathOf(file));
-    return path.split(sep)[0] === '..' || isAbsolute(path) ? null : path.split(sep).join('/');
+    const path = relativePath(realpathSync(this.commit.top), realPathOf(file));
+    return path.split('/')[0] === '..' || isAbsolute(path) ? null : path;
   }
 
   /**

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
+import { relativePath } from '../../../reports/paths.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import type { RunFile } from '../../agent/messages/messages.ts';
 import { SourceFunctions } from '../../causes/source-functions.ts';
@@ -33,7 +34,7 @@ export function changedFiles(ref: string, directory: string, out: string): Chang
       git(root, 'ls-files', '--others', '--exclude-standard', '-z'),
     ];
     const here = realpathSync(directory);
-    const paths = (lists.join('').match(/[^\0]+/g) ?? []).map((name) => relative(here, join(root, name)));
+    const paths = (lists.join('').match(/[^\0]+/g) ?? []).map((name) => relativePath(here, join(root, name)));
     const diffOf = (path: string): string =>
       git(here, '--literal-pathspecs', 'diff', '-U0', '--no-color', '--no-ext-diff', base, '--', path);
     return new Map(
@@ -100,7 +101,7 @@ export class Changes {
     const run = this.routes.get(route) ?? new Map<string, ReadonlySet<string>>();
     this.routes.set(route, run);
     for (const { path, functions } of files) {
-      const file = relative(this.directory, path);
+      const file = relativePath(this.directory, path);
       if (this.files.has(file))
         run.set(file, new Set([...(run.get(file) ?? []), ...functions.map(shortName)]));
     }

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { shellQuote } from '../../../reports/index.ts';
+import { posixQuote } from '../../../reports/index.ts';
 import { bundleAgent } from '../../agent/bundle-agent.ts';
 import type { AgentSettings } from '../../agent/messages/messages.ts';
 import { OTHER_RUNTIMES, POSTGRES_PROGRAMS, URL_PROGRAMS } from '../../agent/launch/native-programs.ts';
@@ -47,12 +47,12 @@ function writeShims(folder: string, preload: string, path: readonly string[]): v
   const write = (name: string, run: string): void => {
     const lines = [
       '#!/bin/sh',
-      `preload=${shellQuote(preload)}`,
+      `preload=${posixQuote(preload)}`,
       'case "$NODE_OPTIONS" in *"$preload"*) ;; *) export NODE_OPTIONS="$preload $NODE_OPTIONS" ;; esac',
       'IFS=:',
       'for folder in $PATH; do',
       `  program="$folder/${name}"`,
-      `  if [ "$folder" != ${shellQuote(folder)} ] && [ -f "$program" ] && [ -x "$program" ]; then exec ${run}; fi`,
+      `  if [ "$folder" != ${posixQuote(folder)} ] && [ -f "$program" ] && [ -x "$program" ]; then exec ${run}; fi`,
       'done',
       `echo "${name}: not found" >&2`,
       'exit 127',
@@ -64,5 +64,5 @@ function writeShims(folder: string, preload: string, path: readonly string[]): v
   const [packages = '', ...system] = path;
   for (const name of [...POSTGRES_PROGRAMS, ...URL_PROGRAMS, ...OTHER_RUNTIMES, 'pg_ctl'])
     if (!existsSync(join(packages, name)) && system.some((each) => existsSync(join(each, name))))
-      write(name, `${shellQuote(process.execPath)} -e ${shellQuote(RUN_PROGRAM)} -- "$program" "$@"`);
+      write(name, `${posixQuote(process.execPath)} -e ${posixQuote(RUN_PROGRAM)} -- "$program" "$@"`);
 }

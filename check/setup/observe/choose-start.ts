@@ -1,4 +1,5 @@
-import { join, parse, relative } from 'node:path';
+import { join, parse } from 'node:path';
+import { relativePath } from '../../../reports/paths.ts';
 import { ProgramError, resolveStart } from '../../../programs/api/project.ts';
 import { isBuilt } from '../guess-scripts.ts';
 import { guessOverrides } from '../guess-variables.ts';
@@ -31,7 +32,7 @@ export function startsToTry(
   const withoutExtension = (path: string): string => join(parse(path).dir, parse(path).name);
   const isSame = file !== null && withoutExtension(file) === withoutExtension(entry);
   const isSource =
-    file !== null && !isBuilt(relative(directory, file)) && isBuilt(relative(directory, entry));
+    file !== null && !isBuilt(relativePath(directory, file)) && isBuilt(relativePath(directory, entry));
   return isSame || isSource ? [{ ...guess, port }, seen] : [seen, ...guessed];
 }
 

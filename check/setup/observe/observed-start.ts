@@ -1,7 +1,8 @@
-import { isAbsolute, relative, resolve } from 'node:path';
+import { isAbsolute, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { relativePath } from '../../../reports/paths.ts';
 import { NODE_OPTIONS_WITH_VALUE, parseOptions } from '../../../programs/api/project.ts';
-import { shellQuote } from '../../../reports/index.ts';
+import { posixQuote } from '../../../reports/index.ts';
 import type { Variables } from '../../project/env-file.ts';
 import { isToolVariable } from '../../project/tool-variables.ts';
 import type { Listener } from '../../agent/messages/messages.ts';
@@ -32,14 +33,14 @@ export function observedStartOf(listener: Listener, directory: string, given: Va
       const path = value.startsWith('file:') ? fileURLToPath(value) : value.replace(/^"|"$/g, '');
       if (!isAbsolute(path)) return [name, path];
       // A tool passes its own hooks by their absolute paths. The simulation's loader does their work.
-      const local = relative(cwd, path);
+      const local = relativePath(cwd, path);
       return local.startsWith('..') || local.includes('node_modules') ? [] : [name, `./${local}`];
     });
-  const node = ['node', ...options, relative(cwd, entry) || '.', ...args].map(shellQuote).join(' ');
-  const folder = relative(directory, cwd);
+  const node = ['node', ...options, relativePath(cwd, entry) || '.', ...args].map(posixQuote).join(' ');
+  const folder = relativePath(directory, cwd);
   const added = Object.entries(env).filter(([name, value]) => given[name] !== value && !isToolVariable(name));
   return {
-    command: folder === '' ? node : `cd ${shellQuote(folder)} && ${node}`,
+    command: folder === '' ? node : `cd ${posixQuote(folder)} && ${node}`,
     entry,
     added: Object.fromEntries(added),
     port,

@@ -1,4 +1,5 @@
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import { joinPath } from '../../../reports/paths.ts';
 import { MergedTrace, RecordingError, RecordingReplay, readRecording } from '../../../live/index.ts';
 import type { StepDifference } from '../../../live/index.ts';
 import { COMMAND, withActualCommand, shellQuote } from '../../../reports/index.ts';
@@ -48,7 +49,7 @@ export function replayRecordings(
   return interruptible(host, async ({ yieldNow }) => {
     const replayed: ReplayedRecording[] = [];
     for (const file of files) replayed.push(await replayFile(file, host, yieldNow));
-    const path = trace ? join(out, 'recording', 'trace.jsonl') : null;
+    const path = trace ? joinPath(out, 'recording', 'trace.jsonl') : null;
     if (path !== null) await writeTrace(path, replayed, host, yieldNow);
     if (show.json) {
       const recordings = replayed.map(({ file, name, starts, steps }) => ({ file, name, starts, steps }));

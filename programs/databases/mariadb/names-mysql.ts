@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
+import { relativePath } from '../../../reports/paths.ts';
 import { decodeText } from '../../runtime/text-file.ts';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
 
@@ -29,10 +30,10 @@ export function evidenceOfMysql(
       [...textOf(file).matchAll(MYSQL_IMAGE)].find(
         ([line, name = '']) => line.includes('image:') || name.includes(':'),
       ) ?? [];
-    if (image !== undefined) return `${relative(root, file)} names the image ${image}`;
+    if (image !== undefined) return `${relativePath(root, file)} names the image ${image}`;
   }
   const dump = schema.find(({ text }) => MYSQL_SCHEMA.test(text));
-  return dump === undefined ? null : `${relative(root, dump.file)} was written for MySQL`;
+  return dump === undefined ? null : `${relativePath(root, dump.file)} was written for MySQL`;
 }
 
 /** Warns, once for each process, if a project that runs on MySQL is tested with MariaDB. */

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, extname, join, posix } from 'node:path';
+import { REAL_ROOT } from '../real-frame.ts';
 import { toHostSpecifier } from '../addons/host-package.ts';
 import type { CodeMeter, InstrumentedText } from '../code-meter.ts';
 import { outsideProgram } from '../current.ts';
@@ -236,7 +237,7 @@ export class ProjectModules {
   }
 
   private withMachinePaths(message: string): string {
-    return message.replace(/(?<=[ "])\/[^\s")]+/g, (file) =>
+    return message.replace(new RegExp(`(?<=[ "])${REAL_ROOT}[^\\s")]+`, 'g'), (file) =>
       existsSync(file) ? this.layout.machinePath(file) : file,
     );
   }

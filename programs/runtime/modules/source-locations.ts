@@ -1,8 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import type { SourceMap } from 'node:module';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
+import { relativePath } from '../../../reports/paths.ts';
 import { ImpureProcessError, LocatedError } from '../../../sim/index.ts';
 import { hintFor } from '../hints.ts';
+import { parseRealFrame } from '../real-frame.ts';
+import type { RealFrame } from '../real-frame.ts';
 import type { CompiledModule } from './compile/compile-module.ts';
 import { columnBefore } from './compile/text-edits.ts';
 import type { ProjectModules } from './project-modules.ts';
@@ -18,9 +21,17 @@ const LOGGED_FRAME = /\n\s+at [^\n]*:\d+:\d+\)?(?=\n| \{|$)/g;
 /** The maximum number of functions that an error's location names. */
 const MAX_LOCATIONS = 4;
 
+/** Returns the frames of a stack that name a path of the host, as those of a restored stack do. */
+function framesWithPaths(stack: string): readonly RealFrame[] {
+  return stack
+    .split('\n')
+    .flatMap((text) => parseRealFrame(text) ?? [])
+    .filter(({ isUrl }) => !isUrl);
+}
+
 /** Returns the source text of the file in which an error was created, even if it belongs to a package. */
 function sourceOf({ stack = '' }: Error): string | undefined {
-  const file = /^\s*at (?:.* \()?(\/.*):\d+:\d+\)?$/m.exec(stack)?.[1];
+  const file = framesWithPaths(stack)[0]?.file;
   return file === undefined || !existsSync(file) ? undefined : readFileSync(file, 'utf8');
 }
 
@@ -90,7 +101,9 @@ export class SourceLocations {
   mapLoggedStacks(text: string): string {
     return text.replace(LOGGED_FRAME, (logged) => {
       const found = this.mapFrame(logged.slice(1));
-      return found === null ? '' : `\n${found.before}${relative(this.directory, found.place)}${found.after}`;
+      return found === null
+        ? ''
+        : `\n${found.before}${relativePath(this.directory, found.place)}${found.after}`;
     });
   }
 
@@ -106,7 +119,7 @@ export class SourceLocations {
   locationsIn({ stack = '' }: Error): readonly string[] {
     return stack.split('\n').flatMap((frame) => {
       const found = this.mapFrame(frame);
-      return found === null ? [] : relative(this.directory, found.place);
+      return found === null ? [] : relativePath(this.directory, found.place);
     });
   }
 
@@ -134,17 +147,14 @@ export class SourceLocations {
   private syntaxErrorLocation({ name, stack = '' }: Error): string | null {
     const [, path, line] = (name === 'SyntaxError' && /^(\/.*):(\d+)\n/.exec(stack)) || [];
     if (path === undefined) return null;
-    return `${relative(this.directory, this.modules.realPath(path) ?? join(this.directory, path))}:${line}`;
+    return `${relativePath(this.directory, this.modules.realPath(path) ?? join(this.directory, path))}:${line}`;
   }
 
   /** Formats the program's functions in an error's stack, innermost first. */
   private framesOf(error: Error): readonly string[] {
-    return (error.stack ?? '').split('\n').flatMap((frame) => {
-      const [, name, file, line, column] =
-        /^\s*at (?:async )?(?:(.*) \()?(\/.*):(\d+):(\d+)\)?$/.exec(frame) ?? [];
-      if (file === undefined) return [];
-      const place = `${relative(this.directory, file)}:${line}:${column}`;
-      return [name === undefined ? place : `${name} (${place})`];
+    return framesWithPaths(error.stack ?? '').map(({ name, file, line, column }) => {
+      const place = `${relativePath(this.directory, file)}:${line}:${column}`;
+      return name === undefined ? place : `${name} (${place})`;
     });
   }
 

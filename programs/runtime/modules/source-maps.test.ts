@@ -1,3 +1,4 @@
+import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
 import { inlineSourceMap } from './compile/transpile.ts';
 import { debugCommentFor, loadSourceMap, originalPosition } from './source-maps.ts';
@@ -16,8 +17,8 @@ it.each([
   ['no comment in the middle', `${comment()}\nrun();`, null],
   ['no damaged map', inlineSourceMap('{'), null],
 ])('follows %s', (_name, text, file) => {
-  const map = loadSourceMap('/app/dist/a.js', text, null);
-  expect(map && originalPosition(map, 2, 1)).toEqual(file && { file, line: 3, column: 2 });
+  const map = loadSourceMap(resolve('/app/dist/a.js'), text, null);
+  expect(map && originalPosition(map, 2, 1)).toEqual(file && { file: resolve(file), line: 3, column: 2 });
 });
 
 it('builds no source map for a debugger unless the inspector is listening', () => {

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import { joinPath } from '../../../reports/paths.ts';
 import type { CampaignTally } from '../../../reports/index.ts';
 import { runDirectory } from '../../../reports/index.ts';
 import { CommandError, messageOf } from '../../host/command-error.ts';
@@ -58,12 +59,12 @@ export class CampaignRecord {
 
   /** The file's path as messages show it. */
   get shown(): string {
-    return join(this.out, this.name);
+    return joinPath(this.out, this.name);
   }
 
   /** Whether the record's file exists. */
   get exists(): boolean {
-    return existsSync(join(this.directory, this.name));
+    return existsSync(joinPath(this.directory, this.name));
   }
 
   /**
@@ -74,9 +75,9 @@ export class CampaignRecord {
     if (!this.exists) return null;
     let ending = '.old';
     // Do not overwrite a record that was set aside earlier.
-    for (let next = 2; existsSync(join(this.directory, this.name + ending)); next += 1)
+    for (let next = 2; existsSync(joinPath(this.directory, this.name + ending)); next += 1)
       ending = `.old${next}`;
-    renameSync(join(this.directory, this.name), join(this.directory, this.name + ending));
+    renameSync(joinPath(this.directory, this.name), joinPath(this.directory, this.name + ending));
     return this.shown + ending;
   }
 
@@ -87,7 +88,7 @@ export class CampaignRecord {
    *   options
    */
   read(): CampaignProgressFile | null {
-    const content = readRecord(join(this.directory, this.name), this.shown);
+    const content = readRecord(joinPath(this.directory, this.name), this.shown);
     if (content === null) {
       this.rejectOtherCampaigns();
       return null;
@@ -126,7 +127,7 @@ export class CampaignRecord {
       state: tally.state(),
       ...extra,
     };
-    writeFileWhole(join(this.directory, this.name), serializeProgress('campaign', content));
+    writeFileWhole(joinPath(this.directory, this.name), serializeProgress('campaign', content));
     this.writtenAt = elapsedMs;
   }
 
@@ -138,7 +139,7 @@ export class CampaignRecord {
 
   /** Deletes the record, because the campaign is complete. */
   remove(): void {
-    rmSync(join(this.directory, this.name), { force: true });
+    rmSync(joinPath(this.directory, this.name), { force: true });
   }
 
   /**
@@ -152,12 +153,12 @@ export class CampaignRecord {
       // A sibling shard removes its record when it ends, which can be at any moment.
       .map((name) => ({
         name,
-        at: statSync(join(this.directory, name), { throwIfNoEntry: false })?.mtimeMs ?? 0,
+        at: statSync(joinPath(this.directory, name), { throwIfNoEntry: false })?.mtimeMs ?? 0,
       }))
       .sort((a, b) => b.at - a.at);
     for (const { name } of records) {
-      const shown = join(this.out, name);
-      const other = readRecord(join(this.directory, name), shown);
+      const shown = joinPath(this.out, name);
+      const other = readRecord(joinPath(this.directory, name), shown);
       if (other !== null && !areSiblingShards(other.options, this.known.options))
         throw this.mismatchError(shown, differences(other.options, this.known.options));
     }

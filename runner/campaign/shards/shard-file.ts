@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, statSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
+import { joinPath } from '../../../reports/paths.ts';
 import { runDirectory, substituteOf } from '../../../reports/index.ts';
 import type { CampaignSettings, CodePoint, Rerun, SlowSeed } from '../../../reports/index.ts';
 import type { CampaignRequest, GateIdentity } from '../../backend/run-request.ts';
@@ -54,7 +55,7 @@ export function writeShard(content: ShardContent, out: string, { directory }: Ho
   const identity = JSON.stringify(gate === undefined ? options : [options, gate]);
   const digest = createHash('sha256').update(identity).digest('hex').slice(0, 8);
   const part = `${shard.number}-of-${shard.of}`;
-  const path = join(out, `${runDirectory(frame.scenario, 'shard')}-${digest}-${part}.json`);
+  const path = joinPath(out, `${runDirectory(frame.scenario, 'shard')}-${digest}-${part}.json`);
   writeFileWhole(resolve(directory, path), serializeProgress('shard', content));
   return path;
 }
@@ -67,7 +68,7 @@ export function partFilesOf(paths: readonly string[], { directory }: Host): read
     const parts = files.filter((file) => /-\d+-of-\d+\.json$/.test(file)).sort();
     if (parts.length === 0)
       throw new CommandError('usage', `there is no shard file in ${path}: --shard writes them`);
-    return parts.map((file) => join(path, file));
+    return parts.map((file) => joinPath(path, file));
   });
 }
 
