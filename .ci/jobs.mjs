@@ -26,6 +26,12 @@ const NODE_VERSIONS = [20, 22, 24, 26];
  */
 const LIBRARY_VERSIONS = [20, 22, 24];
 
+/** The newer of the two supported releases of Go. The other jobs use the older one. */
+const NEXT_GO = 'go1.27.3';
+
+/** The slow test files that compare the simulation with the Node that runs them. */
+const SAME_AS_NODE = ['programs/node/', 'programs/runtime/', 'programs/os/'];
+
 /** The scenarios that need more seeds than the others to exercise all their required properties. */
 const MIN_SEEDS = new Map([['changes-at-elections', 15]]);
 
@@ -84,7 +90,11 @@ export const GATE = [
   single('types', 'the type checker, on all code but the tests', 'npm run types', 12),
   single('lint', 'the lint rules, on source and tests', 'npm run lint', 25),
   single('format', 'the formatting of code and documents', 'npm run format:check', 2),
-  { name: 'test', covers: 'the quick test files', tasks: () => [vitest('test', 'npm test --', 260)] },
+  {
+    name: 'test',
+    covers: 'the quick test files, as an ordinary user whose temporary folder is behind a link',
+    tasks: () => [vitest('test', '.ci/as-user npm test --', 260)],
+  },
   {
     name: 'slow-tests',
     covers: 'the files *.slow.test.ts',
@@ -177,6 +187,14 @@ export const LONG = [
       })),
     ],
   },
+  ...[24, 26].map(nodeTests),
+  {
+    name: 'windows',
+    covers:
+      "the quick tests with Windows's Node under Wine, and its hashes and traces against Linux; needs micromamba",
+    debian: ['wine', 'wine64', 'binutils'],
+    tasks: windowsTasks,
+  },
   libraries('libraries-databases-1', 'half of the database packages', 'databases', ['1/4', '2/4']),
   libraries('libraries-databases-2', 'the other database packages', 'databases', ['3/4', '4/4']),
   libraries('libraries-others', 'the packages without a database', 'others', ['1/2', '2/2']),
@@ -244,6 +262,12 @@ export const LONG = [
   ]),
   longTests('check', 'check on services with known wrong and correct routes', ['check']),
   longTests('in-place', 'check --in-place with each test runner, framework and SQL database', ['in-place']),
+  {
+    name: 'mysql',
+    covers:
+      "check --in-place on conda-forge's MySQL: the adapter, and the protection of originals; needs micromamba",
+    tasks: mysqlTasks,
+  },
   longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
   {
     name: 'servers',
@@ -284,6 +308,22 @@ export const LONG = [
   },
   goTests('go-servers', 'the examples on the real etcd and NATS, and the published bugs of older versions'),
   goTests('go-tests', "the tests of eight packages of Go's standard library, under `lockstep go test`"),
+  {
+    name: 'go-next',
+    covers: `Go programs and \`lockstep go test\` with ${NEXT_GO}, which Go downloads as a module; needs Go`,
+    debian: ['postgresql'],
+    tasks: () => [
+      withNextGo(
+        'go',
+        longTestFiles('go').filter((file) => !file.startsWith('examples/')),
+      ),
+    ],
+  },
+  {
+    name: 'go-tests-next',
+    covers: `the tests of Go's standard library with ${NEXT_GO}; needs Go`,
+    tasks: () => [withNextGo('go-tests', longTestFiles('go-tests'))],
+  },
   goTests(
     'oracle',
     "the simulated controllers' failovers and check-config's rules, against the real hashicorp/raft",
@@ -398,6 +438,62 @@ function goTests(group, covers) {
       return [install, { ...tests, command, after: [install.name] }];
     },
   };
+}
+
+/**
+ * @param {string} name
+ * @param {readonly string[]} files
+ */
+function withNextGo(name, files) {
+  const tests = longTestTask(`long tests ${name} ${NEXT_GO}`, files);
+  return { ...tests, command: `GOTOOLCHAIN=${NEXT_GO} ${tests.command}` };
+}
+
+/**
+ * @param {number} version
+ * @returns {Job}
+ */
+function nodeTests(version) {
+  const onPath = `PATH="$(dirname "$(node .ci/node-version.mjs ${version})"):$PATH"`;
+  return {
+    name: `node-${version}`,
+    covers: `the quick tests as an ordinary user, and the comparisons with the real Node, with Node ${version}`,
+    debian: SERVERS,
+    tasks: () => [
+      vitest(`test on Node ${version}`, `${onPath} .ci/as-user npm test --`, 260),
+      vitest(
+        `slow tests on Node ${version}`,
+        `${onPath} npm run test:slow -- ${SAME_AS_NODE.join(' ')}`,
+        250,
+      ),
+    ],
+  };
+}
+
+function windowsTasks() {
+  const install = task('install Node for Windows', '.ci/wine install', 900);
+  const tests = shards(2, (shard) => {
+    const each = vitest(`test on Windows ${shard}`, `.ci/wine cmd /c npm test -- --shard=${shard}`, 600);
+    return { ...each, report: `build/ci/wine/prefix/drive_c/lockstep/${each.report}`, after: [install.name] };
+  });
+  const compare = task(
+    'Windows against Linux',
+    `node .ci/windows.mjs ${tests.map(({ report }) => report).join(' ')}`,
+    90,
+  );
+  return [install, ...tests, { ...compare, after: tests.map(({ name }) => name) }];
+}
+
+function mysqlTasks() {
+  const prefix = '$PWD/build/ci/mysql';
+  const install = task(
+    'install MySQL',
+    `micromamba create -y -q -p "${prefix}" -c conda-forge mysql-server=9`,
+    900,
+  );
+  const files = 'check/in-place/databases/mariadb/ check/in-place/mariadb.';
+  const command = `MYSQLD="${prefix}/bin/mysqld" npx vitest run --project slow --project long ${files}`;
+  return [install, { ...vitest('tests on MySQL', command, 120), after: [install.name] }];
 }
 
 /**

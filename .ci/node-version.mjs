@@ -26,3 +26,6 @@ export function nodeOf(version) {
   }
   return node;
 }
+
+// `node .ci/node-version.mjs VERSION` prints that path.
+if (process.argv[1] === import.meta.filename) console.log(nodeOf(process.argv[2] ?? ''));

@@ -68,3 +68,22 @@ jobs:
             build/ci/logs
             reports/out
           retention-days: 14
+
+  # The README's two commands, on the other systems that laptops have.
+  laptop:
+    name: ${{ matrix.system }}
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 40
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - run: npm ci
+      - run: npm run sim -- --seed 42
+      - run: npm test

@@ -21,7 +21,9 @@ test('each long test file belongs to one long task', () => {
   });
   const files = (text: string): string[] => text.match(/\S+\.test\.ts/g)?.sort() ?? [];
   expect(files(listing)).not.toEqual([]);
-  expect(files(commandsOf('LONG').join(' '))).toEqual(files(listing));
+  // Some files run again with the next release of Go.
+  const commands = commandsOf('LONG').filter((command) => !command.startsWith('GOTOOLCHAIN='));
+  expect(files(commands.join(' '))).toEqual(files(listing));
 });
 
 test('each scenario has a campaign in the gate, and fresh seeds in a long job', () => {
