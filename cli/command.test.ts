@@ -55,7 +55,7 @@ describe('the command reports an error', () => {
     writeFileSync(join(sandbox.directory, 'file'), '');
     expect(await run(...argv, '--out', 'file/below')).toBe(2);
     expect(sandbox.stderr).toMatch(
-      /^error: cannot write .*file\/below: .*not a directory\nUse --out DIR to write/,
+      /^error: cannot write .*file[\\/]below: .*not a directory\nUse --out DIR to write/,
     );
     expect(bench.runs).toEqual([]);
   });

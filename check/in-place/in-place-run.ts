@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createServerFolder } from '../../programs/api/sandbox.ts';
+import { CommandError, messageOf } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { writeAgentFiles } from './command/agent-files.ts';
 import { SilenceWatch } from './command/silence-watch.ts';
@@ -87,7 +88,7 @@ export class InPlaceRun implements HubOwner {
    */
   async run(line: string, limits: RunLimits): Promise<RunEnd> {
     const { hub, host } = this;
-    const folder = createServerFolder('lockstep-in-place-');
+    const folder = createAgentFolder();
     let command: TestCommand | undefined;
     try {
       const { settings, environment } = await writeAgentFiles(
@@ -143,5 +144,14 @@ export class InPlaceRun implements HubOwner {
       if (state !== 'working' && this.lastId === seenId)
         return { exit: null, hasTimedOut: state === 'timed out' };
     }
+  }
+}
+
+/** @throws {CommandError} if this machine has no place for the agent's files */
+function createAgentFolder(): string {
+  try {
+    return createServerFolder('lockstep-in-place-');
+  } catch (error) {
+    throw new CommandError('system', messageOf(error), { cause: error });
   }
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { realStartOf, variablesOf } from './real-service.ts';
 
@@ -14,10 +15,13 @@ it("reads env files from the working folder or else from the system's, and lets 
   });
 });
 
-it.each(['a.js', 'a.cjs', 'a.mjs'])('starts %s with Node, and a command as it is', async (file) => {
-  const folder = temporaryProject({ 'package.json': {}, [file]: '' });
-  const start = (entry: string) => realStartOf({ entry, folder, options: { args: ['b c'] } });
-  const common = { kind: 'command', cwd: folder, env: {} };
-  expect(await start(`./${file}`)).toEqual({ ...common, command: `node ${join(folder, file)} 'b c'` });
-  expect(await start('npm start')).toEqual({ ...common, command: "npm start 'b c'" });
-});
+it.runIf(ON_LINUX).each(['a.js', 'a.cjs', 'a.mjs'])(
+  'starts %s with Node, and a command as it is',
+  async (file) => {
+    const folder = temporaryProject({ 'package.json': {}, [file]: '' });
+    const start = (entry: string) => realStartOf({ entry, folder, options: { args: ['b c'] } });
+    const common = { kind: 'command', cwd: folder, env: {} };
+    expect(await start(`./${file}`)).toEqual({ ...common, command: `node ${join(folder, file)} 'b c'` });
+    expect(await start('npm start')).toEqual({ ...common, command: "npm start 'b c'" });
+  },
+);

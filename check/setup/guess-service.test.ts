@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import fc from 'fast-check';
@@ -11,7 +11,7 @@ import { observedStartOf } from './observe/observed-start.ts';
 import { withoutSecrets } from './secrets.ts';
 import { systemText } from './system-text.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'lockstep-guess-'));
+const root = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-guess-')));
 afterAll(() => rmSync(root, { recursive: true }));
 
 function project(

@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { campaignDocumentSchema, errorDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { outcomes, schemaErrors, testCase, xmlRoot } from '../../reports/testing/junit-reader.ts';
 import { FakeBackend, resultOf } from '../testing/fake-backend.ts';
@@ -263,7 +264,7 @@ describe('--junit is refused before any work, with exit code 2,', () => {
     await refused('new/', /it is a directory/);
   });
 
-  it('if it would replace a link or a device', async () => {
+  it.runIf(ON_LINUX)('if it would replace a link or a device', async () => {
     symlinkSync('elsewhere', join(sandbox.directory, 'link'));
     await refused('link', /cannot write link: it is not a regular file/);
     await refused('/dev/null', /cannot write \/dev\/null: it is not a regular file/);
@@ -271,7 +272,10 @@ describe('--junit is refused before any work, with exit code 2,', () => {
 
   it('if its parent is not a directory', async () => {
     writeFileSync(join(sandbox.directory, 'file'), '');
-    await refused('file/r.xml', /cannot write .*: not a directory/);
+    await refused('file/r.xml', /cannot write .*: (?:not a directory|no such file)/);
+  });
+
+  it.runIf(ON_LINUX)('if the file system refuses its folder', async () => {
     await refused('/proc/none/r.xml', /^error: cannot write \/proc/);
   });
 });

@@ -1,4 +1,5 @@
 import { lstatSync, rmSync } from 'node:fs';
+import type { Stats } from 'node:fs';
 import { resolve } from 'node:path';
 import { suiteWithError, emptySuite, junitDocument } from '../../reports/index.ts';
 import type { JunitSuite } from '../../reports/index.ts';
@@ -110,8 +111,17 @@ function expectReplaceable(path: string, given: string): void {
   const refusal = (what: string): CommandError =>
     new CommandError('output', `cannot write ${given}: it is ${what}; --junit takes the name of a file`);
   if (/[/\\]$/.test(given)) throw refusal('a directory');
+  // A device is in a folder that only root can write, which would hide the better reason.
+  const stats = statsOf(path);
+  if (stats?.isFile() === false) throw refusal(stats.isDirectory() ? 'a directory' : 'not a regular file');
   new OutputFile(path).abandon();
-  const stats = lstatSync(path, { throwIfNoEntry: false });
-  if (stats === undefined || stats.isFile()) return;
-  throw refusal(stats.isDirectory() ? 'a directory' : 'not a regular file');
+}
+
+/** Returns null if nothing is at the path, or it cannot be reached. The attempt to write then reports why. */
+function statsOf(path: string): Stats | null {
+  try {
+    return lstatSync(path);
+  } catch {
+    return null;
+  }
 }

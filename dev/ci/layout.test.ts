@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { dirname, join, normalize } from 'node:path';
+import { dirname } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { joinPath } from '../../reports/paths.ts';
 
 const PACKAGE = JSON.parse(readFileSync('package.json', 'utf8')) as {
   readonly dependencies?: Readonly<Record<string, string>>;
@@ -30,14 +31,14 @@ describe('the harness (C1)', () => {
 
 describe('Raft (C2)', () => {
   const CORE = readdirSync('core', { recursive: true, encoding: 'utf8' })
-    .map((file) => join('core', file))
+    .map((file) => joinPath('core', file))
     .filter((file) => file.endsWith('.ts') && !/\.test\.ts$|\/testing\//.test(file));
 
   test('is pure: the core imports only its own files, so it has no access to I/O or timers', () => {
     expect(CORE.length).toBeGreaterThan(50);
     const foreign = CORE.flatMap((file) =>
       importsOf(file)
-        .filter((from) => !from.startsWith('.') || !normalize(join(dirname(file), from)).startsWith('core/'))
+        .filter((from) => !from.startsWith('.') || !joinPath(dirname(file), from).startsWith('core/'))
         .map((from) => `${file}: ${from}`),
     );
     expect(foreign).toEqual([]);

@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, posix } from 'node:path';
 import { expect, it } from 'vitest';
+import { withSlashes } from '../../reports/paths.ts';
 import { ROOT, SOURCE_FOLDERS, manual } from './testing/readme.ts';
 
 const DIAGRAM = [...(manual.get('docs/architecture.md') ?? '').matchAll(/^ {2}(\w+) --> (.*)$/gm)].map(
@@ -10,11 +11,11 @@ const DIAGRAM = [...(manual.get('docs/architecture.md') ?? '').matchAll(/^ {2}(\
 /** Returns the other top folders that the sources of a top folder import, types included. */
 function importedBy(folder: string): string[] {
   const files = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
-    .map((file) => join(folder, file))
+    .map((file) => `${folder}/${withSlashes(file)}`)
     .filter((file) => /\.tsx?$/.test(file) && !/\.test\.ts$|\/(testing|out|node_modules)\//.test(file));
   const targets = files.flatMap((file) =>
     [...readFileSync(join(ROOT, file), 'utf8').matchAll(/(?:from |import\()'(\.\.[^']+)'/g)].map(
-      ([, path = '']) => join(dirname(file), path).split('/')[0],
+      ([, path = '']) => posix.join(posix.dirname(file), path).split('/')[0],
     ),
   );
   return SOURCE_FOLDERS.filter((other) => other !== folder && targets.includes(other));

@@ -1,3 +1,5 @@
+import { pathInRepository } from './path-in-repository.js';
+
 /** @import { ESTree, Rule } from '@oxlint/plugins' */
 
 /**
@@ -20,6 +22,7 @@ export const linuxMachine = {
     type: 'problem',
     docs: { description: "the simulated machine takes no constants or file URLs from the host's platform" },
     messages: {
+      path: "Paths of the simulated machine are POSIX paths on every host: import { posix } from 'node:path'.",
       host: "'{{name}}' of '{{module}}' depends on the host, and the simulated machine is Linux: import it from programs/os/linux/.",
     },
   },
@@ -38,6 +41,9 @@ export const linuxMachine = {
 
     return {
       ImportDeclaration({ source, specifiers }) {
+        if (source.value === 'node:path' && /^programs\/(?:os|node)\//.test(pathInRepository(context)))
+          for (const { local } of specifiers.filter((each) => each.local.name !== 'posix'))
+            context.report({ node: local, messageId: 'path' });
         for (const specifier of specifiers) {
           if (specifier.type === 'ImportSpecifier') check(specifier.imported, source.value);
           else modules.set(specifier.local.name, source.value);

@@ -344,6 +344,7 @@ describe.concurrent('imports form no cycle', () => {
 
 describe.concurrent('the simulated machine', () => {
   const USES = [
+    "import { join } from 'node:path';\njoin('a');",
     "import { constants } from 'node:fs';\nObject.keys(constants);",
     "import { pathToFileURL as urlOf } from 'node:url';\nurlOf('/');",
     "import system from 'node:os';\nObject.keys(system.constants);",

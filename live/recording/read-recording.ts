@@ -1,4 +1,4 @@
-import { createReadStream } from 'node:fs';
+import { open } from 'node:fs/promises';
 import { fromExactJson } from '../encoding/exact-json.ts';
 import { RECORDING_VERSION } from './recorded-step.ts';
 import type { RecordedStep } from './recorded-step.ts';
@@ -63,13 +63,19 @@ function stepIn(text: string): RecordedStep | null {
 /** Yields the lines of a file, which may be too large to fit in memory. */
 async function* linesOf(path: string): AsyncGenerator<string> {
   let pieces: string[] = [];
-  for await (const piece of createReadStream(path, 'utf8')) {
-    const [first = '', ...others] = String(piece).split('\n');
-    pieces.push(first);
-    for (const next of others) {
-      yield pieces.join('');
-      pieces = [next];
+  const file = await open(path);
+  try {
+    for await (const piece of file.createReadStream({ encoding: 'utf8' })) {
+      const [first = '', ...others] = String(piece).split('\n');
+      pieces.push(first);
+      for (const next of others) {
+        yield pieces.join('');
+        pieces = [next];
+      }
     }
+  } finally {
+    // A stream closes its file only later, and Windows cannot remove an open one.
+    await file.close();
   }
   const last = pieces.join('');
   if (last !== '') yield last;

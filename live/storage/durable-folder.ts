@@ -21,8 +21,9 @@ export async function makeDurableFolder(path: string): Promise<void> {
   }
 }
 
-/** Syncs a folder, so that its directory entries are durable. */
+/** Syncs a folder, so that its directory entries are durable. Windows has no such call, and fails with EPERM. */
 export async function syncFolder(path: string): Promise<void> {
+  if (process.platform === 'win32') return;
   const folder = await open(path, 'r');
   try {
     await folder.sync();

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { wire } from '../databases/postgres/testing/wire-messages.ts';
 import { Server } from '../node/net/net.ts';
@@ -48,7 +49,7 @@ it.each([
     await simulate(1, async (world) => {
       await world.start('db', {
         ...inlineProgram(() => new Server(accept).listen(5432)),
-        schemaFiles: () => [`${root}/sql/2.sql`],
+        schemaFiles: () => [join(root, 'sql/2.sql')],
       });
       await world.start('job', job);
       await world.upgrade('job');

@@ -2,10 +2,11 @@ import { expect, it } from 'vitest';
 import { execFileSync } from 'node:child_process';
 import { closeSync, openSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { temporarySandbox } from '../testing/scripted-campaign.ts';
 import { receivePipes, receivedFrom } from './input-pipe.ts';
 
-it.each([
+it.runIf(ON_LINUX).each([
   ['to its end', 9, true],
   ['until it exceeds the limit, although it stays open', 2, false],
 ])('reads a named pipe %s', async (_, maxBytes, isClosed) => {

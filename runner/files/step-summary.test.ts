@@ -49,5 +49,7 @@ it('the GitHub step summary escapes Markdown, and a failure to write it does not
   mkdirSync(join(sandbox.directory, 'folder'));
   sandbox.environment = { GITHUB_STEP_SUMMARY: 'folder' };
   addStepSummary(['x'], { ...sandbox.host(), progress: { ...NO_PROGRESS, warning } }, []);
-  expect(warning).toHaveBeenLastCalledWith(expect.stringContaining('illegal operation on a directory'));
+  expect(warning).toHaveBeenLastCalledWith(
+    expect.stringMatching(/GITHUB_STEP_SUMMARY: (?:illegal operation|operation not permitted)/),
+  );
 });

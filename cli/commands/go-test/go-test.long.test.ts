@@ -97,7 +97,7 @@ describe('go test', { timeout: 600_000 }, () => {
   it('searches other seeds for a failure that another version of Go has found', () => {
     const { failedSeeds, replay } = tests['TestFlaky'];
     const passing = Array.from({ length: 20 }, (_, at) => at + 1).find((seed) => !failedSeeds.includes(seed));
-    const command = replay.replace(/--seed \d+/, `--seed ${passing} --jobs 1`);
+    const command = String(replay).replace(/--seed \d+/, `--seed ${passing} --jobs 1`);
     const withOther = shell(command.replace(/--failed-with \S+/, '--failed-with go1.25.0'));
 
     expect(shell(command).status).toBe(0);

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -19,7 +19,7 @@ it('explains what to do on unsupported platforms', () => {
 });
 
 it('prefers the server that is in PATH', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'lockstep-path-'));
+  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-path-')));
   for (const name of ['initdb', 'postgres']) writeFileSync(join(folder, name), '');
   vi.stubEnv('PATH', `/nowhere:${folder}`);
   try {

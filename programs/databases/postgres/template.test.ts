@@ -1,10 +1,11 @@
 import { chmodSync, rmSync, writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { createServerFolder } from '../shared/server-folder.ts';
 import { serverUser } from './installation.ts';
 import { Template } from './template.ts';
 
-it.each([
+it.runIf(ON_LINUX).each([
   ['has failed with the last locale', 0o755, /Command failed: .* --no-locale/],
   ['may not be executed', 0o644, /other users may not use the one in/],
 ])('reports an initdb that %s', async (_name, mode, message) => {

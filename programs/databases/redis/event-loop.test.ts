@@ -2,11 +2,12 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { Deadline } from '../shared/deadline.ts';
 import { listenLocally, socketPath } from '../shared/testing/local-socket.ts';
 import { EventLoop } from './event-loop.ts';
 
-it('runs rounds until the counters of the server agree with its own', async () => {
+it.runIf(ON_LINUX)('runs rounds until the counters of the server agree with its own', async () => {
   const path = socketPath();
   const loop = await EventLoop.listen(path, () => new Deadline('the mock is not idle', ''));
   onTestFinished(() => loop.close());

@@ -33,6 +33,11 @@ export function createServerFolder(
   user: ServerUser | null = null,
   parents: readonly string[] = defaultParents(),
 ): string {
+  if (process.platform === 'win32')
+    throw new ProgramError(
+      'real servers and `check` need Unix sockets and a POSIX shell, which Windows lacks. Use WSL 2 or a Linux container',
+      null,
+    );
   const reasons: string[] = [];
   for (const parent of new Set(parents)) {
     try {

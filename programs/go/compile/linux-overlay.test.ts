@@ -1,6 +1,8 @@
 import { chmodSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
+import { relativePath, withSlashes } from '../../../reports/paths.ts';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { temporaryProject, writeTree } from '../../testing/temporary-project.ts';
 import { buildGoPackage } from './build.ts';
 import type { GoPackage } from './packages.ts';
@@ -65,10 +67,10 @@ async function build(packages: Packages, { workFile = '', errors = null as strin
       Replace: Record<string, string>;
     };
     for (const [path, file] of Object.entries(Replace))
-      if (!path.includes('runtime/lockstep_'))
-        overlay[relative(root, path)] = file.endsWith('.txt')
+      if (!path.includes(join('runtime', 'lockstep_')))
+        overlay[relativePath(root, path)] = file.endsWith('.txt')
           ? readFileSync(file, 'utf8')
-          : file.replace(root, 'ROOT');
+          : withSlashes(file.replace(root, 'ROOT'));
     flags = args.filter((each) => each.startsWith('-gcflags'));
     writeFileSync(args[args.indexOf('-o') + 1], 'abc');
     return Promise.resolve(errors);
@@ -107,6 +109,7 @@ it('shows the compiler the files for Linux, and the patched standard library', a
   });
   expect(rest).toEqual({
     wasm: Buffer.from('abc'),
+    version: 'go1.26.1',
     digest: 'ba7816bf8f01cfea',
     packages: new Set(['golang.org/x/sys/unix', 'app']),
     probed: [],
@@ -180,7 +183,7 @@ it('refuses a library, and blames cgo without a fallback only if the build fails
   ).rejects.toThrow(/answer$/);
 });
 
-it('separates the progress of `go` from its errors', async () => {
+it.runIf(ON_LINUX)('separates the progress of `go` from its errors', async () => {
   const folder = temporaryProject({
     go: '#!/bin/sh\nprintf "go1.26\\n/go\\ngo.mod\\n/modules\\n"; printf "$4" >&2; [ "$1" = env ] || exit $3',
   });

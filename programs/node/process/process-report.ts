@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { posix } from 'node:path';
 import { program } from '../../runtime/current.ts';
 import { toSignalName } from '../../runtime/signals.ts';
 import {
@@ -104,7 +104,7 @@ export function processReport(): object {
       const name = (isError ? '' : file) || String(settings.get('filename')) || defaultName;
       try {
         const text = JSON.stringify(reportOf('API', name, error), null, 2);
-        sync.writeFileSync(join(String(settings.get('directory')), name), text);
+        sync.writeFileSync(posix.join(String(settings.get('directory')), name), text);
         return name;
       } catch {
         return '';

@@ -1,6 +1,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { always, defineSystem } from '../../../sim/index.ts';
 import { logsOf, temporaryProject, writeTree } from '../../testing/temporary-project.ts';
 import { loadPrograms } from '../load-programs.ts';
@@ -44,7 +45,7 @@ describe('the option cwd', () => {
   });
 });
 
-it('an installed application belongs to the project that has installed it', async () => {
+it.runIf(ON_LINUX)('an installed application belongs to the project that has installed it', async () => {
   const folder = temporaryProject({
     'package.json': {},
     'config.txt': '',

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
 
 /** Expressions whose results or errors must be those of Node. They run in this order, in one CommonJS module. */
@@ -43,7 +44,7 @@ const EXPRESSIONS = String.raw`
   .trim()
   .split('\n');
 
-it('finds, hooks and links modules as Node does', async () => {
+it.runIf(ON_LINUX)('finds, hooks and links modules as Node does', async () => {
   const cwd = temporaryProject({
     'package.json': { imports: { '#os': 'os' } },
     'node_modules/assets/a.css': '',

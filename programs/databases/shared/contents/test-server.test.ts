@@ -1,9 +1,10 @@
 import { expect, it, vi } from 'vitest';
+import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { listenLocally, socketPath } from '../testing/local-socket.ts';
 import { MockSocket } from '../testing/mock-socket.ts';
 import { exchange, listensAt, shareUnchanged, startServer } from './test-server.ts';
 
-it('tells whether a server listens', async () => {
+it.runIf(ON_LINUX)('tells whether a server listens', async () => {
   expect(await listensAt(await listenLocally(() => undefined))).toBe(true);
   expect(await listensAt(socketPath())).toBe(false);
 });

@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../testing/temporary-project.ts';
 import { expectMigrate, resolveMigration } from './migration.ts';
@@ -21,10 +22,10 @@ it('finds the folder and the variables of a command, also in an earlier release'
   expect(await resolveMigration('make all', `${root}/src`, { program: () => null })).toEqual(command);
   const options = { command: 'make all', cwd: 'src', envFile: ['a.env', 'b.env'], env: { C: '3' } };
   const env = { A: '1', B: '2', C: '3' };
-  expect(await resolveMigration(options, root)).toEqual({ ...command, cwd: `${root}/src`, env });
-  expect(await resolveMigration(options, root, { program: () => `${root}/old/package.json` })).toEqual({
+  expect(await resolveMigration(options, root)).toEqual({ ...command, cwd: join(root, 'src'), env });
+  expect(await resolveMigration(options, root, { program: () => join(root, 'old/package.json') })).toEqual({
     ...command,
-    cwd: `${root}/old`,
+    cwd: join(root, 'old'),
     env,
   });
   for (const cwd of ['none', 'package.json'])
@@ -38,12 +39,12 @@ it('bundles the script of an earlier release, and names the line that does not c
     'lib/broken.cjs': '\nlet = = 1;',
     'old.mjs': "console.log('#! old');",
   });
-  expect(await resolveMigration('now.mts', root, { program: () => `${root}/old.mjs` })).toEqual({
+  expect(await resolveMigration('now.mts', root, { program: () => join(root, 'old.mjs') })).toEqual({
     kind: 'script',
-    file: `${root}/old.mjs`,
+    file: join(root, 'old.mjs'),
     code: expect.stringContaining('#! old') as unknown,
   });
   await expect(resolveMigration('now.mts', root)).rejects.toMatchObject({
-    position: { file: `${root}/lib/broken.cjs`, line: 2 },
+    position: { file: join(root, 'lib/broken.cjs'), line: 2 },
   });
 });

@@ -1,6 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { socketPath } from '../testing/local-socket.ts';
 import { ServerProcess, nextRoundInput } from './server-process.ts';
 
@@ -25,7 +26,7 @@ it("gives a server its machine's time since the Unix epoch", () => {
   expect(nextRoundInput({ kernel })).toEqual({ now: Date.UTC(2026, 0, 1, 12) * 1000 + 5, random: 9 });
 });
 
-it('has a clock that goes back only with a restart', async () => {
+it.runIf(ON_LINUX)('has a clock that goes back only with a restart', async () => {
   const { server, orders } = await created();
   await server.start({ now: 100, random: 1 });
   await expect(server.advanceClock()).rejects.toThrow('the server hangs. Its log ends with:\nlast words');
@@ -44,17 +45,20 @@ it('has a clock that goes back only with a restart', async () => {
   expect(orders).toEqual(['start', 'restart', 'end']);
 });
 
-it('returns each part of the output once, and does not stop a server that has not started', async () => {
-  const { server, orders } = await created();
-  for (const text of ['é', '', 'b']) {
-    appendFileSync(`${server.folder}.log`, text);
-    expect(server.newOutput()).toBe(text);
-  }
-  server.end();
-  expect(orders).toEqual([]);
-});
+it.runIf(ON_LINUX)(
+  'returns each part of the output once, and does not stop a server that has not started',
+  async () => {
+    const { server, orders } = await created();
+    for (const text of ['é', '', 'b']) {
+      appendFileSync(`${server.folder}.log`, text);
+      expect(server.newOutput()).toBe(text);
+    }
+    server.end();
+    expect(orders).toEqual([]);
+  },
+);
 
-it('tells the exit of a server from other errors', async () => {
+it.runIf(ON_LINUX)('tells the exit of a server from other errors', async () => {
   const { server, orders } = await created();
   const error = new Error('refused');
   await server.start({ now: 0, random: 1 });
