@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ON_LINUX } from '../dev/vitest/host.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { FakeBackend } from './testing/fake-backend.ts';
 import { Sandbox } from './testing/sandbox.ts';
@@ -131,7 +132,7 @@ describe('control characters are shown as code points', () => {
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ seed: SEED });
   });
 
-  it('in the path of a file', async () => {
+  it.runIf(ON_LINUX)('in the path of a file', async () => {
     expect(await run('check-config', file('\u001b]0;x\u0007.yaml', 'cluster: {}\n'))).toBe(0);
     expect(sandbox.stdout).toMatch(/^INCOMPLETE {2}\\u\{1b\}\]0;x\\u\{7\}\.yaml: /);
   });

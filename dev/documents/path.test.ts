@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join, posix } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { EffectList } from '../../sim/world/state/effects.ts';
 import { createBackend } from '../../runner/create-backend.ts';
@@ -24,7 +24,7 @@ function tablesOf(title: string): readonly (readonly string[])[] {
 function importsOf(file: string): readonly string[] {
   const source = readFileSync(join(ROOT, file), 'utf8');
   return [...source.matchAll(/ from '(\.[^']+)'/g)]
-    .map(([, path = '']) => join(dirname(file), path))
+    .map(([, path = '']) => posix.join(posix.dirname(file), path))
     .flatMap((path) => (path.endsWith('/index.ts') ? importsOf(path) : [path]));
 }
 
@@ -43,7 +43,7 @@ describe('the documented path from a seed to a message handler', () => {
     if (typeof add !== 'function') throw new Error('effects are gathered in another way');
     // Capture the call stack when the handler sends its response, because it then contains all callers.
     vi.spyOn(EffectList.prototype, 'add').mockImplementation(function (this: unknown, ...effect) {
-      const now = stack === '' ? (new Error().stack ?? '') : '';
+      const now = stack === '' ? (new Error().stack ?? '').replaceAll('\\', '/') : '';
       const at = now.indexOf(`/${handler}:`);
       if (at >= 0) stack = now.slice(at);
       Reflect.apply(add, this, effect);

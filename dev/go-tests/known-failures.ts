@@ -40,7 +40,7 @@ export const KNOWN_FAILURES: Readonly<Record<string, Readonly<Partial<Record<str
       sync: ['TestIssue76126', 'TestMutexMisuse'],
     },
     'there are no threads': { 'os/signal': ['TestAllThreadsSyscallSignals'] },
-    'there is no /proc': { os: ['TestDirFSReadFileProc', 'TestProcCopy', 'TestReadFileProc'] },
+    'there is no /proc': { os: ['TestDirFSReadFileProc', 'TestProcCopy', 'TestReadDirFD', 'TestReadFileProc'] },
     'there are no named pipes and no terminals': {
       os: ['TestFIFONonBlockingEOF', 'TestFifoEOF', 'TestTTYClose'],
     },

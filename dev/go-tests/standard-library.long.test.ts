@@ -37,7 +37,8 @@ it.each(Object.entries(MIN_PASSED))(
       others = statusesOf(importPath, seed, `^(${others.join('|')})$`)('failed', 'not-run');
 
     expect(others).toEqual([]);
-    expect(failed).toEqual(expect.arrayContaining(known));
+    // A release of Go may lack a known failure, but none may pass or skip itself.
+    expect(first('passed', 'skipped').filter((name) => known.includes(name))).toEqual([]);
     expect(first('passed').length).toBeGreaterThanOrEqual(min);
   },
 );

@@ -9,6 +9,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { FakeBackend, resultOf } from '../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
@@ -131,9 +132,10 @@ describe('--junit exits with code 2 instead of replacing an input file', () => {
     ['a configuration', ['--seed', '1', '--config', 'in.yaml']],
     ['a trace', ['replay', 'in.yaml']],
   ];
-  it.each(ways.flatMap(([way, to]) => commands.map(([what, argv]) => [what, way, argv, to] as const)))(
+  it.for(ways.flatMap(([way, to]) => commands.map(([what, argv]) => [what, way, argv, to] as const)))(
     'if it names %s that the command reads, %s',
-    async (_what, _way, argv, to) => {
+    async ([, way, argv, to], { skip }) => {
+      skip(!ON_LINUX && way.startsWith('by a link'));
       mkdirSync(path('sub'));
       writeFileSync(path('in.yaml'), 'mine');
       const junit = to('in.yaml');

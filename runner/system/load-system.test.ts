@@ -33,12 +33,12 @@ it.each([
   [
     `import './syntax.ts';`,
     /^Unexpected/,
-    { file: expect.stringMatching(/^\/.*syntax\.ts$/) as unknown, line: 1, column: 9 },
+    { file: expect.stringMatching(/^(?:\/|[A-Z]:).*syntax\.ts$/) as unknown, line: 1, column: 9 },
   ],
   [
     `import './throws.ts';`,
     /when it is loaded: a bug$/,
-    { file: expect.stringMatching(/^\/.*throws\.ts$/) as unknown, line: 12, column: 7 },
+    { file: expect.stringMatching(/^(?:\/|[A-Z]:).*throws\.ts$/) as unknown, line: 12, column: 7 },
   ],
   ['export default 1;', /^its default export is not a system/, { file: 'own.ts' }],
   ['', /^it has no default export/, { file: 'own.ts' }],

@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs';
-import { dirname, isAbsolute, join, normalize } from 'node:path';
+import { dirname, isAbsolute, join, posix } from 'node:path';
 import { ProgramError } from '../../runtime/program-error.ts';
 
 /**
@@ -50,7 +50,7 @@ export function simulatedConfiguration(text: string, file: string): string {
  * pages.
  */
 export function readReferencedFiles(text: string, file: string): Readonly<Record<string, Buffer>> {
-  const paths = (text.match(/[\w./-]+\.\w+/g) ?? []).map((word) => normalize(word));
+  const paths = (text.match(/[\w./-]+\.\w+/g) ?? []).map((word) => posix.normalize(word));
   const own = paths.filter(
     (path) => !isAbsolute(path) && !path.startsWith('..') && isFile(join(dirname(file), path)),
   );

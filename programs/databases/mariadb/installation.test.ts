@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { temporaryProject } from '../../testing/temporary-project.ts';
 import { findInstallation } from './installation.ts';
 
-it('finds the first server that has its system tables, on a supported platform', () => {
+it.runIf(ON_LINUX)('finds the first server that has its system tables, on a supported platform', () => {
   const tables = 'whole/share/mysql/mariadb_system_tables.sql';
   const root = temporaryProject({ 'part/bin/mariadbd': '', 'whole/bin/mariadbd': '', [tables]: '' });
   const folders = ['none', 'part', 'whole'].map((name) => `${root}/${name}/bin`);

@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { SECOND, always, defineSystem } from '../../../sim/index.ts';
 import { simulate } from '../../script/simulate.ts';
 import { runProgram } from '../../testing/run-program.ts';
@@ -47,7 +48,7 @@ function mockServers(...hellos: object[]) {
   return created;
 }
 
-it('starts a single server three seconds early, and waits until it is the primary', () =>
+it.runIf(ON_LINUX)('starts a single server three seconds early, and waits until it is the primary', () =>
   simulate(1, async (world) => {
     const created = mockServers({}, { isWritablePrimary: true });
     await world.start('docs', mongodb());
@@ -59,7 +60,7 @@ it('starts a single server three seconds early, and waits until it is the primar
     expect(server.now).toBeCloseTo(Date.UTC(2026, 0, 1, 11, 59, 57) * 1000, -6);
   }));
 
-it('lets the first member try ten times to become the primary, but not after a restart', async () => {
+it.runIf(ON_LINUX)('lets the first member try ten times to become the primary, but not after a restart', async () => {
   const created = mockServers({}, {}, { secondary: true, primary: 'm1' }, { secondary: true });
   const member = mongodb({ members: names(2) });
   const attempts = () =>
@@ -76,7 +77,7 @@ it('lets the first member try ten times to become the primary, but not after a r
   expect(created.flatMap(({ node }) => node.admin ?? [])).toEqual([]);
 });
 
-it.each([
+it.runIf(ON_LINUX).each([
   [['m1'], 0, 'does not name the node m0'],
   [['m0', 'm1'], 0, "a member is 'm1'"],
   [['m0'], 1, 'address space randomization'],

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { readerOf } from '../../../experiments/state/stores.ts';
 import { ServerSupervisor } from '../shared/server-supervisor.ts';
 import { connectTo } from '../shared/testing/local-socket.ts';
@@ -36,7 +37,7 @@ async function started(settings: object, responses: Document[] = []) {
   return { server, commands, commandLine, responses };
 }
 
-it('initiates its replica set, and creates users once it is the primary', async () => {
+it.runIf(ON_LINUX)('initiates its replica set, and creates users once it is the primary', async () => {
   const { server, commands, commandLine } = await started(
     { replicaSet: 'rs', database: 'shop', users: { ann: 'pw' } },
     [{}, {}],
@@ -54,7 +55,7 @@ it('initiates its replica set, and creates users once it is the primary', async 
   ]);
 });
 
-it('reads the collections again only after a response to a client, or after a failure', async () => {
+it.runIf(ON_LINUX)('reads the collections again only after a response to a client, or after a failure', async () => {
   const { server, commands, commandLine, responses } = await started({});
   expect(commands).toHaveLength(1);
   expect(commandLine).not.toContain('--replSet');

@@ -2,6 +2,7 @@ import { mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { withMockFiles } from '../shared/testing/mock-files.ts';
 import { findServerFolder, serverUser } from './installation.ts';
 
@@ -18,7 +19,7 @@ it('explains what to do on unsupported platforms', () => {
   );
 });
 
-it('prefers the server that is in PATH', () => {
+it.runIf(ON_LINUX)('prefers the server that is in PATH', () => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-path-')));
   for (const name of ['initdb', 'postgres']) writeFileSync(join(folder, name), '');
   vi.stubEnv('PATH', `/nowhere:${folder}`);
@@ -30,7 +31,7 @@ it('prefers the server that is in PATH', () => {
   }
 });
 
-it.each(['/usr/lib/postgresql/17/bin', '/usr/pgsql-17/bin', '/usr/libexec/postgresql17'])(
+it.runIf(ON_LINUX).each(['/usr/lib/postgresql/17/bin', '/usr/pgsql-17/bin', '/usr/libexec/postgresql17'])(
   'finds the newest complete installation in %s',
   (newest) => {
     const folders = [
@@ -50,7 +51,7 @@ it.each(['/usr/lib/postgresql/17/bin', '/usr/pgsql-17/bin', '/usr/libexec/postgr
   },
 );
 
-it.each([
+it.runIf(ON_LINUX).each([
   [0, 'nobody:x:1:2:\npostgres:x:3:4:', { uid: 3, gid: 4 }],
   [0, 'root:x:0:0:\nnobody:x:1:2:', { uid: 1, gid: 2 }],
   [0, '', { uid: 65_534, gid: 65_534 }],

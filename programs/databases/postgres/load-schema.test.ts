@@ -1,5 +1,6 @@
 import { chmodSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { temporaryProject } from '../../testing/temporary-project.ts';
 import { loadSchema } from './load-schema.ts';
 
@@ -17,7 +18,7 @@ async function load(schema: object, stderr = '') {
   return { call: readFileSync(`${root}/call`, 'utf8'), input: readFileSync(`${root}/input`, 'latin1') };
 }
 
-it('removes the commands of a dump for its own database, and keeps the line numbers', async () => {
+it.runIf(ON_LINUX)('removes the commands of a dump for its own database, and keeps the line numbers', async () => {
   const removed = [
     '\\restrict key',
     '\\unrestrict key',
@@ -31,7 +32,7 @@ it('removes the commands of a dump for its own database, and keeps the line numb
   expect((await load({ up: removed + kept })).input).toBe('\n'.repeat(6) + kept);
 });
 
-it.each([
+it.runIf(ON_LINUX).each([
   [{ up: 'é' }, /^UTF8 (?!.*single)/, '\xc3\xa9'],
   [{ up: 'é', isTransactional: true, encoding: 'LATIN1' }, /^LATIN1 .*--single-transaction/, '\xe9'],
   [{ up: 'vacuum', isTransactional: true }, /^UTF8 (?!.*single)/, 'vacuum'],
@@ -39,7 +40,7 @@ it.each([
   expect(await load(schema)).toEqual({ call: expect.stringMatching(call) as unknown, input });
 });
 
-it.each([
+it.runIf(ON_LINUX).each([
   ['NOTICE: ERROR: none\npsql:<stdin>:12: ERROR:  no', /^no$/, '/a.sql', 12],
   [
     'psql:part.sql:3: ERROR:  extension "vector" is not available',
@@ -56,6 +57,6 @@ it.each([
   });
 });
 
-it('passes on a failure that is not an error of a statement', async () => {
+it.runIf(ON_LINUX)('passes on a failure that is not an error of a statement', async () => {
   await expect(load({}, 'out of memory')).rejects.toThrow(/Command failed[^]*out of memory/);
 });

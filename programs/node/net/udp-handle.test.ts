@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest';
+import { numberForNode } from '../../os/linux/error-numbers.ts';
 import { simulate } from '../../script/simulate.ts';
 import { inlineProgram } from '../../testing/inline-program.ts';
 import { UdpHandle } from './udp-handle.ts';
 
-const [EBADF, EINVAL, EMSGSIZE, EADDRINUSE, EADDRNOTAVAIL] = [-9, -22, -90, -98, -99];
+const [EBADF, EINVAL, EMSGSIZE, EADDRINUSE, EADDRNOTAVAIL] = ['EBADF', 'EINVAL', 'EMSGSIZE', 'EADDRINUSE', 'EADDRNOTAVAIL'].map(numberForNode);
 const GROUP = '239.1.1.1';
 
 it('validates options and memberships as Linux does', () =>

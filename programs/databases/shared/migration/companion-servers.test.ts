@@ -4,6 +4,7 @@ import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { ProgramError } from '../../../runtime/program-error.ts';
 import { MongodbTestServer } from '../../mongodb/test-server.ts';
 import { RedisTestServer } from '../../redis/test-server.ts';
@@ -23,7 +24,7 @@ async function opened() {
   };
 }
 
-it('starts a server for its first client, and warns of one that is not installed', async () => {
+it.runIf(ON_LINUX)('starts a server for its first client, and warns of one that is not installed', async () => {
   const { companions, server, open } = await opened();
   const start = vi.spyOn(RedisTestServer, 'start').mockResolvedValue(server);
   vi.spyOn(MongodbTestServer, 'start').mockRejectedValue(new ProgramError('no mongod', null));
@@ -40,7 +41,7 @@ it('starts a server for its first client, and warns of one that is not installed
   expect(server.close).toHaveBeenCalledOnce();
 });
 
-it('stops a server that is still starting when the migration ends', async () => {
+it.runIf(ON_LINUX)('stops a server that is still starting when the migration ends', async () => {
   const { companions, server, open } = await opened();
   vi.spyOn(RedisTestServer, 'start').mockImplementation(() => {
     companions.close();

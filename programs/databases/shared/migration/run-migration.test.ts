@@ -4,6 +4,7 @@ import { connect } from 'node:net';
 import type { Socket } from 'node:net';
 import { dirname } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
+import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { socketPath } from '../testing/local-socket.ts';
 import { inheritedEnv, runMigration } from './run-migration.ts';
 import { Sandbox } from './sandbox.ts';
@@ -42,7 +43,7 @@ async function migrate({
 
 const text = (pattern: RegExp): unknown => expect.stringMatching(pattern);
 
-it.each([
+it.runIf(ON_LINUX).each([
   [{}, { result: text(/^[\da-f]{16}$/), warnings: [], maxIdleMs: 20_000 }],
   [
     { kind: 'script', statements: { isRunning: true, wereConcurrent: true } },
@@ -66,7 +67,7 @@ it.each([
   expect(await migrate(options)).toMatchObject(expected);
 });
 
-it('has a digest that depends on the requests, but not on their order', async () => {
+it.runIf(ON_LINUX)('has a digest that depends on the requests, but not on their order', async () => {
   const digestOf = async (...requests: string[]) => (await migrate({ requests })).result;
   const digest = await digestOf('a', 'b');
   expect(await digestOf('b', 'a')).toBe(digest);
