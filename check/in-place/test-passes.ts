@@ -1,5 +1,6 @@
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
+import { joinPath } from '../../reports/paths.ts';
 import { duration, formatCount } from '../../reports/index.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
@@ -61,7 +62,7 @@ export class TestPasses {
     this.host = host;
     this.interrupt = interrupt;
     this.line = commandLine(tests);
-    this.logFile = join(out, 'check', 'tests.log');
+    this.logFile = joinPath(out, 'check', 'tests.log');
   }
 
   /** The number of requests in the pass that has got furthest. */
@@ -103,7 +104,7 @@ export class TestPasses {
   async runAgain(listener: RequestListener, isStopped: () => boolean): Promise<void> {
     const [first] = this.passes;
     if (first === undefined) throw new TypeError('the first pass has not run');
-    const logFile = join(this.options.out, 'check', 'tests-again.log');
+    const logFile = joinPath(this.options.out, 'check', 'tests-again.log');
     const { exit, requests, failure } = await this.run(listener, isStopped, logFile);
     if (isStopped()) return;
     if (failure?.error instanceof Refusal) this.stopRepeating(`was stopped: ${failure.error.message}`);

@@ -40,7 +40,9 @@ export const KNOWN_FAILURES: Readonly<Record<string, Readonly<Partial<Record<str
       sync: ['TestIssue76126', 'TestMutexMisuse'],
     },
     'there are no threads': { 'os/signal': ['TestAllThreadsSyscallSignals'] },
-    'there is no /proc': { os: ['TestDirFSReadFileProc', 'TestProcCopy', 'TestReadDirFD', 'TestReadFileProc'] },
+    'there is no /proc': {
+      os: ['TestDirFSReadFileProc', 'TestProcCopy', 'TestReadDirFD', 'TestReadFileProc'],
+    },
     'there are no named pipes and no terminals': {
       os: ['TestFIFONonBlockingEOF', 'TestFifoEOF', 'TestTTYClose'],
     },

@@ -75,7 +75,7 @@ describe('an output file', () => {
     ];
     for (const attempt of attempts) {
       expect(attempt).toThrow(CommandError);
-      expect(attempt).toThrow(/^cannot write .*file.*: [a-zA-Z/]/);
+      expect(attempt).toThrow(/^cannot write (?:[A-Z]:)?[\\/].*: [a-zA-Z/]/);
     }
     expect(readdirSync(directory)).toEqual(['file']);
   });

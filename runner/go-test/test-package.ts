@@ -125,7 +125,13 @@ async function restartDependentTests(built: RunningPackage, tests: readonly Test
 function talliedResultOf(built: BuiltPackage, test: Test): TestResult | null {
   const tallied = test.tally.result();
   if (tallied === null) return null;
-  const replay = replayCommandOf(settingsOf(built, test), built.target, test.pattern, tallied.shown.seed);
+  const run = {
+    target: built.target,
+    pattern: test.pattern,
+    seed: tallied.shown.seed,
+    go: built.build.version,
+  };
+  const replay = replayCommandOf(settingsOf(built, test), run);
   const after = (test.predecessors ?? []).map((each) => each.name);
   return { ...tallied, name: test.name, replay, ...(after.length > 0 && { after }) };
 }

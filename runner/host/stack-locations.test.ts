@@ -1,6 +1,7 @@
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
+import { relativePath } from '../../reports/paths.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { formatLocation, parseStackLocations } from './stack-locations.ts';
 
@@ -21,6 +22,6 @@ it("reads each form of V8's frames, and leaves out packages and Node itself", ()
     ...frames.map((frame) => `    at ${frame}`),
   ]);
   expect(locations.map(({ name, position }) => [name, formatLocation(position)])).toEqual(
-    [null, 'step', '$step', 'Lock', null].map((name) => [name, `${relative('.', file)}:12:34`]),
+    [null, 'step', '$step', 'Lock', null].map((name) => [name, `${relativePath('.', file)}:12:34`]),
   );
 });

@@ -111,7 +111,7 @@ describe('a run that violates a property', () => {
     mkdirSync(join(sandbox.directory, 'out'));
     writeFileSync(join(sandbox.directory, 'out/chaos-17'), '');
     expect(await run('--seed', '17', '--out', 'out')).toBe(2);
-    expect(sandbox.stderr).toMatch(/^error: cannot write .*out\/chaos-17\/trace\.jsonl: /);
+    expect(sandbox.stderr).toMatch(/^error: cannot write .*out[\\/]chaos-17[\\/]trace\.jsonl: /);
     expect(sandbox.stderr).toContain('Seed 17 of chaos violated one-leader-per-term: Term 7 has two leaders');
     expect(sandbox.stderr).toContain('npm run sim -- --seed 17\n');
   });

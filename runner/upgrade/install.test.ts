@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import type { ProjectTree } from '../../programs/testing/temporary-project.ts';
 import { installAndBuild } from './install.ts';
@@ -22,7 +23,7 @@ async function callsFor(
 
 const BUILD = { scripts: { build: 'tsc' } };
 
-it.each<[ProjectTree, string[]]>([
+it.runIf(ON_LINUX).each<[ProjectTree, string[]]>([
   [{ 'package.json': 'not JSON' }, []],
   [{ 'package.json': `\uFEFF${JSON.stringify(BUILD)}` }, ['npm run build']],
   [
@@ -52,7 +53,7 @@ it.each<[ProjectTree, string[]]>([
   expect(await callsFor(tree)).toEqual(calls);
 });
 
-it('falls back on Corepack only for the managers that it provides', async () => {
+it.runIf(ON_LINUX)('falls back on Corepack only for the managers that it provides', async () => {
   const withCorepack = (name: string) =>
     callsFor({ 'package.json': { ...BUILD, packageManager: `${name}@9.0.0` } }, 'corepack');
   expect(await withCorepack('pnpm')).toEqual(['corepack pnpm run build']);
@@ -60,7 +61,7 @@ it('falls back on Corepack only for the managers that it provides', async () => 
     await expect(withCorepack(name)).rejects.toThrow(`v1 needs ${name}, which is not in PATH`);
 });
 
-it.each(['', 'echo Clean install a project >&2;'])(
+it.runIf(ON_LINUX).each(['', 'echo Clean install a project >&2;'])(
   'shows the last lines of a failure, without the help of npm',
   async (help) => {
     const lines = [...'abcdefghijklmn'];

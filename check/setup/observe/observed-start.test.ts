@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import type { Listener } from '../../agent/messages/messages.ts';
 import { observedStartOf } from './observed-start.ts';
 
 const LISTENER: Listener = { port: 80, cwd: '/app', argv: ['/app/a.js'], execArgv: [], env: {} };
 
-it.each<[string, Partial<Listener>]>([
+it.runIf(ON_LINUX).each<[string, Partial<Listener>]>([
   ["node a.js 'two words'", { argv: ['a.js', 'two words'] }],
   ['node .', { argv: ['/app'] }],
   ['cd api && node a.js', { cwd: '/app/api', argv: ['/app/api/a.js'] }],
@@ -17,7 +18,7 @@ it.each<[string, Partial<Listener>]>([
   expect(observedStartOf({ ...LISTENER, ...listener }, '/app', {}).command).toBe(command);
 });
 
-it('keeps the variables that scripts have added or changed, but not those of tools', () => {
+it.runIf(ON_LINUX)('keeps the variables that scripts have added or changed, but not those of tools', () => {
   const env = { SAME: '1', CHANGED: '2', ADDED: '3', npm_command: 'start' };
   expect(observedStartOf({ ...LISTENER, env }, '/app', { SAME: '1', CHANGED: '1' })).toEqual({
     command: 'node a.js',

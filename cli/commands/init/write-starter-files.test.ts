@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { createBackend } from '../../../runner/create-backend.ts';
-import { ROOT } from '../../../dev/documents/testing/readme.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 
 const SYSTEM = 'lockstep/tickets.ts';
@@ -70,8 +69,8 @@ describe('init', () => {
   });
 
   it('names the packages for the test that are not installed', async () => {
-    mkdirSync(pathOf('node_modules'));
-    symlinkSync(join(ROOT, 'node_modules/vitest'), pathOf('node_modules/vitest'));
+    mkdirSync(pathOf('node_modules/vitest'), { recursive: true });
+    writeFileSync(pathOf('node_modules/vitest/index.js'), '');
     await run('init');
     expect(sandbox.stdout).toMatch(/^ {2}for the test {2}npm install --save-dev fast-check$/m);
   });

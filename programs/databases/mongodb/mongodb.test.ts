@@ -58,24 +58,28 @@ it.runIf(ON_LINUX)('starts a single server three seconds early, and waits until 
     expect(node.admin?.kind).toBe('mongodb');
     expect(world.state('docs')).toEqual({});
     expect(server.now).toBeCloseTo(Date.UTC(2026, 0, 1, 11, 59, 57) * 1000, -6);
-  }));
+  }),
+);
 
-it.runIf(ON_LINUX)('lets the first member try ten times to become the primary, but not after a restart', async () => {
-  const created = mockServers({}, {}, { secondary: true, primary: 'm1' }, { secondary: true });
-  const member = mongodb({ members: names(2) });
-  const attempts = () =>
-    created.map(({ name, server }) => [
-      name,
-      server.commands.filter((command) => 'replSetStepUp' in command).length,
-    ]);
-  const system = defineSystem({
-    nodes: { m0: member, m1: member },
-    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
-  });
-  await runProgram(system, 1, [{ at: 10 * SECOND, fault: { kind: 'crash', node: 'm0', for: SECOND } }]);
-  expect(Object.fromEntries(attempts())).toEqual({ template: 0, m0: 8, m1: 0 });
-  expect(created.flatMap(({ node }) => node.admin ?? [])).toEqual([]);
-});
+it.runIf(ON_LINUX)(
+  'lets the first member try ten times to become the primary, but not after a restart',
+  async () => {
+    const created = mockServers({}, {}, { secondary: true, primary: 'm1' }, { secondary: true });
+    const member = mongodb({ members: names(2) });
+    const attempts = () =>
+      created.map(({ name, server }) => [
+        name,
+        server.commands.filter((command) => 'replSetStepUp' in command).length,
+      ]);
+    const system = defineSystem({
+      nodes: { m0: member, m1: member },
+      properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+    });
+    await runProgram(system, 1, [{ at: 10 * SECOND, fault: { kind: 'crash', node: 'm0', for: SECOND } }]);
+    expect(Object.fromEntries(attempts())).toEqual({ template: 0, m0: 8, m1: 0 });
+    expect(created.flatMap(({ node }) => node.admin ?? [])).toEqual([]);
+  },
+);
 
 it.runIf(ON_LINUX).each([
   [['m1'], 0, 'does not name the node m0'],

@@ -55,26 +55,29 @@ it.runIf(ON_LINUX)('initiates its replica set, and creates users once it is the 
   ]);
 });
 
-it.runIf(ON_LINUX)('reads the collections again only after a response to a client, or after a failure', async () => {
-  const { server, commands, commandLine, responses } = await started({});
-  expect(commands).toHaveLength(1);
-  expect(commandLine).not.toContain('--replSet');
-  expect(server.isInTransaction).toBe(false);
-  const { Long, BSONRegExp } = bson();
-  const cursor = (...firstBatch: object[]) => ({ cursor: { id: Long.ZERO, firstBatch } });
-  const tables = async () => (await server.snapshot(readerOf))().tables;
-  responses.push(
-    { databases: [{ name: 'shop' }] },
-    cursor({ name: 'a', type: 'collection' }, { name: 'b', type: 'view' }),
-    cursor({ r: new BSONRegExp('a', 'x') }),
-  );
-  const first = { 'shop.a': '[{"r":{"$regularExpression":{"pattern":"a","options":"x"}}}]' };
-  expect({ read: await tables(), cached: await tables() }).toEqual({ read: first, cached: first });
-  expect(commands[1]).toEqual({ listDatabases: 1, nameOnly: true, $db: 'admin' });
-  const client = await connectTo(server);
-  client.write(encodeCommand({ dropDatabase: 1 }));
-  await once(client, 'data');
-  responses.push({ errmsg: 'locked' }, { databases: [] });
-  await expect(tables()).rejects.toThrow('locked');
-  expect(await tables()).toEqual({});
-});
+it.runIf(ON_LINUX)(
+  'reads the collections again only after a response to a client, or after a failure',
+  async () => {
+    const { server, commands, commandLine, responses } = await started({});
+    expect(commands).toHaveLength(1);
+    expect(commandLine).not.toContain('--replSet');
+    expect(server.isInTransaction).toBe(false);
+    const { Long, BSONRegExp } = bson();
+    const cursor = (...firstBatch: object[]) => ({ cursor: { id: Long.ZERO, firstBatch } });
+    const tables = async () => (await server.snapshot(readerOf))().tables;
+    responses.push(
+      { databases: [{ name: 'shop' }] },
+      cursor({ name: 'a', type: 'collection' }, { name: 'b', type: 'view' }),
+      cursor({ r: new BSONRegExp('a', 'x') }),
+    );
+    const first = { 'shop.a': '[{"r":{"$regularExpression":{"pattern":"a","options":"x"}}}]' };
+    expect({ read: await tables(), cached: await tables() }).toEqual({ read: first, cached: first });
+    expect(commands[1]).toEqual({ listDatabases: 1, nameOnly: true, $db: 'admin' });
+    const client = await connectTo(server);
+    client.write(encodeCommand({ dropDatabase: 1 }));
+    await once(client, 'data');
+    responses.push({ errmsg: 'locked' }, { databases: [] });
+    await expect(tables()).rejects.toThrow('locked');
+    expect(await tables()).toEqual({});
+  },
+);

@@ -18,19 +18,22 @@ async function load(schema: object, stderr = '') {
   return { call: readFileSync(`${root}/call`, 'utf8'), input: readFileSync(`${root}/input`, 'latin1') };
 }
 
-it.runIf(ON_LINUX)('removes the commands of a dump for its own database, and keeps the line numbers', async () => {
-  const removed = [
-    '\\restrict key',
-    '\\unrestrict key',
-    'DROP DATABASE IF EXISTS "shop";',
-    'create database if not exists shop\nowner ann;',
-    'create database shop;',
-    '\\c  shop  ;  ',
-  ].join('\n');
-  const kept =
-    '\n-- \\restrict key\nSET transaction_timeout = 0; select;\ncreate database other; -- drop database shop;';
-  expect((await load({ up: removed + kept })).input).toBe('\n'.repeat(6) + kept);
-});
+it.runIf(ON_LINUX)(
+  'removes the commands of a dump for its own database, and keeps the line numbers',
+  async () => {
+    const removed = [
+      '\\restrict key',
+      '\\unrestrict key',
+      'DROP DATABASE IF EXISTS "shop";',
+      'create database if not exists shop\nowner ann;',
+      'create database shop;',
+      '\\c  shop  ;  ',
+    ].join('\n');
+    const kept =
+      '\n-- \\restrict key\nSET transaction_timeout = 0; select;\ncreate database other; -- drop database shop;';
+    expect((await load({ up: removed + kept })).input).toBe('\n'.repeat(6) + kept);
+  },
+);
 
 it.runIf(ON_LINUX).each([
   [{ up: 'é' }, /^UTF8 (?!.*single)/, '\xc3\xa9'],

@@ -13,13 +13,16 @@ function foldersNamed(...names: readonly string[]): readonly string[] {
   return names.map((name) => join(root, name));
 }
 
-it.runIf(ON_LINUX).each(['x'.repeat(60), 'a b', 'a:b', 'a,b', 'Zoë', 'a\nb'])('passes over the folder %j', (name) => {
-  const parents = foldersNamed(name, 'plain');
-  const folder = createServerFolder('server-', null, parents);
-  expect(dirname(folder)).toEqual(parents[1]);
-  expect(readdirSync(folder)).toEqual([]);
-  expect(readdirSync(parents[0])).toEqual([]);
-});
+it.runIf(ON_LINUX).each(['x'.repeat(60), 'a b', 'a:b', 'a,b', 'Zoë', 'a\nb'])(
+  'passes over the folder %j',
+  (name) => {
+    const parents = foldersNamed(name, 'plain');
+    const folder = createServerFolder('server-', null, parents);
+    expect(dirname(folder)).toEqual(parents[1]);
+    expect(readdirSync(folder)).toEqual([]);
+    expect(readdirSync(parents[0])).toEqual([]);
+  },
+);
 
 it.runIf(ON_LINUX)("passes over a folder that the server's user cannot reach", () => {
   const parents = foldersNamed('closed/open', 'plain');

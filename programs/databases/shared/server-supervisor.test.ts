@@ -1,5 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { keepEventLoopAlive } from '../../runtime/real-work.ts';
 import { MACHINE_CLOCK } from './clock/machine-clock.generated.ts';
 import { ServerSupervisor } from './server-supervisor.ts';
@@ -23,7 +24,7 @@ async function afterOneServer(preloads?: boolean): Promise<ServerSupervisor> {
   return supervisor;
 }
 
-it.each([undefined, false])(
+it.runIf(ON_LINUX).each([undefined, false])(
   'reports the exit and the output of a server (preloads: %s)',
   async (preloads) => {
     const supervisor = await afterOneServer(preloads);
@@ -35,7 +36,7 @@ it.each([undefined, false])(
   },
 );
 
-it('refuses a server that has written or started without its libraries', async () => {
+it.runIf(ON_LINUX)('refuses a server that has written or started without its libraries', async () => {
   const supervisor = await afterOneServer(false);
   vi.useFakeTimers();
   const isRefused = (name: string, startsAt: number, loadsAt: number) => {
@@ -59,7 +60,7 @@ it('refuses a server that has written or started without its libraries', async (
   expect(vi.getTimerCount()).toBe(0);
 });
 
-it('ends every server at once if its shell has failed', async () => {
+it.runIf(ON_LINUX)('ends every server at once if its shell has failed', async () => {
   const [supervisor, ended] = [await afterOneServer(false), vi.fn()];
   supervisor.start('before', ended);
   expect(ended).not.toHaveBeenCalled();

@@ -4,7 +4,13 @@ import { simulate } from '../../script/simulate.ts';
 import { inlineProgram } from '../../testing/inline-program.ts';
 import { UdpHandle } from './udp-handle.ts';
 
-const [EBADF, EINVAL, EMSGSIZE, EADDRINUSE, EADDRNOTAVAIL] = ['EBADF', 'EINVAL', 'EMSGSIZE', 'EADDRINUSE', 'EADDRNOTAVAIL'].map(numberForNode);
+const [EBADF, EINVAL, EMSGSIZE, EADDRINUSE, EADDRNOTAVAIL] = [
+  'EBADF',
+  'EINVAL',
+  'EMSGSIZE',
+  'EADDRINUSE',
+  'EADDRNOTAVAIL',
+].map(numberForNode);
 const GROUP = '239.1.1.1';
 
 it('validates options and memberships as Linux does', () =>

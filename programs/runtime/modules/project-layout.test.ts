@@ -1,5 +1,6 @@
-import { join, relative } from 'node:path';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { relativePath } from '../../../reports/paths.ts';
 import { temporaryProject } from '../../testing/temporary-project.ts';
 import { ProjectLayout } from './project-layout.ts';
 
@@ -26,7 +27,7 @@ it.each([
     const paths = FILES.map((file) => layout.machinePath(join(root, file)));
     expect([layout.directory, ...paths].join(' ')).toBe(`${expected} /node_modules/p/a.js`);
     for (const [at, path] of paths.entries())
-      expect(layout.candidates(path).map((each) => relative(root, each))).toContain(FILES[at]);
+      expect(layout.candidates(path).map((each) => relativePath(root, each))).toContain(FILES[at]);
   },
 );
 

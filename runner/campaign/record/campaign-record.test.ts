@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, readdirSync, renameSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { withSlashes } from '../../../reports/paths.ts';
 import { FakeBackend, resultOf } from '../../../cli/testing/fake-backend.ts';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { campaignDocumentSchema, errorDocumentSchema } from '../../../reports/testing/document-schemas.ts';
@@ -23,9 +24,9 @@ afterEach(() => {
 
 const run = (...argv: string[]): Promise<number> => sandbox.run(bench, ...argv);
 const records = (): string[] =>
-  readdirSync(sandbox.directory, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    /\.record$/.test(name),
-  );
+  readdirSync(sandbox.directory, { recursive: true, encoding: 'utf8' })
+    .map(withSlashes)
+    .filter((name) => /\.record$/.test(name));
 
 /** The JSON output without the fields that depend on timing. */
 function timeless(): object {

@@ -24,22 +24,25 @@ async function opened() {
   };
 }
 
-it.runIf(ON_LINUX)('starts a server for its first client, and warns of one that is not installed', async () => {
-  const { companions, server, open } = await opened();
-  const start = vi.spyOn(RedisTestServer, 'start').mockResolvedValue(server);
-  vi.spyOn(MongodbTestServer, 'start').mockRejectedValue(new ProgramError('no mongod', null));
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
-  expect({
-    firstClient: await text(open(6379)),
-    secondClient: await text(open(6379)),
-    notInstalled: await text(open(27_017)),
-  }).toEqual({ firstClient: 'hello', secondClient: 'hello', notInstalled: '' });
-  expect(warn.mock.calls).toEqual([['a migration connects to a server that cannot be started: no mongod']]);
-  expect(start).toHaveBeenCalledTimes(1);
-  expect(server.close).not.toHaveBeenCalled();
-  companions.close();
-  expect(server.close).toHaveBeenCalledOnce();
-});
+it.runIf(ON_LINUX)(
+  'starts a server for its first client, and warns of one that is not installed',
+  async () => {
+    const { companions, server, open } = await opened();
+    const start = vi.spyOn(RedisTestServer, 'start').mockResolvedValue(server);
+    vi.spyOn(MongodbTestServer, 'start').mockRejectedValue(new ProgramError('no mongod', null));
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    expect({
+      firstClient: await text(open(6379)),
+      secondClient: await text(open(6379)),
+      notInstalled: await text(open(27_017)),
+    }).toEqual({ firstClient: 'hello', secondClient: 'hello', notInstalled: '' });
+    expect(warn.mock.calls).toEqual([['a migration connects to a server that cannot be started: no mongod']]);
+    expect(start).toHaveBeenCalledTimes(1);
+    expect(server.close).not.toHaveBeenCalled();
+    companions.close();
+    expect(server.close).toHaveBeenCalledOnce();
+  },
+);
 
 it.runIf(ON_LINUX)('stops a server that is still starting when the migration ends', async () => {
   const { companions, server, open } = await opened();
