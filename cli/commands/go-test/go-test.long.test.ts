@@ -96,7 +96,9 @@ describe('go test', { timeout: 600_000 }, () => {
 
   it('searches other seeds for a failure that another version of Go has found', () => {
     const { failedSeeds, replay } = tests['TestFlaky'];
-    const passing = Array.from({ length: 20 }, (_, at) => at + 1).find((seed) => !failedSeeds.includes(seed));
+    const passing = Array.from({ length: 20 }, (_, at) => at + 1).find(
+      (seed) => !(failedSeeds as number[]).includes(seed),
+    );
     const command = String(replay).replace(/--seed \d+/, `--seed ${passing} --jobs 1`);
     const withOther = shell(command.replace(/--failed-with \S+/, '--failed-with go1.25.0'));
 
