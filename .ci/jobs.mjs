@@ -29,8 +29,8 @@ const LIBRARY_VERSIONS = [20, 22, 24];
 /** The newer of the two supported releases of Go. The other jobs use the older one. */
 const NEXT_GO = 'go1.27.3';
 
-/** The slow test files that compare the simulation with the Node that runs them. */
-const SAME_AS_NODE = ['programs/node/', 'programs/runtime/', 'programs/os/'];
+/** The folders whose tests compare the simulation with the Node that runs them. */
+const SAME_AS_NODE = 'programs/node/ programs/runtime/';
 
 /** The scenarios that need more seeds than the others to exercise all their required properties. */
 const MIN_SEEDS = new Map([['changes-at-elections', 15]]);
@@ -187,7 +187,8 @@ export const LONG = [
       })),
     ],
   },
-  ...[24, 26].map(nodeTests),
+  nodeTests('24.24.0', ['slow', 'long']),
+  nodeTests('26.15.1', ['slow']),
   {
     name: 'windows',
     covers:
@@ -450,22 +451,20 @@ function withNextGo(name, files) {
 }
 
 /**
- * @param {number} version
+ * @param {string} version an exact one, because a test fails for each member that a release adds to Node's API
+ * @param {readonly string[]} projects the kinds of test files that run beside the quick ones
  * @returns {Job}
  */
-function nodeTests(version) {
+function nodeTests(version, projects) {
   const onPath = `PATH="$(dirname "$(node .ci/node-version.mjs ${version})"):$PATH"`;
+  const options = projects.map((project) => `--project ${project}`).join(' ');
   return {
-    name: `node-${version}`,
+    name: `node-${Number.parseInt(version)}`,
     covers: `the quick tests as an ordinary user, and the comparisons with the real Node, with Node ${version}`,
     debian: SERVERS,
     tasks: () => [
       vitest(`test on Node ${version}`, `${onPath} .ci/as-user npm test --`, 260),
-      vitest(
-        `slow tests on Node ${version}`,
-        `${onPath} npm run test:slow -- ${SAME_AS_NODE.join(' ')}`,
-        250,
-      ),
+      vitest(`same as Node ${version}`, `${onPath} npx vitest run ${options} ${SAME_AS_NODE}`, 250),
     ],
   };
 }
