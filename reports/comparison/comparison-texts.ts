@@ -5,7 +5,7 @@ import { maxFailingShare, seedsToConfirm } from '../campaign/confirming-seeds.ts
 import { ADJUSTED_ADVICE, formatAdjusted } from '../text/adjusted-settings.ts';
 import { passesBetweenMisses } from './between-misses.ts';
 import type { ComparedMeasure, Comparison, ComparisonCell, ComparisonRow } from './comparison.ts';
-import { OUTCOME_STATUS } from '../verdict/verdict-texts.ts';
+import { OUTCOME_STATUS } from '../verdict/outcome-status.ts';
 
 /** The word for each verdict of a comparison. */
 export const VERDICT_LABELS: Readonly<Record<Comparison['verdict'], string>> = {

@@ -7,15 +7,6 @@ import { violationTexts } from '../text/violation-texts.ts';
 /** The max number of undecided claims that a summary describes. */
 const MAX_DESCRIBED = 3;
 
-/** The status whose mark and colour each outcome gets. */
-export const OUTCOME_STATUS = {
-  passed: 'held',
-  violated: 'violated',
-  incomplete: 'undecided',
-  vacuous: 'not-exercised',
-  interrupted: 'not-exercised',
-} as const;
-
 /** Formats an outcome in its colour, by default as its name in capitals. */
 export function outcomeLabel(outcome: Outcome, paint: Paint, text = outcome.toUpperCase()): string {
   if (outcome === 'passed') return paint.green(text);

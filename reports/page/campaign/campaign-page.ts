@@ -15,7 +15,8 @@ import { limitCharts } from './limit-charts.ts';
 import { coverageTable, measureTables, propertyTable, table } from './tables.ts';
 import { formatActivity, formatExpectedService, formatMissedFeatures } from '../../text/totals.ts';
 import { campaignVerdict } from '../../verdict/campaign-verdict.ts';
-import { OUTCOME_STATUS, formatUndecided } from '../../verdict/verdict-texts.ts';
+import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
+import { formatUndecided } from '../../verdict/verdict-texts.ts';
 
 /** A seed and how long its run took. */
 export interface SlowSeed {

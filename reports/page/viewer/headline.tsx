@@ -5,7 +5,7 @@ import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
 import { WithCode } from './with-code.tsx';
-import { OUTCOME_STATUS } from '../../verdict/verdict-texts.ts';
+import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
 
 /** The verdict: the checklist of a passing run, or the violation with its expected and actual values. */
 export function Headline({
