@@ -35,11 +35,13 @@ export const DISTURBANCES = {
   },
   pause: (setting) => [{ fault: { kind: 'pause', node: victim(setting), for: duration(setting) } }],
   isolate: (setting) => [{ fault: { kind: 'isolate', node: victim(setting), for: duration(setting) } }],
+  /** A participant is isolated until it must log the leaderless warning. */
+  strand: (setting) => [{ fault: { kind: 'isolate', node: victim(setting), for: warningTime(setting) } }],
   cut: (setting) => [{ fault: { kind: 'cut', link: anyDirection(setting), for: duration(setting) } }],
   /** The next messages between the participants are overtaken by their retries, or by a whole new attempt. */
   delay(setting) {
     const { context, stream, longest } = setting;
-    const target = anyDirection(setting);
+    const target = stream.chance(0.25) ? setting.step.subject : anyDirection(setting);
     const late = Math.min(longest, stream.pick([SECOND, 3 * SECOND, 8 * SECOND]));
     const period = drawMultiple(stream, roundTrip(context), 0.6, 1.5);
     const slow = { fault: { kind: 'slow', target, latency: [late / 4, late], for: period } } as const;
@@ -51,11 +53,13 @@ export const DISTURBANCES = {
   apiDown: (setting) => [
     { operator: { kind: 'apiDown', node: setting.step.subject, for: duration(setting) } },
   ],
-  /** The subject gets cluster data of its own. A node that has found a cluster refuses `init`, so it starts afresh. */
-  init: ({ step }) => [
-    { fault: { kind: 'diskWipe', node: '@newcomer', for: MILLISECOND } },
-    { delay: 2 * MILLISECOND, operator: { kind: 'init', node: step.subject } },
-  ],
+  /** The subject gets cluster data of its own. A node that has found a cluster refuses `init`, so most start afresh. */
+  init({ step, stream }) {
+    const init = { delay: 2 * MILLISECOND, operator: { kind: 'init', node: step.subject } } as const;
+    return stream.chance(0.25)
+      ? [init]
+      : [{ fault: { kind: 'diskWipe', node: '@newcomer', for: MILLISECOND } }, init];
+  },
   request: (setting) => [{ operator: competingRequest(setting) }],
 } as const satisfies Readonly<Record<string, (setting: Setting) => readonly Reaction[]>>;
 
@@ -72,7 +76,7 @@ function victim({ step, stream }: Setting): NodeRef {
   return stream.weighted([
     [step.subject, 6],
     [step.other, 3],
-    ['@follower', 1],
+    ['@follower', 2],
   ]);
 }
 
@@ -85,17 +89,19 @@ function anyDirection({ step, stream }: Setting): { readonly from: NodeRef; read
 /** Draws a time that ends before the protocol notices, outlasts an election, or outlasts the warning's threshold. */
 function duration(setting: Setting): Micros {
   const { context, stream, longest } = setting;
-  const { timing, scale, controller } = context;
   const reach = pickWeighted(stream, [
-    ['short', 14],
-    ['election', 5],
-    ['warning', 2],
+    ['short', 13],
+    ['election', 6],
+    ['warning', 1],
   ]);
-  if (reach === 'short') return shortTime(setting);
+  if (reach === 'election') return Math.min(longest, drawMultiple(stream, context.scale, 0.3, 1.5));
+  return reach === 'short' ? shortTime(setting) : warningTime(setting);
+}
+
+function warningTime({ context: { timing, controller }, stream, longest }: Setting): Micros {
+  // A follower notices within three heartbeat timeouts that its leader is gone.
   const warned = 3 * timing.heartbeatTimeout + controller.leaderless.warnAfter;
-  const time =
-    reach === 'election' ? drawMultiple(stream, scale, 0.3, 1.5) : warned + stream.int(0, 3 * SECOND);
-  return Math.min(longest, time);
+  return Math.min(longest, warned + stream.int(SECOND, 3 * SECOND));
 }
 
 function shortTime({ context, stream }: Setting): Micros {

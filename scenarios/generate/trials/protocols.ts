@@ -20,25 +20,32 @@ const toSubject = (state: string): Step => ({ state, subject: PEER, other: ACTOR
 /** A step that the subject takes alone. */
 const alone = (state: string): Step => ({ state, subject: ACTOR, other: '@follower' });
 
-/** The steps of a join in which the joining node is still blank. */
-export const VALIDATION_STEPS: readonly Step[] = [
-  ...['network', 'state', 'consistency'].flatMap((layer) => [
-    toSubject(`join-check-${layer}`),
-    bySubject(`join-finding-${layer}`),
-  ]),
+/** The steps of a join in which the joining node has passed the state check, and is still blank. */
+export const CHECKED_STEPS: readonly Step[] = [
+  bySubject('join-finding-state'),
+  toSubject('join-check-consistency'),
+  bySubject('join-finding-consistency'),
   toSubject('join-reserve'),
   bySubject('join-reserved'),
   toSubject('addition-proposed'),
   toSubject('join-bind'),
 ];
 
+/** The steps of a join in which the node belongs to the cluster. */
+export const NEW_MEMBER_STEPS: readonly Step[] = [
+  bySubject('join-bound'),
+  toSubject('promotion-proposed'),
+  toSubject('promotion-committed'),
+];
+
 /** The steps of each protocol, in order. A test checks that they cover the protocols' messages. */
 export const PROTOCOLS = {
   join: [
-    ...VALIDATION_STEPS,
-    bySubject('join-bound'),
-    toSubject('promotion-proposed'),
-    toSubject('promotion-committed'),
+    toSubject('join-check-network'),
+    bySubject('join-finding-network'),
+    toSubject('join-check-state'),
+    ...CHECKED_STEPS,
+    ...NEW_MEMBER_STEPS,
   ],
   removal: [toSubject('removal-proposed'), toSubject('removal-committed')],
   transfer: [

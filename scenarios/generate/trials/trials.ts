@@ -1,15 +1,16 @@
-import { PEER, SECOND } from '../../../sim/index.ts';
+import { ACTOR, PEER, SECOND } from '../../../sim/index.ts';
 import type { AwaitedState, Micros, NodeRef, Stream } from '../../../sim/index.ts';
 import type { ScenarioAction } from '../../file/scenario.ts';
 import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
 import type { FeatureContext } from '../features/feature.ts';
 import { FORMATION_FAULTS_END } from '../features/formation.ts';
+import { delayMessages } from '../features/late-messages.ts';
 import { mayShrinkFreely } from '../features/operator-sessions.ts';
 import { joinOf } from '../join-trial.ts';
 import { drawMultiple } from '../random-values.ts';
 import { DISTURBANCES, roundTrip } from './disturbances.ts';
 import type { Disturbance, Reaction } from './disturbances.ts';
-import { PROTOCOLS, VALIDATION_STEPS } from './protocols.ts';
+import { CHECKED_STEPS, NEW_MEMBER_STEPS, PROTOCOLS } from './protocols.ts';
 import type { Step } from './protocols.ts';
 
 type Weights = readonly (readonly [disturbance: Disturbance, weight: number])[];
@@ -27,8 +28,11 @@ const OF_JOINS: Weights = [...OF_MEMBERS, ['wipe', 3], ['apiDown', 1]];
 /** The max duration of a trial's fault. It outlasts the documented threshold of the leaderless warning. */
 const LONGEST_FAULT: Micros = 25 * SECOND;
 
-/** The share of the runs in which one of the last joins meets an `init`. A second cluster would take the later joins away. */
-const INIT_SHARE = 0.4;
+/** The share of the runs in which one of the last joins meets an `init`. */
+const INIT_SHARE = 0.6;
+
+/** The time for the trials that end the others, which is enough for two joins. */
+const LAST_TRIALS: Micros = 7 * SECOND;
 
 /** The share of the runs in which joins and transfers continue among the random faults. */
 const CONTINUING_SHARE = 0.4;
@@ -60,21 +64,45 @@ export function generateTrials(
     { at, within }: Period,
   ): readonly ScenarioAction[] =>
     generateTrial(context, steps, weights, { at, within: 3 * within }, LONGEST_FAULT, stream);
-  const lastJoins = { at: Math.floor(0.7 * ownTime), within: Math.ceil(context.end / 3) };
+  // Joins reach their last steps only if they are left alone until then.
+  const isLate = stream.chance(0.3);
   return [
-    ...periods(end, 3, 4).flatMap((period) => [
+    ...periods(end, ...(isLate ? [6] : [3, 4])).flatMap((period) => [
       ...replaceMember(context, period, stream),
       ...(stream.chance(0.2) ? trial(PROTOCOLS.removal, OF_MEMBERS, period) : []),
-      ...trial(PROTOCOLS.join, OF_JOINS, period),
+      ...trial(isLate ? NEW_MEMBER_STEPS : PROTOCOLS.join, OF_JOINS, period),
     ]),
-    ...(stream.chance(INIT_SHARE) ? trial(VALIDATION_STEPS, [['init', 1]], lastJoins) : []),
+    ...generateLastTrials(context, ownTime, stream),
     ...periods(end, 5, 12, 30).flatMap((period) => [
       transfer(period, stream),
+      ...(stream.chance(0.25) ? delayFirstMessages(context, period, stream) : []),
       ...trial(PROTOCOLS.transfer, OF_MEMBERS, { ...period, within: Math.ceil(period.within / 3) }),
     ]),
     ...periods(context.end, 20, 60).flatMap((period) => trial(PROTOCOLS.election, OF_MEMBERS, period)),
     ...periods(context.end, 10, 25).flatMap((period) => trial(PROTOCOLS.snapshot, OF_MEMBERS, period)),
     ...periods(context.end, 8, 20).flatMap((period) => trial(PROTOCOLS.other, OF_MEMBERS, period)),
+  ];
+}
+
+/**
+ * Generates the trials that come at the end of `ownTime`, because they take a node away for long: a joining node creates
+ * a cluster of its own, or a participant is cut off until it must warn.
+ */
+function generateLastTrials(
+  context: FeatureContext,
+  ownTime: Micros,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const period = { at: Math.max(0, ownTime - LAST_TRIALS), within: 2 * LAST_TRIALS };
+  const trial = (steps: readonly Step[], disturbance: Disturbance): readonly ScenarioAction[] =>
+    generateTrial(context, steps, [[disturbance, 1]], period, LONGEST_FAULT, stream);
+  const { removal, snapshot } = PROTOCOLS;
+  return [
+    ...(stream.chance(INIT_SHARE) ? trial(CHECKED_STEPS, 'init') : []),
+    ...(stream.chance(0.6) ? trial([...NEW_MEMBER_STEPS, ...removal, ...snapshot], 'strand') : []),
+    ...(stream.chance(0.5)
+      ? [transfer({ ...period, at: ownTime }, stream), ...trial(PROTOCOLS.transfer, 'strand')]
+      : []),
   ];
 }
 
@@ -164,6 +192,19 @@ function transfer({ at, within }: Period, stream: Stream): ScenarioAction {
   const via = stream.pick(['@leader', '@follower']);
   const operator = { kind: 'transfer', via, ...(stream.chance(0.6) && { to: '@follower' }) } as const;
   return { at, after: awaited('leader-serving', within), operator };
+}
+
+/** Delays what the leader sends as it receives the request of a period. No earlier step announces these messages. */
+function delayFirstMessages(
+  context: FeatureContext,
+  { at, within }: Period,
+  stream: Stream,
+): readonly ScenarioAction[] {
+  const after = awaited('leader-serving', within);
+  return delayMessages(ACTOR, at, roundTrip(context), 8 * SECOND, stream).map((action) => ({
+    ...action,
+    after,
+  }));
 }
 
 function awaited(state: string, within: Micros, delay: Micros = 0): AwaitedState {
