@@ -3,10 +3,11 @@ import {
   campaignEvidence,
   formatCount,
   formatUndecided,
+  nothingTested,
   resultOf,
   verdictOf,
 } from '../reports/index.ts';
-import type { Claim, Seed } from '../reports/index.ts';
+import type { Claim, Evidence, Seed } from '../reports/index.ts';
 import type { PropertyInfo, RunResult } from '../sim/index.ts';
 
 /** What a gate demands of its runs, and what else it knows about them. */
@@ -16,8 +17,8 @@ interface GateTerms {
   /** The descriptions of properties, as far as they are known. */
   readonly infos?: readonly PropertyInfo[];
   readonly requiresComplete?: boolean | undefined;
-  /** Sentences that explain why nothing was tested. */
-  readonly untested?: readonly string[];
+  /** What the programs of the runs have attempted. */
+  readonly evidence?: Evidence;
   /** Whether the gate is one run or one shard, which may test nothing by chance. Default: false. */
   readonly isSample?: boolean;
   /** Reasons why the runs as a whole are incomplete. */
@@ -44,7 +45,14 @@ export class GateEvidence {
   }
 
   verdict(terms: GateTerms): GateVerdict {
-    const { required, infos = [], untested = [], isSample = false, gaps = [] } = terms;
+    const {
+      required,
+      infos = [],
+      evidence = { attempts: [], programs: [] },
+      isSample = false,
+      gaps = [],
+    } = terms;
+    const untested = nothingTested(evidence);
     const checked = new Map([
       ...required.map((id) => [id, { id, kind: 'always', requirements: [] }] as const),
       ...this.seen,
@@ -57,6 +65,7 @@ export class GateEvidence {
     });
     const { claims } = campaignEvidence({
       properties,
+      evidence,
       kinds: [],
       vacuous: [],
       end: 'ended',

@@ -145,6 +145,22 @@ describe('a gate', () => {
     expect(warn.mock.calls).toEqual([[expect.stringContaining('no request of any plan reached a node')]]);
   });
 
+  it('logs an undecided check, and fails for it only if completeness is required', () => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    const open: RunSpec<Ring>['families'][number] = {
+      name: 'open',
+      properties: [{ id: 'open', sentence: '', requirements: [], kind: 'eventually' }],
+      monitor: (_view, report) => ({ onEnd: () => report.undecided?.('open', 'time was short') }),
+    };
+    const undecided = { ...sound, spec: (input: GateInput) => ({ ...sound.spec(input), families: [open] }) };
+    gate(undecided);
+    expect(warn.mock.calls).toEqual([
+      [expect.stringMatching(/INCOMPLETE[^]*open in 5 runs, time was short/)],
+    ]);
+    expect(failure({ ...undecided, requireComplete: true })).toContain('INCOMPLETE');
+    expect(failure({ ...undecided, exercise: ['open'] })).toContain('VACUOUS');
+  });
+
   it('names the cause if a passing run is not deterministic', () => {
     const spec = (input: GateInput): RunSpec<Ring> => ({ ...sound.spec(input), seed: Math.random() });
     expect(() => gate({ ...sound, spec })).toThrow(

@@ -1,5 +1,5 @@
 import { writeSync } from 'node:fs';
-import { formatCount } from '../../reports/index.ts';
+import { formatCount, resultOf } from '../../reports/index.ts';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
@@ -34,7 +34,8 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const reportOptions = given.vocabulary === undefined ? {} : { vocabulary: given.vocabulary };
   if (overrides.replay !== null) {
     const outcome = replayOf(overrides.replay, spec, location, reportOptions);
-    if (outcome.violated) throw new Counterexample(outcome.lines, from);
+    if (resultOf(outcome.verdict, given.requireComplete) !== 'passed')
+      throw new Counterexample(outcome.lines, from);
     console.log(outcome.lines.join('\n'));
     return { runs: 1, exercised: {}, hashes: [outcome.hash] };
   }

@@ -6,10 +6,12 @@ import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
 import { printable } from '../../reports/index.ts';
+import { formatUndecided, runVerdict } from '../../reports/index.ts';
+import type { Verdict } from '../../reports/index.ts';
 
 /** The verdict, hash and report of a replayed counterexample. */
 interface GateReplay {
-  readonly violated: boolean;
+  readonly verdict: Verdict;
   readonly hash: string;
   readonly lines: readonly string[];
 }
@@ -54,9 +56,10 @@ export function replayOf<D, T extends ProcessTypes>(
           'Current verdict:',
           '',
         ];
-  const verdict =
-    again.summary.length > 0 ? again.summary.map(printable) : [`PASSED  ${scenario}, hash ${result.hash}`];
-  return { violated: result.verdict === 'violated', hash: result.hash, lines: [...preface, ...verdict] };
+  const verdict = runVerdict({ result });
+  const heading = `${verdict.outcome.toUpperCase()}  ${scenario}, hash ${result.hash}`;
+  const summary = again.summary.length > 0 ? again.summary : [heading, ...formatUndecided(verdict)];
+  return { verdict, hash: result.hash, lines: [...preface, ...summary.map(printable)] };
 }
 
 function expectSame(first: RunResult, second: RunResult, file: string): void {

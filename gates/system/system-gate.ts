@@ -1,7 +1,7 @@
 import { CommandError } from '../../runner/host/command-error.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
-import { EvidenceTally, neverRuns, nothingTested, resultOf } from '../../reports/index.ts';
+import { EvidenceTally, neverRuns, resultOf } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
@@ -133,7 +133,7 @@ async function runGateSeeds(
     required: options.exercise ?? (isRegression ? [] : subject.required.map(({ id }) => id)),
     infos: subject.required,
     requiresComplete: options.requireComplete,
-    untested: nothingTested(evidence.evidence),
+    evidence: evidence.evidence,
     // Once its bug is fixed, a shrunk plan's requests may all fail legitimately.
     isSample: isRegression && !evidence.evidence.programs.some(neverRuns),
   });

@@ -164,6 +164,16 @@ testExcuse(AFTER_SILENCE, {
   withBug: () => besideSilence(NO_RECONNECT, true),
 });
 
+it('a hanging call is undecided, and not exempt, if nothing waits on the silent connection', async () => {
+  const nodes = {
+    hub: programWith(HUB),
+    meter: programWith(`${meter('')} export const work = () => new Promise(() => {});`),
+  };
+  const requests = [{ at: 5 * SECOND, node: 'meter', body: { call: 'work' } }];
+  const { properties } = await observedRun(systemWith('', { nodes }), { faults, requests });
+  expect(properties.find(({ id }) => id === 'answers-in-the-end')?.undecided).toContain(AFTER_SILENCE.cause);
+});
+
 it('a connection that is given up late in the recovery excuses nothing after that', async () => {
   const guard = heartbeat(120, 'isStopped = true; own.destroy()');
   expect((await outcomeOf(guard, { faults: { also: ['blackhole'] } })).violated).toBe('answers-in-the-end');

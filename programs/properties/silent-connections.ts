@@ -218,8 +218,10 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     if (linked.length === 0 || (!isLiveness && (this.isNamed || !isObjective(info)))) return null;
     // The evidence of an objective consists of the requests that have missed it.
     const missedFrom = isLiveness ? Infinity : Math.min(...(violation.evidence ?? []));
-    if (linked.some((each) => this.lasts(each) || missedFrom <= each.givenUpAfter)) return WHILE_SILENT;
-    if (this.isNamed) return null;
+    const causes = linked.filter((each) => this.lasts(each) || missedFrom <= each.givenUpAfter);
+    // An idle connection may carry a subscription, but nothing shows that anybody waits for it.
+    if (causes.some((each) => !this.isIdle(each))) return WHILE_SILENT;
+    if (this.isNamed && causes.length === 0) return null;
     if (isLiveness) this.stall ??= violation;
     return AFTER_SILENCE;
   }
@@ -280,8 +282,18 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     return [finding(last, `it gave the connection up within ${noticedAfter}, but then ${this.stall.seen}`)];
   }
 
+  /** The connection itself; undefined once it is closed. */
+  private connectionOf(silent: SilentConnection): Connection | undefined {
+    return this.connectionsLike(silent).find(({ id }) => id === silent.connection);
+  }
+
+  private isIdle(silent: SilentConnection): boolean {
+    const connection = this.connectionOf(silent);
+    return connection !== undefined && !connection.awaitsResponse && !connection.isEnding;
+  }
+
   private formatUse(silent: SilentConnection): string {
-    const connection = this.connectionsLike(silent).find(({ id }) => id === silent.connection);
+    const connection = this.connectionOf(silent);
     const use =
       connection?.isEnding === true
         ? 'waited for it to close'

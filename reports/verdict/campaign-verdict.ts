@@ -3,6 +3,7 @@ import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { violatedClaim } from './run-verdict.ts';
 import { resultOf, verdictOf } from './verdict.ts';
 import type { Claim, Outcome, Verdict, VerdictEvidence } from './verdict.ts';
+import { NOTHING_TESTED, neverRuns } from '../campaign/nothing-tested.ts';
 
 /** What the verdict of a campaign depends on. */
 export interface JudgedCampaign extends Pick<
@@ -10,6 +11,8 @@ export interface JudgedCampaign extends Pick<
   'properties' | 'kinds' | 'vacuous' | 'end' | 'isShard'
 > {
   readonly seeds: { readonly done: number };
+  readonly evidence?: CampaignSummary['evidence'];
+  readonly attention?: CampaignSummary['attention'];
 }
 
 /** Converts the results of a campaign, a row of a comparison or a gate to the record of evidence. */
@@ -19,6 +22,7 @@ export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
     claims: [
       ...kinds.map(({ property, failures }) => violatedClaim(property, failures)),
       ...properties.map(claimOf),
+      ...failedStartClaims(campaign),
     ],
     untested: seeds.done === 0 ? ['no run was made'] : vacuous,
     isCutShort: end !== 'ended',
@@ -35,6 +39,24 @@ export function campaignVerdict(campaign: JudgedCampaign): Verdict {
 export function campaignResult(campaign: JudgedCampaign, requiresComplete = false): Outcome {
   const result = resultOf(campaignVerdict(campaign), requiresComplete);
   return result === 'interrupted' && campaign.seeds.done > 0 && !requiresComplete ? 'passed' : result;
+}
+
+/** A run is given up if one of its programs never starts. If that happens only with some seeds, it looks like a bug. */
+function failedStartClaims({ evidence, attention }: JudgedCampaign): readonly Claim[] {
+  const { firstSeed } = attention?.remarks?.find(({ kind }) => kind === NOTHING_TESTED) ?? {};
+  return (evidence?.programs ?? [])
+    .filter((program) => program.neverStarted !== undefined && !neverRuns(program))
+    .map(({ node, runs, endedRuns }) => ({
+      id: `the start of ${node}`,
+      held: runs - endedRuns,
+      violated: 0,
+      undecided: endedRuns,
+      isRequired: false,
+      example: {
+        ...(firstSeed !== undefined && { seed: firstSeed }),
+        reason: 'which was given up before it had succeeded',
+      },
+    }));
 }
 
 function claimOf({ id, runs, undecidedRuns = 0, firstUndecided, required }: CampaignProperty): Claim {

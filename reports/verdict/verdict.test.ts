@@ -266,3 +266,15 @@ describe('a campaign with undecided checks', () => {
     );
   });
 });
+
+it('a campaign is incomplete if a program never starts with some seeds', () => {
+  const given: Campaign = { runs: [], required: [], end: 'ended' };
+  const tally = new CampaignTally({ ...frameOf(given), to: 2 });
+  const started = { node: 'app', starts: 1, ends: 0, lastError: null };
+  for (const [at, program] of [started, { ...started, ends: 1, neverStarted: { log: [] } }].entries())
+    tally.add({ ...tallied({ kinds: ['held', 'held', 'held'], succeeded: 2 }, at + 1), programs: [program] });
+  expect(campaignVerdict(tally.summary(1))).toMatchObject({
+    outcome: 'incomplete',
+    undecided: [{ id: 'the start of app', undecided: 1, example: { seed: 2 } }],
+  });
+});

@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
@@ -145,6 +146,40 @@ describe('go test', { timeout: 600_000 }, () => {
 
     expect(stdout).toContain('NOTHING TESTED  1 skipped, 1 not run');
     expect(status).toBe(4);
+  });
+
+  it('is incomplete if a test is not run, and exits with 4 for that only with --require-complete', () => {
+    const { status, stdout } = goTest("-run 'Command|Files' --seed 1");
+
+    expect(stdout).toMatch(/^INCOMPLETE {2}1 passed, 1 not run/m);
+    expect(status).toBe(0);
+    expect(goTest("-run 'Command|Files' --seed 1 --require-complete").status).toBe(4);
+  });
+
+  it('prints the failures so far after Ctrl-C', async () => {
+    const command = [
+      resolve('cli/launch.mjs'),
+      'sim',
+      'go',
+      'test',
+      '-run',
+      'Flaky',
+      '--jobs',
+      '1',
+      '--for',
+      '10m',
+    ];
+    const child = spawn(process.execPath, command, { cwd: resolve('programs/go/testing/suite') });
+    let stdout = '';
+    child.stdout.on('data', (piece) => (stdout += String(piece)));
+    child.stderr.on(
+      'data',
+      (piece) => child.killed || !/\d failure/.test(String(piece)) || child.kill('SIGINT'),
+    );
+    const [status] = (await once(child, 'close')) as [number];
+
+    expect(stdout).toMatch(/--- FAIL: TestFlaky[^]*replay .* --seed \d/);
+    expect(status).toBe(130);
   });
 
   it('does not take a native build that fails for a test that fails', () => {

@@ -51,3 +51,24 @@ testCases(
     [SILENT, { 'next.commit': 2 }, { 'next.durable.term': 2 }],
   ],
 );
+
+testCases(
+  'measures a failover that the end of the run cuts short as an open interval',
+  { now: 10_000, stopped: 0, balancer: -1 },
+  (s, { world, report }) => {
+    const measureOpen = (name: string, soFar: number): void => report.measure(`open ${name}`, soFar);
+    const timer = new FailoverTimer(world, { ...report, measureOpen }, s.balancer, 50_000);
+    timer.onStep(0, committing);
+    timer.onLeaderEnd(s.stopped);
+    world.now = 100_000;
+    timer.end();
+  },
+  [
+    ['open failoverMs = 90;', {}],
+    [
+      ['open failoverMs = 90;', 'open loadBalancerFailoverMs = 90;', 'open balancerSwitchMs = 90;'],
+      { balancer: 4 },
+    ],
+    [SILENT, { stopped: 1 }],
+  ],
+);
