@@ -1,5 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { basename, dirname, join, resolve } from 'node:path';
+import { basename, dirname, resolve } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import { expand, readEnvFile } from './env-file.ts';
 import type { Variables } from './env-file.ts';
 import { PORTS } from './server-variables.ts';
@@ -50,8 +51,10 @@ type Definitions = ReadonlyMap<string, readonly Layer[]>;
 /** The project's Compose files, the main one first. */
 export function composeFiles(directory: string): readonly string[] {
   return ['.', 'docker', 'infra', 'test', 'tests']
-    .filter((folder) => statSync(join(directory, folder), { throwIfNoEntry: false })?.isDirectory() === true)
-    .flatMap((folder) => readdirSync(join(directory, folder)).map((name) => join(folder, name)))
+    .filter(
+      (folder) => statSync(joinPath(directory, folder), { throwIfNoEntry: false })?.isDirectory() === true,
+    )
+    .flatMap((folder) => readdirSync(joinPath(directory, folder)).map((name) => joinPath(folder, name)))
     .filter((file) => /(?:^|\/)(?:docker-)?compose[\w.-]*\.ya?ml$/.test(file))
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
 }
@@ -77,7 +80,7 @@ export function composeServices(
   if (main === null) return null;
   const merged = merge([main, ...overrides.map((each) => definitionsIn(directory, each))]);
   // Compose interpolates the variables of the .env beside the file.
-  const known = { ...readEnvFile(join(directory, dirname(file), '.env')), ...variables };
+  const known = { ...readEnvFile(joinPath(directory, dirname(file), '.env')), ...variables };
   return [...merged].flatMap(([name, layers]) => serviceOf(directory, { name, file, layers }, known) ?? []);
 }
 
@@ -89,11 +92,11 @@ function merge(all: readonly (Definitions | null)[]): Definitions {
 }
 
 function definitionsIn(directory: string, file: string, depth = 0): Definitions | null {
-  const content = depth > MAX_DEPTH ? null : readYamlFile(join(directory, file));
+  const content = depth > MAX_DEPTH ? null : readYamlFile(joinPath(directory, file));
   if (content === null) return null;
   const included = listOf(content['include'])
     .flatMap((entry) => listOf(fieldsOf(entry)['path'] ?? entry))
-    .map((path) => definitionsIn(directory, join(file, '..', String(path)), depth + 1));
+    .map((path) => definitionsIn(directory, joinPath(file, '..', String(path)), depth + 1));
   const own = Object.keys(fieldsOf(content['services'])).map(
     (name) => [name, layersOf(directory, file, name)] as const,
   );
@@ -101,9 +104,9 @@ function definitionsIn(directory: string, file: string, depth = 0): Definitions 
 }
 
 function layersOf(directory: string, file: string, name: string, depth = 0): readonly Layer[] {
-  const fields = fieldsOf(fieldsOf(readYamlFile(join(directory, file))?.['services'])[name]);
+  const fields = fieldsOf(fieldsOf(readYamlFile(joinPath(directory, file))?.['services'])[name]);
   const { service = fields['extends'], file: other } = fieldsOf(fields['extends']);
-  const baseFile = typeof other === 'string' ? join(file, '..', other) : file;
+  const baseFile = typeof other === 'string' ? joinPath(file, '..', other) : file;
   const base =
     typeof service === 'string' && depth < MAX_DEPTH ? layersOf(directory, baseFile, service, depth + 1) : [];
   return [...base, { file, fields }];
@@ -122,7 +125,7 @@ function serviceOf(
     layers.flatMap((layer) =>
       listOf(layer.fields[key]).map((entry) => ({
         entry,
-        pathOf: (path: string) => join(layer.file, '..', path),
+        pathOf: (path: string) => joinPath(layer.file, '..', path),
       })),
     );
   /** `[source, target]` of an entry of `ports` or `volumes`. */
@@ -134,7 +137,7 @@ function serviceOf(
       .split(':')
       .slice(-2);
   };
-  const exists = (path: string): boolean => existsSync(join(directory, path));
+  const exists = (path: string): boolean => existsSync(joinPath(directory, path));
 
   const built = last('build');
   const image =
@@ -164,7 +167,7 @@ function serviceOf(
     ),
     envFiles: entries('env_file')
       .map(({ entry, pathOf }) => pathOf(text(fieldsOf(entry)['path'] ?? entry)))
-      .filter((path) => statSync(join(directory, path), { throwIfNoEntry: false })?.isFile() === true),
+      .filter((path) => statSync(joinPath(directory, path), { throwIfNoEntry: false })?.isFile() === true),
     ports: entries('ports')
       .map(({ entry }) => pairOf(entry))
       .filter(([, target]) => role !== null && PORTS[role].includes(Number(target)))

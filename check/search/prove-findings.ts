@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { dirname, join } from 'node:path';
+import { dirname } from 'node:path';
+import { joinPath } from '../../reports/paths.ts';
 import type { Snapshot } from '../../experiments/flow/step.ts';
 import { storedState } from '../../experiments/proof.ts';
 import type { ExperimentData } from '../../experiments/proof.ts';
@@ -37,8 +38,8 @@ export async function proveFindings(
   const proven = new Map<CheckFinding, ReportedFinding & Pick<ProvenFinding, 'files'>>();
   const prove = async ({ finding, probe }: Candidate, state: Snapshot): Promise<boolean> => {
     const name = nameOf(finding.id);
-    const directory = join(out, 'check', name);
-    const file = join(directory, 'experiment.mjs');
+    const directory = joinPath(out, 'check', name);
+    const file = joinPath(directory, 'experiment.mjs');
     const { kind, subjects, instances = 1, timing, ignore, read } = probe;
     const first = finding.trigger === null ? {} : { first: finding.trigger };
     const data: ExperimentData = {
@@ -64,7 +65,7 @@ export async function proveFindings(
     });
     const proof = response?.done?.result ?? null;
     if (proof === null) return false;
-    const experiment = keeps ? join(dirname(system), 'experiments', `${name}.mjs`) : file;
+    const experiment = keeps ? joinPath(dirname(system), 'experiments', `${name}.mjs`) : file;
     if (keeps) writeExperiment(experiment, system, data, host);
     proven.set(finding, {
       ...reported({ finding: proof.finding, probe }),

@@ -179,7 +179,7 @@ it('neither runs nor simulates a process manager', () => {
 it('says why no script starts a service', () => {
   expect(guessService(project({ start: 'node dist/main.js' }, [], {}))).toMatchObject({
     start: null,
-    startProblems: [expect.stringContaining('dist/main.js does not exist')],
+    startProblems: [expect.stringMatching(/dist[\\/]main\.js does not exist/)],
     startScripts: ['npm start'],
   });
 });

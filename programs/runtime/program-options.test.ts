@@ -1,3 +1,5 @@
+import { resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { pathOf } from './program-options.ts';
 import { folderInStack, program } from './program.ts';
@@ -17,9 +19,10 @@ it.each([
 });
 
 it('finds files from the folder of the caller, whether they are named by a path or by a URL', () => {
-  const folders = ['f (/a b/c.js:10:20)', 'file:///a%20b/c.js:1:2', '<anonymous>'].map((frame) =>
+  const [folder, file] = [resolve('/a b'), resolve('/a b/c.js')];
+  const folders = [`f (${file}:10:20)`, `${pathToFileURL(file).href}:1:2`, '<anonymous>'].map((frame) =>
     folderInStack({ stack: `Error\n at program\n at ${frame}` } as Error),
   );
-  expect(folders).toEqual(['/a b', '/a b', undefined]);
-  expect(['../c', 'file:///c'].map((path) => pathOf(path, '/a'))).toEqual(['/c', '/c']);
+  expect(folders).toEqual([folder, folder, undefined]);
+  expect(['../a b/c.js', pathToFileURL(file).href].map((path) => pathOf(path, '/a'))).toEqual([file, file]);
 });

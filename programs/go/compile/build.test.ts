@@ -2,6 +2,7 @@ import { chmodSync } from 'node:fs';
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { temporaryProject } from '../../testing/temporary-project.ts';
 import { buildGoPackage } from './build.ts';
 import { withOriginalNames, withoutConstraints } from './linux-overlay.ts';
@@ -26,13 +27,13 @@ describe('the build of a Go program refuses', () => {
     );
   });
 
-  it.each(['go1.25.4', 'go1.28rc1', 'go1.260.0'])('the version %s', async (version) => {
+  it.runIf(ON_LINUX).each(['go1.25.4', 'go1.28rc1', 'go1.260.0'])('the version %s', async (version) => {
     await expect(buildWith({ version })).rejects.toThrow(
       new RegExp(`needs Go 1\\.26 or 1\\.27, .* this is ${version}\\.`),
     );
   });
 
-  it('a folder outside any module', async () => {
+  it.runIf(ON_LINUX)('a folder outside any module', async () => {
     await expect(buildWith({ moduleFile: 'null' })).rejects.toThrow(/in no Go module/);
   });
 
@@ -91,7 +92,7 @@ it('a stack trace has the names that the files have on disk', () => {
   );
 });
 
-it.each([
+it.runIf(ON_LINUX).each([
   ['', 0o644, /it cannot be started: .*EACCES/],
   ['exit 3', 0o755, /`go env` fails:\n3$/],
   ['echo " broken" >&2; exit 3', 0o755, /`go env` fails:\nbroken$/],

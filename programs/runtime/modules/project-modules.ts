@@ -1,5 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, extname, join, posix } from 'node:path';
+import { dirname, extname, isAbsolute, join, posix } from 'node:path';
 import { REAL_ROOT } from '../real-frame.ts';
 import { toHostSpecifier } from '../addons/host-package.ts';
 import type { CodeMeter, InstrumentedText } from '../code-meter.ts';
@@ -212,10 +212,10 @@ export class ProjectModules {
     const slash = specifier.endsWith('/') ? '/' : '';
     const onMachine = isPath ? layout.candidates(posix.resolve(posix.dirname(importer), specifier)) : [];
     const names = [
-      ...(!isPath || (real !== null && isRelative(specifier)) ? [specifier] : []),
+      ...(!(isPath || isAbsolute(specifier)) || (real !== null && isRelative(specifier)) ? [specifier] : []),
       ...onMachine.map((each) => each + slash),
       // Generated code may name a real file by its absolute path.
-      ...(isOwn && specifier.startsWith('/') && /\.[cm]?[jt]sx?$/.test(specifier) ? [specifier] : []),
+      ...(isOwn && isAbsolute(specifier) && /\.[cm]?[jt]sx?$/.test(specifier) ? [specifier] : []),
     ];
     for (const name of names) {
       const found = this.resolver.resolve(from, name, condition, isOwn);
