@@ -12,3 +12,4 @@ maxRecovery: 15s
 faults:
   - { at: 10s, diskSlow: { node: raft1, latency: 10s } }
   - { at: 12.7s, isolate: raft3, for: 6s }
+shrunkWith: { simulator: '4a829346e37adcd2', property: terms-never-decrease, go: go1.26.8 }
