@@ -33,7 +33,8 @@ const CONSTANT = /^[A-Z][A-Z\d]*(?:_\w+)?$/;
 function publicName(owner: object, key: string | symbol): string | null {
   if (typeof key === 'symbol') return PROTOCOLS.get(key) ?? null;
   const isStructural = key === 'constructor' || (typeof owner === 'function' && STRUCTURAL.has(key));
-  const isConstant = CONSTANT.test(key) && !isObject(Reflect.get(owner, key));
+  // On Node 24, reading `fs.F_OK` or one of its kind prints a warning.
+  const isConstant = /^[FRWX]_OK$/.test(key) || (CONSTANT.test(key) && !isObject(Reflect.get(owner, key)));
   return /^[_$]/.test(key) || isStructural || isConstant ? null : key;
 }
 
