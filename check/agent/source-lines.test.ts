@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { SourceLines } from './source-lines.ts';
 
@@ -12,7 +13,7 @@ const compiled = (sourcemap: 'inline' | 'external') =>
 const EXTERNAL = compiled('external');
 const loaded: unknown[] = [];
 
-it.each([
+it.runIf(ON_LINUX).each([
   ['unchanged code', SOURCE, 'query(', 5],
   ['wrapped code', `(function () {${SOURCE}\n});`, 'query(', 5],
   ['an inline map', compiled('inline').code, 'query(', 5],

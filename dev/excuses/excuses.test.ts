@@ -1,21 +1,22 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { joinPath } from '../../reports/paths.ts';
+import { ROOT, SOURCE_FOLDERS } from '../documents/testing/readme.ts';
 import type { Excuse } from '../../sim/index.ts';
 import { formatted } from '../lint/testing/format.ts';
 
-const ROOT = join(import.meta.dirname, '../..');
-
 /** The files that call `defineExcuse`, `testExcuse` or a hook that takes an excuse without a name. */
-const files = execFileSync(
-  'git',
-  ['grep', '--untracked', '-lE', 'Excuse\\(|isDefined|undecided|excuses', '--', '*.ts', ':!dev'],
-  { cwd: ROOT, encoding: 'utf8' },
-)
-  .split('\n')
-  .filter((path) => path !== '' && existsSync(join(ROOT, path)))
-  .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }));
+const files = [...SOURCE_FOLDERS, 'examples']
+  .flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' }).map((file) =>
+      joinPath(folder, file),
+    ),
+  )
+  .filter((path) => path.endsWith('.ts') && !/^reports\/out\/|\/node_modules\//.test(path))
+  .sort()
+  .map((path) => ({ path, text: readFileSync(join(ROOT, path), 'utf8') }))
+  .filter(({ text }) => /Excuse\(|isDefined|undecided|excuses/.test(text));
 const tests = files.filter(({ path }) => /(?<!\.long)\.test\.ts$/.test(path));
 const sources = files.filter(
   ({ path }) => !/\.test\.ts$|\/testing\/|^sim\/property\/(?:excuse|property)\.ts$/.test(path),

@@ -155,6 +155,8 @@ export class StateFile<Image> {
     try {
       await file.appendFile(content);
       await file.sync();
+      // Windows cannot replace a file that is open.
+      if (process.platform === 'win32') await this.file?.close();
       await rename(unfinished(path), path);
       await syncFolder(dirname(path));
     } catch (error) {

@@ -8,7 +8,7 @@ import type { SchemaFile } from '../shared/schema/schema-files.ts';
 /** The folders of a project that may have Compose files or CI workflows. */
 const FOLDERS = ['.', 'docker', 'infra', 'test', 'tests', '.devcontainer', '.github/workflows'];
 
-const CONTAINER_FILE = /(?:compose[\w.-]*|workflows\/[^/]+|\.gitlab-ci)\.ya?ml$/;
+const CONTAINER_FILE = /(?:compose[\w.-]*|workflows[\\/][^\\/]+|\.gitlab-ci)\.ya?ml$/;
 const MYSQL_IMAGE =
   /^[ \t-]*(?:image|name): *['"]?((?:[\w.-]+\/)*(?:mysql(?:-server)?|percona[\w-]*)(?::[^\s'"]+)?)['"]? *(?:#.*)?$/gm;
 

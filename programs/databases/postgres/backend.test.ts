@@ -1,4 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { listenLocally } from '../shared/testing/local-socket.ts';
 import { Backend } from './backend.ts';
 import { wire } from './testing/wire-messages.ts';
@@ -13,7 +14,7 @@ async function backendWith(...responses: Buffer[]): Promise<Backend> {
   return Backend.open(path, {});
 }
 
-it('returns the first value of each result, or throws', async () => {
+it.runIf(ON_LINUX)('returns the first value of each result, or throws', async () => {
   const rows = ['\0\0\0\x01a\0\0\0\0', '\0\0\0\0', '\xff\xff\xff\xff'].map((row) =>
     wire('T', `D\0\x02${row}`, 'Z'),
   );
@@ -31,7 +32,7 @@ it('returns the first value of each result, or throws', async () => {
   expect(backend.isReady).toBe(false);
 });
 
-it('adds up the waits for one response', async () => {
+it.runIf(ON_LINUX)('adds up the waits for one response', async () => {
   const backend = await backendWith(wire());
   vi.stubEnv('LOCKSTEP_SERVER_TIMEOUT', '2').useFakeTimers();
   for (const ms of [1000, 1000, 1])

@@ -50,7 +50,10 @@ it.each([
     'gallery',
     "the native addon images (imported by gallery < app.js), which is not simulated. If it only computes, allow it: program(…, { addons: ['images'] })",
   ],
-  ['argon2', `Loading it crashes Node ${process.version} with SIGKILL`],
+  [
+    'argon2',
+    `Loading it crashes Node ${process.version} with ${process.platform === 'win32' ? 'exit code 1' : 'SIGKILL'}`,
+  ],
   ['wrapper', 'Reinstall me\nHint: app was refused the native addon images (imported by wrapper < app.js).'],
   ['serial', 'the native addon serial (imported by app.js)'],
   ['host', 'the native addon serial (imported by host < app.js)'],

@@ -77,14 +77,16 @@ export function addonFinder(finderName: string): (request?: unknown) => unknown 
 
 const PROBE = `
 const [from, specifier, argument] = JSON.parse(process.argv[1]);
-const exported = require('node:module').createRequire(from)(specifier);
-if (argument !== null) exported(argument);
-process.exit();`;
+try {
+  const exported = require('node:module').createRequire(from)(specifier);
+  if (argument !== null) exported(argument);
+} catch {}
+process.exit(0);`;
 /**
- * For each trial load of an addon in a child process, the signal that killed that process, or null if it
- * survived.
+ * For each trial load of an addon in a child process, the signal or exit code that ended that process, or null
+ * if it survived. Windows reports a crash only by its exit code.
  */
-const probeSignals = new Map<string, string | null>();
+const crashes = new Map<string, string | null>();
 
 /**
  * Loads a native addon on the real machine, or calls a package that searches for one with `argument`. A child
@@ -92,13 +94,15 @@ const probeSignals = new Map<string, string | null>();
  */
 function loadReal(name: string, from: string, specifier: string, argument: unknown = null): unknown {
   const call = JSON.stringify([from, specifier, argument]);
-  if (!probeSignals.has(call))
-    probeSignals.set(call, spawnSync(process.execPath, ['-e', PROBE, call], { stdio: 'ignore' }).signal);
-  const signal = probeSignals.get(call);
-  if (signal !== null)
+  if (!crashes.has(call)) {
+    const { signal, status } = spawnSync(process.execPath, ['-e', PROBE, call], { stdio: 'ignore' });
+    crashes.set(call, signal ?? (status ? `exit code ${status}` : null));
+  }
+  const crash = crashes.get(call);
+  if (crash !== null)
     throw refuseAddon(
       name,
-      `Loading it crashes Node ${process.version} with ${signal}, also without Lockstep: use a newer Node, or rebuild it.`,
+      `Loading it crashes Node ${process.version} with ${crash}, also without Lockstep: use a newer Node, or rebuild it.`,
       loadReal,
     );
   const exported: unknown = createRequire(from)(specifier);

@@ -1,7 +1,8 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { relativePath } from '../../../../reports/paths.ts';
 import { schemaFiles } from './schema-files.ts';
 
 let folder: string;
@@ -23,7 +24,7 @@ function write(names: string, files: Readonly<Record<string, string | Buffer>> =
 
 const order = (...paths: readonly string[]): string =>
   schemaFiles(paths.map((path) => join(folder, path)))
-    .map(({ file }) => relative(folder, file))
+    .map(({ file }) => relativePath(folder, file))
     .join(' ');
 
 const journal = (...tags: string[]) => ({
