@@ -49,7 +49,7 @@ ${tableOf(
 
 ${tableOf(['object', 'members'], refusedMembers)}
 
-Signatures with ML-DSA and SLH-DSA are refused, because their randomness cannot follow from the seed.
+Signatures with ML-DSA and SLH-DSA, and new SLH-DSA keys, are refused, because their randomness cannot follow from the seed.
 
 ## Ignored options
 

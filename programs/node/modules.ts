@@ -49,6 +49,7 @@ import decoder from 'node:string_decoder';
 import * as legacyTimers from './timers/legacy-timers.ts';
 import * as timers from './timers/timers.ts';
 import { withApiGuards } from './api/guard-api.ts';
+import { findPackageJSON } from './internal/package-json.ts';
 
 type Require = (name: string) => unknown;
 
@@ -286,6 +287,7 @@ function createModuleModule(require: Require): object {
         );
       return program().loader?.requireAt(from) ?? require;
     },
+    findPackageJSON,
     findSourceMap: () => undefined,
     isBuiltin,
     register: registerHooksModule,

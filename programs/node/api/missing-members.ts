@@ -40,7 +40,11 @@ export function watchMissingMember(object: object, member: Member, hint: string)
   };
   // The parent of a class must stay a constructor.
   const parent = Reflect.getPrototypeOf(object);
-  const target = typeof parent === 'function' ? parent : (Object.create(parent) as object);
+  const constructor = Reflect.getOwnPropertyDescriptor(parent ?? {}, 'constructor');
+  const target =
+    typeof parent === 'function'
+      ? parent
+      : (Object.create(parent, { ...(constructor && { constructor }) }) as object);
   Reflect.setPrototypeOf(object, new Proxy(target, { get }));
 }
 

@@ -85,6 +85,8 @@ function withSourceInMessage(own: Callee): Callee {
 export function assertModule(): object {
   const assert = withSourceInMessage(real as Callee);
   const strict = withSourceInMessage(real.strict as Callee);
-  Object.assign(strict, { ok: assert, strict });
-  return Object.assign(assert, { ok: assert, strict });
+  // In newer versions, `ok` is a function of its own.
+  const ok = real.ok === real ? assert : withSourceInMessage(real.ok as Callee);
+  Object.assign(strict, { ok, strict });
+  return Object.assign(assert, { ok, strict });
 }

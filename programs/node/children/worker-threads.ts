@@ -18,6 +18,8 @@ import { MessageChannel, MessagePort } from './message-ports.ts';
 import { ProgramLocal } from '../../runtime/program-local.ts';
 import { locks, shareLocks } from './locks.ts';
 import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { postMessageToThread, registerThread } from './thread-messages.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 /** The values that `node:worker_threads` exposes inside a worker thread. */
 interface Thread {
@@ -200,6 +202,7 @@ export class Worker extends EventEmitter {
           ...(env === SHARE_ENV && { env: parent.process.env }),
         });
         input?.giveTo(started.process);
+        registerThread(parent, started, this.#threadId);
         shareLocks(parent, started, this.#threadId);
         ownThread.set(
           {
@@ -265,7 +268,7 @@ export class Worker extends EventEmitter {
 
   terminate(done?: unknown): Promise<unknown> {
     this.ref();
-    if (typeof done === 'function') {
+    if (typeof done === 'function' && NODE_VERSION < 25) {
       program().process.emitWarning(
         'Passing a callback to worker.terminate() is deprecated. It returns a Promise instead.',
         'DeprecationWarning',
@@ -340,6 +343,7 @@ export function workerThreadsModule(): object {
       return port;
     },
     parentPort: thread?.parentPort ?? null,
+    postMessageToThread,
     receiveMessageOnPort(port: unknown) {
       expectPort(port);
       return port.take();

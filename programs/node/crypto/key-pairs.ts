@@ -6,6 +6,7 @@ import { OCTET_STRING, SEQUENCE, encodeElement, elementAt, parseElements, encode
 import { bigIntToBytes, bytesToBigInt, modPow, randomBelow, randomPrime } from './numbers.ts';
 import { rsaKey } from './rsa.ts';
 import { seededBytes } from './seeded-bytes.ts';
+import { unsupported } from '../unsupported/unsupported.ts';
 
 /** Key generation options, with Node's names. */
 export interface KeyOptions {
@@ -41,6 +42,9 @@ const DEFAULT_DIVISOR_BITS = 224;
  * seeded ones.
  */
 export function newKeyPair(type: string, options?: KeyOptions): KeyPair {
+  // Such a private key contains a hash of its own random bytes, so those cannot be replaced.
+  if (/^slh-dsa/.test(type))
+    unsupported(`a new key of the type ${type}`, 'Read the key from a file.', newKeyPair);
   const { modulusLength, primeLength } = options ?? {};
   if (type === 'dsa' && typeof modulusLength === 'number') return pairOf(dsaKey(modulusLength, options));
   if (type === 'dh' && typeof primeLength === 'number') {

@@ -12,6 +12,7 @@ import { timeOfRequest } from '../diagnostics/resource-timing.ts';
 import { settingOf } from '../internal/settings.ts';
 import { bindToContext, captureContext } from '../timers/timers.ts';
 import { reportIgnoredOptions } from '../api/ignored-options.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 type Call = (...given: unknown[]) => unknown;
 type Done = (error: Error | null, ...found: unknown[]) => void;
@@ -23,6 +24,8 @@ type Done = (error: Error | null, ...found: unknown[]) => void;
 const PLACEHOLDER_ADDRESS = '127.0.0.1';
 
 function placeholderHost(host: unknown): unknown {
+  // Node 25 rejects an empty name.
+  if (!host && NODE_VERSION >= 25) return host;
   if (!host)
     warnOnce(
       `The provided hostname "${String(host)}" is not a valid hostname, and is supported in the dns module solely for compatibility.`,

@@ -26,7 +26,7 @@ type Filter = (from: string, to: string) => unknown;
 type Options = typeof DEFAULT_OPTIONS & {
   readonly filter?: Filter;
   readonly mode?: unknown;
-  /** Whether this is `cpSync` since Node 22, whose native code treats links differently. */ readonly isNative?: boolean;
+  /** Whether this is `cpSync` of Node 22 to 25, whose native code treats links differently. */ readonly isNative?: boolean;
 };
 
 function copyOptionsOf(given: unknown): Options {
@@ -189,7 +189,7 @@ function prepareCopy(
 
 /** Implements `fs.cpSync`. */
 export function copySync(...given: Given): void {
-  const [copy, filter] = prepareCopy(given, NODE_VERSION >= 22);
+  const [copy, filter] = prepareCopy(given, NODE_VERSION >= 22 && NODE_VERSION < 26);
   for (let step = copy.next(); step.done !== true;) {
     const isWanted = filter(...step.value);
     if (isWanted instanceof Promise)

@@ -34,7 +34,7 @@ export class Http2ServerRequest extends Readable {
       Object.assign(this.trailers, trailers);
       this.rawTrailers.push(...raw);
     });
-    stream.on('end', () => this.push(null));
+    stream.on('end', () => stream.isTruncated || this.push(null));
     // Request handlers learn of a failure through other events.
     stream.on('error', () => {});
     stream.on('timeout', () => this.emit('timeout'));
@@ -44,6 +44,10 @@ export class Http2ServerRequest extends Readable {
     });
     stream.on('close', () => {
       this.isClosed = true;
+      if (stream.isTruncated) {
+        this.destroy();
+        return;
+      }
       this.push(null);
       if (!this.isReading) this.resume();
       this.emit('close');

@@ -9,6 +9,7 @@ import { expectFunction, expectInteger, invalidType } from '../internal/argument
 import type { Http2Session } from './session.ts';
 import { IdleTimeout } from '../net/idle-timeout.ts';
 import { captureContext } from '../timers/timers.ts';
+import { NODE_VERSION } from '../process/version.ts';
 
 type Done = (error?: Error | null) => void;
 
@@ -51,6 +52,8 @@ export abstract class Http2Stream extends Duplex {
   /** Whether END_STREAM has been sent; `hasReceivedEnd` is its counterpart. A reset sets both. */
   protected hasSentEnd = false;
   protected hasReceivedEnd = false;
+  /** Whether the stream was destroyed before its body had arrived. Before Node 26, such a request ends like any other. */
+  isTruncated = false;
   private readonly idle = new IdleTimeout(this);
   private readonly receiveWindow: ReceiveWindow;
   /** Received bytes that `replenishWindow` has yet to count, because the readable buffer was full. */
@@ -199,6 +202,8 @@ export abstract class Http2Stream extends Duplex {
     const code = error !== null ? sessionCode || ownCode : this.closed ? this.rstCode : sessionCode;
     if (!this.closed) this.markClosed(code);
     this.sendReset(code);
+    const { ended } = Reflect.get(this, '_readableState') as { readonly ended: boolean };
+    this.isTruncated = NODE_VERSION >= 26 && !ended;
     this.push(null);
     this.session = undefined;
     this.unsent = null;

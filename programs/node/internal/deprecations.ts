@@ -103,7 +103,7 @@ const SINCE_22: Readonly<Record<string, readonly Deprecation[]>> = {
 
 /** Modules that warn when they are loaded. */
 const DEPRECATED_MODULES: Readonly<Record<string, readonly [code: string, text: string]>> = {
-  sys: ['DEP0025', 'sys is deprecated. Use util instead.'],
+  sys: ['DEP0025', `sys is deprecated. Use ${NODE_VERSION >= 26 ? '`node:util`' : 'util'} instead.`],
 };
 
 type Callable = (...given: unknown[]) => unknown;
@@ -115,6 +115,8 @@ const wrappers = new WeakSet<object>();
 export function withDeprecations<M>(name: string, module: M): M {
   const [moduleCode, moduleText = ''] = DEPRECATED_MODULES[name] ?? [];
   if (moduleCode !== undefined) warnOnce(moduleText, moduleCode);
+  // Node 25 has removed what was deprecated here, but `fail` itself remains.
+  if (name === 'assert' && NODE_VERSION >= 25) return module;
   const later = NODE_VERSION >= 22 ? (SINCE_22[name] ?? []) : [];
   for (const [place, code, text, from = 0] of [...(DEPRECATIONS[name] ?? []), ...later]) {
     const path = place.split('.');

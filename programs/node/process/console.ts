@@ -27,6 +27,21 @@ function createConsole(stdout: Writable, stderr: Writable): Console {
     const leveled = (...values: unknown[]): void => writeAs(level, () => write(...values));
     instance[name] = Object.defineProperty(leveled, 'name', { value: name });
   }
+  return shapeLikeGlobalConsole(Object.assign(withProgramState(instance), { Console: SimulatedConsole }));
+}
+
+/** The `Console` class that programs see. */
+const SimulatedConsole = new Proxy(Console, {
+  apply(real, self, given) {
+    // Old code initializes its own object with `Console.call(this)`, which returns nothing.
+    const created = Reflect.apply(real, self, given) as Console | undefined;
+    return withProgramState(created ?? (self as Console));
+  },
+  construct: (real, given, type) => withProgramState(Reflect.construct(real, given, type) as Console),
+});
+
+/** Makes a console measure time on the program's clock, and send its warnings to the program. */
+function withProgramState(instance: Console): Console {
   const started = new Map<string, number>();
   const counts = new Map<string, number>();
   const warn = (text: string): void => program().process.emitWarning(text);
@@ -40,30 +55,27 @@ function createConsole(stdout: Writable, stderr: Writable): Console {
     const text = ms < SECOND_MS ? `${Number(ms.toFixed(3))}ms` : `${(ms / SECOND_MS).toFixed(3)}s`;
     instance.log(`${String(label)}: ${text}`, ...values);
   };
-  return shapeLikeGlobalConsole(
-    Object.assign(instance, {
-      Console,
-      count(given: unknown = 'default') {
-        const label = `${given as string}`;
-        counts.set(label, (counts.get(label) ?? 0) + 1);
-        instance.log(`${label}: ${counts.get(label)}`);
-      },
-      countReset(given: unknown = 'default') {
-        const label = `${given as string}`;
-        if (!counts.delete(label)) warn(`Count for '${label}' does not exist`);
-      },
-      time(given: unknown = 'default') {
-        const label = `${given as string}`;
-        if (started.has(label)) warn(`Label '${label}' already exists for console.time()`);
-        else started.set(label, program().kernel.read() / 1000);
-      },
-      timeLog: (label?: unknown, ...values: unknown[]) => logTime('timeLog', label, values),
-      timeEnd(label: unknown = 'default') {
-        logTime('timeEnd', label);
-        started.delete(`${label as string}`);
-      },
-    }),
-  );
+  return Object.assign(instance, {
+    count(given: unknown = 'default') {
+      const label = `${given as string}`;
+      counts.set(label, (counts.get(label) ?? 0) + 1);
+      instance.log(`${label}: ${counts.get(label)}`);
+    },
+    countReset(given: unknown = 'default') {
+      const label = `${given as string}`;
+      if (!counts.delete(label)) warn(`Count for '${label}' does not exist`);
+    },
+    time(given: unknown = 'default') {
+      const label = `${given as string}`;
+      if (started.has(label)) warn(`Label '${label}' already exists for console.time()`);
+      else started.set(label, program().kernel.read() / 1000);
+    },
+    timeLog: (label?: unknown, ...values: unknown[]) => logTime('timeLog', label, values),
+    timeEnd(label: unknown = 'default') {
+      logTime('timeEnd', label);
+      started.delete(`${label as string}`);
+    },
+  });
 }
 
 /** No-op versions of the console methods that only have an effect in the inspector. */

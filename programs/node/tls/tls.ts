@@ -14,6 +14,7 @@ import {
   expectFunction,
   expectNumber,
   expectServerOptions,
+  invalidValue,
   outOfRange,
 } from '../internal/argument-errors.ts';
 import { emitDeprecationWarning } from '../internal/deprecation.ts';
@@ -92,6 +93,12 @@ export function connect(...given: unknown[]): TLSSocket {
   expectTrue(typeof checkServerIdentity === 'function');
   expectTrue(typeof minDHSize === 'number', `options.minDHSize is not a number: ${minDHSize}\n`);
   expectTrue(minDHSize > 0, `options.minDHSize is not a positive number: ${minDHSize}\n`);
+  if (NODE_VERSION >= 25 && isIP(servername ?? '') !== 0)
+    throw invalidValue(
+      'options.servername',
+      servername,
+      'Setting the TLS ServerName to an IP address is not permitted.',
+    );
   const byDefault = program().process.env['NODE_TLS_REJECT_UNAUTHORIZED'] !== '0';
   const isStrict = 'rejectUnauthorized' in userOptions ? userOptions.rejectUnauthorized !== false : byDefault;
   const { allowHalfOpen, ALPNProtocols, requestOCSP, enableTrace, pskCallback } = options;

@@ -14,7 +14,7 @@ export interface PropertyChange {
 function isManaged(target: object, key: PropertyKey): boolean {
   if (target === Error) return key === 'prepareStackTrace' || key === 'stackTraceLimit';
   if (target === EventEmitter) return key === 'init';
-  return key === 'constructor' || (key === 'stream' && target === Blob.prototype);
+  return key === 'constructor' || ((key === 'stream' || key === 'textStream') && target === Blob.prototype);
 }
 
 /**

@@ -102,8 +102,8 @@ const pairs = {
   rsa: crypto.generateKeyPairSync('rsa', { modulusLength: 769, publicExponent: 3 }),
   pss: crypto.generateKeyPairSync('rsa-pss', {
     modulusLength: 768,
-    hash: 'sha256',
-    mgf1Hash: 'sha1',
+    hashAlgorithm: 'sha256',
+    mgf1HashAlgorithm: 'sha1',
     saltLength: 8,
   }),
   dsa: crypto.generateKeyPairSync('dsa', { modulusLength: 1024, divisorLength: 160 }),

@@ -3,12 +3,14 @@ import crypto from 'node:crypto';
 import { once } from 'node:events';
 import fs from 'node:fs';
 import http from 'node:http';
+import module from 'node:module';
 import net from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import hooks from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
 import util from 'node:util';
+import threads from 'node:worker_threads';
 import zlib from 'node:zlib';
 
 /** Logs a feature's result, or that this version of Node lacks it. */
@@ -87,6 +89,42 @@ await probe(
 );
 await probe('process.assert', process.assert, (assert) => typeof assert);
 
+await probe('findPackageJSON', module.findPackageJSON, (find) => {
+  for (const path of ['package.json', 'src/a.js', 'node_modules/b/package.json']) {
+    fs.mkdirSync(join(folder, path, '..'), { recursive: true });
+    fs.writeFileSync(join(folder, path), '{}');
+  }
+  const outcomeOf = (specifier) => {
+    try {
+      return find(specifier, join(folder, 'src/a.js')).replace(folder, '');
+    } catch ({ code }) {
+      return code;
+    }
+  };
+  return ['./a.js', 'b', 'b/c.js', './none.js', 'none'].map(outcomeOf);
+});
+await probe('postMessageToThread', threads.postMessageToThread, async (post) => {
+  const code = `const threads = require('node:worker_threads');
+    process.on('workerMessage', (value, source) => threads.postMessageToThread(source, value.length));
+    threads.parentPort.on('message', () => {}).postMessage('ready');`;
+  const worker = new threads.Worker(code, { eval: true });
+  await once(worker, 'message');
+  const [[reply]] = await Promise.all([once(process, 'workerMessage'), post(worker.threadId, 'four')]);
+  const failures = await Promise.all(
+    [post(0, 1), post(99, 1), post(worker.threadId, null)].map((each) => each.catch(({ code }) => code)),
+  );
+  await worker.terminate();
+  return [reply, failures];
+});
+await probe('textStream', Response.prototype.textStream, async () => {
+  const server = http.createServer((_request, response) =>
+    response.writeHead(200, { connection: 'close' }).end('ö'),
+  );
+  await once(server.listen(0), 'listening');
+  const response = await fetch(`http://localhost:${server.address().port}`);
+  server.close();
+  return Promise.all([response, new Blob(['ä'])].map((each) => Array.fromAsync(each.textStream())));
+});
 await probe('zstd', zlib.zstdCompressSync, async (compress) => {
   const headers = { 'content-encoding': 'zstd', connection: 'close' };
   const server = http.createServer((_request, response) =>

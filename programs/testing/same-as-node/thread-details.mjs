@@ -21,7 +21,7 @@ for (const given of [
 const missing = new Worker('/no/such/file.js');
 missing.on('error', ({ code, message }) => console.log(code, message));
 missing.on('exit', (code) => console.log(code, missing.threadId));
-await once(missing, 'exit').catch(() => {});
+await new Promise((resolve) => missing.on('exit', resolve));
 
 const ended = startWorker('process.exit(5)');
 console.log(ended.threadId > 0, ended.stdin, Object.keys(ended.resourceLimits).length);

@@ -21,7 +21,11 @@ console.countReset('never');
 console.timeEnd('never');
 console.time('twice');
 console.time('twice');
-rmdir('/nowhere-at-all', { recursive: true }, ({ code }) => console.log(code));
+try {
+  rmdir('/nowhere-at-all', { recursive: true }, ({ code }) => console.log(code));
+} catch ({ message }) {
+  console.log(message);
+}
 
 // Node emits these once per process, and the simulator once per start of a program.
 const nothing = () => {};

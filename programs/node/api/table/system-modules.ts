@@ -10,13 +10,12 @@ export const SYSTEM_MODULES: ApiTable = {
   },
   'cluster.Worker.prototype': { simulated: 'destroy disconnect isConnected isDead kill send' },
   console: {
-    pure: 'Console',
-    simulated: `assert clear context count countReset createTask debug dir dirxml error group groupCollapsed
+    simulated: `Console assert clear context count countReset createTask debug dir dirxml error group groupCollapsed
       groupEnd info log profile profileEnd table time timeEnd timeLog timeStamp trace warn`,
   },
   'console.Console.prototype': {
-    pure: `assert clear count countReset debug dir dirxml error group groupCollapsed groupEnd info log table
-      time timeEnd timeLog trace warn`,
+    pure: 'assert clear debug dir dirxml error group groupCollapsed groupEnd info log table trace warn',
+    simulated: 'count countReset time timeEnd timeLog',
   },
   fs: {
     pure: 'lchmod lchmodSync',
@@ -60,10 +59,10 @@ export const SYSTEM_MODULES: ApiTable = {
   },
   module: {
     pure: 'SourceMap builtinModules isBuiltin stripTypeScriptTypes',
-    simulated: `Module constants createRequire enableCompileCache findSourceMap flushCompileCache
+    simulated: `Module constants createRequire enableCompileCache findPackageJSON findSourceMap flushCompileCache
       getCompileCacheDir getSourceMapsSupport globalPaths register setSourceMapsSupport syncBuiltinESMExports
       wrap wrapper`,
-    refused: 'findPackageJSON registerHooks runMain',
+    refused: 'registerHooks runMain',
   },
   'module.prototype': { simulated: 'isPreloading load parent require' },
   'module.SourceMap.prototype': { pure: 'findEntry findOrigin lineLengths payload' },
@@ -143,9 +142,8 @@ export const SYSTEM_MODULES: ApiTable = {
   worker_threads: {
     pure: 'isMarkedAsUntransferable markAsUncloneable markAsUntransferable',
     simulated: `BroadcastChannel MessageChannel MessagePort Worker getEnvironmentData isInternalThread
-      isMainThread locks moveMessagePortToContext parentPort receiveMessageOnPort resourceLimits
+      isMainThread locks moveMessagePortToContext parentPort postMessageToThread receiveMessageOnPort resourceLimits
       setEnvironmentData threadId threadName workerData`,
-    refused: 'postMessageToThread',
   },
   'worker_threads.Worker.prototype': {
     simulated: `[Symbol.asyncDispose] postMessage ref resourceLimits stderr stdin stdout terminate threadId

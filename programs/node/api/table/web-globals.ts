@@ -99,8 +99,8 @@ export const WEB_GLOBALS: ApiTable = {
       onmessageerror postMessage ref removeAllListeners removeListener setMaxListeners start unref`,
   },
   'globalThis.Blob.prototype': {
-    pure: 'arrayBuffer bytes size slice text textStream type',
-    simulated: 'stream',
+    pure: 'arrayBuffer bytes size slice text type',
+    simulated: 'stream textStream',
   },
   'globalThis.File.prototype': { pure: 'name', simulated: 'lastModified' },
   'globalThis.PerformanceEntry.prototype': { simulated: 'duration entryType name startTime toJSON' },
