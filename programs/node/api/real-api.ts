@@ -29,13 +29,18 @@ const PROTOCOLS = new Map<symbol, string>([
 /** Matches names such as `Z_FINISH` and `ZSTD_fast`. */
 const CONSTANT = /^[A-Z][A-Z\d]*(?:_\w+)?$/;
 
+function isConstant(owner: object, key: string): boolean {
+  if (!CONSTANT.test(key)) return false;
+  // A getter is not called, because some warn, such as that of `fs.F_OK`.
+  const property = Reflect.getOwnPropertyDescriptor(owner, key) ?? {};
+  return 'value' in property ? !isObject(property.value) : key.includes('_');
+}
+
 /** The name of a public member; null for a private or structural one, and for a constant. */
 function publicName(owner: object, key: string | symbol): string | null {
   if (typeof key === 'symbol') return PROTOCOLS.get(key) ?? null;
   const isStructural = key === 'constructor' || (typeof owner === 'function' && STRUCTURAL.has(key));
-  // On Node 24, reading `fs.F_OK` or one of its kind prints a warning.
-  const isConstant = /^[FRWX]_OK$/.test(key) || (CONSTANT.test(key) && !isObject(Reflect.get(owner, key)));
-  return /^[_$]/.test(key) || isStructural || isConstant ? null : key;
+  return /^[_$]/.test(key) || isStructural || isConstant(owner, key) ? null : key;
 }
 
 /** The key of a member that the table lists by this name. */
