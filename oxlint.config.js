@@ -111,6 +111,19 @@ const READS_THE_HOST = [
   'programs/runtime/{real-frame,program-options,modules/source-maps}.ts',
 ];
 
+/** The documented properties may use the types of a controller's outputs, but none of its code and none of its state. */
+const OUTSIDE_ONLY = [
+  {
+    group: ['../**/core/**'],
+    allowImportNames: ['ControllerNote', 'JoinRequest', 'LeaderlessSettings', 'ListedController'],
+    message: 'A specification sees a controller only through observation.ts.',
+  },
+  {
+    regex: '^\\.\\./(?!declaration\\.ts$|\\.\\./configuration/go-value\\.ts$|\\.\\./\\.\\./(core|sim)/)',
+    message: 'A specification sees the simulation only through observation.ts.',
+  },
+];
+
 /** The layers of `programs/`, each with the folders above it, which it must not import. */
 const LAYERS_ABOVE = {
   os: ['node', 'databases', 'services', 'properties'],
@@ -289,6 +302,11 @@ export default defineConfig({
       files: ['runner', 'cli', 'gates'].map((folder) => `${folder}/**/*.ts`),
       excludeFiles: TESTS,
       rules: { 'no-restricted-imports': ['error', { paths: [RELATIVE_OF_HOST] }] },
+    },
+    {
+      files: ['scenarios/properties/documented/*.ts'],
+      excludeFiles: TESTS,
+      rules: { 'no-restricted-imports': ['error', { patterns: OUTSIDE_ONLY }] },
     },
     ...Object.entries(LAYERS_ABOVE).map(([layer, above]) => layerRule(layer, above)),
     {

@@ -39,7 +39,7 @@ export function controller(settings: ControllerSettings): ControllerProcess {
     timers: [...process.timers, ...CONTROLLER_TIMERS],
     start: (self, disk, incarnation, now, out) =>
       start({ settings, process, startIncarnation: incarnation }, self, disk, now, out),
-    step,
+    step: stepController,
   };
 }
 
@@ -96,7 +96,8 @@ const EMPTY_RAFT_STATE = {
   removed: false,
 } as const;
 
-function step(
+/** Handles one input of a controller. Its settings are in its state. */
+export function stepController(
   state: ControllerState,
   input: ControllerInput,
   now: Micros,

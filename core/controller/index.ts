@@ -1,5 +1,5 @@
 export { BEAT, REPAIR } from './timers.ts';
-export { controller } from './controller.ts';
+export { controller, stepController } from './controller.ts';
 export { handleHttpRequest, healthJson } from './health/health.ts';
 export type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
 export type { LeaderlessEpisode, LeaderlessLevel } from './leaderless/leaderless.ts';

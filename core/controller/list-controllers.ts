@@ -16,6 +16,8 @@ export function listControllers(state: ControllerState): readonly ListedControll
     const record = records[id];
     return {
       id,
+      incarnation,
+      suffrage,
       isPreferredLeader: isPreferred(id, state),
       isVoter: suffrage === 'voter',
       isLeader: raft.leader === id,

@@ -1,4 +1,4 @@
-import type { RaftMessage, RaftNote, RaftRequest, RaftResponse } from '../raft/index.ts';
+import type { RaftMessage, RaftNote, RaftRequest, RaftResponse, Suffrage } from '../raft/index.ts';
 import type { MembershipMessage, MembershipRequest } from './membership/membership-state.ts';
 import type { Replicated, StatusAudit } from './replicated/replicated.ts';
 import type { StatusMessage } from './status/status-state.ts';
@@ -77,6 +77,10 @@ interface ListResponse {
  */
 export interface ListedController {
   readonly id: NodeId;
+  /** The number that tells this member from an earlier one with the same id. */
+  readonly incarnation: number;
+  /** Unlike `isVoter`, this tells a learner from a staging member, which votes once it has caught up. */
+  readonly suffrage: Suffrage;
   readonly isPreferredLeader: boolean;
   readonly isVoter: boolean;
   readonly isLeader: boolean;

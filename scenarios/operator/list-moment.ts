@@ -3,7 +3,7 @@ import type { ControllerState, ListedController, ClusterEvent } from '../../core
 import type { Micros } from '../../sim/index.ts';
 import type { View } from '../properties/cluster.ts';
 import type { EntryVerdict, ListedRow, ListMoment, ObservedList } from './operator-view.ts';
-import type { ListTruth } from './list-truth.ts';
+import type { TrueStatuses } from '../properties/documented/true-statuses.ts';
 
 /** The states of all running controllers at one time. It is cheap to take, because states are immutable. */
 export interface ListSnapshot {
@@ -29,22 +29,31 @@ export interface ListSnapshot {
 export function snapshotOf(
   states: readonly (ControllerState | undefined)[],
   view: View,
-  truth: ListTruth,
+  truth: TrueStatuses,
   connections: ConnectionTimes,
 ): ListSnapshot {
   const nodes = states.map((_, node) => node);
   const lists = states.map((state) => (state === undefined ? [] : listControllers(state)));
   return {
     at: view.now,
-    wrong: truth.wrongEntries(states),
+    wrong: wrongEntries(states, truth),
     observers: lists.filter((list) => list.length > 0).length,
     checkable: lists
-      .map((list, a) => list.filter(({ id }) => truth.of(a, id) !== undefined).length)
+      .map((list, a) => list.filter(({ id }) => truth.of(a, id)?.online !== undefined).length)
       .reduce((sum, each) => sum + each, 0),
     states: [...states],
     connections,
-    truth: nodes.map((a) => nodes.map((b) => truth.of(a, b))),
+    truth: nodes.map((a) => nodes.map((b) => truth.of(a, b)?.online)),
   };
+}
+
+/** Counts the rows in these controllers' lists that differ from the true status, where there is one. */
+export function wrongEntries(states: readonly (ControllerState | undefined)[], truth: TrueStatuses): number {
+  return states.flatMap((state, a) =>
+    (state === undefined ? [] : listControllers(state)).filter(
+      ({ id, online }) => truth.of(a, id)?.online === !online,
+    ),
+  ).length;
 }
 
 /** Returns the controller lists of a snapshot, with identical lists merged. */

@@ -7,13 +7,14 @@ import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../system/prepare.ts';
-import { hasDocumentedSettings } from '../properties/guarantees/status-convergence/status-convergence.ts';
+import { hasDocumentedSettings } from '../properties/observer/documented-conditions.ts';
 import { WORKING_LOSS } from '../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
 import { EpisodeRecorder } from './episode-recorder.ts';
-import { LastConnected, listMoment, snapshotOf } from './list-moment.ts';
+import { LastConnected, listMoment, snapshotOf, wrongEntries } from './list-moment.ts';
 import type { ListSnapshot } from './list-moment.ts';
-import { ListTruth } from './list-truth.ts';
+import { TrueStatuses } from '../properties/documented/true-statuses.ts';
+import { Observer } from '../properties/observer/observer.ts';
 
 type Warning = Extract<ControllerNote, { readonly kind: 'leaderless' }>;
 
@@ -27,8 +28,12 @@ const AUDIT_KEPT = 2_000;
  * audit trail.
  */
 class OperatorWatch implements ClusterMonitor {
+  readonly parts: readonly ClusterMonitor[];
   private readonly view: View;
-  private readonly truth: ListTruth;
+  private readonly observer: Observer;
+  private readonly truth: TrueStatuses;
+  /** Whether a true status has changed since the lists were last sampled. */
+  private isStale = false;
   private readonly taken: { readonly snapshot: ListSnapshot; readonly title: string }[] = [];
   private readonly warnings: LoggedLine[] = [];
   private warned = 0;
@@ -62,7 +67,10 @@ class OperatorWatch implements ClusterMonitor {
 
   constructor(context: ClusterContext, view: View, report: Pick<Reporter, 'wakeAt'>) {
     this.view = view;
-    this.truth = new ListTruth(context, view, report);
+    this.observer = Observer.of(context, view, report);
+    this.parts = [this.observer];
+    this.truth = TrueStatuses.of(this.observer);
+    this.truth.listen({ onRefreshed: () => void (this.isStale = true) });
     this.episodes = new EpisodeRecorder(view);
     this.connections = new LastConnected(view.nodeCount);
     for (let node = 0; node < view.nodeCount; node += 1) this.states.push(undefined);
@@ -76,14 +84,12 @@ class OperatorWatch implements ClusterMonitor {
       this.phase = 'waiting';
     }
     if (!ended && this.phase === 'waiting') this.lastFault = formatFault(fault);
-    this.truth.onFault(fault, ended);
   }
 
   onConditions(): void {
     const { view, states } = this;
     for (let node = 0; node < view.nodeCount; node += 1)
       states[node] = view.isMember(node) && !view.isPaused(node) ? asController(view.state(node)) : undefined;
-    this.truth.refresh();
     this.sampleLists();
   }
 
@@ -91,7 +97,6 @@ class OperatorWatch implements ClusterMonitor {
     if (this.phase === 'steady') this.beforeStop = this.snapshot();
     this.episodes.onStop(node, this.states[node]);
     this.states[node] = undefined;
-    this.truth.onStop(node);
   }
 
   onStep(node: number, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
@@ -101,16 +106,16 @@ class OperatorWatch implements ClusterMonitor {
     const was = asController(before);
     if (was === undefined) this.connections.onStart(node, this.view.now);
     this.episodes.onStep(node, was, now);
-    if (this.truth.onStep(node, was, now) || (this.phase === 'wrong' && was?.status !== now.status))
-      this.sampleLists();
+    if (this.isStale || (this.phase === 'wrong' && was?.status !== now.status)) this.sampleLists();
   }
 
-  onDurable(node: number): void {
-    if (this.truth.onDurable(node)) this.sampleLists();
+  onDurable(): void {
+    if (this.isStale) this.sampleLists();
   }
 
   onWake(): void {
-    if (this.truth.onWake()) this.sampleLists();
+    this.observer.wake();
+    if (this.isStale) this.sampleLists();
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
@@ -182,8 +187,9 @@ class OperatorWatch implements ClusterMonitor {
   }
 
   private sampleLists(): void {
+    this.isStale = false;
     if (this.phase === 'steady' || this.phase === 'over') return;
-    const wrong = this.truth.wrongEntries(this.states);
+    const wrong = wrongEntries(this.states, this.truth);
     if (this.phase === 'waiting') {
       if (wrong === 0) return;
       this.phase = 'wrong';

@@ -9,6 +9,9 @@ import type { ClusterContext } from './cluster.ts';
  */
 export const SLOW_SAVE = 100_000;
 
+/** The longest one-way latency for which the 3 s of status convergence are documented (requirement S1.5). */
+export const DOCUMENTED_LATENCY = 200_000;
+
 /** The highest loss rate at which a link still counts as working. */
 export const WORKING_LOSS = 0.05;
 

@@ -10,10 +10,9 @@ import { failureDetection } from './guarantees/discovery/failure-detection.ts';
 import { quorums } from './lemmas/discovery/quorums.ts';
 import { search } from './conformance/discovery/search.ts';
 import { gossip } from './guarantees/discovery/gossip.ts';
-import { joinValidation } from './guarantees/join-validation/join-validation.ts';
+import { joins } from './guarantees/join-validation/joins.ts';
 import { eviction } from './guarantees/eviction/eviction.ts';
 import { leaderEndpoint } from './guarantees/leader-endpoint/leader-endpoint.ts';
-import { leaderlessWarning } from './guarantees/leaderless-warning/leaderless-warning.ts';
 import { loneRequests } from './guarantees/lone-requests/lone-requests.ts';
 import { membership } from './guarantees/membership/membership.ts';
 import { oneCluster } from './guarantees/one-cluster/one-cluster.ts';
@@ -24,9 +23,15 @@ import { preferredLeader } from './guarantees/preferred-leader/preferred-leader.
 import { raftSafety } from './lemmas/raft-safety/raft-safety.ts';
 import { recovery } from './guarantees/recovery/recovery.ts';
 import { serving } from './guarantees/recovery/serving.ts';
-import { singleLeader } from './guarantees/single-leader/single-leader.ts';
-import { statusConvergence } from './guarantees/status-convergence/status-convergence.ts';
+import { leadership } from './guarantees/single-leader/leadership.ts';
+import { statuses } from './guarantees/status-convergence/statuses.ts';
 import { stepRules } from './conformance/steps/step-rules.ts';
+import {
+  joinValidation,
+  leaderlessWarning,
+  singleLeader,
+  statusConvergence,
+} from './observer/observed-families.ts';
 
 export type { ClusterContext } from './cluster.ts';
 
@@ -48,7 +53,10 @@ function controllerFamilies(
   controller: ControllerLayerSettings,
 ): readonly ClusterFamily[] {
   return [
-    perCluster(context, (own) => statusConvergence(own, controller)),
+    statusConvergence(context, controller),
+    leaderlessWarning(context, controller),
+    joinValidation(context, controller),
+    perCluster(context, (own) => statuses(own, controller)),
     oneCluster(context, controller),
     bootstrapAgreement(controller),
     quorums(),
@@ -56,11 +64,10 @@ function controllerFamilies(
     gossip(context, controller),
     failureDetection(context, controller),
     perCluster(context, (own) => eviction(own, controller)),
-    leaderlessWarning(context, controller),
     leaderEndpoint(context),
     clusterEventsFamily(),
     operatorsView(),
-    joinValidation(context, controller),
+    joins(context, controller),
     perCluster(context, (own) => operating(own, controller)),
     loneRequests(context, controller),
     perCluster(context, (own) => preferredLeader(own, controller)),
@@ -74,7 +81,8 @@ function controllerFamilies(
  */
 export function raftFamilies(context: ClusterContext): readonly ClusterFamily[] {
   return [
-    perCluster(context, singleLeader),
+    singleLeader(context),
+    perCluster(context, leadership),
     perCluster(context, raftSafety),
     stepRules(context),
     perCluster(context, catchingUp),

@@ -22,6 +22,7 @@ const PEERS = 1 << 8;
 const GOSSIP = 1 << 9;
 const CONTACT = 1 << 10;
 const PROGRESS = 1 << 11;
+const REPORTED = 1 << 12;
 
 /**
  * The state parts that the cluster's monitors can subscribe to.
@@ -33,6 +34,7 @@ const PROGRESS = 1 << 11;
  * - `saved`: a controller's durable state apart from Raft's image.
  * - `peers`: which peers are online, and which are preferred leaders.
  * - `rumours`: the gossip entries about other nodes.
+ * - `reported`: what a controller's list and health checks depend on, apart from the renewal of a lease.
  *
  * The last contact between a follower and its leader is in no part; properties read it on demand.
  */
@@ -50,6 +52,7 @@ export const stateParts: StateParts<ClusterTypes> = {
     'rumours',
     'contact',
     'progress',
+    'reported',
   ],
   changed,
 };
@@ -84,7 +87,19 @@ function changedInController(before: ControllerState, after: ControllerState): n
   if (before.cluster !== after.cluster) parts |= CLUSTER;
   if (before.saved !== after.saved || before.settled !== after.settled) parts |= SAVED;
   if (before.view !== after.view) parts |= VIEW;
-  return parts;
+  return (parts & (PEERS | VIEW | CLUSTER | SAVED)) !== 0 || hasLeaderOrMembersChanged(before, after)
+    ? parts | REPORTED
+    : parts;
+}
+
+function hasLeaderOrMembersChanged({ raft, status }: ControllerState, after: ControllerState): boolean {
+  return (
+    status.leaderReport !== after.status.leaderReport ||
+    status.view !== after.status.view ||
+    raft.leader !== after.raft.leader ||
+    raft.configuration !== after.raft.configuration ||
+    raft.durable.removed !== after.raft.durable.removed
+  );
 }
 
 function changedInRaft(before: Raft, after: Raft): number {

@@ -4,7 +4,7 @@ import type { Scenario } from '../file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { PROTOCOLS } from '../generate/trials/protocols.ts';
 import { HEADLINES } from '../properties/headlines.ts';
-import { undocumentedSettings } from '../properties/guarantees/status-convergence/exemptions.ts';
+import { undocumentedSettings } from '../properties/observer/documented-conditions.ts';
 import { FOREIGN } from '../raft-cluster/outsiders.ts';
 import { OPERATOR, memberName } from '../raft-cluster/system.ts';
 import { withOwnProperties } from './own-properties.ts';

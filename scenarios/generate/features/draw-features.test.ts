@@ -4,7 +4,7 @@ import { FAULTS, FAULT_KEYS, MILLISECOND, MINUTE, SECOND, faultKey } from '../..
 import { drawnConfiguration } from '../../configuration/configuration-schema.ts';
 import { operatorVariants } from '../../file/operator-schemas.ts';
 import { FEATURE_NAMES } from '../../file/scenario-keywords.ts';
-import { hasDocumentedSettings } from '../../properties/guarantees/status-convergence/status-convergence.ts';
+import { hasDocumentedSettings } from '../../properties/observer/documented-conditions.ts';
 import { QUERY_KINDS } from '../../raft-cluster/query.ts';
 import type { ClusterRequest } from '../../raft-cluster/system.ts';
 import { frozenConfiguration } from '../../shrink/frozen-settings.ts';

@@ -2,7 +2,7 @@ import type { ControllerState, StatusAudit, StatusRecord } from '../../../core/c
 import type { Input, Micros } from '../../../sim/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
 import { raftCluster } from '../../raft-cluster/system.ts';
-import { asController } from '../../raft-cluster/types.ts';
+import { asController, diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { MonitorFixture } from './monitor-fixture.ts';
@@ -70,6 +70,7 @@ export class ControllerFixture extends MonitorFixture {
     const spec = cluster.nodes[node];
     if (spec === undefined) throw new Error(`no controller ${node}`);
     const disk = spec.disk.kind === 'durable' ? spec.disk : { kind: 'blank' as const };
+    this.world.node(node).disk = diskOf(disk.kind === 'durable' ? disk.durable : undefined);
     return this.startWith(
       node,
       spec.process.start(node, disk, 1000 + node, this.world.localClock(node), silent),

@@ -19,11 +19,14 @@ export class MonitorFixture {
   readonly exercised = new Map<string, number>();
   readonly measured = new Map<string, number[]>();
   readonly shared = new Map<string, { readonly right: number; readonly n: number }>();
+  readonly excused: string[] = [];
   readonly violations: { readonly property: string; readonly detail: ViolationDetail }[] = [];
   private readonly monitor: ClusterMonitor;
   private readonly wakes: number[] = [];
   private readonly ignored = new Set<string>();
   private requests = 0;
+  /** The nodes that have begun a save, which completes with their next step. */
+  private readonly savingNodes = new Set<number>();
 
   constructor(
     family: ClusterFamily,
@@ -48,6 +51,7 @@ export class MonitorFixture {
           check(property);
           if (!this.ignored.has(property)) this.violations.push({ property, detail });
         },
+        excuse: (_property, { cause }) => this.excused.push(cause),
         measure: (name, value) => {
           this.measured.set(name, [...(this.measured.get(name) ?? []), value]);
         },
@@ -63,11 +67,13 @@ export class MonitorFixture {
     );
   }
 
-  /**
-   * The monitor and its shared parts, which observe only faults, conditions, requests, responses and stops.
-   */
+  /** The monitor, after all the parts that it depends on. */
   private get monitors(): readonly ClusterMonitor[] {
-    return [...(this.monitor.parts ?? []), this.monitor];
+    const withParts = (monitor: ClusterMonitor): ClusterMonitor[] => [
+      ...(monitor.parts ?? []).flatMap(withParts),
+      monitor,
+    ];
+    return [...new Set(withParts(this.monitor))];
   }
 
   /** Ignores the violations of a property that is irrelevant to a test. */
@@ -95,10 +101,8 @@ export class MonitorFixture {
     at.up = true;
     at.starts += 1;
     at.durable = image;
-    this.monitor.onStart?.(
-      node,
-      image === undefined ? { kind: 'blank' } : { kind: 'durable', durable: image },
-    );
+    for (const each of this.monitors)
+      each.onStart?.(node, image === undefined ? { kind: 'blank' } : { kind: 'durable', durable: image });
     this.conditions();
     const first =
       state ?? (image === undefined ? undefined : follower(node, image, this.world.localClock(node)));
@@ -110,7 +114,7 @@ export class MonitorFixture {
     const at = this.world.node(node);
     at.up = true;
     at.starts += 1;
-    this.monitor.onStart?.(node, { kind: 'blank' });
+    for (const each of this.monitors) each.onStart?.(node, { kind: 'blank' });
     return this.conditions().release(node, first, null);
   }
 
@@ -127,7 +131,7 @@ export class MonitorFixture {
     const at = this.world.node(node);
     const before = at.durable;
     at.durable = image;
-    this.monitor.onDurable?.(node, before, image);
+    for (const each of this.monitors) each.onDurable?.(node, before, image);
     return this;
   }
 
@@ -135,7 +139,7 @@ export class MonitorFixture {
   saveDisk(node: number, disk: ControllerDurable): this {
     const before = this.world.durable(node);
     this.world.node(node).disk = disk;
-    this.monitor.onDurable?.(node, before, disk);
+    for (const each of this.monitors) each.onDurable?.(node, before, disk);
     return this;
   }
 
@@ -147,7 +151,8 @@ export class MonitorFixture {
 
   /** Notifies the monitor that a node starts a save in the middle of a step, which completes later. */
   saving(node: number, image: Image): this {
-    this.monitor.onSaving?.(node, image);
+    this.savingNodes.add(node);
+    for (const each of this.monitors) each.onSaving?.(node, image);
     return this;
   }
 
@@ -157,7 +162,10 @@ export class MonitorFixture {
     const before = at.state;
     at.state = after;
     this.world.events += 1;
-    this.monitor.onStep?.(node, before, after, input);
+    const disk = this.world.durable(node);
+    if (this.savingNodes.delete(node) && disk !== undefined)
+      for (const part of this.monitors.slice(0, -1)) part.onDurable?.(node, disk, disk);
+    for (const each of this.monitors) each.onStep?.(node, before, after, input);
     return this;
   }
 
@@ -168,7 +176,7 @@ export class MonitorFixture {
 
   /** Delivers a message that was sent `ago` microseconds earlier. */
   deliver(from: number, to: number, payload: ClusterTypes['Message'], ago: Micros = 0): this {
-    this.monitor.onDeliver?.(from, to, payload, this.world.now - ago);
+    for (const each of this.monitors) each.onDeliver?.(from, to, payload, this.world.now - ago);
     return this;
   }
 
@@ -192,7 +200,7 @@ export class MonitorFixture {
   }
 
   note(node: number, note: ClusterTypes['Note']): this {
-    this.monitor.onNote?.(node, note);
+    for (const each of this.monitors) each.onNote?.(node, note);
     return this;
   }
 
@@ -235,7 +243,7 @@ export class MonitorFixture {
   }
 
   end(): this {
-    this.monitor.onEnd?.();
+    for (const each of this.monitors) each.onEnd?.();
     return this;
   }
 }

@@ -105,6 +105,12 @@ export class Connectivity implements ClusterMonitor {
     return (this.slowDisks[node] ?? 0) > 0;
   }
 
+  /** Returns whether the node still waits for a save that began while its disk was slow. */
+  waitsForSlowSave(node: number): boolean {
+    const saving = this.view.savingSince(node);
+    return saving >= 0 && saving === this.stuckSince[node];
+  }
+
   /** Returns whether the node's clock is within the drift bound. */
   hasAccurateClock(node: number): boolean {
     const ppm = this.view.driftPpm(node);
@@ -119,7 +125,7 @@ export class Connectivity implements ClusterMonitor {
     const { view } = this;
     if (!view.isUp(node) || view.isPaused(node) || this.hasSlowDisk(node)) return false;
     const saving = view.savingSince(node);
-    return saving < 0 || (saving !== this.stuckSince[node] && view.now - saving <= SLOW_SAVE);
+    return saving < 0 || (!this.waitsForSlowSave(node) && view.now - saving <= SLOW_SAVE);
   }
 
   /** Returns whether a node {@link keepsUp} and has a clock within the drift bound. */

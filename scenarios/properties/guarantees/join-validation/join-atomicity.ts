@@ -3,7 +3,7 @@ import type { Micros } from '../../../../sim/index.ts';
 import { diskOf } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../../cluster.ts';
-import { isInitialised, joinStateOf } from './disk-state.ts';
+import { isInitialised, joinStateOf } from '../../tracking/disk-state.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
 

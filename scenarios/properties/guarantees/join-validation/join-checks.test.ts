@@ -1,19 +1,15 @@
 import { expect } from 'vitest';
-import { follower, preparedDisk, voters } from '../../testing/builders.ts';
+import { follower, preparedDisk } from '../../testing/builders.ts';
 import { LEADING, SILENT, partial, testCases } from '../../testing/checker-cases.ts';
 import type { Bench } from '../../testing/checker-cases.ts';
 import { CommittedMembers } from './committed-members.ts';
 import { JoinAtomicity } from './join-atomicity.ts';
 import { JoinChecks } from './join-checks.ts';
 import { STEPS } from './join-progress.ts';
-import { BLANK_DISK } from './testing/disks.ts';
 
 const EXPLAINED = { join: 7, node: 3, cluster: 1, found: 'x', remedy: 'Do y.' };
-const JOB = 'ctrl1.state.membership.joining.leading.job';
 const JOIN = {
   'ctrl1.state': { raft: LEADING, cluster: 1 },
-  [JOB]: { join: 7, params: { suffrage: 'voter', address: 'a' } },
-  'ctrl4.durable': BLANK_DISK,
   passed: 4,
   /** The sender and the join of the response to the state check. */
   response: { from: 3, join: 7 },
@@ -33,7 +29,6 @@ function begin(s: typeof JOIN, { world, report }: Bench, members = new Committed
         layer === 'reservation'
           ? { kind: 'join-reserved', join, ticket }
           : { kind: 'join-finding', join, finding: { layer } };
-      checks.onResponseSent(from, 0, partial(message));
       checks.onResponseDelivered(0, from, partial(message));
     }
     checks.onAudit(0, partial({ ...EXPLAINED, layer, outcome: 'passed' }));
@@ -53,7 +48,7 @@ testCases(
     expect(checks.ticketOf(0, 2)).toBe(-1);
   },
   [
-    [SILENT, {}, { 'ctrl4.durable': undefined }],
+    [SILENT, {}],
     [
       'Expected passed: network, state, consistency, reservation; seen no join of this node',
       { 'member.id': 2 },
@@ -62,16 +57,7 @@ testCases(
     ['seen nothing passed [', { passed: 0 }],
     ['and the join has ended', { failure: {} }],
     ['under a ticket', { refused: 4 }, { 'member.incarnation': 5 }],
-    [
-      ['accepts the node', 'seen an initialized node'],
-      { 'ctrl4.durable.raft.removed': true },
-      { 'ctrl4.state.foreign': { cluster: 9 }, 'ctrl1.state': undefined },
-    ],
-    [
-      ['passes the state step', 'accepts the node', 'none for state', 'seen an initialized node'],
-      { 'response.from': 2 },
-      { 'response.join': 6 },
-    ],
+    [['passes the state step', 'none for state'], { 'response.from': 2 }, { 'response.join': 6 }],
   ],
 );
 
@@ -96,7 +82,6 @@ const repeated = {
   passed: 2,
   failure: null,
   'end.outcome': 'repeated',
-  'ctrl1.state.raft.configuration.members': voters(4),
 };
 
 testCases(
@@ -123,15 +108,6 @@ testCases(
     ['refused a join that was completed', { 'end.outcome': 'UNREACHABLE' }],
     ['seen no such join', { ...joined, 'end.join': 8 }],
     ['entry passed [', { ...joined, passed: 5 }],
-    [
-      'which is not its address',
-      { ...repeated, 'ctrl4.state': { raft: {}, fixed: { settings: { address: 'b' } } } },
-    ],
-    [
-      SILENT,
-      { ...repeated, 'end.join': -1 },
-      { ...repeated, 'ctrl1.state.raft.configuration.members.3.suffrage': 'staging' },
-      { ...repeated, [JOB]: { join: 8 } },
-    ],
+    [SILENT, { ...repeated, 'end.join': -1 }],
   ],
 );

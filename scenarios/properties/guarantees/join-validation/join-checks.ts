@@ -1,9 +1,6 @@
-import { committedConfiguration } from '../../../../core/raft/index.ts';
 import type { MembershipMessage, MembershipNote } from '../../../../core/controller/index.ts';
-import { diskOf, asController, asForeign } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../../cluster.ts';
-import { memberOf } from '../../tracking/log-reading.ts';
-import { isInitialised } from './disk-state.ts';
 import type { JoinAtomicity } from './join-atomicity.ts';
 import { STEPS_BEFORE_ENTRY, STEPS, JoinProgress } from './join-progress.ts';
 import type { JoinAudit } from './join-progress.ts';
@@ -14,7 +11,7 @@ type JoinResponse = Extract<MembershipMessage, { kind: 'join-finding' | 'join-re
 
 /**
  * Compares the join steps that leaders log with the messages and disks that the monitor has observed. It
- * checks join-order, join-rejects-initialised, join-enters-as-learner, and parts of join-rejects-unreachable
+ * checks join-order, join-enters-as-learner, and parts of join-rejects-unreachable
  * and join-refusals-explained. The top of join-validation.ts states the rules.
  */
 export class JoinChecks {
@@ -56,28 +53,10 @@ export class JoinChecks {
     );
   }
 
-  /** Records whether a node's disk is blank at the moment when it responds to the state check. */
-  onResponseSent(target: number, leader: number, message: JoinResponse): void {
-    if (message.kind !== 'join-finding' || message.finding.layer !== 'state') return;
-    const progress = this.joins[leader];
-    if (progress?.join !== message.join || progress.target !== target) return;
-    if ((asForeign(this.view.state(target))?.cluster ?? 0) !== 0) return;
-    const disk = diskOf(this.view.durable(target));
-    if (disk === undefined || !isInitialised(disk)) progress.wasBlank = true;
-    else progress.initialisedIncarnation = disk.raft.incarnation;
-  }
-
-  /** Records that a node's response has arrived at the leader, and what the leader's join requests. */
+  /** Records that a node's response has arrived at the leader. */
   onResponseDelivered(leader: number, target: number, message: JoinResponse): void {
     const progress = this.joins[leader];
     if (progress?.join !== message.join || progress.target !== target) return;
-    const job = asController(this.view.state(leader))?.membership.joining.leading.job;
-    if (job?.join === message.join) {
-      const { suffrage, address } = job.params;
-      const own = asController(this.view.state(target))?.fixed.settings.address ?? address;
-      progress.requestedSuffrage = suffrage;
-      if (own !== address) progress.wrongAddress = address;
-    }
     if (message.kind === 'join-reserved') {
       progress.recordResponse('reservation');
       if (progress.ticket < 0) progress.ticket = message.ticket;
@@ -112,7 +91,6 @@ export class JoinChecks {
       progress.passed += 1;
       return;
     }
-    if (layer === 'state' && !progress.wasBlank) this.report.exercise('join-rejects-initialised');
     progress.hasEnded = true;
     this.report.exercise('join-refusals-explained');
     if (found !== '' && remedy.endsWith('.')) return;
@@ -122,12 +100,9 @@ export class JoinChecks {
     });
   }
 
-  /**
-   * Checks the evidence for a step that the leader has logged as passed: a response, and for the state check
-   * a blank disk.
-   */
+  /** Checks that the node has responded to a step that the leader has logged as passed. */
   private checkPassedStep(leader: number, progress: JoinProgress, { layer, node }: JoinAudit): void {
-    // A leader that is asked to join itself sends no requests (exemption c).
+    // A leader that is asked to join itself sends no requests (exemption b).
     if (node === leader) return;
     this.report.exercise('join-rejects-unreachable');
     if (STEPS.indexOf(layer) < STEPS_BEFORE_ENTRY && !progress.hasResponse(layer)) {
@@ -143,35 +118,6 @@ export class JoinChecks {
         },
       );
     }
-    if (layer !== 'state') return;
-    this.report.exercise('join-rejects-initialised');
-    if (progress.wasBlank) return;
-    // An initialized node may pass only if the join is a repetition (exemption a).
-    if (this.isMember(leader, node, progress.initialisedIncarnation)) {
-      progress.isRepetition = true;
-      return;
-    }
-    this.violate(
-      'join-rejects-initialised',
-      leader,
-      node,
-      `accepts the node ${this.name(node)}, which is already initialized`,
-      {
-        expected: 'ALREADY_INITIALIZED',
-        seen: 'its state passed',
-      },
-    );
-  }
-
-  /**
-   * Returns whether this incarnation of the node is in the committed configuration that the leader knows. The
-   * incarnation is a parameter because the node may have lost its disk since it responded.
-   */
-  private isMember(leader: number, node: number, incarnation: number): boolean {
-    const state = asController(this.view.state(leader));
-    if (state === undefined) return false;
-    // A member that is being removed remains a member until the removal is committed.
-    return memberOf(committedConfiguration(state.raft), node)?.incarnation === incarnation;
   }
 
   /** Checks a leader's log line about the outcome of a join against the steps that the join has passed. */
@@ -212,7 +158,6 @@ export class JoinChecks {
           },
         );
       }
-      this.checkRepetition(leader, node, current);
     } else if (outcome === 'joined' && current?.passed !== STEPS.length) {
       this.violate(
         'join-order',
@@ -228,34 +173,6 @@ export class JoinChecks {
     if (current !== undefined) current.hasEnded = true;
   }
 
-  /**
-   * Checks a join that the leader reports as a repetition: the member must already have the requested address
-   * and suffrage. A staging member counts as a voter.
-   */
-  private checkRepetition(
-    leader: number,
-    node: number,
-    { requestedSuffrage, wrongAddress }: JoinProgress,
-  ): void {
-    const state = asController(this.view.state(leader));
-    if (state === undefined || requestedSuffrage === null) return;
-    const what = `reports that ${this.name(node)} has already joined, although the request differs from its membership`;
-    if (wrongAddress !== null) {
-      const wrong = {
-        expected: 'ALREADY_INITIALIZED',
-        seen: `success for ${wrongAddress}, which is not its address`,
-      };
-      this.violate('join-rejects-initialised', leader, node, what, wrong);
-    }
-    const suffrage = memberOf(committedConfiguration(state.raft), node)?.suffrage;
-    if ((suffrage === 'staging' ? 'voter' : suffrage) === requestedSuffrage) return;
-    const wrong = {
-      expected: `a ${requestedSuffrage} already, as requested`,
-      seen: suffrage ?? 'not a member',
-    };
-    this.violate('join-rejects-initialised', leader, node, what, wrong);
-  }
-
   /** Checks that a member that a leader has added to its configuration has passed a complete join. */
   onMemberAdded(leader: number, member: Member): void {
     const { id, incarnation, suffrage } = member;
@@ -263,7 +180,6 @@ export class JoinChecks {
     this.report.exercise('join-enters-as-learner');
     this.report.exercise('join-order');
     this.report.exercise('join-rejects-unreachable');
-    this.report.exercise('join-rejects-initialised');
     if (suffrage === 'voter') {
       this.violate('join-enters-as-learner', leader, id, `adds ${who} directly as a voter`, {
         expected: 'a learner or a staging member',
@@ -298,18 +214,6 @@ export class JoinChecks {
         {
           expected: 'responses to all checks, during this join',
           seen: `none for ${progress.stepWithoutResponse}`,
-        },
-      );
-    }
-    if (!progress.wasBlank) {
-      this.violate(
-        'join-rejects-initialised',
-        leader,
-        id,
-        `proposes ${who} as a member, although it was already initialized`,
-        {
-          expected: 'a node that is blank when its state is checked',
-          seen: 'an initialized node',
         },
       );
     }

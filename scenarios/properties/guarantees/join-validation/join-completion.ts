@@ -7,7 +7,7 @@ import { isLivenessChecked, longestRoundTrip } from '../../bounds.ts';
 import type { Member, Reporter, View, ClusterContext } from '../../cluster.ts';
 import type { Connectivity } from '../../tracking/connectivity.ts';
 import { wakeUpScheduler } from '../../tracking/alarms.ts';
-import { joinStateOf } from './disk-state.ts';
+import { joinStateOf } from '../../tracking/disk-state.ts';
 import type { JoinAtomicity } from './join-atomicity.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';

@@ -20,20 +20,8 @@ export class JoinProgress {
   passed = 0;
   /** Whether a step has failed or the join has ended, so that no further step may follow. */
   hasEnded = false;
-  /** Whether the state check found that the node already is the requested member. */
-  isRepetition = false;
-  /** The suffrage that the join requests. Null until a response has arrived. */
-  requestedSuffrage: 'voter' | 'learner' | null = null;
-  /** The requested address, if it is not the node's own. Null otherwise, and until a response has arrived. */
-  wrongAddress: string | null = null;
   /** The steps for which the node's response has arrived. */
   private readonly responses = new Set<JoinStep>();
-  /** Whether the node was blank when it sent at least one response to the state check. */
-  wasBlank = false;
-  /**
-   * The incarnation on the node's disk when it last responded to the state check while initialized, or -1.
-   */
-  initialisedIncarnation = -1;
   /**
    * The member incarnation (ticket) that the joining node issued in its first reservation response to arrive,
    * or -1.

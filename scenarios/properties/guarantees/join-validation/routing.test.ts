@@ -28,17 +28,6 @@ it.each<[number, Patch, string[]]>([
   expect(calls).toEqual(expected);
 });
 
-it.each<[string, (b: JoinFixture) => JoinFixture, object]>([
-  ['a success', (b) => b.completeJoin().pass(4_000).addMember('voter'), { joinMs: [3], joinToVoterMs: [7] }],
-  ['an early promotion', (b) => b.validate().addMember().addMember('voter'), { joinToVoterMs: [3] }],
-  ['a rejection', (b) => b.logEnd('ALREADY_INITIALIZED'), { joinRejectionMs: [3] }],
-  ['nothing after a failure', (b) => b.logEnd('UNREACHABLE').completeJoin().addMember('voter'), {}],
-])('measures %s from the first request', (_, act, measures) => {
-  const ask = partial({ kind: 'join-ask', question: { node: NEWCOMER } });
-  const b = new JoinFixture().pass(5_000).send(NEWCOMER, LEADER, ask).pass(3_000).send(NEWCOMER, LEADER, ask);
-  expect(Object.fromEntries(act(b).measured)).toEqual(measures);
-});
-
 it.each([
   [{ kind: 'evicted', incarnation: 3 }, false],
   [{ kind: 'join-given-up', ticket: 3 }, false],

@@ -4,16 +4,13 @@ import type { ClockTrust } from '../../tracking/clock-trust.ts';
 import type { MemberState, Reporter, View } from '../../cluster.ts';
 
 /**
- * Checks one-leader-per-term against the history of all terms, and one-answer-200 among the nodes that
- * currently lead or campaign. Heartbeats cause no work unless there are at least two such nodes. The top of
- * single-leader.ts states both rules.
+ * Checks one-answer-200 among the nodes that currently lead or campaign. Heartbeats cause no work unless there are at
+ * least two such nodes. The top of leadership.ts states the rule.
  */
 export class LeaderRegistry {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly trust: ClockTrust;
-  /** The leader of each term that has had one. The map grows only with the number of elections. */
-  private readonly leaderOf = new Map<number, number>();
   /** The nodes whose role is leader, candidate or pre-candidate, including paused ones. */
   private readonly active: number[] = [];
 
@@ -36,7 +33,6 @@ export class LeaderRegistry {
       return;
     }
     if (at < 0) this.active.push(node);
-    if (state.role.kind === 'leader') this.checkTerm(node, state.durable.term);
     // Count a check if the node campaigns or leads while another node holds a lease.
     for (const holder of this.active) {
       if (holder !== node && this.holdsLease(holder)) this.report.exercise('one-answer-200');
@@ -67,22 +63,6 @@ export class LeaderRegistry {
       if (other === node) continue;
       this.report.exercise('one-answer-200');
       if (this.holdsLease(other)) this.reportOverlap(node, other, true);
-    }
-  }
-
-  private checkTerm(node: number, term: number): void {
-    const known = this.leaderOf.get(term);
-    this.report.exercise('one-leader-per-term');
-    if (known === undefined) {
-      this.leaderOf.set(term, node);
-    } else if (known !== node) {
-      this.report.violate('one-leader-per-term', {
-        node,
-        others: [known],
-        message: `${this.view.name(node)} leads term ${term}, which ${this.view.name(known)} has already led.`,
-        expected: `${this.view.name(known)} as the only leader of term ${term}`,
-        seen: `${this.view.name(known)} and ${this.view.name(node)}`,
-      });
     }
   }
 

@@ -28,10 +28,10 @@ import {
   stateOf,
   write,
 } from '../../testing/election.ts';
-import { singleLeader } from './single-leader.ts';
+import { leadership } from './leadership.ts';
 
 const fixture = (members = 3, of: ClusterContext = context): MonitorFixture =>
-  new MonitorFixture(singleLeader(of), 7)
+  new MonitorFixture(leadership(of), 7)
     .ignoring('leader-steps-down')
     .ignoring('leader-forgotten')
     .startAll(members);
@@ -342,7 +342,7 @@ describe('the property leader-steps-down', () => {
   const { heartbeatInterval, leaderLeaseTimeout } = context.options;
   const patience = leaderLeaseTimeout + heartbeatInterval;
   const elected = (): MonitorFixture => {
-    const b = new MonitorFixture(singleLeader(context)).ignoring('leader-forgotten').startAll();
+    const b = new MonitorFixture(leadership(context)).ignoring('leader-forgotten').startAll();
     elect(b, 0, [1]);
     // The leader has no lease, so lease-covered is not checked.
     return b.step(0, withLeaderRole(stateOf(b, 0), { leaseForfeited: true }));

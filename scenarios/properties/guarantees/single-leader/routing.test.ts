@@ -9,7 +9,7 @@ import { CheckQuorum } from './check-quorum.ts';
 import { ForgottenLeader } from './forgotten-leader.ts';
 import { LeaseCoverage } from './lease-coverage.ts';
 import { SaveBacklog } from './save-backlog.ts';
-import { singleLeader } from './single-leader.ts';
+import { leadership } from './leadership.ts';
 import { TransferDeadline } from './transfer-deadline.ts';
 import { VoteGuard } from './vote-guard.ts';
 
@@ -31,7 +31,7 @@ it.each<[Patch, string[], Patch?]>([
   [{ 'role.transfer': {} }, [], FOLLOWS],
 ])('passes a step that sets %j to exactly %j', (change, expected, earlier = {}) => {
   const before = patched(LEADING, earlier);
-  const fixture = new MonitorFixture(singleLeader(context)).start(0, before.durable, before);
+  const fixture = new MonitorFixture(leadership(context)).start(0, before.durable, before);
   const calls: string[] = [];
   recordCalls(calls, SaveBacklog, 'onConfiguration');
   recordCalls(calls, LeaseCoverage, 'onCommit', 'check');

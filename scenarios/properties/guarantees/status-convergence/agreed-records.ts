@@ -1,10 +1,13 @@
 import { isOnline } from '../../../../core/controller/index.ts';
 import { asController, asMember } from '../../../raft-cluster/types.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
-import type { StatusTruth } from './truth.ts';
+import type { Observation } from '../../documented/observation.ts';
+import { CONVERGENCE_BOUND } from '../../documented/status-convergence.ts';
+import { TrueStatuses, formatStatus } from '../../documented/true-statuses.ts';
+import type { TrueStatus } from '../../documented/true-statuses.ts';
 import type { RaftOptions } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { majorityOf } from '../../tracking/log-reading.ts';
+import { isActiveAs, majorityOf } from '../../tracking/log-reading.ts';
 
 /**
  * The smallest limit on entries per batch at which the deadline for replicated status records is checked.
@@ -29,7 +32,10 @@ const MAX_APPLY_DELAY = 5_000;
 export class AgreedRecords {
   private readonly view: View;
   private readonly report: Reporter;
-  private readonly truth: StatusTruth;
+  private readonly world: Observation;
+  private readonly truth: TrueStatuses;
+  /** The node that holds the lease and is connected to a majority, or -1, and the true time since when. */
+  private leader = { node: -1, since: 0 };
   private readonly options: ClusterContext['options'];
   /**
    * Whether the deadline for replicated status records is checked in this run. It requires large batches and
@@ -70,40 +76,48 @@ export class AgreedRecords {
    * lengthened.
    */
   private readonly timedOutAt: number[] = [];
+  private lastScheduled: Micros = -1;
   /** Whether the property has been violated. Only the first violation is reported. */
   private hasFailed = false;
 
-  /** Creates the checker. `bound` is the time within which lists must be correct. */
   constructor(
     context: ClusterContext,
     view: View,
     report: Reporter,
-    truth: StatusTruth,
+    world: Observation,
     isBoundChecked: boolean,
-    bound: number,
   ) {
     this.view = view;
     this.report = report;
-    this.truth = truth;
+    this.world = world;
+    this.truth = TrueStatuses.of(world);
     this.options = context.options;
     const { maxAppendEntries, applyDelay, heartbeatInterval } = context.options;
     this.isBoundChecked =
       isBoundChecked && maxAppendEntries >= MIN_BATCH_SIZE && applyDelay <= MAX_APPLY_DELAY;
     const { network, disk } = context.profile;
     this.round = 2 * 2 * network.latency[1] + heartbeatInterval + 4 * disk.latency[1];
-    this.bound = bound + this.round;
+    this.bound = CONVERGENCE_BOUND + this.round;
     for (let i = 0; i < view.nodeCount * view.nodeCount; i += 1) this.checkedPeriods.push(-1);
     for (let node = 0; node < view.nodeCount; node += 1) this.writesSince.push(0);
+    if (!this.isBoundChecked) return;
+    this.truth.listen({
+      onTruth: (truth) => this.onTruth(truth),
+      onRefreshed: () => this.refresh(),
+      onListed: (truth) => this.onListed(truth),
+    });
   }
 
-  /**
-   * Schedules checks of the replicated records after some true online statuses have changed. `starts` are the
-   * times from which the new deadlines count, including the current time.
-   */
-  onTruthChange(starts: readonly number[]): void {
-    const { view } = this;
-    for (const start of starts) this.report.wakeAt(start + this.bound);
-    const leader = this.truth.leader.node;
+  /** Finds the leader that can commit records, after a change of the true statuses or of a configuration. */
+  refresh(): void {
+    if (!this.isBoundChecked) return;
+    const { view, world } = this;
+    const leader =
+      world.controllers.find(
+        (node) => world.responses(node)?.holdsLease === true && this.reachesMajority(node),
+      ) ?? -1;
+    if (leader !== this.leader.node) this.leader = { node: leader, since: view.now };
+    this.checkAt(view.now + this.bound);
     const by =
       leader < 0 ? 0 : majorityResendTimeOf(view, leader, this.options, (node) => this.follows(node));
     if (by === this.majorityResentBy) return;
@@ -111,12 +125,30 @@ export class AgreedRecords {
     this.report.wakeAt(Math.max(view.now, by + 2 * this.round));
   }
 
+  private reachesMajority(leader: number): boolean {
+    const members = asMember(this.view.state(leader))?.configuration.members ?? [];
+    const reached = members.filter((member) => {
+      // A voter's node with a new disk responds to the leader, but acknowledges no entries.
+      const peer = asMember(this.view.state(member.id));
+      const isMember = member.suffrage === 'voter' && peer !== undefined && isActiveAs(peer, member);
+      return isMember && this.world.connection(leader, member.id).condition === 'works';
+    });
+    return reached.length >= majorityOf(members);
+  }
+
+  private checkAt(time: Micros): void {
+    if (time !== this.lastScheduled) this.report.wakeAt(time);
+    this.lastScheduled = time;
+  }
+
   /**
-   * Records when the leader will resend messages that were in flight to a member, and possibly lost, when
-   * their connection changed.
+   * Schedules the check of a record. If the subject leads, also records when it will resend messages that were in
+   * flight to the observer, and possibly lost, when their connection changed.
    */
-  onLeaderLinkChange(a: number, leader: number): void {
-    const by = resendTimeOf(this.view, leader, a, this.options);
+  private onTruth({ observer: a, subject, since }: TrueStatus): void {
+    this.checkAt(since + this.bound);
+    if (this.world.responses(subject)?.holdsLease !== true) return;
+    const by = resendTimeOf(this.view, subject, a, this.options);
     this.resentBy[a] = by;
     if (by + this.round > this.view.now + this.bound) this.report.wakeAt(by + this.round);
   }
@@ -133,8 +165,10 @@ export class AgreedRecords {
    * cannot propose the record earlier. Allowing only one more commit would be too little, because an entry
    * that overtakes its predecessor is rejected and resent.
    */
-  onLateTimeout(a: number, b: number): void {
-    if (a !== this.truth.leader.node) return;
+  private onListed(truth: TrueStatus): void {
+    const { observer: a, subject: b } = truth;
+    if (a !== this.leader.node || this.truth.listed(truth) !== false || this.world.extraDelay(b, a) === 0)
+      return;
     this.timedOutAt[b] = this.view.now;
     this.report.wakeAt(this.view.now + this.bound);
   }
@@ -169,7 +203,7 @@ export class AgreedRecords {
    */
   private periodStartOf(a: number, b: number): number {
     const truth = this.truth.of(a, b);
-    const { leader } = this.truth;
+    const { leader } = this;
     const ofLeader = leader.node < 0 ? undefined : this.truth.of(leader.node, b);
     if (truth?.online === undefined || truth.reference !== leader.node || ofLeader?.online === undefined) {
       return Infinity;
@@ -190,12 +224,12 @@ export class AgreedRecords {
 
   /** Returns whether the node can exchange messages with the leader in both directions. */
   private follows(node: number): boolean {
-    const leader = this.truth.leader.node;
+    const leader = this.leader.node;
     return this.truth.of(node, leader)?.reference === leader;
   }
 
   private check(a: number, b: number): void {
-    const leader = this.truth.leader.node;
+    const leader = this.leader.node;
     const state = asController(this.view.state(a));
     const leading = asController(this.view.state(leader));
     if (state === undefined || leading === undefined) return;
@@ -214,11 +248,6 @@ export class AgreedRecords {
       since: view.now - this.bound,
     });
   }
-}
-
-/** Formats a status as `online` or `offline`. */
-export function formatStatus(online: boolean): string {
-  return online ? 'online' : 'offline';
 }
 
 /**

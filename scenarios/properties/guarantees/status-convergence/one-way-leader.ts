@@ -1,7 +1,7 @@
 import { isOnline } from '../../../../core/controller/index.ts';
 import type { StatusState } from '../../../../core/controller/index.ts';
 import type { Reporter, View } from '../../cluster.ts';
-import { formatStatus } from './agreed-records.ts';
+import { formatStatus } from '../../documented/true-statuses.ts';
 
 /**
  * Checks heard-leader-counts. If a leader's status update reports its receiver as offline, the leader does

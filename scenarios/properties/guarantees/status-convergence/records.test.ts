@@ -5,7 +5,7 @@ import { DEFAULTS } from '../../../file/defaults.ts';
 import { documented } from '../../testing/controllers.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 import { peer } from '../../testing/builders.ts';
-import { MS, SECOND, connectedControllers, records } from './testing/status-fixture.ts';
+import { MS, SECOND, connectedControllers, delayHeartbeats, records } from './testing/status-fixture.ts';
 
 describe('the property record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;
@@ -62,6 +62,16 @@ describe('the property record-converges', () => {
     expect(later.violated).toEqual(['record-converges']);
   });
 
+  it.each([{ maxAppendEntries: 15 }, { applyDelay: 5_001 }])(
+    "is not checked with %j, because a record may wait behind clients' entries",
+    (change) => {
+      const fixture = led(
+        connectedControllers({ ...documented, options: { ...documented.options, ...change } }),
+      );
+      expect(fixture.passAsLeader(2, 2 * bound).violated).toEqual([]);
+    },
+  );
+
   it('is not checked without a leader that has a majority', () => {
     const leaderless = connectedControllers();
     leaderless.pass(3 * bound);
@@ -89,11 +99,16 @@ describe('the property record-converges', () => {
 
   describe('when a controller times out', () => {
     /**
-     * Cuts off controller 0; the leader notices that after the given time. `delay` is the leader's average
-     * delay for it.
+     * Cuts off controller 0; the leader notices that after the given time. `delay` is that of its
+     * earlier heartbeats.
      */
     const noticed = (after: number, delay: number): ControllerFixture => {
-      const fixture = everywhere(led(), true, true, true).peer(2, 0, { delay });
+      const fixture = delayHeartbeats(
+        everywhere(led(connectedControllers().pass(SECOND)), true, true, true),
+        0,
+        2,
+        delay,
+      );
       fixture.world.setLinks(0, { cut: true });
       fixture
         .conditions()

@@ -188,12 +188,15 @@ const reportedAs = (online: boolean): Patch => ({
 function poll(s: typeof NETWORK, { world, report, lines }: Bench): void {
   const truth = {
     of: (_: number, id: number) => (id === 2 ? s.truth : undefined),
-    knowsAsMember: (id: number) => id === 2 && world.now >= s.memberFrom,
   };
   const network = new SlowNetwork(s.context, partial(s), world, report, partial(truth));
   world.holdUp(2, 3, s.heldUntil);
   world.setOneWay(2, 3, { ...world.link(2, 3), loss: s.loss });
   for (; world.now < 25_000_000 && lines.length === 0; world.now += 500_000) {
+    const members = world.now >= s.memberFrom ? LEADING.configuration.members : [];
+    world.node(2).state = partial({
+      raft: { ...LEADING, configuration: { members: members.map((each) => ({ ...each, incarnation: 1 })) } },
+    });
     network.refresh();
     network.updateWarmPairs(s.warmPairs);
     network.checkPeriodically(1);

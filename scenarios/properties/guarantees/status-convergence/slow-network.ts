@@ -6,14 +6,11 @@ import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
 import { Connectivity } from '../../tracking/connectivity.ts';
-import type { StatusTruth } from './truth.ts';
-import { formatStatus } from './agreed-records.ts';
+import { DOCUMENTED_LATENCY } from '../../bounds.ts';
+import { formatStatus } from '../../documented/true-statuses.ts';
+import type { TrueStatuses } from '../../documented/true-statuses.ts';
+import { memberOf } from '../../tracking/log-reading.ts';
 
-/**
- * The maximum latency of the documented conditions, in microseconds. A network with higher latency counts as
- * slow.
- */
-const MAX_DOCUMENTED_LATENCY = 200_000;
 /** The maximum latency at which nobody-offline-when-slow applies, in microseconds. */
 const MAX_SLOW_LATENCY = 1_500_000;
 /**
@@ -36,7 +33,7 @@ const MAX_DRIFT = 50_000;
 function isSlowAndHealthy({ profile }: ClusterContext, { heartbeat }: ControllerLayerSettings): boolean {
   const { network, disk } = profile;
   return (
-    network.latency[1] > MAX_DOCUMENTED_LATENCY &&
+    network.latency[1] > DOCUMENTED_LATENCY &&
     network.latency[1] <= MAX_SLOW_LATENCY &&
     network.loss === 0 &&
     network.bandwidth === undefined &&
@@ -56,7 +53,7 @@ function isCalm({ profile }: ClusterContext, { heartbeat }: ControllerLayerSetti
   const { network, disk } = profile;
   const oldest = 2 * heartbeat.interval + 2 * network.latency[1] + 4 * disk.latency[1] + MAX_DRIFT;
   return (
-    network.latency[1] <= MAX_DOCUMENTED_LATENCY &&
+    network.latency[1] <= DOCUMENTED_LATENCY &&
     network.loss === 0 &&
     network.bandwidth === undefined &&
     disk.latency[1] <= 10_000 &&
@@ -75,7 +72,7 @@ export class SlowNetwork {
   private readonly report: Reporter;
   private readonly isSlowNetwork: boolean;
   private readonly isCalmNetwork: boolean;
-  private readonly truth: StatusTruth;
+  private readonly truth: TrueStatuses;
   private readonly connectivity: Connectivity;
   private readonly members: readonly number[];
   /**
@@ -105,7 +102,7 @@ export class SlowNetwork {
     controller: ControllerLayerSettings,
     view: View,
     report: Reporter,
-    truth: StatusTruth,
+    truth: TrueStatuses,
   ) {
     this.truth = truth;
     this.isCalmNetwork = isCalm(context, controller);
@@ -191,7 +188,7 @@ export class SlowNetwork {
     if (status === undefined) return;
     for (let id = 0; id < view.nodeCount; id += 1) {
       const pair = node * view.nodeCount + id;
-      if (!this.truth.knowsAsMember(id, node)) this.nonMemberAt[pair] = view.now;
+      if (!this.knowsAsMember(id, node)) this.nonMemberAt[pair] = view.now;
       const truth = this.truth.of(node, id);
       if (truth?.online !== true || view.now < truth.since + SETTLING_TIME) continue;
       this.report.exercise('nobody-offline-when-calm');
@@ -219,6 +216,13 @@ export class SlowNetwork {
     let from = this.view.now;
     for (const a of members) for (const b of members) from = Math.max(from, connectivity.inTimeFrom(a, b));
     return from;
+  }
+
+  /** Returns whether a peer is down or has the node in its configuration. It sends no heartbeats to non-members. */
+  private knowsAsMember(peer: number, node: number): boolean {
+    const members = asController(this.view.state(peer))?.raft.configuration;
+    const own = asController(this.view.state(node))?.raft.durable.incarnation;
+    return members === undefined || peer === node || memberOf(members, node)?.incarnation === own;
   }
 
   private isHealthy(): boolean {

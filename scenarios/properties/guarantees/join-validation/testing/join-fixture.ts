@@ -11,7 +11,7 @@ import { diskOf } from '../../../../raft-cluster/types.ts';
 import type { Member } from '../../../cluster.ts';
 import { leaderReturnsWithin } from '../../../bounds.ts';
 import { ControllerFixture, documented } from '../../../testing/controllers.ts';
-import { joinValidation } from '../join-validation.ts';
+import { joins } from '../joins.ts';
 import type { JoinStep } from '../join-progress.ts';
 
 type Settings = ControllerState['fixed']['settings'];
@@ -42,7 +42,7 @@ export const TIMES = DEFAULTS.controller.join;
 export class JoinFixture extends ControllerFixture {
   /** Creates the fixture. `learners` lists the nodes that are configured to join as learners. */
   constructor(learners: readonly number[] = []) {
-    super(joinValidation({ ...documented, learners }, DEFAULTS.controller), 4);
+    super(joins({ ...documented, learners }, DEFAULTS.controller), 4);
     for (const node of [0, 1, 2]) this.startController(node, 3);
     this.startBlank();
     this.makeLeader(LEADER);

@@ -2,7 +2,8 @@ import type { StatusHeartbeat, StatusRecord } from '../../../../../core/controll
 import { DEFAULTS } from '../../../../file/defaults.ts';
 import type { ClusterContext } from '../../../cluster.ts';
 import { ControllerFixture, documented } from '../../../testing/controllers.ts';
-import { statusConvergence } from '../status-convergence.ts';
+import { statuses } from '../statuses.ts';
+import { statusConvergence } from '../../../observer/observed-families.ts';
 
 /** One millisecond, in microseconds. */
 export const MS = 1000;
@@ -17,7 +18,7 @@ export function startedControllers(
   of: ClusterContext = documented,
   ...ignored: readonly string[]
 ): ControllerFixture {
-  const fixture = new ControllerFixture(statusConvergence(of, DEFAULTS.controller));
+  const fixture = new ControllerFixture(statuses(of, DEFAULTS.controller));
   for (const property of ignored) fixture.ignoring(property);
   return fixture.startControllers();
 }
@@ -25,6 +26,22 @@ export function startedControllers(
 /** Returns a fixture of controllers that see each other and have no leader, for tests of their lists only. */
 export function connectedControllers(of: ClusterContext = documented): ControllerFixture {
   return startedControllers(of, 'dynamic-threshold', 'active-sync').setAllOnline();
+}
+
+/** Returns a fixture of controllers that see each other, which checks converges-in-3s and lists-are-right. */
+export function listingControllers(of: ClusterContext = documented): ControllerFixture {
+  return new ControllerFixture(statusConvergence(of, DEFAULTS.controller)).startControllers().setAllOnline();
+}
+
+/** Delivers heartbeats from one controller to another, which took this long. */
+export function delayHeartbeats(
+  fixture: ControllerFixture,
+  from: number,
+  to: number,
+  delay: number,
+): ControllerFixture {
+  for (let count = 0; count < 50; count += 1) fixture.deliver(from, to, heartbeat(from, to, {}), delay);
+  return fixture;
 }
 
 /** Returns the documented context with these changes to its network profile. */

@@ -1,0 +1,95 @@
+import type { ControllerNote, JoinRequest, ListedController } from '../../../core/controller/index.ts';
+import type { Excuse, Micros, ViolationDetail } from '../../../sim/index.ts';
+
+/** The responses of a running controller to an operator. */
+export interface Responses {
+  /** The response to `list controllers`. */
+  readonly list: readonly ListedController[];
+  /** The field `isLeader` of `GET /raft-checks`. */
+  readonly holdsLease: boolean;
+  /** The checks `raft.leader` and `raft.member` of `GET /raft-checks`. */
+  readonly knowsLeader: boolean;
+  readonly isMember: boolean;
+}
+
+/** The identity on a disk that has cluster data. A node that joins again is a new incarnation. */
+export interface ClusterData {
+  readonly cluster: number;
+  readonly incarnation: number;
+}
+
+/** A line of a controller's log. A leaderless warning is documented as text, so it is observed as text. */
+export type LogLine =
+  | Exclude<ControllerNote, { readonly kind: 'leaderless' }>
+  | { readonly kind: 'leaderless'; readonly text: string };
+
+/**
+ * `broken` is a node that is down or paused, or a link that is cut. `degraded` is a slow disk, a clock beyond the drift
+ * bound, or a link that is clogged, loses more than 5 %, or is slower than the scenario's network.
+ */
+export type Condition = 'works' | 'degraded' | 'broken';
+
+/** The worst condition of two nodes and of the links between them, and the true time of their last change. */
+export interface Connection {
+  readonly condition: Condition;
+  readonly since: Micros;
+}
+
+/** Everything that a specification may know. It has no access to a controller's memory. */
+export interface Observation {
+  /** The indexes of all controllers, including blank ones. */
+  readonly controllers: readonly number[];
+  name(node: number): string;
+  /** Returns the controller's latest responses, or undefined while it is down. */
+  responses(node: number): Responses | undefined;
+  /** Returns what the node's disk holds, or null if it is blank. */
+  disk(node: number): ClusterData | null;
+  listen(listener: Listener): void;
+
+  // The rest is the simulator's own record, which no bug in a controller can falsify.
+  readonly now: Micros;
+  /** Returns the time on the node's own clock. */
+  clock(node: number): Micros;
+  trueTimeOf(node: number, local: Micros): Micros;
+  /** The connection of a node with itself has the node's own condition. */
+  connection(a: number, b: number): Connection;
+  /** Returns the true time from which delayed messages no longer hold up the ordered links between two nodes. */
+  inTimeFrom(a: number, b: number): Micros;
+  /** Returns an upper bound on how far slow heartbeats have raised the average delay from a peer above the usual. */
+  extraDelay(peer: number, node: number): Micros;
+  /** Returns whether the node is paused or waits for its disk, and so may be in the middle of a step. */
+  isBusy(node: number): boolean;
+  /** Calls `check` after all events at this true time. */
+  at(time: Micros, check: () => void): void;
+  /** Calls `check` as soon as the node is not busy, unless it stops first. Its log and its responses agree then. */
+  whenIdle(node: number, check: () => void): void;
+}
+
+/** The events of an {@link Observation}. `at` is the node's local time at the start of the step, before its saves. */
+export interface Listener {
+  /** The controller has started, or its responses have changed. */
+  onResponses?(node: number, before: Responses | undefined, at: Micros): void;
+  onLog?(node: number, line: LogLine, at: Micros): void;
+  /** The node's cluster data has changed. */
+  onDisk?(node: number, before: ClusterData | null): void;
+  /** A fault has destroyed the node's disk. */
+  onDiskLost?(node: number): void;
+  /** An operator asks a controller to bootstrap a cluster. */
+  onInit?(node: number): void;
+  /** An operator asks a controller to add a node. `isOwnAddress` is false if that node has another address. */
+  onJoinRequest?(id: number, request: JoinRequest, isOwnAddress: boolean): void;
+  onJoinResponse?(node: number, id: number, hasJoined: boolean): void;
+  onStop?(node: number): void;
+  /** A connection may have changed. */
+  onConditions?(): void;
+  onEnd?(): void;
+}
+
+/** The interface through which a specification reports on its property. */
+export interface Verdict {
+  /** Records a check that could have failed. */
+  exercise(): void;
+  /** Records an apparent violation that an exemption covers. */
+  excuse(excuse: Excuse): void;
+  violate(violation: ViolationDetail): void;
+}

@@ -1,0 +1,92 @@
+import type { Observation, Verdict } from './observation.ts';
+import type { DeclaredProperty } from '../declaration.ts';
+
+/** The declaration of the property. */
+export const ONE_LEADER_PER_TERM: DeclaredProperty = {
+  id: 'one-leader-per-term',
+  tier: 'documented',
+  subject: 'single-leader',
+  sentence: 'A term has at most one leader over the whole run, restarts included.',
+  requirements: ['C4', 'S0.7'],
+  kind: 'always',
+};
+
+/**
+ * Specifies one-leader-per-term.
+ *
+ * RULE
+ * 1. All log lines that name the leader of a term name the same node, over the whole run and across restarts.
+ * 2. A controller lists as leader, and claims to be, only the node that its log has last named.
+ *
+ * Leaders of different terms may overlap until the old one learns of the new term. one-answer-200 ensures that only
+ * one of them acts.
+ *
+ * EXEMPTIONS
+ * A cluster that an operator has bootstrapped counts its own terms. Clusters that form by themselves do not, so a
+ * second one violates the rule.
+ */
+export function oneLeaderPerTerm(world: Observation, verdict: Verdict): void {
+  /** By `cluster/term`, with 0 for all clusters that share their terms. */
+  const leaders = new Map<string, number>();
+  /** By cluster: whether it counts its own terms. */
+  const isSeparate = new Map<number, boolean>();
+  const askedToBootstrap = new Set<number>();
+  /** By node: the leader that it has last logged, or -1. */
+  const logged = new Map<number, number>();
+
+  function checkTerm(node: number, leader: number, term: number): void {
+    const cluster = world.disk(node)?.cluster ?? 0;
+    const key = `${isSeparate.get(cluster) === true ? cluster : 0}/${term}`;
+    const first = leaders.get(key) ?? leader;
+    leaders.set(key, first);
+    if (first === leader) return;
+    const [earlier, later] = [world.name(first), world.name(leader)];
+    const claim = node === leader ? `${later} leads` : `${world.name(node)} logs that ${later} leads`;
+    verdict.violate({
+      node,
+      others: [first, leader].filter((other) => other !== node),
+      message: `${claim} term ${term}, which ${earlier} has already led.`,
+      expected: `${earlier} as the only leader of term ${term}`,
+      seen: `${earlier} and ${later}`,
+    });
+  }
+
+  function checkResponses(node: number): void {
+    const { list = [], holdsLease = false } = world.responses(node) ?? {};
+    const leader = logged.get(node) ?? -1;
+    const reported = [
+      ...list.filter(({ isLeader }) => isLeader).map(({ id }) => id),
+      ...(holdsLease ? [node] : []),
+    ];
+    const wrong = reported.find((id) => id !== leader);
+    if (wrong === undefined) return;
+    verdict.violate({
+      node,
+      others: wrong === node ? [] : [wrong],
+      message: `${world.name(node)} reports ${world.name(wrong)} as the leader, which its own log contradicts.`,
+      expected: leader < 0 ? 'no leader' : `only ${world.name(leader)}`,
+      seen: world.name(wrong),
+    });
+  }
+
+  world.listen({
+    onLog(node, line) {
+      if (line.kind === 'leadership-gained') {
+        verdict.exercise();
+        checkTerm(node, node, line.term);
+      } else if (line.kind === 'leader-known') {
+        logged.set(node, line.leader);
+        if (line.leader >= 0) checkTerm(node, line.leader, line.term);
+        world.whenIdle(node, () => checkResponses(node));
+      }
+    },
+    onResponses: (node) => world.whenIdle(node, () => checkResponses(node)),
+    onInit: (node) => askedToBootstrap.add(node),
+    onDisk(node) {
+      const cluster = world.disk(node)?.cluster;
+      if (cluster !== undefined && !isSeparate.has(cluster))
+        isSeparate.set(cluster, askedToBootstrap.has(node));
+    },
+    onStop: (node) => logged.delete(node),
+  });
+}

@@ -1,0 +1,221 @@
+import { describe, expect, it } from 'vitest';
+import type { LeaderView } from '../../../core/controller/index.ts';
+import {
+  MS,
+  SECOND,
+  delayHeartbeats,
+  listingControllers,
+  withNetwork,
+} from '../guarantees/status-convergence/testing/status-fixture.ts';
+import { testExcuse } from '../../../sim/testing/test-excuse.ts';
+import { partial } from '../testing/checker-cases.ts';
+import type { ControllerFixture } from '../testing/controllers.ts';
+import { SLOW_HEARTBEATS } from './status-convergence.ts';
+
+/** Heartbeats of ctrl3 reach ctrl1 after 1.2 s, which adds up to 1 s to its timeout. Then ctrl3 stops. */
+function afterSlowHeartbeats(listedAfter: number) {
+  const fixture = delayHeartbeats(listingControllers().pass(4 * SECOND), 2, 0, 1_200 * MS);
+  return fixture.stop(2).setOnline(1, 2, false).pass(listedAfter).setOnline(0, 2, false).pass(SECOND);
+}
+
+const outcomeOf = ({ excused, violated }: ControllerFixture) => ({
+  causes: excused,
+  violation: violated[0] ?? null,
+});
+
+testExcuse(SLOW_HEARTBEATS, {
+  alone: () => outcomeOf(afterSlowHeartbeats(3_990 * MS)),
+  withBug: () => outcomeOf(afterSlowHeartbeats(4_001 * MS)),
+});
+
+describe('the property converges-in-3s', () => {
+  it('passes if every list is correct, and counts as exercised for each pair of controllers once 3 s have passed', () => {
+    const fixture = listingControllers();
+    fixture.pass(3 * SECOND - 1);
+    fixture.end();
+    expect(fixture.exercised.get('converges-in-3s')).toBeUndefined();
+    fixture.pass(1);
+    fixture.end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('converges-in-3s')).toBe(9);
+  });
+
+  it('fails if a controller lists a stopped node as online, or a running node as offline', () => {
+    const gone = listingControllers();
+    gone.pass(4 * SECOND);
+    gone.stop(2).pass(3 * SECOND);
+    expect(gone.violated).toEqual(['converges-in-3s']);
+    const unseen = listingControllers().setOnline(0, 1, false);
+    unseen.pass(3 * SECOND);
+    expect(unseen.violated).toEqual(['converges-in-3s']);
+  });
+
+  it('allows exactly 3 s, and measures the convergence time', () => {
+    const fixture = listingControllers().pass(10 * SECOND);
+    const earlier = fixture.measured.get('statusConvergenceMs')?.length ?? 0;
+    fixture.stop(2).pass(3 * SECOND - 1);
+    expect(fixture.violated).toEqual([]);
+    fixture
+      .setOnline(0, 2, false)
+      .setOnline(1, 2, false)
+      .pass(10 * SECOND);
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.measured.get('statusConvergenceMs')?.slice(earlier)).toEqual([3000, 3000]);
+  });
+
+  it.each([1, 2, 3])(
+    'keeps the deadline of a link that is held up for %i s, beside one held up for 2 s',
+    (seconds) => {
+      const fixture = listingControllers().pass(10 * SECOND);
+      const inTime = fixture.world.now + 200 * MS;
+      fixture.world.holdUp(0, 2, inTime + seconds * SECOND);
+      fixture.world.holdUp(1, 2, inTime + 2 * SECOND);
+      fixture.stop(2).setOnline(1, 2, false);
+      expect(fixture.pass((seconds + 3) * SECOND - 1).violated).toEqual([]);
+      expect(fixture.pass(1).violated).toEqual(['converges-in-3s']);
+    },
+  );
+
+  it('separately measures the convergence time after the observer has lost the leader whose view it used', () => {
+    const fixture = listingControllers().makeLeader(2).pass(SECOND);
+    fixture.stop(2).pass(2 * SECOND);
+    expect(fixture.measured.get('lostLeaderMs')).toBeUndefined();
+    fixture.setOnline(0, 2, false);
+    expect(fixture.measured.get('lostLeaderMs')).toEqual([2000]);
+    const other = listingControllers().makeLeader(2).pass(SECOND);
+    other.stop(1).setOnline(2, 1, false);
+    expect(other.measured.get('lostLeaderMs')).toBeUndefined();
+  });
+
+  it('fails if a list becomes wrong long after it was correct', () => {
+    const fixture = listingControllers()
+      .pass(20 * SECOND)
+      .setOnline(0, 1, false);
+    expect(fixture.violated).toEqual(['converges-in-3s']);
+  });
+
+  it('restarts the deadline whenever a link, node or leader that determines the true status changes', () => {
+    const fixture = listingControllers();
+    for (let turn = 0; turn < 5; turn += 1) {
+      fixture.world.setLink(0, 1, { cut: turn % 2 === 0, latency: [50_000, 200_000] });
+      fixture.conditions().pass(3 * SECOND - 1);
+    }
+    expect(fixture.violated).toEqual([]);
+    fixture.pass(1);
+    expect(fixture.violated).toEqual(['converges-in-3s']);
+  });
+
+  it("takes the true status from a reachable leader's links, and from the observer's own once the lease has expired", () => {
+    const view: LeaderView = { term: 2, online: [true, true, true] };
+    const fixture = listingControllers().makeLeader(2);
+    fixture.world.setLink(0, 1, { cut: true, latency: [50_000, 200_000] });
+    fixture.conditions();
+    for (const node of [0, 1]) fixture.status(node, { leaderReport: { from: 2, view } });
+    fixture
+      .setOnline(0, 1, false)
+      .setOnline(1, 0, false)
+      .passAsLeader(2, 10 * SECOND);
+    expect(fixture.violated).toEqual([]);
+    // From here on there is no leader, and the last one's status no longer counts.
+    fixture.pass(10 * SECOND);
+    expect(fixture.violated).toEqual(['converges-in-3s']);
+  });
+
+  it("does not excuse a list because of the controller's own estimate of the delay", () => {
+    const fixture = listingControllers()
+      .pass(4 * SECOND)
+      .peer(0, 2, { delay: 5 * SECOND });
+    fixture.stop(2).setOnline(1, 2, false);
+    expect(fixture.pass(3 * SECOND).violated).toEqual(['converges-in-3s']);
+  });
+
+  it('measures a change that slow heartbeats have delayed apart from the others', () => {
+    const fixture = afterSlowHeartbeats(3_500 * MS);
+    expect(fixture.measured.get('slowedConvergenceMs')).toEqual([3500]);
+    expect(Math.max(...(fixture.measured.get('checkedConvergenceMs') ?? []))).toBe(0);
+    expect(fixture.measured.get('statusConvergenceMs')).toContain(3500);
+  });
+
+  it('fails if the list lacks a member that the controller has logged', () => {
+    const changed = (id: number) => {
+      const event = partial({ eventType: 'members.changed', peers: [{ id: 0 }, { id }] });
+      return listingControllers().note(0, { kind: 'cluster-event', event }).pass(0).violated;
+    };
+    expect(changed(2)).toEqual([]);
+    expect(changed(3)).toEqual(['converges-in-3s']);
+  });
+
+  it('is checked only with the default settings, no message loss and at most 200 ms of latency', () => {
+    for (const of of [
+      withNetwork({ latency: [0, 200_001] }),
+      withNetwork({ loss: 0.01 }),
+      withNetwork({ bandwidth: 1_000_000 }),
+    ]) {
+      const fixture = listingControllers(of).setOnline(0, 1, false);
+      fixture.pass(20 * SECOND).end();
+      expect(fixture.violated).toEqual([]);
+      expect(fixture.exercised.get('converges-in-3s')).toBeUndefined();
+    }
+  });
+});
+
+describe('the property lists-are-right', () => {
+  /**
+   * Two minutes with 5 % loss yield 9 × 10 × 117 observations. One pair is wrong for the given number of
+   * them.
+   */
+  const lossy = (wrong: number): ReturnType<typeof listingControllers> => {
+    const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    fixture.setOnline(0, 1, false).pass(wrong * 100 * MS);
+    return fixture.setOnline(0, 1, true);
+  };
+  const ended = (fixture: ReturnType<typeof listingControllers>): ReturnType<typeof listingControllers> => {
+    fixture.pass(117 * SECOND).end();
+    return fixture;
+  };
+
+  it('allows at most one wrong observation in a thousand when messages are lost', () => {
+    expect(ended(lossy(10)).violated).toEqual([]);
+    expect(ended(lossy(10)).exercised.get('lists-are-right')).toBe(1);
+    expect(ended(lossy(12)).violated).toEqual(['lists-are-right']);
+  });
+
+  it('is not checked if there are too few observations', () => {
+    const fixture = lossy(12);
+    fixture.pass(SECOND).end();
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('lists-are-right')).toBeUndefined();
+  });
+
+  it('excludes only the wrong observations made while slow messages had lengthened a relevant timeout', () => {
+    const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    delayHeartbeats(fixture, 1, 0, 6 * SECOND)
+      .setOnline(0, 1, false)
+      .pass(5 * SECOND)
+      .setOnline(0, 1, true);
+    delayHeartbeats(fixture, 1, 0, 100 * MS);
+    ended(fixture);
+    expect(fixture.violated).toEqual([]);
+    expect(fixture.exercised.get('lists-are-right')).toBe(1);
+    fixture.setOnline(0, 1, false).pass(2 * SECOND);
+    expect(fixture.end().violated).toEqual(['lists-are-right']);
+  });
+});
+
+describe('the measure statusAccuracy', () => {
+  it('counts one observation per pair every 100 ms, once the true status has been constant for 3 s', () => {
+    const fixture = listingControllers().pass(3 * SECOND);
+    fixture.pass(SECOND).end();
+    expect(fixture.shared.get('statusAccuracy')).toEqual({ right: 90, n: 90 });
+  });
+
+  it('counts a wrong status for its whole duration in a run without a bound', () => {
+    const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
+    fixture.setOnline(0, 1, false).pass(250 * MS);
+    fixture
+      .setOnline(0, 1, true)
+      .pass(750 * MS)
+      .end();
+    expect(fixture.shared.get('statusAccuracy')).toEqual({ right: 87, n: 90 });
+  });
+});

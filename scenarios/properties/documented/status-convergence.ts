@@ -1,0 +1,109 @@
+import { defineExcuse } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import type { Observation, Verdict } from './observation.ts';
+import { TrueStatuses, formatStatus } from './true-statuses.ts';
+import type { TrueStatus } from './true-statuses.ts';
+import type { DeclaredProperty } from '../declaration.ts';
+
+/** The time within which a list must show the true status (requirement S1.6). */
+export const CONVERGENCE_BOUND: Micros = 3_000_000;
+
+/** Exemption b, where a list has needed more than 3 s. */
+export const SLOW_HEARTBEATS = defineExcuse({ effect: 'exempt', cause: 'after delayed heartbeats' });
+
+/** The declaration of the property. */
+export const CONVERGES_IN_3S: DeclaredProperty = {
+  id: 'converges-in-3s',
+  tier: 'documented',
+  subject: 'status-convergence',
+  sentence:
+    "When everything that determines whether one controller is online for another has been constant for 3 s, the other's list shows the correct status. Heartbeats that a fault has delayed extend the 3 s, as they extend the timeout.",
+  requirements: ['C4', 'S1.5', 'S1.6', 'S1.7'],
+  kind: 'eventually',
+  bounds: { checkedConvergenceMs: CONVERGENCE_BOUND / 1000 },
+  measureDescriptions: {
+    checkedConvergenceMs: 'Time from a status change until a controller lists it',
+    statusConvergenceMs:
+      'Also counts changes under settings or delays for which no limit is promised. The limit applies to checkedConvergenceMs.',
+  },
+};
+
+/**
+ * Specifies converges-in-3s.
+ *
+ * RULE
+ * 1. Once everything that decides a member's {@link TrueStatus} has been constant for 3 s, `list controllers` shows
+ *    that status, and keeps showing it.
+ * 2. The list has a row for each member that the controller has last logged in `members.changed`.
+ *
+ * EXEMPTIONS
+ * a. A row without a true status is not checked, because both statuses are acceptable.
+ * b. The timeout for a peer grows by twice the average delay (requirement S1.3). Heartbeats that really were slow
+ *    extend the 3 s by that much.
+ * c. The 3 s are documented only for certain settings and networks. Other runs do not start this specification.
+ */
+export function statusConverges(world: Observation, verdict: Verdict): void {
+  const statuses = TrueStatuses.of(world);
+  const excused = new Set<TrueStatus>();
+  const loggedMembers = new Map<number, readonly { readonly id: number }[]>();
+
+  function checkStatus(truth: TrueStatus, isDeadline: boolean): void {
+    const { observer, subject, online, reference, since } = truth;
+    if (online === undefined || statuses.of(observer, subject) !== truth) return;
+    const isWrong = statuses.listed(truth) !== online;
+    const limit = CONVERGENCE_BOUND + statuses.allowance(truth);
+    if (world.now < since + limit) {
+      if (isWrong && !excused.has(truth)) verdict.excuse(SLOW_HEARTBEATS);
+      if (isWrong) excused.add(truth);
+      world.at(since + limit, () => checkStatus(truth, isDeadline));
+      return;
+    }
+    if (isDeadline) verdict.exercise();
+    if (!isWrong) return;
+    const [a, b] = [world.name(observer), world.name(subject)];
+    const viewpoint =
+      reference === observer ? `${a} reaches no other leader` : `${a} follows ${world.name(reference)}`;
+    verdict.violate({
+      node: observer,
+      others: [...new Set([subject, reference])].filter((node) => node !== observer),
+      message: `${a} lists ${b} as ${formatStatus(!online)}, although nothing has changed for ${world.now - since} µs.`,
+      expected: `${formatStatus(online)} within ${limit} µs (${viewpoint})`,
+      seen: formatStatus(!online),
+      since,
+    });
+  }
+
+  function checkRows(node: number): void {
+    const responses = world.responses(node);
+    if (responses?.isMember !== true) return;
+    const missing = loggedMembers.get(node)?.find(({ id }) => !responses.list.some((row) => row.id === id));
+    if (missing === undefined) return;
+    verdict.violate({
+      node,
+      others: missing.id === node ? [] : [missing.id],
+      message: `${world.name(node)} does not list ${world.name(missing.id)}, which it has logged as a member.`,
+      expected: 'a row that says online or offline',
+      seen: 'no row',
+    });
+  }
+
+  statuses.listen({
+    onTruth(truth) {
+      if (truth.online !== undefined)
+        world.at(truth.since + CONVERGENCE_BOUND, () => checkStatus(truth, true));
+    },
+    onListed(truth) {
+      if (world.now >= truth.since + CONVERGENCE_BOUND) checkStatus(truth, false);
+    },
+  });
+  world.listen({
+    onLog(node, line) {
+      if (line.kind !== 'cluster-event' || line.event.eventType !== 'members.changed') return;
+      loggedMembers.set(node, line.event.peers ?? []);
+      world.whenIdle(node, () => checkRows(node));
+    },
+    onResponses: (node) => world.whenIdle(node, () => checkRows(node)),
+    onDisk: (node) => loggedMembers.delete(node),
+    onStop: (node) => loggedMembers.delete(node),
+  });
+}

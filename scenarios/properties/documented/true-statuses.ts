@@ -1,0 +1,187 @@
+import type { Micros } from '../../../sim/index.ts';
+import type { ClusterData, Condition, Observation, Responses } from './observation.ts';
+
+/**
+ * The status that an observer's list must show for a subject. The subject is online if it runs as the listed
+ * incarnation, and can exchange messages with the reference. The object is replaced whenever its 3 s restart.
+ */
+export interface TrueStatus {
+  readonly observer: number;
+  readonly subject: number;
+  /**
+   * Undefined if both statuses are acceptable: the observer does not work, a connection that matters is degraded, or
+   * the nodes involved do not list each other as members yet, or any more.
+   */
+  readonly online: boolean | undefined;
+  /** The leader if the observer is connected to it, and otherwise the observer. */
+  readonly reference: number;
+  /** The true time since which all of that has been constant. It is in the future while a link is held up. */
+  readonly since: Micros;
+}
+
+/** The events of {@link TrueStatuses}. */
+interface StatusListener {
+  onTruth?(truth: TrueStatus, previous: TrueStatus | undefined): void;
+  /** All calls of `onTruth` for one change have been made. */
+  onRefreshed?(): void;
+  /** The observer's list shows another status for the subject. */
+  onListed?(truth: TrueStatus): void;
+}
+
+const instances = new WeakMap<Observation, TrueStatuses>();
+
+/** Derives the true status of each row of each controller's list. */
+export class TrueStatuses {
+  private readonly world: Observation;
+  private readonly listeners: StatusListener[] = [];
+  /** By observer and subject. */
+  private readonly truths: (TrueStatus | undefined)[][];
+  /** By node: whether it has reported to be a member with its current disk. */
+  private readonly hasBeenMember: boolean[] = [];
+
+  private constructor(world: Observation) {
+    this.world = world;
+    this.truths = world.controllers.map(() => []);
+    world.listen({
+      onResponses: (node, before) => this.onResponses(node, before),
+      onConditions: () => this.refresh(),
+      onDisk: (node) => {
+        this.hasBeenMember[node] = false;
+        this.refresh();
+      },
+    });
+  }
+
+  /** Returns the shared instance of a run. */
+  static of(world: Observation): TrueStatuses {
+    const known = instances.get(world) ?? new TrueStatuses(world);
+    instances.set(world, known);
+    return known;
+  }
+
+  listen(listener: StatusListener): void {
+    this.listeners.push(listener);
+  }
+
+  of(observer: number, subject: number): TrueStatus | undefined {
+    return this.truths[observer]?.[subject];
+  }
+
+  /** Returns the status that the observer's list shows for the subject, or undefined without such a row. */
+  listed({ observer, subject }: TrueStatus): boolean | undefined {
+    return rowOf(this.world.responses(observer), subject)?.online;
+  }
+
+  /**
+   * Returns the time that slow heartbeats add to the timeouts on which a status depends: those for the subject, and
+   * the observer's for any peer that it still hears, which may be a former leader whose view it uses.
+   */
+  allowance({ observer, subject, reference }: TrueStatus): Micros {
+    const { world } = this;
+    let extra = Math.max(world.extraDelay(subject, reference), world.extraDelay(subject, observer));
+    for (const { id, local } of world.responses(observer)?.list ?? [])
+      if (local) extra = Math.max(extra, world.extraDelay(id, observer));
+    return 2 * extra;
+  }
+
+  private onResponses(node: number, before: Responses | undefined): void {
+    const now = this.world.responses(node);
+    if (now?.isMember === true) this.hasBeenMember[node] = true;
+    if (!hasSameRoleAndMembers(before, now)) this.refresh();
+    for (const { id, online } of now?.list ?? []) {
+      const truth = this.of(node, id);
+      if (truth === undefined || rowOf(before, id)?.online === online) continue;
+      for (const listener of this.listeners) listener.onListed?.(truth);
+    }
+  }
+
+  private refresh(): void {
+    const { world } = this;
+    const leaders = world.controllers.filter((node) => world.responses(node)?.holdsLease === true);
+    let hasChanged = false;
+    for (const observer of world.controllers) {
+      const own = leaders.filter((node) => world.disk(node)?.cluster === world.disk(observer)?.cluster);
+      const reached = own.filter((node) => world.connection(observer, node).condition !== 'broken');
+      const reference = reached[0] ?? observer;
+      const isClear =
+        reached.length <= 1 &&
+        world.connection(observer, reference).condition === 'works' &&
+        this.lists(observer, observer) &&
+        this.lists(reference, observer);
+      // An observer uses a leader's view for a while after it has lost contact, so each leader's link matters.
+      const changedAt = Math.max(...[observer, ...own].map((node) => world.connection(observer, node).since));
+      for (const subject of world.controllers) {
+        const reach = isClear ? this.reach(observer, reference, subject) : 'degraded';
+        const online = reach === 'degraded' ? undefined : reach === 'works';
+        if (this.update({ observer, subject, online, reference, since: changedAt })) hasChanged = true;
+      }
+    }
+    if (hasChanged) for (const listener of this.listeners) listener.onRefreshed?.();
+  }
+
+  /** Returns the condition between the reference and the member that the observer's row names. */
+  private reach(observer: number, reference: number, subject: number): Condition {
+    const { world } = this;
+    const incarnation = rowOf(world.responses(observer), subject)?.incarnation;
+    if (incarnation === undefined || rowOf(world.responses(reference), subject)?.incarnation !== incarnation)
+      return 'degraded';
+    const data = world.disk(subject);
+    // A node that has lost its disk is not the listed member.
+    if (data === null || data.cluster !== world.disk(observer)?.cluster) return 'broken';
+    const hasLeft = this.hasBeenMember[subject] === true && world.responses(subject)?.isMember === false;
+    if (hasLeft || data.incarnation !== incarnation) return 'degraded';
+    const { condition } = world.connection(reference, subject);
+    // A controller sends no heartbeats to non-members. A leader soon tells it of new ones.
+    const isUnknown = world.responses(subject) !== undefined && !this.lists(subject, observer);
+    return isUnknown && condition === 'works' && reference === observer ? 'degraded' : condition;
+  }
+
+  /** Replaces a true status if it or one of its connections has changed, and returns whether it did. */
+  private update(next: TrueStatus): boolean {
+    const { world } = this;
+    const { observer, subject, online, reference } = next;
+    const previous = this.of(observer, subject);
+    const isSame = previous !== undefined && previous.online === online && previous.reference === reference;
+    if (isSame && online === undefined) return false;
+    const from = isSame
+      ? previous.since
+      : Math.max(world.inTimeFrom(observer, reference), world.inTimeFrom(reference, subject));
+    const since = Math.max(from, next.since, world.connection(reference, subject).since);
+    if (isSame && since === previous.since) return false;
+    const truth = { observer, subject, online, reference, since };
+    (this.truths[observer] ?? [])[subject] = truth;
+    for (const listener of this.listeners) listener.onTruth?.(truth, previous);
+    return true;
+  }
+
+  /** Returns whether a controller lists a node as the incarnation that is on that node's disk. */
+  private lists(controller: number, node: number): boolean {
+    return isListedAs(this.world.responses(controller), node, this.world.disk(node));
+  }
+}
+
+/** Returns the row of a node in a controller's list, if it has one. */
+export function rowOf(responses: Responses | undefined, node: number): Responses['list'][number] | undefined {
+  return responses?.list.find(({ id }) => id === node);
+}
+
+/** Returns whether a controller's list has a node as the member that has this data. */
+export function isListedAs(
+  responses: Responses | undefined,
+  node: number,
+  data: ClusterData | null,
+): boolean {
+  return data !== null && rowOf(responses, node)?.incarnation === data.incarnation;
+}
+
+/** Formats a status as `online` or `offline`. */
+export function formatStatus(online: boolean): string {
+  return online ? 'online' : 'offline';
+}
+
+function hasSameRoleAndMembers(a: Responses | undefined, b: Responses | undefined): boolean {
+  if (a === undefined || b === undefined) return false;
+  if (a.holdsLease !== b.holdsLease || a.isMember !== b.isMember || a.list.length !== b.list.length)
+    return false;
+  return a.list.every(({ id, incarnation }) => rowOf(b, id)?.incarnation === incarnation);
+}

@@ -1,0 +1,89 @@
+import { stepController } from '../../../core/controller/index.ts';
+import type {
+  ControllerRequest,
+  ControllerResponse,
+  ControllerState,
+} from '../../../core/controller/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { FOREIGN } from '../../raft-cluster/outsiders.ts';
+import { asController, diskOf } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { View } from '../cluster.ts';
+import type { ClusterData, Responses } from '../documented/observation.ts';
+import { isInitialised } from '../tracking/disk-state.ts';
+
+const LIST = { kind: 'list-controllers', tag: 0 } as const;
+const RAFT_CHECKS = { kind: 'http', tag: 0, method: 'GET', target: '/raft-checks?type=short' } as const;
+
+/** The simulator does not hold the disk of the other cluster's controller. */
+const FOREIGN_DATA: ClusterData = { cluster: -1, incarnation: -1 };
+
+const ignore = (): void => undefined;
+
+/** Returns a controller's responses at this local time, or undefined if the state is not a running controller's. */
+export function responsesOf(state: ClusterTypes['State'] | undefined, now: Micros): Responses | undefined {
+  const running = asController(state);
+  if (running === undefined) return undefined;
+  const [list, health] = [request(running, LIST, now), request(running, RAFT_CHECKS, now)];
+  const body = health?.kind === 'http-response' ? health.body : null;
+  const passes = (check: string): boolean =>
+    body?.data.checks.some(({ id, healthy }) => id === check && healthy) === true;
+  return {
+    list: list?.kind === 'controllers' ? list.controllers : [],
+    holdsLease: body?.raft?.isLeader === true,
+    knowsLeader: passes('raft.leader'),
+    isMember: passes('raft.member'),
+  };
+}
+
+/** Passes a request through the controller's own step, and discards everything but the response. */
+function request(
+  state: ControllerState,
+  body: ControllerRequest,
+  now: Micros,
+): ControllerResponse | undefined {
+  let response: ControllerResponse | undefined;
+  const respond = (_id: number, sent: ControllerResponse): void => {
+    response = sent;
+  };
+  const out = {
+    send: ignore,
+    save: ignore,
+    setTimer: ignore,
+    clearTimer: ignore,
+    respond,
+    note: ignore,
+    halt: ignore,
+  };
+  stepController(state, { kind: 'request', id: 0, body }, now, out);
+  return response;
+}
+
+/** Returns whether two sets of responses agree in everything that a specification reads. */
+export function isSameResponses(a: Responses, b: Responses): boolean {
+  if (a.holdsLease !== b.holdsLease || a.knowsLeader !== b.knowsLeader || a.isMember !== b.isMember)
+    return false;
+  if (a.list.length !== b.list.length) return false;
+  return a.list.every((row, index) => {
+    const other = b.list[index];
+    const isSameMember =
+      row.id === other?.id && row.incarnation === other.incarnation && row.suffrage === other.suffrage;
+    return (
+      isSameMember &&
+      row.isLeader === other.isLeader &&
+      row.online === other.online &&
+      row.local === other.local
+    );
+  });
+}
+
+/** Reads the identity from a node's disk, or returns null if that has no cluster data. */
+export function clusterDataOf(view: View, node: number): ClusterData | null {
+  const disk = diskOf(view.durable(node));
+  if (disk === undefined) return view.name(node) === FOREIGN ? FOREIGN_DATA : null;
+  if (!isInitialised(disk)) return null;
+  const { joining, founding } = disk.membership;
+  return joining.cluster === 0
+    ? { cluster: founding?.decided?.cluster ?? 0, incarnation: disk.raft.incarnation }
+    : { cluster: joining.cluster, incarnation: joining.ticket };
+}

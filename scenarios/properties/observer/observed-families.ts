@@ -1,0 +1,100 @@
+import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
+import { WORKING_LOSS } from '../bounds.ts';
+import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
+import { EPISODE_HISTORY, checkEpisodeHistory } from '../conformance/episode-history.ts';
+import { joinRejectsInitialised, JOIN_REJECTS_INITIALISED } from '../documented/join-validation.ts';
+import { WARNS_WHEN_LEADERLESS, warnsWhenLeaderless } from '../documented/leaderless-warning.ts';
+import type { Observation, Verdict } from '../documented/observation.ts';
+import { ONE_LEADER_PER_TERM, oneLeaderPerTerm } from '../documented/single-leader.ts';
+import { CONVERGES_IN_3S, statusConverges } from '../documented/status-convergence.ts';
+import { WARNING_RULES, checkWarningRules } from '../guarantees/warning-rules.ts';
+import { LIST_ACCURACY, checkListAccuracy } from '../guarantees/status-convergence/list-accuracy.ts';
+import { measureJoinTimes } from '../measures/join-times.ts';
+import { measureStatusTimes } from '../measures/status-times.ts';
+import { measureWarningTimes } from '../measures/warning-times.ts';
+import { statusExemptions } from './documented-conditions.ts';
+import { Observer } from './observer.ts';
+
+/*
+ * Each family here has one documented property, the measures that a summary shows beside it, and the supporting
+ * properties that are judged from the same observations.
+ */
+
+/** Returns the family of one-leader-per-term. It applies to plain Raft members too. */
+export function singleLeader(context: ClusterContext): ClusterFamily {
+  return {
+    name: 'single-leader',
+    properties: [ONE_LEADER_PER_TERM],
+    monitor: observing(context, (world, report) =>
+      oneLeaderPerTerm(world, verdictOn(ONE_LEADER_PER_TERM, report)),
+    ),
+  };
+}
+
+/** Returns the family of converges-in-3s. */
+export function statusConvergence(
+  context: ClusterContext,
+  controller: ControllerLayerSettings,
+): ClusterFamily {
+  return {
+    name: 'status-convergence',
+    properties: [CONVERGES_IN_3S, ...LIST_ACCURACY],
+    monitor: observing(context, (world, report) => {
+      const exemptions = statusExemptions(context, controller, 0);
+      if (exemptions.length === 0) statusConverges(world, verdictOn(CONVERGES_IN_3S, report));
+      else report.exempt?.(CONVERGES_IN_3S.id, exemptions.join(', '));
+      measureStatusTimes(world, report, exemptions.length === 0);
+      checkListAccuracy(world, report, statusExemptions(context, controller, WORKING_LOSS).length === 0);
+    }),
+  };
+}
+
+/** Returns the family of warns-when-leaderless. */
+export function leaderlessWarning(
+  context: ClusterContext,
+  { leaderless }: ControllerLayerSettings,
+): ClusterFamily {
+  return {
+    name: 'leaderless-warning',
+    properties: [WARNS_WHEN_LEADERLESS, ...WARNING_RULES, ...EPISODE_HISTORY],
+    monitor: observing(context, (world, report, view) => {
+      // Only the first violation counts, and these name the more specific case.
+      checkWarningRules(world, report, leaderless);
+      warnsWhenLeaderless(world, verdictOn(WARNS_WHEN_LEADERLESS, report), leaderless);
+      checkEpisodeHistory(world, view, report, leaderless);
+      measureWarningTimes(world, report, leaderless);
+    }),
+  };
+}
+
+/** Returns the family of join-rejects-initialised. */
+export function joinValidation(context: ClusterContext, { join }: ControllerLayerSettings): ClusterFamily {
+  const specification = observing(context, (world, report) =>
+    joinRejectsInitialised(world, verdictOn(JOIN_REJECTS_INITIALISED, report), join.reservationTime),
+  );
+  return {
+    name: 'join-validation',
+    properties: [JOIN_REJECTS_INITIALISED],
+    monitor: (view, report) => ({ ...measureJoinTimes(view, report), ...specification(view, report) }),
+  };
+}
+
+/** Returns a function that creates a monitor, for which `start` adds its listeners to the run's observer. */
+function observing(
+  context: ClusterContext,
+  start: (world: Observation, report: Reporter, view: View) => void,
+): (view: View, report: Reporter) => ClusterMonitor {
+  return (view, report) => {
+    const observer = Observer.of(context, view, report);
+    start(observer, report, view);
+    return { parts: [observer], onWake: () => observer.wake() };
+  };
+}
+
+function verdictOn({ id }: { readonly id: string }, report: Reporter): Verdict {
+  return {
+    exercise: () => report.exercise(id),
+    excuse: (excuse) => report.excuse?.(id, excuse),
+    violate: (violation) => report.violate(id, violation),
+  };
+}

@@ -1,0 +1,225 @@
+import { leaderlessLine, logLineText } from '../../../core/controller/index.ts';
+import type { Micros } from '../../../sim/index.ts';
+import { memberNodes } from '../../facts/members.ts';
+import { addressIn } from '../../raft-cluster/system.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterContext, ClusterMonitor, Payload, View } from '../cluster.ts';
+import type { ClusterData, Connection, Listener, Observation, Responses } from '../documented/observation.ts';
+import type { Waker } from '../tracking/alarms.ts';
+import { Connectivity } from '../tracking/connectivity.ts';
+import { Connections } from './connections.ts';
+import { HeartbeatDelays } from './heartbeat-delays.ts';
+import { clusterDataOf, isSameResponses, responsesOf } from './inspection.ts';
+import { StepStarts } from './step-starts.ts';
+
+/** The interval at which each controller is asked, besides after the steps that change what it reports. */
+const POLL_INTERVAL: Micros = 1_000_000;
+
+const instances = new WeakMap<View, Observer>();
+
+/** Turns the simulator's events into the {@link Observation} from which the documented properties are judged. */
+export class Observer implements Observation, ClusterMonitor {
+  readonly stepsOf = ['reported'];
+  readonly deliversOf = ['heartbeat'];
+  readonly parts: readonly ClusterMonitor[];
+  readonly controllers: readonly number[];
+  private readonly view: View;
+  private readonly waker: Waker;
+  private readonly connectivity: Connectivity;
+  private readonly connections: Connections;
+  private readonly delays: HeartbeatDelays;
+  private readonly steps: StepStarts;
+  private readonly listeners: Listener[] = [];
+  private readonly latest: (Responses | undefined)[] = [];
+  private readonly disks: (ClusterData | null)[] = [];
+  /** By node: whether its disk had any content when it was last read. */
+  private readonly hadDisk: boolean[] = [];
+  private readonly timed = new Map<Micros, (() => void)[]>();
+  private readonly waiting = new Map<number, (() => void)[]>();
+  private isPolling = false;
+
+  private constructor(context: ClusterContext, view: View, waker: Waker) {
+    this.view = view;
+    this.waker = waker;
+    // Plain Raft members only write a log.
+    this.controllers = context.controller === undefined ? [] : memberNodes(view);
+    this.connectivity = Connectivity.of(context, view);
+    this.connections = new Connections(view, this.connectivity, this.controllers);
+    this.delays = new HeartbeatDelays(context, view, this.connections);
+    this.steps = new StepStarts(view);
+    this.parts = [this.connectivity, this.steps];
+  }
+
+  /** Returns the shared instance of a run. A monitor that uses it lists it in `parts`, and calls `wake` in `onWake`. */
+  static of(context: ClusterContext, view: View, waker: Waker): Observer {
+    const known = instances.get(view) ?? new Observer(context, view, waker);
+    instances.set(view, known);
+    return known;
+  }
+
+  get now(): Micros {
+    return this.view.now;
+  }
+
+  name(node: number): string {
+    return this.view.name(node);
+  }
+
+  responses(node: number): Responses | undefined {
+    return this.latest[node];
+  }
+
+  disk(node: number): ClusterData | null {
+    return this.disks[node] ?? null;
+  }
+
+  listen(listener: Listener): void {
+    this.listeners.push(listener);
+  }
+
+  clock(node: number): Micros {
+    return this.view.localClock(node);
+  }
+
+  trueTimeOf(node: number, local: Micros): Micros {
+    return this.view.trueTimeOf(node, local);
+  }
+
+  connection(a: number, b: number): Connection {
+    return this.connections.between(a, b);
+  }
+
+  inTimeFrom(a: number, b: number): Micros {
+    return this.connectivity.inTimeFrom(a, b);
+  }
+
+  extraDelay(peer: number, node: number): Micros {
+    return this.delays.extra(peer, node);
+  }
+
+  isBusy(node: number): boolean {
+    return this.view.isPaused(node) || this.view.savingSince(node) >= 0;
+  }
+
+  at(time: Micros, check: () => void): void {
+    const due = Math.max(time, this.view.now);
+    if (this.timed.get(due)?.push(check) !== undefined) return;
+    this.timed.set(due, [check]);
+    this.waker.wakeAt(due);
+  }
+
+  whenIdle(node: number, check: () => void): void {
+    if (this.controllers.length === 0 || this.waiting.get(node)?.push(check) !== undefined) return;
+    this.waiting.set(node, [check]);
+    this.checkIdle(node);
+  }
+
+  /** Runs the checks that are due now. */
+  wake(): void {
+    const checks = this.timed.get(this.view.now) ?? [];
+    this.timed.delete(this.view.now);
+    for (const check of checks) check();
+  }
+
+  onStart(node: number): void {
+    if (this.controllers.length === 0) return;
+    this.readDisk(node);
+    this.delays.onStart(node);
+    if (!this.isPolling) this.at(this.view.now + POLL_INTERVAL, () => this.poll());
+    this.isPolling = true;
+  }
+
+  onStep(node: number): void {
+    this.ask(node, this.steps.startOf(node));
+  }
+
+  onNote(node: number, note: ClusterTypes['Note']): void {
+    const line =
+      note.kind === 'leaderless'
+        ? { kind: note.kind, text: logLineText(leaderlessLine(note.level, note.timeSinceLeader)) }
+        : note;
+    const at = this.steps.startOf(node);
+    for (const listener of this.listeners) listener.onLog?.(node, line, at);
+  }
+
+  onDeliver(from: number, to: number, _payload: Payload, sentAt: Micros): void {
+    this.delays.onHeartbeat(from, to, sentAt);
+  }
+
+  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+    if (body.kind === 'init') for (const listener of this.listeners) listener.onInit?.(node);
+    if (body.kind !== 'join') return;
+    const own = addressIn({ voters: this.controllers.length, spares: 0 }, body.node);
+    const isOwnAddress = body.address === own;
+    for (const listener of this.listeners) listener.onJoinRequest?.(id, body, isOwnAddress);
+  }
+
+  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+    if (body.kind !== 'joined') return;
+    for (const listener of this.listeners)
+      listener.onJoinResponse?.(node, id, body.outcome.kind === 'joined');
+  }
+
+  onDurable(node: number): void {
+    if (this.controllers.length === 0) return;
+    this.readDisk(node);
+    // The end of a slow save can end the node's degraded condition.
+    if (this.connection(node, node).condition === 'degraded') this.refreshConnections();
+    this.checkIdle(node);
+  }
+
+  onStop(node: number): void {
+    this.latest[node] = undefined;
+    this.waiting.delete(node);
+    for (const listener of this.listeners) listener.onStop?.(node);
+  }
+
+  onConditions(): void {
+    for (const node of this.controllers) {
+      this.readDisk(node);
+      this.checkIdle(node);
+    }
+    this.refreshConnections();
+  }
+
+  onEnd(): void {
+    for (const listener of this.listeners) listener.onEnd?.();
+  }
+
+  private refreshConnections(): void {
+    if (this.connections.refresh()) for (const listener of this.listeners) listener.onConditions?.();
+  }
+
+  private poll(): void {
+    for (const node of this.controllers) this.ask(node, this.clock(node));
+    this.at(this.view.now + POLL_INTERVAL, () => this.poll());
+  }
+
+  private ask(node: number, at: Micros): void {
+    const [before, after] = [this.latest[node], responsesOf(this.view.state(node), this.clock(node))];
+    if (after === undefined || (before !== undefined && isSameResponses(before, after))) return;
+    this.latest[node] = after;
+    for (const listener of this.listeners) listener.onResponses?.(node, before, at);
+  }
+
+  private readDisk(node: number): void {
+    const hasDisk = this.view.durable(node) !== undefined;
+    if (this.hadDisk[node] === true && !hasDisk)
+      for (const listener of this.listeners) listener.onDiskLost?.(node);
+    this.hadDisk[node] = hasDisk;
+    const [before, after] = [this.disk(node), clusterDataOf(this.view, node)];
+    if (before?.cluster === after?.cluster && before?.incarnation === after?.incarnation) return;
+    this.disks[node] = after;
+    for (const listener of this.listeners) listener.onDisk?.(node, before);
+  }
+
+  private checkIdle(node: number): void {
+    if (!this.waiting.has(node)) return;
+    this.at(this.view.now, () => {
+      const checks = this.waiting.get(node);
+      if (checks === undefined || this.isBusy(node)) return;
+      this.waiting.delete(node);
+      for (const check of checks) check();
+    });
+  }
+}

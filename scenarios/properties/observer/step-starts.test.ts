@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { FakeWorld } from '../testing/fake-world.ts';
+import { StepStarts } from './step-starts.ts';
+
+it.each([
+  { events: 'save durable', start: 1 },
+  { events: 'save durable+save durable', start: 1 },
+  { events: 'save durable other', start: 3 },
+  { events: 'save durable save durable', start: 3 },
+  { events: 'save pause durable resume', start: 1 },
+  { events: 'save pause durable resume+conditions other', start: 5 },
+  { events: 'save pause durable stop other', start: 5 },
+])('dates an effect after the events "$events" to the time $start', ({ events, start }) => {
+  const world = new FakeWorld(1);
+  const steps = new StepStarts(world);
+  const actions: Record<string, () => unknown> = {
+    save: () => steps.onSaving(0),
+    durable: () => steps.onDurable(0),
+    pause: () => (world.node(0).paused = true),
+    resume: () => (world.node(0).paused = false),
+    conditions: () => steps.onConditions(),
+    stop: () => steps.onStop(0),
+  };
+  for (const event of events.split(' ')) {
+    world.now += 1;
+    world.events += 1;
+    for (const action of event.split('+')) actions[action]?.();
+  }
+  expect(steps.startOf(0)).toBe(start);
+});
