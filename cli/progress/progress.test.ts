@@ -136,7 +136,7 @@ describe('the status line', () => {
       statesSeen: { states: 23, seen: 17 },
     } as const;
     expect(workStatus(work, 0.2, { ...runs, total: 100 })).toBe(
-      '20 of 100 runs, 2.00/s, 2 h of virtual time, 4 failures (log-matching 2, recovers 1, 1 more), 17 of 23 states seen, 40 s left',
+      '20 of 100 runs, 2.00/s, 2 h of virtual time, 4 failures (log-matching 2, recovers 1, 1 more), 17 of 23 situations of interest reached, 40 s left',
     );
   });
 

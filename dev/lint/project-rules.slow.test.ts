@@ -359,3 +359,23 @@ describe.concurrent('the simulated machine', () => {
     expect(await brokenRules('runner/planted.ts', code)).toEqual([]);
   });
 });
+
+describe.concurrent('imports of the specifications of the documented properties', () => {
+  const file = 'scenarios/properties/documented/planted.ts';
+
+  test.each([
+    ['ControllerState', '../../../core/controller/index.ts'],
+    ['View', '../cluster.ts'],
+    ['Observer', '../observer/observer.ts'],
+    ['ClusterTypes', '../../raft-cluster/types.ts'],
+  ])('may not name %s from %s', async (name, source) => {
+    const code = `import type { ${name} } from '${source}';\nconst x: ${name} = 1;\nx;`;
+    expect(await brokenRules(file, code)).toContain('no-restricted-imports');
+  });
+
+  test('may name the type of an output', async () => {
+    const code =
+      "import type { ListedController } from '../../../core/controller/index.ts';\nconst x: ListedController = 1;\nx;";
+    expect(await brokenRules(file, code)).not.toContain('no-restricted-imports');
+  });
+});

@@ -29,9 +29,9 @@ export function statesSeenIn(properties: readonly Pick<CampaignProperty, 'kind' 
   return { states: states.length, seen: states.filter(({ status }) => status === 'held').length };
 }
 
-/** Formats the count of reached states, such as `15 of 27 states seen`. */
+/** Formats the count of reached states, such as `15 of 27 situations of interest reached`. */
 export function formatStates({ states, seen }: StatesSeen): string {
-  return `${count(seen)} of ${formatCount(states, 'state')} seen`;
+  return `${count(seen)} of ${formatCount(states, 'situation')} of interest reached`;
 }
 
 /**

@@ -6,6 +6,8 @@ import { runSummary } from '../terminal/run-summary.ts';
 import { passedReport, passedResult, sampleProperties } from '../testing/sample.ts';
 import { CampaignTally } from './campaign-tally.ts';
 import type { CampaignState, TalliedRun } from './campaign-tally.ts';
+import { campaignReport } from '../terminal/campaign-report.ts';
+import { runTables } from '../terminal/run-tables.ts';
 
 const FRAME = { scenario: 'chaos', from: 1, to: 2, properties: sampleProperties, required: [] };
 const all = ['eviction', 'bootstrap', 'balancer'];
@@ -46,12 +48,17 @@ describe('the totals of a campaign', () => {
   const summary = tallyOf(FIRST, SECOND).summary(1);
 
   it.each([
-    '  features   2 of 3 exercised; in no run: bootstrap',
-    '  happened   4 joins (1 failed), 2 failovers in ≤ 3 s',
+    '  happened   4 joins (3 accepted), 2 failovers in ≤ 3 s',
     '  clients    10 of 10 requests served with a quorum',
-    '             6 more met outages caused on purpose, and 4 of those failed',
+    '             2 of 6 requests served despite an injected outage',
   ])('give the summary the line %s', (line) => {
     expect(campaignSummary(summary, [], plainPaint)).toContain(line);
+  });
+
+  it('give the full report the features that no run has drawn', () => {
+    expect(campaignReport(summary, [], plainPaint)).toContain(
+      'Features: 2 of 3 exercised; in no run: bootstrap',
+    );
   });
 
   it('count the runs of each feature in JSON', () => {
@@ -82,11 +89,17 @@ describe('the totals of a campaign', () => {
   });
 });
 
-it('the summary of a run with generated faults names all its features within 16 lines', () => {
+it('a run with generated faults has a summary of at most 14 lines, and its features in the full report', () => {
   const drawn = Array.from({ length: 25 }, (_, n) => `feature ${n}`);
   const features = { drawn, all: drawn };
   const report = { ...passedReport, ...runOf(1, drawn), features, duration: 1, next: 'more', explain: 'why' };
   const lines = runSummary(report, plainPaint);
-  expect(lines.length).toBeLessThanOrEqual(16);
-  expect(lines.join(' ').match(/feature \d+/g)).toEqual(drawn);
+  expect(lines.length).toBeLessThanOrEqual(14);
+  expect(lines.join(' ')).not.toContain('feature');
+  expect(
+    runTables(report, plainPaint)
+      .join(' ')
+      .replace(/\s+/g, ' ')
+      .match(/feature \d+/g),
+  ).toEqual(drawn);
 });

@@ -2,7 +2,7 @@ import { BUILT_IN, isObjective, sumOfExcused } from '../../sim/index.ts';
 import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
 import { propertyIdOf } from '../../sim/invariants/always.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
-import { formatExemption, formatFigure, formatLimits } from './format-figure.ts';
+import { formatExcess, formatExemption, formatFigure, formatLimits } from './format-figure.ts';
 
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
 export interface Checklist {
@@ -91,7 +91,7 @@ export function isUndecided({
 }
 
 /** Takes the tick from a row if one of its properties is undecided, and counts the exempt checks beside its figure. */
-function withExcuses(row: ChecklistRow, { infos, results }: CheckedResults): ChecklistRow {
+function withExcuses(row: ChecklistRow, { infos, results, measures }: CheckedResults): ChecklistRow {
   if (row.status === 'violated') return row;
   const { headline } = infos.find(({ id }) => id === row.property) ?? {};
   const related = infos.filter(
@@ -103,11 +103,12 @@ function withExcuses(row: ChecklistRow, { infos, results }: CheckedResults): Che
   const runs = Math.max(0, ...open.map(({ undecidedRuns = 0 }) => undecidedRuns));
   const exempt = sumOfExcused(own?.excused ?? [])
     .filter(({ effect }) => effect === 'exempt')
-    .map(({ checks, cause }) => `${count(checks)} exempt ${cause}`);
+    .map(({ checks, cause }) => `${count(checks)} exempt ${cause}`)
+    .join('; ');
   const parts = [
     ...(open.length === 0 ? [] : [runs === 0 ? 'undecided' : `undecided in ${formatCount(runs, 'run')}`]),
     row.figure,
-    ...exempt,
+    exempt === '' ? '' : `${exempt}${formatExcess(measures, headline?.measureIfExempt, row.limit)}`,
   ];
   const figure = parts.filter((part) => part !== '').join('; ');
   return { ...row, figure, status: open.length > 0 ? 'undecided' : row.status };

@@ -2,6 +2,7 @@ import { isShare, limitsOf, parseFigure, statisticOf } from '../../sim/index.ts'
 import type { Measure, PropertyInfo, Summary } from '../../sim/index.ts';
 import { formatStatistic, measureFormatOf } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
+import { joinRange } from '../text/range.ts';
 
 /** The values for the placeholders in the text beside a headline, such as `{checks}` and `{limit}`. */
 interface FigureValues {
@@ -26,6 +27,11 @@ export function formatFigure(
   for (const part of parseFigure(figure)) {
     if (part.kind === 'text' || part.kind === 'invalid') text += part.text;
     else if (part.kind === 'statistic') text += summaryText(part.measure, part.statistic, measures);
+    else if (part.kind === 'range')
+      text += joinRange(
+        summaryText(part.measure, 'min', measures),
+        summaryText(part.measure, 'max', measures),
+      );
     else if (part.kind === 'checks') text += count(checks);
     else if (part.kind === 'limit')
       text += limit === undefined ? NO_VALUE : measureFormatOf(measure).format(limit);
@@ -48,6 +54,12 @@ export function formatExemption(
   if (shown === undefined) return exemption;
   const max = summaryText(shown, 'max', measures);
   return `${max === NO_VALUE ? 'nothing measured' : `up to ${max} measured`}; ${exemption}`;
+}
+
+/** Says how far exempt checks have exceeded a limit, as ` (up to 4.6 s)`, or returns nothing if the measure has not. */
+export function formatExcess(measures: FigureValues['measures'], shown = '', limit = Infinity): string {
+  const max = statisticOf(measures[shown], 'max') ?? 0;
+  return max > limit ? ` (up to ${summaryText(shown, 'max', measures)})` : '';
 }
 
 /** Formats the statistics that an objective limits: `max 2.7 s (objective 3 s)`. */

@@ -2,6 +2,7 @@ import { FAULTS, isFaultKey } from '../../sim/index.ts';
 import type { MicrosRange } from '../../sim/index.ts';
 import { formatCount, durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { formatFaultCounts } from '../text/fault-count.ts';
+import { joinRange } from '../text/range.ts';
 
 /**
  * The faults and network conditions that the simulator injected into a run, or into all runs of a campaign.
@@ -77,12 +78,6 @@ function isRepair(kind: string): boolean {
   return isFaultKey(kind) && FAULTS[kind].isRepair === true;
 }
 
-/** Formats a range of durations, writing a unit that both ends share only once. */
 function formatRange([min, max]: MicrosRange): string {
-  const [low, high] = [durationOfMicros(min), durationOfMicros(max)];
-  if (low === high) return low;
-  const unit = / \S+$/.exec(high)?.[0] ?? '';
-  return low.endsWith(unit) && `${low} ${high}`.split(' ').length === 4
-    ? `${low.slice(0, -unit.length)}–${high}`
-    : `${low} to ${high}`;
+  return joinRange(durationOfMicros(min), durationOfMicros(max));
 }

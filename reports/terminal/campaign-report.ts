@@ -1,11 +1,12 @@
 import { signatureOf } from '../../sim/index.ts';
+import { formatStates } from '../campaign/campaign-coverage.ts';
 import type { Coverage, CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { CampaignEnd, CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
 import { replayRunCommand, runCommand } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import { attentionTable, remarkList } from './attention-report.ts';
-import { columns, facts } from './columns.ts';
+import { wrapAtCommas, columns, facts } from './columns.ts';
 import type { Cell } from './columns.ts';
 import { measureTable } from './measure-table.ts';
 import type { Paint } from './paint.ts';
@@ -19,6 +20,7 @@ import { scenarioTitle } from '../text/scenario-title.ts';
 import { inlineText } from '../text/inline-text.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
 import { formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
+import { formatMissedFeatures } from '../text/totals.ts';
 
 /** The maximum number of failures that are listed for each kind. */
 const FAILURES_LISTED = 5;
@@ -34,6 +36,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     '',
     ...propertyTable(summary, paint),
     ...coverageTable(summary, paint),
+    ...featureLines(summary),
     ...untilCoveredLines(summary, paint),
     ...vacuousTables(summary),
     ...undecidedTable(summary),
@@ -46,6 +49,11 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     '',
     `${formatSpeed(summary.events, summary.virtualMs, summary.realMs)}  ${paint.dim('hash')} ${summary.hash}`,
   ];
+}
+
+function featureLines({ totals }: CampaignSummary): string[] {
+  const features = formatMissedFeatures(totals.features);
+  return features === null ? [] : ['', ...wrapAtCommas(`Features: ${features}`)];
 }
 
 /** Explains why a campaign without violations is vacuous. */
@@ -244,7 +252,7 @@ function coverageTable({ properties, end }: CampaignSummary, paint: Paint): stri
   ] as const;
   return [
     '',
-    paint.bold(`Coverage: ${count(seen.length)} of ${count(states.length)} states seen`),
+    paint.bold(`Coverage: ${formatStates({ states: states.length, seen: seen.length })}`),
     ...columns(
       layout,
       states.map((state) => row(state, end === 'ended', paint)),

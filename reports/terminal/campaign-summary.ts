@@ -35,7 +35,7 @@ import {
 import { violationTexts } from '../text/violation-texts.ts';
 import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { withExpectedService } from './client-lines.ts';
-import { formatActivity, formatExpectedService, formatMissedFeatures } from '../text/totals.ts';
+import { formatActivity, formatExpectedService } from '../text/totals.ts';
 import { isUndecided } from '../checklist/checklist.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
 
@@ -71,10 +71,6 @@ export function campaignSummary(
       [
         ['undecided', undecidedLines(campaignVerdict(summary))],
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
-        ['time', timeLines(injected)],
-        ['features', listLines(formatMissedFeatures(totals.features))],
-        ['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)],
-        ['happened', listLines(formatActivity(totals.activity))],
       ],
       paint.dim,
     ),
@@ -84,6 +80,9 @@ export function campaignSummary(
         ['coverage', [...statesLines(summary), ...missedGoalLines(summary)]],
         ['vacuous', vacuousLines(summary.vacuous)],
         ['failed', failedLines(summary, clearest)],
+        ['time', timeLines(injected)],
+        ['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)],
+        ['happened', listLines(formatActivity(totals.activity))],
         ['responses', responseLines(summary.measures, summary.evidence)],
         ['clients', clients],
         ['warnings', campaignAttentionLines({ ...warnings, remarks: others })],

@@ -23,7 +23,6 @@ import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
 import {
   formatActivity,
-  formatDrawnFeatures,
   formatExpectedService,
   formatExpectedServiceBriefly,
   withRequestsCombined,
@@ -37,10 +36,10 @@ const MAX_LINES = 20;
 const MIN_FINDING_LINES = 4;
 
 /** The max length of the summary of a run whose faults the seed has generated, which is a new user's first screen. */
-const MAX_ROUTINE_LINES = 16;
+const MAX_ROUTINE_LINES = 14;
 
 /** The details that such a summary gives up, in this order, until it fits. `--verbose` and `--json` have them all. */
-const DETAILS = ['time', 'explain', 'service', 'fault kinds', 'request kinds', 'next', 'activity'] as const;
+const DETAILS = ['time', 'explain', 'service', 'request kinds', 'activity', 'next'] as const;
 
 type Detail = (typeof DETAILS)[number];
 
@@ -64,7 +63,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
   );
   const vacuous = nothingTested(evidence);
   const injected = runInjected(report);
-  const { features, activity } = totalsOf(report);
+  const { activity } = totalsOf(report);
   const happened = formatActivity(has('request kinds') ? activity : withRequestsCombined(activity));
   const { openEnds, others } = splitOpenEnds(report.findings ?? []);
   const head = [
@@ -73,10 +72,6 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
       [
         ['undecided', undecidedLines(runVerdict(report))],
         ['warning', findingLines(openEnds)],
-        ['time', has('time') ? timeLines(injected) : []],
-        ['features', listLines(formatDrawnFeatures(features))],
-        ['injected', injectedLines(injected, has('fault kinds') ? 2 : 1)],
-        ['happened', has('activity') ? listLines(happened) : []],
       ],
       paint.dim,
     ),
@@ -85,6 +80,9 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
   const before = summaryFacts(
     [
       ['vacuous', vacuousLines(vacuous)],
+      ['time', has('time') ? timeLines(injected) : []],
+      ['injected', injectedLines(injected)],
+      ['happened', has('activity') ? listLines(happened) : []],
       ['clients', clients.flatMap(onOneLineOrMore)],
       ...Object.entries(account?.facts ?? {}).map(
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,

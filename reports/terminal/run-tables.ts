@@ -20,6 +20,8 @@ import { formatSkipped } from '../text/skipped.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
 import { outcomeLabel } from '../verdict/verdict-texts.ts';
+import { totalsOf } from '../campaign/run-totals.ts';
+import { formatDrawnFeatures } from '../text/totals.ts';
 
 /** The report of a run that violated nothing, as lines of at most about 100 columns. */
 export function runReport(report: RunReport, paint: Paint): string[] {
@@ -129,10 +131,9 @@ function cells({ status, id, exercised, undecided }: PropertyResult, paint: Pain
 }
 
 /** Formats the counts of a run's faults, messages, crashes and requests, and the states that it reached. */
-function whatHappened(
-  { plan, result, required = [], isRoutine, account }: RunReport,
-  paint: Paint,
-): string[] {
+function whatHappened(report: RunReport, paint: Paint): string[] {
+  const { plan, result, required = [], isRoutine, account } = report;
+  const features = formatDrawnFeatures(totalsOf(report).features);
   const { counts, properties, stalled, waitingFor } = result;
   const sometimes = properties.filter(({ kind }) => kind === 'sometimes');
   const seen = sometimes.filter(({ exercised }) => exercised > 0);
@@ -144,6 +145,7 @@ function whatHappened(
   const stops = `${formatCount(counts.crashes, 'crash', 'crashes')}, ${formatCount(counts.restarts, 'restart')}`;
   const work = `${formatCount(counts.saves, 'save')}, ${formatCount(counts.timers, 'timer')} fired`;
   const rows: [string, string][] = [
+    ...(features === null ? [] : [['features', features] satisfies [string, string]]),
     ['faults', faults.length === 0 ? 'none' : faults.join(', ')],
     ...(skipped === null ? [] : [['skipped', skipped] satisfies [string, string]]),
     ['network', `${sent}, ${lost}`],

@@ -25,12 +25,11 @@ export function summaryFacts(rows: readonly SummaryFact[], paintName: Ink): stri
   );
 }
 
-/** The network's latency and the faults by kind. If they need more than `maxLines`, only the main kinds are named. */
-export function injectedLines(injected: Injected, maxLines = 2): string[] {
+/** The network's latency and the faults by kind. If they need more than two lines, only the main kinds are named. */
+export function injectedLines(injected: Injected): string[] {
   const all = wrapAtCommas(formatInjected(injected, Infinity), SUMMARY_WIDTH);
-  if (all.length <= maxLines) return all;
-  const main = formatInjected(injected);
-  return wrapAtCommas(maxLines > 1 ? main : main.replace(/other faults?$/, 'more'), SUMMARY_WIDTH);
+  if (all.length <= 2) return all;
+  return wrapAtCommas(formatInjected(injected), SUMMARY_WIDTH);
 }
 
 /** Formats the lengths of a run's fault phase and recovery phase, for a summary. */

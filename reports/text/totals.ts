@@ -16,14 +16,15 @@ export function formatMissedFeatures(features: readonly FeatureRuns[]): string |
   return `${count(features.length - missed.length)} of ${all} exercised; in no run: ${missed.join(', ')}`;
 }
 
-/** Counts what has happened: `3 joins (1 failed), 2 snapshots installed`. Returns null if nothing has. */
+/** Counts what has happened: `3 joins (2 accepted), 2 snapshots installed`. Returns null if nothing has. */
 export function formatActivity(activity: readonly Activity[]): string | null {
   const phrases = activity
     .filter(({ times }) => times > 0)
     .map(({ name, plural, times, failed = 0, maxMs }) => {
-      const failures = failed === 0 ? '' : ` (${count(failed)} failed)`;
+      // A correct system rejects many of these requests, so the others are not called failures.
+      const accepted = failed === 0 ? '' : ` (${count(times - failed)} accepted)`;
       const length = maxMs === undefined ? '' : ` in ${times === 1 ? '' : '≤ '}${duration(maxMs)}`;
-      return `${formatCount(times, name, plural)}${length}${failures}`;
+      return `${formatCount(times, name, plural)}${length}${accepted}`;
     });
   return phrases.length === 0 ? null : phrases.join(', ');
 }
@@ -34,19 +35,20 @@ export function withRequestsCombined(activity: readonly Activity[]): readonly Ac
   return [{ name: 'operator request', times }, ...activity.filter(({ failed }) => failed === undefined)];
 }
 
-/** Says how many requests were served when they should have been, and how many during deliberate outages. */
+/** Says how many requests were served when they should have been, and how many during injected outages. */
 export function formatExpectedService({ condition, expected, inOutages }: ExpectedService): string[] {
-  const served = `${count(expected.served)} of ${formatCount(expected.asked, 'request')} served with ${condition}`;
-  const others =
-    expected.asked === 0 ? formatCount(inOutages.asked, 'request') : `${count(inOutages.asked)} more`;
-  const outages = `${others} met outages caused on purpose, and ${count(inOutages.asked - inOutages.served)} of those failed`;
-  return [...(expected.asked === 0 ? [] : [served]), ...(inOutages.asked === 0 ? [] : [outages])];
+  const format = ({ served, asked }: ExpectedService['expected'], when: string): string[] =>
+    asked === 0 ? [] : [`${count(served)} of ${formatCount(asked, 'request')} served ${when}`];
+  return [...format(expected, `with ${condition}`), ...format(inOutages, 'despite an injected outage')];
 }
 
-/** Like {@link formatExpectedService}, in one phrase. */
+/** Like {@link formatExpectedService}, in one phrase if only injected outages have left requests unserved. */
 export function formatExpectedServiceBriefly(service: ExpectedService): string[] {
-  const { condition, expected, inOutages } = service;
-  if (expected.asked === 0 || inOutages.asked === 0) return formatExpectedService(service);
-  const served = `${count(expected.served)} of ${count(expected.asked)} served with ${condition}`;
-  return [`${served}, ${count(inOutages.served)} of ${count(inOutages.asked)} without`];
+  const { expected, inOutages } = service;
+  if (expected.served < expected.asked || inOutages.asked === 0) return formatExpectedService(service);
+  const total = formatCount(expected.asked + inOutages.asked, 'request');
+  const unserved = inOutages.asked - inOutages.served;
+  return unserved === 0
+    ? [`all ${total} served, although ${count(inOutages.asked)} met an injected outage`]
+    : [`${count(expected.served + inOutages.served)} of ${total} served; the rest met an injected outage`];
 }

@@ -23,7 +23,7 @@ it.each([
     { workers: 2, virtualMs: 3000, statesSeen: { seen: 1, states: 2 } },
     0,
     false,
-    '2 workers, 3 s of virtual time, no failures, 1 of 2 states seen',
+    '2 workers, 3 s of virtual time, no failures, 1 of 2 situations of interest reached',
   ],
 ] as const)('describes work with %j', (changes, share, atMost, rest) => {
   const work = { done: 400, failures: 0, elapsedMs: 2000, ...changes };

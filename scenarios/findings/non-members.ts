@@ -7,6 +7,7 @@ import type { ClusterMonitor, Configuration, MemberState } from '../properties/c
 import { majorityOf, isActiveAs } from '../properties/tracking/log-reading.ts';
 import { asController, asMember } from '../raft-cluster/types.ts';
 import type { NonMember } from './attention.ts';
+import { withNodeNames } from './node-names.ts';
 
 type JoinEndedNote = Extract<ControllerNote, { readonly kind: 'join-ended' }>;
 
@@ -77,7 +78,8 @@ export class NonMembers implements ClusterMonitor {
       return { status, found: `${name} has lost its disk`, remedy: hint };
     }
     const refused = this.refused.get(node);
-    if (refused !== undefined) return { status, found: refused.found, remedy: refused.remedy };
+    if (refused !== undefined)
+      return { status, found: withNodeNames(refused.found, view), remedy: refused.remedy };
     const hint = controller === undefined ? 'Join it, or stop it.' : this.blankHint(controller);
     return { status, found: 'blank, and not joined', remedy: hint };
   }

@@ -9,6 +9,7 @@ import { formatAction, formatJoin } from '../labels/cluster-labels.ts';
 import type { MembershipChange } from '../../core/raft/index.ts';
 import { nodesOfAction, actionOf } from '../file/scenario.ts';
 import type { RefusedRequest } from './attention.ts';
+import { withNodeNames } from './node-names.ts';
 
 type Outcome = Extract<ClientOutcome, { readonly status: 'failed' | 'unknown' }>;
 type Refusal = Pick<RefusedRequest, 'code' | 'found' | 'remedy'>;
@@ -166,7 +167,15 @@ export class RefusedRequests implements ClusterMonitor {
     // The reason and the time are those of the first refusal.
     const { code, found, remedy: hint } = before ?? refusal;
     const times = (before?.times ?? 0) + 1;
-    this.refused.set(key, { verb, request, code, found, remedy: hint, at: before?.at ?? at, times });
+    this.refused.set(key, {
+      verb,
+      request,
+      code,
+      found: withNodeNames(found, this.view),
+      remedy: hint,
+      at: before?.at ?? at,
+      times,
+    });
   }
 }
 

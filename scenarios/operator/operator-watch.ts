@@ -8,13 +8,14 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { contextOf } from '../system/prepare.ts';
 import { hasDocumentedSettings } from '../properties/observer/documented-conditions.ts';
-import { WORKING_LOSS } from '../properties/bounds.ts';
 import type { AuditedChange, LoggedLine, OperatorView, MeasureBound } from './operator-view.ts';
 import { EpisodeRecorder } from './episode-recorder.ts';
 import { LastConnected, listMoment, snapshotOf, wrongEntries } from './list-moment.ts';
 import type { ListSnapshot } from './list-moment.ts';
 import { TrueStatuses } from '../properties/documented/true-statuses.ts';
 import { Observer } from '../properties/observer/observer.ts';
+import { GRACE } from '../properties/documented/leaderless-episodes.ts';
+import { CONVERGENCE_BOUND } from '../properties/documented/status-convergence.ts';
 
 type Warning = Extract<ControllerNote, { readonly kind: 'leaderless' }>;
 
@@ -228,15 +229,6 @@ export function operatorWatch(generated: GeneratedRun): OperatorWatchHandle {
   };
 }
 
-/** The time within which controller lists must show the true status (requirement S1.6), in milliseconds. */
-const CONVERGENCE_BOUND_MS = 3_000;
-const WARNING_DELAY_BOUND_MS = 1_000;
-
-/**
- * The minimum accuracy of statuses with message loss. Without loss, every observation must be correct (S1.6).
- */
-const MIN_ACCURACY = 0.999;
-
 /**
  * Returns the bounds of a run's measures. A bound applies only if its property was checked and exercised in
  * this run; otherwise the measure is only reported.
@@ -248,22 +240,18 @@ export function measureBounds(
   const tested = (id: string): boolean =>
     results.some((result) => result.id === id && result.status !== 'not-exercised');
   const when = (id: string, bound: number): number | null => (tested(id) ? bound : null);
-  const { loss } = generated.profile.network;
   const articles = generated.controller !== undefined && hasDocumentedSettings(generated.controller);
-  const accurate = articles && loss <= WORKING_LOSS ? MIN_ACCURACY : null;
   // With other settings, a missing bound must not look like one that holds.
   const why = articles || generated.controller === undefined ? {} : { why: 'not the documented settings' };
   return [
-    { measure: 'statusConvergenceMs', bound: when('converges-in-3s', CONVERGENCE_BOUND_MS), ...why },
-    {
-      measure: 'statusAccuracy',
-      bound: loss === 0 ? when('converges-in-3s', 1) : accurate,
-      ...why,
-    },
+    { measure: 'checkedConvergenceMs', bound: when('converges-in-3s', CONVERGENCE_BOUND / 1000) },
+    // These two include the changes that delayed heartbeats exempt, so no bound applies to them.
+    { measure: 'statusConvergenceMs', bound: null, ...why },
+    { measure: 'statusAccuracy', bound: null, ...why },
     { measure: 'failoverMs', bound: null },
     { measure: 'longestClientWaitMs', bound: null },
     { measure: 'loadBalancerFailoverMs', bound: null },
-    { measure: 'leaderlessWarningDelayMs', bound: when('warns-when-leaderless', WARNING_DELAY_BOUND_MS) },
+    { measure: 'leaderlessWarningDelayMs', bound: when('warns-when-leaderless', GRACE / 1000) },
     { measure: 'joinMs', bound: null },
     { measure: 'foundedMs', bound: null },
   ];

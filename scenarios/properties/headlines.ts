@@ -13,7 +13,7 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     subject: 'single-leader',
     property: 'one-leader-per-term',
     compared: ['electionsWithoutFault'],
-    figure: '{checks} election(s), never two leaders in one term',
+    figure: '{checks} leader(s) elected, never two in one term',
   },
   {
     title: 'status convergence',
@@ -23,7 +23,7 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     measureIfExempt: 'statusConvergenceMs',
     compared: ['statusConvergenceMs', 'falselyOffline'],
     figure:
-      '{checkedConvergenceMs.n} peer up/down change(s) seen in ≤ {checkedConvergenceMs.max} (limit {limit})',
+      '{checkedConvergenceMs.n} up/down change(s) listed in ≤ {checkedConvergenceMs.max} (limit {limit})',
   },
   {
     title: 'leaderless warning',
@@ -31,7 +31,7 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     property: 'warns-when-leaderless',
     measure: 'leaderlessWarningDelayMs',
     compared: ['leaderlessMs', 'leaderlessWarnings'],
-    figure: '{leaderlessWarningMs.n} logged after {leaderlessWarningMs.min}, none missed, none early',
+    figure: '{leaderlessWarningMs.n} logged, none early or late (threshold {leaderlessThresholdMs.range})',
   },
   {
     title: 'join validation',
@@ -39,7 +39,7 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     property: 'join-rejects-initialised',
     measure: 'joinRejectionMs',
     compared: [],
-    figure: '{joinRejectionMs.n} node(s) with cluster data rejected, {joinMs.n} blank joined',
+    figure: 'initialized nodes rejected {joinRejectionMs.n}×, blank ones joined {joinMs.n}×',
   },
   {
     title: 'membership changes',
@@ -47,14 +47,14 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     property: 'membership-events',
     // The initial configuration is logged too, but is no change.
     situation: 'configuration-changed',
-    figure: '{checks} log line(s), one per change and member that saw it',
+    figure: 'logged once by each member that saw them ({checks} line(s))',
   },
   {
     title: 'leader endpoint',
     subject: 'leader-endpoint',
     property: 'endpoint-exact',
     compared: ['balancerSwitchMs'],
-    figure: '{checks} HTTP check(s), only the leader claims to lead',
+    figure: '{checks} health check(s), only the leader claimed to lead',
   },
 ];
 

@@ -96,6 +96,7 @@ describe("the parts of a node's state that monitors can subscribe to", () => {
 const LEADER = patched({} as State, {
   'status.peers': [{ online: true }, undefined, { online: true }],
   'membership.gossip': {},
+  'raft.durable': {},
   'raft.role': { kind: 'leader', progress: [{}, undefined, {}] },
 });
 
@@ -106,7 +107,9 @@ function partsAfter(path: string, value: unknown, before = LEADER): string {
 
 it.each([
   ['', 'raft.', 'heardAt role.progress.0.heardAt'],
-  ['raft', 'raft.', 'durable replica configuration leader'],
+  ['raft', 'raft.', 'durable.term replica'],
+  ['raft reported', 'raft.', 'durable.removed configuration leader'],
+  ['status reported', 'status.', 'view leaderReport'],
   ['raft', 'raft.role.', 'proposals reads transfer leaseForfeited'],
   ['raft decisions', 'raft.', 'commit'],
   ['raft decisions contact progress', 'raft.role.', 'kind'],
@@ -114,12 +117,12 @@ it.each([
   ['progress', 'raft.role.', 'round progress.length progress.1.heardAt'],
   ['progress', 'raft.role.progress.2.', 'match next inflight mode incarnation membershipChange'],
   ['status', 'status.', 'syncedAt peers.0.heardAt'],
-  ['status peers', 'status.peers.', 'length 1.online 2.online 2.isPreferred'],
+  ['status peers reported', 'status.peers.', 'length 1.online 2.online 2.isPreferred'],
   ['membership', 'membership.', 'gossip.sequence'],
   ['membership decisions', 'membership.', 'bootstrap'],
   ['membership rumours', 'membership.', 'gossip.entries'],
-  ['cluster', '', 'cluster'],
-  ['saved', '', 'saved settled'],
+  ['cluster reported', '', 'cluster'],
+  ['saved reported', '', 'saved settled'],
 ])('reports the parts "%s" for a change of a leader in %s{%s}', (parts, prefix, fields) => {
   for (const field of fields.split(' ')) expect(partsAfter(prefix + field, 1), field).toBe(parts);
 });

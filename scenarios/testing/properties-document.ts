@@ -13,8 +13,8 @@ const ABOUT: Readonly<Record<string, string>> = {
     'These properties belong to the simulator, so every system has them, and they cannot be deselected. The limit of _no-storm_ is 100,000 events, and 2,000 more for each node, clients included, unless the run states another. A timer of a state machine that keeps firing while no virtual time passes violates it after about 8,000 events, or proportionally later with a higher limit.',
   objectives:
     'These properties check the objectives that a scenario or a system states: see [Set objectives](writing-properties.md#set-objectives).',
-  'single-leader':
-    'A term never has two leaders, and at no instant do two nodes claim to lead. The second claim is the harder one: it rests on a lease that runs from the time its heartbeats were _sent_, that is shortened by the bound on clock drift, and that voters honour by granting nothing while it can be valid.\n\nSo _one-answer-200_, _lease-covered_, and likewise _lease-sound_ and _promoted-when-caught-up_, assume clocks that run: they are not checked while the rate of a clock is beyond `clockDriftBound` (`drift`), or a machine is suspended (`suspend`), nor for two heartbeat timeouts afterwards. A leader that wakes may respond to a load balancer with 200 for the rest of its lease, at the same time as its successor.',
+  leadership:
+    'At no instant do two nodes claim to lead. That rests on a lease that runs from the time its heartbeats were _sent_, that is shortened by the bound on clock drift, and that voters honour by granting nothing while it can be valid.\n\nSo _one-answer-200_, _lease-covered_, and likewise _lease-sound_ and _promoted-when-caught-up_, assume clocks that run: they are not checked while the rate of a clock is beyond `clockDriftBound` (`drift`), or a machine is suspended (`suspend`), nor for two heartbeat timeouts afterwards. A leader that wakes may respond to a load balancer with 200 for the rest of its lease, at the same time as its successor.',
   'raft-safety':
     'These properties check figure 3 of the Raft paper and its lemmas, over the whole history and not only at one instant. Some use ghost state, and so find a bug long before data is lost: they compare what a node believes with what only the checker can see. States are _released_ states: those after steps whose saves are durable, so that a vote or entry lost with its unsynced save in a crash never happened.',
   steps:
@@ -26,7 +26,7 @@ const ABOUT: Readonly<Record<string, string>> = {
   'one-cluster':
     'These properties check that nodes which know only where to look for each other end up in one cluster, in whatever order they start.',
   'status-convergence':
-    "These properties check the online status in every controller's list against the simulation's true status. If the observer can reach a leader with a lease, a controller is online if it and that leader can communicate in both directions; otherwise, if it and the observer can. The status is checked once all its inputs have been constant for the bound, under the documented conditions (delays of at most 200 ms, no loss, the documented settings). Under other conditions it is only measured.",
+    'If a controller can reach a leader with a lease, a member is online for it if that member and the leader can communicate in both directions; otherwise, if the member and the controller can. The status is checked under the documented conditions (delays of at most 200 ms, no loss, the documented settings), and otherwise only measured.',
   recovery: 'These properties must hold after the chaos phase, when everything is healed and restarted.',
   serving:
     'Most bounds hold only for timeouts, links and disks that leave a cluster time to work, with at most 5 % loss, no bandwidth limit, and saves of at most 100 ms; under other conditions, times are measured but not checked. This property is checked for all settings that a scenario states: if no client is served with them, the run fails. Only timeouts that a swarm generates are excused where they are too short for the network and the disks. The share of served operations is checked once there are 40 of a kind.',
@@ -86,8 +86,8 @@ export function propertiesDocument(): string {
   const sectionsIn = (tier: PropertyTier | undefined): string[] =>
     families.flatMap(({ name, properties }) => {
       const own = properties.filter(({ id }) => tierOf.get(id) === tier);
-      // A family is introduced in the tier that has most of its properties.
-      return own.length === 0 ? [] : [section(name, own, 2 * own.length > properties.length)];
+      // A family is introduced once, in the tier of its first property.
+      return own.length === 0 ? [] : [section(name, own, own[0] === properties[0])];
     });
   const sections = [
     ...TIERS.flatMap((tier) => [`## ${TIER_SECTIONS[tier].join('\n\n')}\n`, ...sectionsIn(tier)]),

@@ -23,8 +23,8 @@ export interface Headline {
   readonly property: string;
   /**
    * Text beside the title. `{checks}` is how often the property was exercised, `{limit}` its bound on {@link Headline.measure},
-   * and `{NAME.n}`, `{NAME.min}`, `{NAME.p50}`, `{NAME.p99}`, `{NAME.max}` and `{NAME.mean}` summarize a measure. `(s)` is the
-   * plural ending for the number before it. Default: `{checks} check(s)`.
+   * and `{NAME.n}`, `{NAME.min}`, `{NAME.p50}`, `{NAME.p99}`, `{NAME.max}`, `{NAME.mean}` and `{NAME.range}` summarize a measure.
+   * `(s)` is the plural ending for the number before it. Default: `{checks} check(s)`.
    */
   readonly figure?: string;
   /**
@@ -33,8 +33,8 @@ export interface Headline {
    */
   readonly measure?: string;
   /**
-   * The measure to show beside the limit if the settings exempt the property; see {@link Reporter.exempt}. Default:
-   * {@link Headline.measure}.
+   * The measure to show beside the limit if the settings exempt the property (see {@link Reporter.exempt}), or if
+   * exempt checks have exceeded the limit. Default: {@link Headline.measure}.
    */
   readonly measureIfExempt?: string;
   /** The measures that `--vary` compares for this headline, including its costs. Default: {@link Headline.measure}. */

@@ -100,7 +100,7 @@ describe('a campaign', () => {
     expect(sandbox.stdout).toMatch(/^VIOLATED {2}calm: 20 runs \(seeds 1\.\.20\), 10 failures/);
     expect(sandbox.stdout).toContain('one-leader-per-term in 10 runs: seeds 2, 4, 6, 8, 10, …\n');
     expect(sandbox.stdout).toMatch(
-      /ctrl3 +receives vote-response[^]* report +reports\/out\/calm-2\/report.txt\n +run +npm run sim -- --seed 2 --scenario calm --nodes 3\n +replay +npm run sim -- replay reports\/out\/calm-2\/trace.jsonl\n\n +injected /,
+      /ctrl3 +receives vote-response[^]* report +reports\/out\/calm-2\/report.txt\n +run +npm run sim -- --seed 2 --scenario calm --nodes 3\n +replay +npm run sim -- replay reports\/out\/calm-2\/trace.jsonl\n\n +✗ one-leader-per-term /,
     );
     expect(existsSync(join(sandbox.directory, 'reports/out/calm-10/trace.jsonl'))).toBe(true);
     expect(existsSync(join(sandbox.directory, 'reports/out/calm-12'))).toBe(false);

@@ -131,7 +131,6 @@ describe('the property converges-in-3s', () => {
 
   it('measures a change that slow heartbeats have delayed apart from the others', () => {
     const fixture = afterSlowHeartbeats(3_500 * MS);
-    expect(fixture.measured.get('slowedConvergenceMs')).toEqual([3500]);
     expect(Math.max(...(fixture.measured.get('checkedConvergenceMs') ?? []))).toBe(0);
     expect(fixture.measured.get('statusConvergenceMs')).toContain(3500);
   });

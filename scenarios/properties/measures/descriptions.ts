@@ -2,7 +2,6 @@
 export const MEASURES: Readonly<Record<string, string>> = {
   statusConvergenceMs: 'Time from a status change until a controller lists it',
   checkedConvergenceMs: 'The same time, for the changes to which the limit of 3 s applies',
-  slowedConvergenceMs: 'The same time, for the changes that delayed heartbeats have slowed to more than 3 s',
   lostLeaderMs: 'The same time, for a peer that goes offline after the controller has lost its leader',
   statusAccuracy: 'Share of the listed statuses that are correct from 3 s after a change',
   statusPromised: 'Share of the checks whose limit of 3 s no delayed heartbeats have extended',

@@ -30,15 +30,12 @@ export function measureStatusTimes(world: Observation, report: Reporter, isPromi
     if (change === undefined || statuses.listed(truth) !== truth.online) return;
     unlisted.delete(truth);
     measure('statusConvergenceMs', truth);
-    if (isPromised)
-      measure(ageOf(truth) <= CONVERGENCE_BOUND ? 'checkedConvergenceMs' : 'slowedConvergenceMs', truth);
+    if (isPromised && ageOf(truth) <= CONVERGENCE_BOUND) measure('checkedConvergenceMs', truth);
     if (change.hasLostLeader && truth.online === false) measure('lostLeaderMs', truth);
   }
 
   function measureOvertaken(truth: TrueStatus): void {
-    if (!unlisted.delete(truth) || ageOf(truth) <= CONVERGENCE_BOUND) return;
-    measure('statusConvergenceMs', truth);
-    if (isPromised) measure('slowedConvergenceMs', truth);
+    if (unlisted.delete(truth) && ageOf(truth) > CONVERGENCE_BOUND) measure('statusConvergenceMs', truth);
   }
 
   function onDeadline(truth: TrueStatus): void {

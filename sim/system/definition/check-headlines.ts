@@ -74,7 +74,7 @@ function formError(headline: unknown): string | null {
   const invalid = [figure, ...figures].flatMap(parseFigure).find((part) => part.kind === 'invalid');
   return invalid === undefined
     ? null
-    : `has the placeholder ${invalid.text}; there are {checks}, {limit} and {MEASURE.n}, .min, .p50, .p99, .max, .mean`;
+    : `has the placeholder ${invalid.text}; there are {checks}, {limit} and {MEASURE.n}, .min, .p50, .p99, .max, .mean, .range`;
 }
 
 function hasTexts(value: unknown, ...keys: readonly string[]): value is object {

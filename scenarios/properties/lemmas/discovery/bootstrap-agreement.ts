@@ -83,8 +83,8 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
       this.violate(
         node,
         'withdraws a bootstrap promise',
-        formatBallot(was.promised),
-        formatBallot(now.promised),
+        formatBallot(was.promised, this.view),
+        formatBallot(now.promised, this.view),
       );
     }
     const record = this.history.record(after.membership.joining.incarnation, was, now);
@@ -94,8 +94,8 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
         this.violate(
           node,
           'accepts a bootstrap proposal in a ballot below its promise',
-          formatBallot(now.promised),
-          formatBallot(ballot),
+          formatBallot(now.promised, this.view),
+          formatBallot(ballot, this.view),
         );
       }
       this.checkAcceptance(node, configuration, record);
@@ -113,7 +113,7 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
     this.violate(
       from,
       `sends a bootstrap ${payload.kind === 'founding-promise' ? 'promise' : 'acceptance'} that is not on its disk`,
-      formatBallot(ballot),
+      formatBallot(ballot, this.view),
       'a lower ballot, or none',
     );
   }
@@ -128,8 +128,8 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
       this.violate(
         node,
         'accepts a second initial configuration in one ballot',
-        formatConfiguration(first),
-        formatConfiguration(configuration),
+        formatConfiguration(first, this.view),
+        formatConfiguration(configuration, this.view),
       );
     }
     if (disks.size === 1 && !this.history.isProposable(record)) {
@@ -137,7 +137,7 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
         node,
         'accepts an initial configuration that the promises in its ballot do not allow',
         `${String(this.quorum)} promises, and the initial configuration that they report in the highest ballot, if any`,
-        `${String(record.promises.size)} promises, and ${formatConfiguration(configuration)}`,
+        `${String(record.promises.size)} promises, and ${formatConfiguration(configuration, this.view)}`,
       );
     }
     const { chosen } = this;
@@ -151,8 +151,8 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
       this.violate(
         node,
         'accepts an initial configuration other than the chosen one',
-        formatConfiguration(chosen.configuration),
-        formatConfiguration(configuration),
+        formatConfiguration(chosen.configuration, this.view),
+        formatConfiguration(configuration, this.view),
       );
     }
   }
@@ -169,8 +169,8 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
       'considers an initial configuration chosen that no quorum has accepted and no operator has requested',
       this.quorum === 0
         ? 'an init that bootstraps it'
-        : `${this.quorum} disks that hold ${formatConfiguration(configuration)} in one ballot, or an init that bootstraps it`,
-      `neither, for ${formatConfiguration(configuration)}`,
+        : `${this.quorum} disks that hold ${formatConfiguration(configuration, this.view)} in one ballot, or an init that bootstraps it`,
+      `neither, for ${formatConfiguration(configuration, this.view)}`,
     );
   }
 
@@ -180,10 +180,10 @@ class BootstrapAgreementMonitor implements ClusterMonitor {
   }
 }
 
-function formatConfiguration({ cluster, founders }: InitialConfiguration): string {
-  return `cluster ${cluster} of nodes ${founders.map(({ node }) => node).join(' ')}`;
+function formatConfiguration({ cluster, founders }: InitialConfiguration, view: View): string {
+  return `cluster ${cluster} of ${founders.map(({ node }) => view.name(node)).join(', ')}`;
 }
 
-function formatBallot({ round, node }: Ballot): string {
-  return `ballot ${round} of node ${node}`;
+function formatBallot({ round, node }: Ballot, view: View): string {
+  return node < 0 ? 'no ballot' : `ballot ${round} of ${view.name(node)}`;
 }
