@@ -119,7 +119,13 @@ const OUTSIDE_ONLY = [
     message: 'A specification sees a controller only through observation.ts.',
   },
   {
-    regex: '^\\.\\./(?!declaration\\.ts$|\\.\\./configuration/go-value\\.ts$|\\.\\./\\.\\./(core|sim)/)',
+    group: [
+      '../**/*.ts',
+      '!../declaration.ts',
+      '!../../configuration/go-value.ts',
+      '!../../../sim/index.ts',
+      '!../../../core/**',
+    ],
     message: 'A specification sees the simulation only through observation.ts.',
   },
 ];
