@@ -155,7 +155,7 @@ describe('the operators’ view of a run', () => {
   it('shows that the measures were within their bounds if their properties were checked', () => {
     const bound = (name: string): number | null | undefined =>
       view.bounds.find(({ measure }) => measure === name)?.bound;
-    expect(bound('statusConvergenceMs')).toBe(3_000);
+    expect(bound('checkedConvergenceMs')).toBe(3_000);
     expect(bound('leaderlessWarningDelayMs')).toBeNull();
     expect(result.verdict).toBe('passed');
   });

@@ -52,11 +52,13 @@ function controllerFamilies(
   context: ClusterContext,
   controller: ControllerLayerSettings,
 ): readonly ClusterFamily[] {
+  const statusDetails = perCluster(context, (own) => statuses(own, controller));
+  const joinDetails = joins(context, controller);
   return [
-    statusConvergence(context, controller),
+    measuringFor(statusDetails, statusConvergence(context, controller)),
     leaderlessWarning(context, controller),
-    joinValidation(context, controller),
-    perCluster(context, (own) => statuses(own, controller)),
+    measuringFor(joinDetails, joinValidation(context, controller)),
+    statusDetails,
     oneCluster(context, controller),
     bootstrapAgreement(controller),
     quorums(),
@@ -67,7 +69,7 @@ function controllerFamilies(
     leaderEndpoint(context),
     clusterEventsFamily(),
     operatorsView(),
-    joins(context, controller),
+    joinDetails,
     perCluster(context, (own) => operating(own, controller)),
     loneRequests(context, controller),
     perCluster(context, (own) => preferredLeader(own, controller)),
@@ -80,9 +82,10 @@ function controllerFamilies(
  * family, which includes the controllers' rules if the run has controllers.
  */
 export function raftFamilies(context: ClusterContext): readonly ClusterFamily[] {
+  const oneLeader = singleLeader(context);
   return [
-    singleLeader(context),
-    perCluster(context, leadership),
+    oneLeader,
+    measuringFor(oneLeader, perCluster(context, leadership)),
     perCluster(context, raftSafety),
     stepRules(context),
     perCluster(context, catchingUp),
@@ -93,4 +96,9 @@ export function raftFamilies(context: ClusterContext): readonly ClusterFamily[] 
     ...raftCoverage(context).map((family) => perCluster(context, () => family)),
     costs(context),
   ];
+}
+
+/** Returns a family whose measures are also recorded if only properties of `other` are selected. */
+function measuringFor(other: ClusterFamily, family: ClusterFamily): ClusterFamily {
+  return { ...family, measuresFor: other.properties.map(({ id }) => id) };
 }

@@ -266,6 +266,8 @@ export interface PropertyFamily<T extends ProcessTypes> {
   readonly properties: readonly PropertyInfo[];
   /** Whether the monitor runs even if none of the family's properties is selected. Default: false. */
   readonly isAlwaysOn?: boolean;
+  /** Other families' properties whose selection also starts the monitor, because its measures belong to them. */
+  readonly measuresFor?: readonly string[];
   /**
    * Creates the monitor for one run. `selected` has the ids of the properties to check; reports of others are ignored.
    */

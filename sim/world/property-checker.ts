@@ -91,7 +91,8 @@ export class PropertyChecker<T extends ProcessTypes> {
           if (needsMeasures && info.objective === undefined) chosen.add(info.id);
         }
       }
-      if (chosen.size > 0 || family.isAlwaysOn === true)
+      const isMeasuring = family.measuresFor?.some((id) => wanted?.has(id) ?? true) === true;
+      if (chosen.size > 0 || isMeasuring || family.isAlwaysOn === true)
         monitors.push(family.monitor(view, this.reporter(monitors.length), chosen));
     }
     for (const id of selected ?? []) {
