@@ -11,3 +11,11 @@ it.each([
 ])('fills in %j as %j', (figure, text) => {
   expect(formatFigure(figure, { checks: 1, measures: passedResult.measures })).toBe(text);
 });
+
+it.each([
+  { max: 10_000, range: '10 s' },
+  { max: 12_000, range: '10–12 s' },
+])('formats the range of a measure as $range', ({ max, range }) => {
+  const measures = { waitMs: { n: 2, min: 10_000, p50: 10_000, p99: max, max, mean: 10_000 } };
+  expect(formatFigure('{waitMs.range}', { checks: 1, measures })).toBe(range);
+});

@@ -26,13 +26,10 @@ export function formatFigure(
   let text = '';
   for (const part of parseFigure(figure)) {
     if (part.kind === 'text' || part.kind === 'invalid') text += part.text;
-    else if (part.kind === 'statistic') text += summaryText(part.measure, part.statistic, measures);
-    else if (part.kind === 'range')
-      text += joinRange(
-        summaryText(part.measure, 'min', measures),
-        summaryText(part.measure, 'max', measures),
-      );
-    else if (part.kind === 'checks') text += count(checks);
+    else if (part.kind === 'statistic') {
+      const { measure: name, statistic, upTo = statistic } = part;
+      text += joinRange(summaryText(name, statistic, measures), summaryText(name, upTo, measures));
+    } else if (part.kind === 'checks') text += count(checks);
     else if (part.kind === 'limit')
       text += limit === undefined ? NO_VALUE : measureFormatOf(measure).format(limit);
     else if (!/(?<![\d,.])1\D*$/.test(text)) text += 's';

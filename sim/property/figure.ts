@@ -7,8 +7,13 @@ import type { Summary } from './measure.ts';
 export type FigurePart =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'checks' | 'limit' | 'plural' }
-  | { readonly kind: 'statistic'; readonly measure: string; readonly statistic: keyof Summary }
-  | { readonly kind: 'range'; readonly measure: string }
+  | {
+      readonly kind: 'statistic';
+      readonly measure: string;
+      readonly statistic: keyof Summary;
+      /** Set for `{NAME.range}`, which starts at the statistic `min`. */
+      readonly upTo?: 'max';
+    }
   | { readonly kind: 'invalid'; readonly text: string };
 
 const STATISTICS: readonly (keyof Summary)[] = ['n', 'min', 'p50', 'p99', 'max', 'mean'];
@@ -29,7 +34,8 @@ function placeholder(text: string): FigurePart {
   const name = text.slice(1, -1);
   if (name === 'checks' || name === 'limit') return { kind: name };
   const dot = name.lastIndexOf('.');
-  if (dot > 0 && name.slice(dot + 1) === 'range') return { kind: 'range', measure: name.slice(0, dot) };
+  if (dot > 0 && name.slice(dot + 1) === 'range')
+    return { kind: 'statistic', measure: name.slice(0, dot), statistic: 'min', upTo: 'max' };
   const statistic = STATISTICS.find((each) => each === name.slice(dot + 1));
   return dot < 1 || statistic === undefined
     ? { kind: 'invalid', text }
