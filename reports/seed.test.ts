@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { ON_LINUX } from '../dev/vitest/host.ts';
 import { shellQuote } from './shell.ts';
 import { MAX_SEED, parseSeed, runDirectory, seedArguments } from './seed.ts';
 
@@ -23,7 +24,7 @@ describe('a seed', () => {
       expect(parseSeed(text)).toBe(text);
   });
 
-  it('survives quoting for a shell unchanged', () => {
+  it.runIf(ON_LINUX)('survives quoting for a shell unchanged', () => {
     for (const seed of [42, 'plain', 'two words', "it's", '$HOME `x` "y" \\', '-5', 'a\nb', 'ü']) {
       const printed = execFileSync('sh', ['-c', `printf '%s\\0' ${seedArguments(seed)}`]).toString();
       expect(

@@ -165,7 +165,7 @@ describe('a misconfigured system of programs', () => {
   it('is rejected with the source location of the error', async () => {
     await expect(loadPrograms(broken('../testing/nowhere.ts'))).rejects.toMatchObject({
       message: 'there is no such program',
-      position: { file: expect.stringMatching(/\/programs\/testing\/nowhere\.ts$/) as string },
+      position: { file: expect.stringMatching(/[\\/]programs[\\/]testing[\\/]nowhere\.ts$/) as string },
     });
     await expect(loadPrograms(broken('../testing/broken.xyz'))).rejects.toMatchObject({
       message: 'Expected ";" but found "program"',

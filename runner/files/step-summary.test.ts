@@ -50,6 +50,6 @@ it('the GitHub step summary escapes Markdown, and a failure to write it does not
   sandbox.environment = { GITHUB_STEP_SUMMARY: 'folder' };
   addStepSummary(['x'], { ...sandbox.host(), progress: { ...NO_PROGRESS, warning } }, []);
   expect(warning).toHaveBeenLastCalledWith(
-    expect.stringMatching(/GITHUB_STEP_SUMMARY: (?:illegal operation|operation not permitted)/),
+    expect.stringMatching(/GITHUB_STEP_SUMMARY: (?:illegal operation|operation not permitted|bad file)/),
   );
 });

@@ -1,5 +1,5 @@
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
@@ -46,8 +46,8 @@ describe('a scenario’s file names its system', () => {
   it.each([
     ['./no.ts', 'a folder/no.ts: there is no such file'],
     ['/nowhere/lock.ts', '/nowhere/lock.ts: there is no such file'],
-    ['file:///nowhere/a%20b.ts', '/nowhere/a b.ts: there is no such file'],
-    ['file://elsewhere/lock.ts', 'file://elsewhere/lock.ts is not a local file'],
+    [pathToFileURL('/nowhere/a b.ts').href, `${resolve('/nowhere/a b.ts')}: there is no such file`],
+    ['file:///a%2Fb.ts', 'file:///a%2Fb.ts is not a local file'],
     ['./lock', 'a folder/lock: there is no such file'],
     ['../a folder', 'a folder: it is a folder'],
   ])(

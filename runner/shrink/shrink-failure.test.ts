@@ -173,7 +173,7 @@ describe('a campaign', () => {
     };
     expect(await run('--seeds', '1..3')).toBe(2);
     expect(sandbox.stdout).toMatch(/^VIOLATED {2}chaos: 3 runs/);
-    expect(sandbox.stderr).toContain('reports/out/chaos-2');
+    expect(sandbox.stderr).toContain(directory);
   });
 
   it('shrinks nothing after Ctrl-C', async () => {

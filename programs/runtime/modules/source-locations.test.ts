@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { join, sep } from 'node:path';
 import { compileFunction } from 'node:vm';
 import { expect, it } from 'vitest';
 import { LocatedError, defineSystem } from '../../../sim/index.ts';
@@ -98,7 +98,7 @@ it("keeps only the program's frames of a stack", () => {
   expect(locations.mapLoggedStacks(`${error.stack} {`)).toBe(`${own('')} {`);
   const foreign = errorAt('/other.js:1:1');
   for (const each of [error, foreign, null]) locations.restore(each);
-  expect(error.stack).toEqual(own(`${root}/`));
+  expect(error.stack?.replaceAll(sep, '/')).toEqual(own(`${root.replaceAll(sep, '/')}/`));
   expect(foreign.stack).toEqual(errorAt('/other.js:1:1').stack);
 });
 

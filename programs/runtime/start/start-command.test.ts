@@ -1,8 +1,9 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join } from 'node:path';
 import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
+import { relativePath } from '../../../reports/paths.ts';
 import { simulate } from '../../script/simulate.ts';
 import { ProgramError } from '../program-error.ts';
 import { program } from '../program.ts';
@@ -64,7 +65,7 @@ it.each([
   ['node node_modules/.bin/web start', 'node_modules/@web/cli/bin/web start'],
 ])('resolves the start command %s to its entry file', (command, expected) => {
   const { file, args, preloads } = resolveStart(command, root, { HOST: 'api' });
-  expect([relative(root, file), ...args].join(' ')).toBe(expected);
+  expect([relativePath(root, file), ...args].join(' ')).toBe(expected);
   expect(preloads).toHaveLength(command.includes('nested') ? 2 : 0);
 });
 
@@ -81,7 +82,7 @@ it.each([
   ['npm run loop', "the script 'loop' runs itself"],
   [
     'npm run missing',
-    "out/main.js does not exist. Lockstep runs no build step: run 'npm run premissing' first",
+    `${join('out', 'main.js')} does not exist. Lockstep runs no build step: run 'npm run premissing' first`,
   ],
   ['npm start -w api', "'-w' is not supported"],
   ['node dist/main & node dist/main', "'&' is not supported"],
@@ -103,7 +104,9 @@ it('resolves any command to a file, or rejects it with a clear error', () => {
       fc.array(fc.oneof({ arbitrary: fc.constantFrom(...words), weight: 5 }, fc.string())),
       (command) => {
         try {
-          expect(Object.keys(FILES)).toContain(relative(root, resolveStart(command.join(' '), root).file));
+          expect(Object.keys(FILES)).toContain(
+            relativePath(root, resolveStart(command.join(' '), root).file),
+          );
         } catch (error) {
           expect(error).toBeInstanceOf(ProgramError);
         }
@@ -177,7 +180,7 @@ it('passes on the arguments, variables and env files of each wrapper', () => {
       name.startsWith('npm') ? [] : `${name}=${value}`,
     );
     const files = envFiles.map(({ path, isOptional }) => path + (isOptional ? '?' : '!'));
-    return [command, [relative(cwd, file), ...args, ...variables, ...files].join(' ')];
+    return [command, [relativePath(cwd, file), ...args, ...variables, ...files].join(' ')];
   });
   expect(Object.fromEntries(outcomes)).toEqual(expected);
 });
