@@ -45,7 +45,7 @@ it("Lockstep's own monitors excuse nothing without a declared excuse", () => {
 it('the README of this folder lists each excuse; `-u` updates its table', async () => {
   const rows: string[] = [];
   for (const { name, path } of declared) {
-    const { effect, cause } = ((await import(join(ROOT, path))) as Record<string, Excuse>)[name];
+    const { effect, cause } = ((await import(`../../${path}`)) as Record<string, Excuse>)[name];
     rows.push(`| ${effect} ${cause} | [${name}](../../${path}) |`);
   }
   const table = ['| a check is | declaration |', '| - | - |', ...rows.sort()];

@@ -1,3 +1,4 @@
+import { posix } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { ImpureProcessError } from '../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
@@ -34,7 +35,7 @@ function failing(treatment: string, isRight: Check) {
 
 it("gives programs Node's own code for each pure member", async () => {
   const isNodesOwn: Check = (object, { path, key }) => {
-    const real = objectAt(path, realRoot(rootOf(path)));
+    const real = objectAt(path, rootOf(path) === 'path' ? posix : realRoot(rootOf(path)));
     return object === real || Object.is(object[key], Reflect.get(real ?? {}, key));
   };
   expect(await failing('pure', isNodesOwn)).toEqual([]);

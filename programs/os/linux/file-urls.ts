@@ -5,9 +5,10 @@ const POSIX = { windows: false };
 
 /** Returns the `file:` URL of an absolute path of the simulated machine. */
 export function machineUrlOf(path: string): URL {
-  const url = pathToFileURL(path, POSIX);
-  // On Windows, Node doubles the slash of the root folder.
-  return url.href === 'file:////' ? new URL('file:///') : url;
+  // Node decides about a final slash by the host's separator, in spite of the option.
+  const url = pathToFileURL(`${path}/.`, POSIX);
+  if (path.endsWith('/') && !url.pathname.endsWith('/')) url.pathname += '/';
+  return url;
 }
 
 /** Returns the path on the simulated machine that a `file:` URL names. It throws the errors of Node. */

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { ON_LINUX } from '../../../dev/vitest/host.ts';
 import { always, defineSystem } from '../../../sim/index.ts';
 import { program } from '../../runtime/program.ts';
 import { runProgram } from '../../testing/run-program.ts';
@@ -20,11 +21,13 @@ function real(env: Record<string, string>): unknown {
   return JSON.parse(String(execFileSync(process.execPath, [PROBE, '--print'], { env }))) as unknown;
 }
 
-it.each([
-  [{ TZ: 'UTC', LANG: 'C' }],
-  [{ TZ: 'Europe/Berlin', LANG: 'de_DE.UTF-8' }],
-  [{ TZ: 'America/St_Johns', LANG: 'C.UTF-8', LC_ALL: 'tr_TR' }],
-  [{ TZ: ':Australia/Lord_Howe', LANG: 'en_GB', LC_MESSAGES: 'sv_SE.UTF-8' }],
-])('gives the same language and time zone as real Node with %j', async (env) => {
+it
+  .runIf(ON_LINUX)
+  .each([
+    [{ TZ: 'UTC', LANG: 'C' }],
+    [{ TZ: 'Europe/Berlin', LANG: 'de_DE.UTF-8' }],
+    [{ TZ: 'America/St_Johns', LANG: 'C.UTF-8', LC_ALL: 'tr_TR' }],
+    [{ TZ: ':Australia/Lord_Howe', LANG: 'en_GB', LC_MESSAGES: 'sv_SE.UTF-8' }],
+  ])('gives the same language and time zone as real Node with %j', async (env) => {
   expect(await runSimulated(env)).toEqual(real(env));
 });
