@@ -119,13 +119,8 @@ const OUTSIDE_ONLY = [
     message: 'A specification sees a controller only through observation.ts.',
   },
   {
-    group: [
-      '../**/*.ts',
-      '!../declaration.ts',
-      '!../../configuration/go-value.ts',
-      '!../../../sim/index.ts',
-      '!../../../core/**',
-    ],
+    regex: '^\\.\\./(\\.\\./)?[a-z]',
+    allowImportNames: ['DeclaredProperty', 'goDuration'],
     message: 'A specification sees the simulation only through observation.ts.',
   },
 ];
