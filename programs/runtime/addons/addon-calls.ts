@@ -1,3 +1,4 @@
+import { AsyncLocalStorage } from 'node:async_hooks';
 import { types } from 'node:util';
 import { MILLISECOND } from '../../../sim/index.ts';
 import { afterWork } from '../../node/timers/timers.ts';
@@ -6,6 +7,7 @@ import { isRunning, program } from '../current.ts';
 import { runRealWork } from '../real-work.ts';
 import type { AddonRules, CallRule } from './known-addons.ts';
 import { cacheResult, cachedResult, cacheKeyOf } from './pure-calls.ts';
+import { NODE_VERSION } from '../../node/process/version.ts';
 
 type Call = (this: unknown, ...args: unknown[]) => unknown;
 
@@ -103,7 +105,7 @@ function callAddon(real: Call, given: readonly unknown[], callee: Callee): unkno
     return deliverAsPromise(Promise.resolve(cached), callee);
   if (cached !== undefined && asyncStyle?.kind === 'callback' && callback !== null)
     return deliverLater(Promise.resolve([asyncStyle.noError, cached]), callee, (values) =>
-      callback(...values),
+      callBack(callback, values),
     );
 
   // The callback is intercepted: a synchronous call passes through, and a later one completes the pending
@@ -135,7 +137,14 @@ function callAddon(real: Call, given: readonly unknown[], callee: Callee): unkno
     }
     return values;
   });
-  return deliverLater(work, callee, (values) => callback(...values));
+  return deliverLater(work, callee, (values) => callBack(callback, values));
+}
+
+const withoutStores = AsyncLocalStorage.snapshot();
+
+/** Calls back from an addon. Since Node 24, such a callback does not get the stores of `AsyncLocalStorage`. */
+function callBack(callback: Call, values: readonly unknown[]): unknown {
+  return NODE_VERSION >= 24 ? withoutStores(() => callback(...values)) : callback(...values);
 }
 
 function deliverAsPromise(work: Promise<unknown>, callee: Callee): Promise<unknown> {

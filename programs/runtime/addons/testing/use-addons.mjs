@@ -19,7 +19,7 @@ export async function computed() {
     callback: await new Promise((resolve) =>
       context.run('kept', () =>
         require('bcrypt').hash('secret', salt, (error, hash) =>
-          resolve([typeof error, hash, context.getStore()]),
+          resolve([typeof error, hash, context.getStore() ?? null]),
         ),
       ),
     ),
