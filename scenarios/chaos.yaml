@@ -58,7 +58,7 @@ chaos:
   lasts: 500ms..12s
   armed: 40%
   absent: 30%
-  fullRecovery: 15%
+  fullRecovery: 10%
   kinds:
     {
       isolate: 3,

@@ -37,6 +37,17 @@ export const DISTURBANCES = {
   isolate: (setting) => [{ fault: { kind: 'isolate', node: victim(setting), for: duration(setting) } }],
   /** A participant is isolated until it must log the leaderless warning. */
   strand: (setting) => [{ fault: { kind: 'isolate', node: victim(setting), for: warningTime(setting) } }],
+  /** A node that takes no part misses what follows, and returns with its outdated state just as the leader fails. */
+  miss({ context, stream }) {
+    const away = drawMultiple(stream, roundTrip(context), 12, 25);
+    return [
+      { fault: { kind: 'isolate', node: '@follower', for: away } },
+      {
+        delay: away,
+        fault: { kind: 'crash', node: '@leader', for: drawMultiple(stream, context.scale, 0.5, 1) },
+      },
+    ];
+  },
   cut: (setting) => [{ fault: { kind: 'cut', link: anyDirection(setting), for: duration(setting) } }],
   /** The next messages between the participants are overtaken by their retries, or by a whole new attempt. */
   delay(setting) {

@@ -73,6 +73,7 @@ export function generateTrials(
       ...trial(isLate ? NEW_MEMBER_STEPS : PROTOCOLS.join, OF_JOINS, period),
     ]),
     ...generateLastTrials(context, ownTime, stream),
+    ...generateMissedChange(context, ownTime),
     ...periods(end, 5, 12, 30).flatMap((period) => [
       transfer(period, stream),
       ...(stream.chance(0.25) ? delayFirstMessages(context, period, stream) : []),
@@ -104,6 +105,20 @@ function generateLastTrials(
       ? [transfer({ ...period, at: ownTime }, stream), ...trial(PROTOCOLS.transfer, 'strand')]
       : []),
   ];
+}
+
+/** Generates a trial in which a voter misses the first changes of the membership. The others need a majority without it. */
+function generateMissedChange(context: FeatureContext, ownTime: Micros): readonly ScenarioAction[] {
+  const stream = context.streams.stream('draw/trials/missed');
+  if (context.voters.length < 3 || ownTime === 0 || !stream.chance(0.3)) return [];
+  return generateTrial(
+    context,
+    PROTOCOLS.removal,
+    [['miss', 1]],
+    { at: 0, within: ownTime },
+    LONGEST_FAULT,
+    stream,
+  );
 }
 
 /** Generates the trials of a bootstrap, if the run begins with one. Their faults end before the episodes. */
