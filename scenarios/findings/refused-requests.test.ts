@@ -118,3 +118,9 @@ it('reports in order of time the past requests that name a node and were never d
     'bootstrap a cluster: NO_ANSWER, ctrl1 stopped before it responded',
   ]);
 });
+
+it('reports the refusal of a change that the operator makes directly at a controller', () => {
+  const faults = ["{ at: 0s, after: leader-serving, promote: ctrl4, via: '@actor' }"];
+  const refused = attentionAfter('controllers', '{ nodes: 3, spares: 1 }', faults)?.refused ?? [];
+  expect(refused).toMatchObject([{ request: 'promote ctrl4', times: 1 }]);
+});

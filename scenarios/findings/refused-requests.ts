@@ -126,7 +126,8 @@ export class RefusedRequests implements ClusterMonitor {
     body: ClusterTypes['Response'],
     { target }: RequestDescription,
   ): Refusal | undefined {
-    if (body.kind === 'joined') return body.outcome.kind === 'refused' ? body.outcome.refusal : undefined;
+    if (body.kind === 'joined' || body.kind === 'operated')
+      return body.outcome.kind === 'refused' ? body.outcome.refusal : undefined;
     if (body.kind === 'init-refused')
       return { code: body.code, found: 'this controller may not bootstrap a cluster', remedy: body.message };
     if (body.kind !== 'outcome' || (body.status !== 'failed' && body.status !== 'unknown')) return undefined;
@@ -203,7 +204,7 @@ function formatRequest(
   name: (node: number) => string,
 ): RequestDescription | undefined {
   if (body.kind === 'init') return { verb: 'init', request: 'bootstrap a cluster' };
-  if (body.kind === 'join') return formatVerb(body, name);
+  if (body.kind === 'join' || body.kind === 'operate') return formatVerb(body, name);
   if (body.kind !== 'operation') return undefined;
   switch (body.op) {
     case 'change':
