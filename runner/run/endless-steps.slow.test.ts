@@ -1,4 +1,5 @@
 import { spawnSync } from 'node:child_process';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
@@ -11,12 +12,12 @@ function command(statement: string, nodes: string, ...argv: string[]) {
     'idle.mjs': 'setInterval(() => {}, 1000);',
     'system.mjs': `import { always, defineSystem, program } from 'lockstep';
       const isEven = (n) => JSON.stringify([n]).length > 0 && n % 2 === 0;
-      function fourth(n) { ${statement}; return n + 1; }
+      function fourth(n, out) { ${statement}; return n + 1; }
       const timed = (out, n) => (out.setTimer(0, 1e6, 2e6), { n });
       const machine = {
         timers: ['tick'],
         start: (_self, _disk, _incarnation, _now, out) => timed(out, 0),
-        step: ({ n }, _input, _now, out) => timed(out, n === 3 ? fourth(n) : n + 1),
+        step: ({ n }, _input, _now, out) => timed(out, n === 3 ? fourth(n, out) : n + 1),
       };
       export default defineSystem({ nodes: { ${nodes} }, faults: [], chaos: 1e7, properties: [always('true', () => true)] });`,
   });
@@ -27,7 +28,7 @@ function command(statement: string, nodes: string, ...argv: string[]) {
     [LAUNCHER, 'sim', ...argv, '--system', './system.mjs', '--json'],
     options,
   );
-  return { status, document: JSON.parse(stdout) as unknown };
+  return { cwd, status, document: JSON.parse(stdout) as unknown };
 }
 
 const LOOP = 'while (!isEven(n)) n = (n + 2) % 1000';
@@ -81,4 +82,16 @@ it('a step that gets no CPU time, as on a busy machine, is not stopped', { timeo
     status: 0,
     document: { verdict: 'passed' },
   });
+});
+
+it('the trace has none of the effects of an endless loop', { timeout: 120_000 }, () => {
+  const { cwd, status } = command(
+    'for (;;) if (isEven((n += 1))) out.note(n)',
+    'a: machine',
+    '--seed',
+    '1',
+    '--no-shrink',
+  );
+  expect(status).toBe(1);
+  expect(statSync(join(cwd, 'reports/out/system-1/trace.jsonl')).size).toBeLessThan(10_000);
 });

@@ -13,8 +13,8 @@ export interface Runaway {
   readonly wasInStep: boolean;
 }
 
-/** The number of stacks that are compared to find the function with the loop. */
-const SAMPLES = 6;
+/** The number of stacks that are compared to find the function with the loop. Memory leaves less time. */
+const SAMPLES = { time: 6, memory: 3 };
 
 /** The number of alarms, two seconds of CPU time apart, after which code outside of a step is stopped too. */
 const ALARMS_OUTSIDE_STEPS = 25;
@@ -110,8 +110,7 @@ class LoopSampler {
       this.alarmsOutside += 1;
       return this.alarmsOutside < ALARMS_OUTSIDE_STEPS ? 'later' : { exceeded: alarm, frames, wasInStep };
     }
-    // Memory leaves no time for more samples.
-    if (this.samples.push(frames) < SAMPLES && alarm === 'time') return 'soon';
+    if (this.samples.push(frames) < SAMPLES[alarm]) return 'soon';
     const isAlwaysRunning = (frame: string): boolean =>
       this.samples.every((sample) => sample.some((each) => functionOf(each) === functionOf(frame)));
     const runaway = { exceeded: alarm, frames: frames.slice(frames.findIndex(isAlwaysRunning)), wasInStep };

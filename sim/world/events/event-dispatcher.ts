@@ -9,6 +9,7 @@ import type { ReadyList } from '../nodes/ready-list.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { CLIENT_REQUEST, DROP, MESSAGE, START, TIMER } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
+import { RunawayError } from '../../process/runaway-error.ts';
 
 /** The error message for stepping a world synchronously while a program's step is still pending. */
 export const PROGRAMS_ARE_ASYNC =
@@ -282,6 +283,8 @@ export class EventDispatcher<T extends ProcessTypes> {
     this.stepping = -1;
     this.unsettled = null;
     if (error instanceof ImpureProcessError) throw error;
+    // The effects of an endless loop can be millions, and their number depends on when it was stopped.
+    if (error instanceof RunawayError && machine.program === null) this.outbox.list.clear();
     this.executor.abandonStep();
     this.observer.nodeCrashed(machine.index, error);
   }
