@@ -104,7 +104,7 @@ describe('go test', { timeout: 600_000 }, () => {
     const withOther = shell(command.replace(/--failed-with \S+/, '--failed-with go1.25.0'));
 
     expect(shell(command).status).toBe(0);
-    expect(withOther.stderr).toContain('found with go1.25.0');
+    expect(withOther.stdout).toContain('found with go1.25.0');
     expect(withOther.status).toBe(1);
   });
 

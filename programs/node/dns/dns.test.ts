@@ -25,19 +25,27 @@ const resultOf = (call: (...given: never[]) => unknown, ...given: unknown[]) =>
   );
 
 it('looks up the names of nodes in the requested family', () =>
-  withDns(async ({ promises }) => {
+  withDns(async () => {
     for (const [given, ...found] of [
       [['db'], '10.0.0.2', 4],
       [['db', 6], '::ffff:10.0.0.2', 6],
       [['test', { family: 'IPv6' }], '::1', 6],
       [['db', { all: true }], [{ address: '10.0.0.2', family: 4 }]],
-      [[''], null, 4],
-      [[null, { all: true }], []],
     ] as const)
       expect(await resultOf(lookup, ...given)).toEqual([null, ...found]);
     expect(await resultOf(lookup, 'none')).toMatchObject([
       { code: 'ENOTFOUND', errno: -3008, hostname: 'none' },
     ]);
+  }));
+
+it('treats an empty name as the running Node does, which refuses it from version 25 on', () =>
+  withDns(async ({ promises }) => {
+    if (Number.parseInt(process.versions.node) >= 25) {
+      expect(() => lookup('', () => undefined)).toThrow('non-empty');
+      return;
+    }
+    expect(await resultOf(lookup, '')).toEqual([null, null, 4]);
+    expect(await resultOf(lookup, null, { all: true })).toEqual([null, []]);
     expect(await promises.lookup('')).toEqual({ address: null, family: 4 });
   }));
 
