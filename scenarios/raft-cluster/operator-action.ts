@@ -78,6 +78,7 @@ export function directRequest(
   action: OperatorAction,
   find: (ref: NodeRef) => NodeIndex | undefined,
   addressOf: (node: NodeIndex) => string,
+  { now, recoveryFrom }: WorldView<ClusterTypes>,
 ): DirectRequest | null {
   if (action.kind === 'init') {
     const node = find(action.node);
@@ -85,7 +86,9 @@ export function directRequest(
   }
   if (action.kind === 'apiDown') {
     const node = find(action.node);
-    return node === undefined ? null : { node, body: { kind: 'api-outage', for: action.for } };
+    // Like a fault, the outage ends when the recovery begins, however long it has waited for a state.
+    const length = now < recoveryFrom ? Math.min(action.for, recoveryFrom - now) : action.for;
+    return node === undefined ? null : { node, body: { kind: 'api-outage', for: length } };
   }
   const via = action.via === undefined ? undefined : find(action.via);
   const command = commandOf(action, find, addressOf);

@@ -80,6 +80,19 @@ it('a stored scenario keeps what its faults and requests wait for', () => {
   expect([...plan.faults, ...plan.requests].filter(({ after }) => after !== undefined)).toHaveLength(3);
 });
 
+it('an outage of the API that has waited for a state ends when the recovery begins', () => {
+  const outage = '{ at: 0s, after: { state: leader-serving, delay: 12s }, apiDown: ctrl2, for: 1m }';
+  const spec = prepare(generateRun(parse(fileWith([outage])), 1));
+  const ends: number[] = [];
+  const translate: typeof spec.system.translate = (node, body, view) => {
+    const request = spec.system.translate(node, body, view);
+    if (request?.body.kind === 'api-outage') ends.push(view.now + request.body.for);
+    return request;
+  };
+  run({ ...spec, system: { ...spec.system, translate } });
+  expect(ends).toEqual([spec.span.chaos]);
+});
+
 it.each([
   ['{ at: 1s, after: join-reservd, crash: ctrl1 }', /join-reservd.*join-reserved/],
   ["{ at: 1s, crash: '@peer' }", /@peer without a state/],

@@ -214,7 +214,7 @@ export function raftCluster(layout: ClusterLayout): System<ClusterTypes> {
       const find = (ref: NodeRef): NodeIndex | undefined =>
         ref.startsWith('@') ? resolveSymbol(ref, view, memberCount)[0] : byName.get(ref);
       if (layout.controller !== undefined && isDirectRequest(request))
-        return directRequest(request, find, addressOf);
+        return directRequest(request, find, addressOf, view);
       const operation =
         layout.controller === undefined
           ? operationOf(request, find, view)
