@@ -41,6 +41,8 @@ describe('in a Node with members that the table lacks', () => {
     ['a missing namespace', 'os.space'],
     ['a global class', 'Newer'],
     ['a global function', 'newer'],
+    ['a global namespace', 'Space'],
+    ['a global object', 'space'],
   ])('refuses %s', (use, api) => {
     expect(outcomes[use]).toBe(`refused ${api}`);
   });
@@ -49,8 +51,14 @@ describe('in a Node with members that the table lacks', () => {
     expect(outcomes['fallbacks']).toBe('logs undefined false undefined undefined');
   });
 
-  it("still reports a program's own crash after such a test", () => {
-    expect(outcomes['a crash after a fallback']).toBe('crashed');
+  it.each([
+    'a crash after a fallback',
+    'a missing name, after a fallback',
+    "a missing list, beside a test runner's global",
+    "a missing response, beside a test runner's global",
+    "a missing method, named like a test runner's global",
+  ])("still reports a program's own crash: %s", (use) => {
+    expect(outcomes[use]).toBe('crashed');
   });
 
   it("lets Node's own code use such a member", () => {

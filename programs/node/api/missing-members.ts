@@ -79,13 +79,32 @@ function refuseIfCaused({ termination, kernel, lastLog }: RunningProgram, all: r
 
 const NOT_CALLABLE = /(?<![\w$.])[\w$]+ is not a (?:function|constructor)|Class extends value undefined/;
 
+const CALLED_MEMBER = /([\w$]+)\)? is not a (?:function|constructor)/g;
+const CALLED_GLOBAL = /(?<![\w$.])(?:global(?:This)?\.)?([\w$]+)\)? is not a (?:function|constructor)/g;
+
+/** Whether all functions have a property, and so does much of a program's own data. Reading it points to no member. */
+function isEverywhere(property: string): boolean {
+  return property === 'name' || property === 'length' || property in Object.prototype;
+}
+
+/**
+ * Whether a global cannot be an object of Node, and so comes from a test runner, as `it` and `window` do. Node's objects
+ * either have a capital letter, or are enumerable getters such as `navigator`.
+ */
+function isForeignGlobal({ path, owner, key, name }: Member): boolean {
+  if (path !== 'globalThis' || /^[A-Z]/.test(name)) return false;
+  const property = Reflect.getOwnPropertyDescriptor(owner, key) ?? {};
+  return !('get' in property && property.enumerable === true);
+}
+
 /** Whether a text has V8's message for using this member while it is undefined. */
-function isErrorOf({ owner, key, name }: Member, text: string): boolean {
+function isErrorOf(member: Member, text: string): boolean {
+  const { path, owner, key, name } = member;
   if (typeof key === 'symbol') return /not (?:async )?(?:disposable|iterable)|Symbol\.\w+/.test(text);
-  const called = text.matchAll(/([\w$]+)\)? is not a (?:function|constructor)/g);
+  const called = text.matchAll(path === 'globalThis' ? CALLED_GLOBAL : CALLED_MEMBER);
   if ([...called].some(([, callee]) => callee === name)) return true;
   const [, read] = /Cannot read properties of undefined \(reading '(.+?)'\)/.exec(text) ?? [];
-  if (read === undefined) return false;
+  if (read === undefined || isEverywhere(read) || isForeignGlobal(member)) return false;
   try {
     const real: unknown = Reflect.get(owner, key);
     return isObject(real) && read in real;

@@ -18,6 +18,10 @@ const ADDITIONS = `
   Object.defineProperty(Math, 'newer', { value: newer.bind(), configurable: true });
   Object.defineProperty(Array, 'filled', { value: () => 'filled', configurable: true });
   globalThis.Newer = class {};
+  globalThis.Space = { call: newer };
+  Object.defineProperty(globalThis, 'space', { get: () => Space, enumerable: true, configurable: true });
+  // A test runner adds these.
+  Object.assign(globalThis, { it: Object.assign(() => {}, { each: newer }), window: { status: 200 } });
   URL.prototype.toJSON = function () { return this.newer && this.href; };
 `;
 
@@ -46,9 +50,15 @@ const PROGRAMS: Readonly<Record<string, string>> = {
   'a missing namespace': "require('os').space.call()",
   'a global class': 'new Newer()',
   'a global function': 'newer()',
+  'a global namespace': 'Space.call()',
+  'a global object': 'space.call()',
   fallbacks:
     "console.log(typeof process.newer, 'newer' in require('os'), typeof Newer, require('os').newer?.())",
   'a crash after a fallback': 'process.newer?.(); ({}).own()',
+  'a missing name, after a fallback': 'process.newer?.(); setTimeout(() => ({}).user.name, 5)',
+  "a missing list, beside a test runner's global": '/* Count it. */ ({}).rows.length',
+  "a missing response, beside a test runner's global": 'typeof window; ({}).response.status',
+  "a missing method, named like a test runner's global": '({}).it()',
   'a call by Node': "console.log(new URL('file:///a').toJSON())",
   'a polyfill': 'console.log(Array.filled())',
 };
