@@ -32,13 +32,19 @@ function createConsole(stdout: Writable, stderr: Writable): Console {
 
 /** The `Console` class that programs see. */
 const SimulatedConsole = new Proxy(Console, {
-  apply(real, self, given) {
-    // Old code initializes its own object with `Console.call(this)`, which returns nothing.
-    const created = Reflect.apply(real, self, given) as Console | undefined;
-    return withProgramState(created ?? (self as Console));
+  apply: (real, _self, given) => withProgramState(Reflect.construct(real, given) as Console),
+  construct(real, given, type) {
+    const instance = Reflect.construct(real, given, type) as Console;
+    return countsOrTimesItself(type.prototype as Console) ? instance : withProgramState(instance);
   },
-  construct: (real, given, type) => withProgramState(Reflect.construct(real, given, type) as Console),
 });
+
+const STATEFUL_METHODS = ['count', 'countReset', 'time', 'timeEnd', 'timeLog'] as const;
+
+/** Whether a subclass overrides one of the methods that share the counters and timers. */
+function countsOrTimesItself(prototype: Console): boolean {
+  return STATEFUL_METHODS.some((name) => prototype[name] !== Console.prototype[name]);
+}
 
 /** Makes a console measure time on the program's clock, and send its warnings to the program. */
 function withProgramState(instance: Console): Console {

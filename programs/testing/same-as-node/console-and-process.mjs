@@ -19,6 +19,12 @@ const own = new Console(
 );
 own.log('%d of %s', 1, 'two');
 console.log(lines);
+class Buffered extends Console {
+  count(label) {
+    return `own count of ${label}`;
+  }
+}
+console.log(new Buffered(process.stdout).count('calls'));
 const write = process.stdout.write.bind(process.stdout);
 process.stdout.write = (text, ...rest) => write(text.toUpperCase(), ...rest);
 console.log('loud');
