@@ -26,7 +26,8 @@ type Filter = (from: string, to: string) => unknown;
 type Options = typeof DEFAULT_OPTIONS & {
   readonly filter?: Filter;
   readonly mode?: unknown;
-  /** Whether this is `cpSync` of Node 22 to 25, whose native code treats links differently. */ readonly isNative?: boolean;
+  /** Whether this is `cpSync` of Node 22 to 25, whose native code treats links differently. */
+  readonly isNative?: boolean;
 };
 
 function copyOptionsOf(given: unknown): Options {
