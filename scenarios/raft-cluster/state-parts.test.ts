@@ -122,7 +122,8 @@ it.each([
   ['membership decisions', 'membership.', 'bootstrap'],
   ['membership rumours', 'membership.', 'gossip.entries'],
   ['cluster reported', '', 'cluster'],
-  ['saved reported', '', 'saved settled'],
+  ['view reported', 'view.', 'index'],
+  ['saved', '', 'saved settled'],
 ])('reports the parts "%s" for a change of a leader in %s{%s}', (parts, prefix, fields) => {
   for (const field of fields.split(' ')) expect(partsAfter(prefix + field, 1), field).toBe(parts);
 });

@@ -87,18 +87,20 @@ function changedInController(before: ControllerState, after: ControllerState): n
   if (before.cluster !== after.cluster) parts |= CLUSTER;
   if (before.saved !== after.saved || before.settled !== after.settled) parts |= SAVED;
   if (before.view !== after.view) parts |= VIEW;
-  return (parts & (PEERS | VIEW | CLUSTER | SAVED)) !== 0 || hasLeaderOrMembersChanged(before, after)
+  return (parts & (PEERS | CLUSTER)) !== 0 || hasLeaderOrMembersChanged(before, after)
     ? parts | REPORTED
     : parts;
 }
 
-function hasLeaderOrMembersChanged({ raft, status }: ControllerState, after: ControllerState): boolean {
+function hasLeaderOrMembersChanged({ raft, status, view }: ControllerState, after: ControllerState): boolean {
   return (
     status.leaderReport !== after.status.leaderReport ||
     status.view !== after.status.view ||
-    raft.leader !== after.raft.leader ||
-    raft.configuration !== after.raft.configuration ||
-    raft.durable.removed !== after.raft.durable.removed
+    view?.index !== after.view?.index ||
+    (raft !== after.raft &&
+      (raft.leader !== after.raft.leader ||
+        raft.configuration !== after.raft.configuration ||
+        raft.durable.removed !== after.raft.durable.removed))
   );
 }
 

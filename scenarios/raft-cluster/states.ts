@@ -18,7 +18,10 @@ const JOIN_LAYERS = ['network', 'state', 'consistency'] as const;
 
 /** The states that the cluster's plans can wait for: each message of its protocols, and the steps that send none. */
 export const CLUSTER_STATES: ReadonlyMap<string, State> = new Map<string, State>([
-  ['leader-serving', { kind: 'condition', label: '@actor serves as the leader', holds: servingLeader }],
+  [
+    'leader-serving',
+    { kind: 'condition', label: '@actor serves as the leader', stepsOf: ['raft'], holds: servingLeader },
+  ],
   ...payloadKinds
     .filter((kind) => PROTOCOL_MESSAGE.test(kind))
     .map((kind) => [kind, messageState<ClusterTypes>(kind)] as const),
@@ -92,6 +95,7 @@ function variant<Kind extends Message['kind']>(
 function step(label: string, reachedBy: (before: Member, after: Member) => NodeIndex | null): State {
   return {
     kind: 'step',
+    stepsOf: ['raft'],
     label,
     reachedBy(before, after) {
       const [from, to] = [asMember(before), asMember(after)];

@@ -13,7 +13,7 @@ export const ONE_CLUSTER_SCENARIO = 'episodes';
  */
 export const FALLBACK_SCENARIO = 'swarm';
 
-/** The minimum duration of the default scenario, which its episodes need with its longest timeouts. */
+/** The minimum duration of the default scenario, in which nearly every seed completes its episodes. */
 const MIN_DURATION: Micros = MINUTE;
 
 /**

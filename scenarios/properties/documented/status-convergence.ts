@@ -1,7 +1,7 @@
 import { defineExcuse } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Observation, Verdict } from './observation.ts';
-import { TrueStatuses, formatStatus } from './true-statuses.ts';
+import { TrueStatuses, formatStatus, isListedAs, rowOf } from './true-statuses.ts';
 import type { TrueStatus } from './true-statuses.ts';
 import type { DeclaredProperty } from '../declaration.ts';
 
@@ -34,7 +34,8 @@ export const CONVERGES_IN_3S: DeclaredProperty = {
  * RULE
  * 1. Once everything that decides a member's {@link TrueStatus} has been constant for 3 s, `list controllers` shows
  *    that status, and keeps showing it.
- * 2. The list has a row for each member that the controller has last logged in `members.changed`.
+ * 2. The list has a row for each member that the controller has last logged in `members.changed`. A leader lists
+ *    itself as the incarnation that is on its disk, so wrong incarnations cannot take rows out of rule 1.
  *
  * EXEMPTIONS
  * a. A row without a true status is not checked, because both statuses are acceptable.
@@ -76,6 +77,16 @@ export function statusConverges(world: Observation, verdict: Verdict): void {
   function checkRows(node: number): void {
     const responses = world.responses(node);
     if (responses?.isMember !== true) return;
+    const own = rowOf(responses, node);
+    if (responses.holdsLease && own !== undefined && !isListedAs(responses, node, world.disk(node))) {
+      const message = `${world.name(node)} leads, and lists itself as another incarnation.`;
+      verdict.violate({
+        node,
+        message,
+        expected: `${world.disk(node)?.incarnation}`,
+        seen: `${own.incarnation}`,
+      });
+    }
     const missing = loggedMembers.get(node)?.find(({ id }) => !responses.list.some((row) => row.id === id));
     if (missing === undefined) return;
     verdict.violate({

@@ -50,7 +50,7 @@ describe('the true status of a member', () => {
     ['the link to the leader is degraded', undefined, leads(2), degraded(0, 2)],
     ['the observer is paused', undefined, cut(0, 0)],
     ['two leaders are in reach', undefined, leads(1), leads(2)],
-    ['it has joined again as a new incarnation', undefined, disk(1, 1, 21)],
+    ['it has joined again as a new incarnation', false, disk(1, 1, 21)],
     ['it knows that it was removed', undefined, (world) => world.respond(1, { isMember: false })],
     ['it does not list the observer, and there is no leader', undefined, lists(1, 1, 2)],
     ['the observer lists only its own predecessor', undefined, disk(0, 1, 11)],

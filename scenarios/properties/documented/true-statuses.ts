@@ -126,10 +126,10 @@ export class TrueStatuses {
     if (incarnation === undefined || rowOf(world.responses(reference), subject)?.incarnation !== incarnation)
       return 'degraded';
     const data = world.disk(subject);
-    // A node that has lost its disk is not the listed member.
-    if (data === null || data.cluster !== world.disk(observer)?.cluster) return 'broken';
-    const hasLeft = this.hasBeenMember[subject] === true && world.responses(subject)?.isMember === false;
-    if (hasLeft || data.incarnation !== incarnation) return 'degraded';
+    // A node that has lost its disk, or has joined again, is not the listed member.
+    if (data?.incarnation !== incarnation || data.cluster !== world.disk(observer)?.cluster) return 'broken';
+    if (this.hasBeenMember[subject] === true && world.responses(subject)?.isMember === false)
+      return 'degraded';
     const { condition } = world.connection(reference, subject);
     // A controller sends no heartbeats to non-members. A leader soon tells it of new ones.
     const isUnknown = world.responses(subject) !== undefined && !this.lists(subject, observer);

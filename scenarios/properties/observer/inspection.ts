@@ -13,7 +13,7 @@ import type { ClusterData, Responses } from '../documented/observation.ts';
 import { isInitialised } from '../tracking/disk-state.ts';
 
 const LIST = { kind: 'list-controllers', tag: 0 } as const;
-const RAFT_CHECKS = { kind: 'http', tag: 0, method: 'GET', target: '/raft-checks?type=short' } as const;
+const RAFT_CHECKS = { kind: 'http', tag: 0, method: 'GET', target: '/raft-checks' } as const;
 
 /** The simulator does not hold the disk of the other cluster's controller. */
 const FOREIGN_DATA: ClusterData = { cluster: -1, incarnation: -1 };

@@ -13,7 +13,7 @@ import { clusterDataOf, isSameResponses, responsesOf } from './inspection.ts';
 import { StepStarts } from './step-starts.ts';
 
 /** The interval at which each controller is asked, besides after the steps that change what it reports. */
-const POLL_INTERVAL: Micros = 1_000_000;
+const POLL_INTERVAL: Micros = 2_500_000;
 
 const instances = new WeakMap<View, Observer>();
 

@@ -15,7 +15,8 @@ type Visibility = 'hidden' | 'starting' | 'visible';
 export class ScopedView implements View {
   readonly nodeCount: number;
   readonly recoveryFrom: Micros;
-  private readonly world: View;
+  /** The view of the whole run. */
+  readonly world: View;
   private readonly visibility: Visibility[];
   private readonly lastDisks: (ClusterTypes['Durable'] | undefined)[] = [];
   /** The number of times that a node has entered or left the scope, which looks like a start or a crash. */

@@ -36,6 +36,9 @@ export class StateWaits<T extends ProcessTypes> {
   /** The items that have begun to wait, and have not been due since. */
   private readonly held = new Map<WorldEvent<T>, Item>();
   private readonly reached = new Map<WorldEvent<T>, ReachedState>();
+  private readonly checksEveryEvent: boolean = false;
+  /** Whether anything that a condition reads may have changed since the conditions were last checked. */
+  private hasChanged = false;
 
   constructor(world: WorldState<T>, view: WorldView<T>, items: readonly Item[]) {
     this.world = world;
@@ -47,8 +50,15 @@ export class StateWaits<T extends ProcessTypes> {
         sendsOf: [message],
         onSend: (from, to, payload) => this.onSend(message, { actor: from, peer: to }, payload),
       });
-    if (awaited.some(({ kind }) => kind === 'step'))
-      world.hooks.attach({ onStep: (node, before, after) => this.onStep(node, before, after) });
+    const others = awaited.filter(({ kind }) => kind !== 'message');
+    if (others.length === 0) return;
+    const isFiltered = others.every(({ stepsOf }) => stepsOf !== undefined);
+    this.checksEveryEvent = !isFiltered;
+    world.hooks.attach({
+      ...(isFiltered && { stepsOf: [...new Set(others.flatMap(({ stepsOf = [] }) => stepsOf))] }),
+      onStep: (node, before, after) => this.onStep(node, before, after),
+      onConditions: () => void (this.hasChanged = true),
+    });
   }
 
   /**
@@ -67,13 +77,15 @@ export class StateWaits<T extends ProcessTypes> {
     const until = Math.min(item.at + within, end - 1 - delay);
     this.held.set(event, item);
     this.waits[definition.kind] = [...this.waits[definition.kind], { event, definition, delay, until }];
+    this.hasChanged = true;
     this.checkConditions();
     return null;
   }
 
   /** Releases the items whose condition holds. It is called after every event. */
   checkConditions(): void {
-    if (this.waits.condition.length === 0) return;
+    if (this.waits.condition.length === 0 || !(this.hasChanged || this.checksEveryEvent)) return;
+    this.hasChanged = false;
     this.release('condition', (state) => (state.kind === 'condition' ? state.holds(this.view) : null));
   }
 
@@ -91,6 +103,7 @@ export class StateWaits<T extends ProcessTypes> {
   }
 
   private onStep(actor: NodeIndex, before: T['State'] | undefined, after: T['State']): void {
+    this.hasChanged = true;
     if (this.waits.step.length === 0 || before === undefined) return;
     this.release('step', (state) => {
       const peer = state.kind === 'step' ? state.reachedBy(before, after) : null;

@@ -15,8 +15,13 @@ export interface Participants {
  * - `message`: a node sends a message of this kind, for which `matches` is true.
  * - `step`: a node takes a step for which `reachedBy` does not return null. It returns the peer, or -1 for none.
  * - `condition`: `holds` returns participants. Unlike the others, it also counts if it began before the wait.
+ *
+ * `stepsOf` names the state parts on which a step or a condition depends, as for a monitor. Default: all.
  */
-export type StateDefinition<T extends ProcessTypes> = { readonly label: string } & (
+export type StateDefinition<T extends ProcessTypes> = {
+  readonly label: string;
+  readonly stepsOf?: readonly string[];
+} & (
   | { readonly kind: 'message'; readonly message: string; matches?(message: T['Message']): boolean }
   | { readonly kind: 'step'; reachedBy(before: T['State'], after: T['State']): NodeIndex | null }
   | { readonly kind: 'condition'; holds(view: WorldView<T>): Participants | null }

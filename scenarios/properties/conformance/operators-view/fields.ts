@@ -78,8 +78,11 @@ export class MemberListCheck {
       const { id } = line;
       const member = members.find((each) => each.id === id);
       const record = raft.replica.machine.status[id];
-      const isCurrent = record?.incarnation === memberOf(settledConfiguration(state), id)?.incarnation;
+      const entry = memberOf(settledConfiguration(state), id);
+      const isCurrent = record?.incarnation === entry?.incarnation;
       const wrong =
+        this.compareField(id, 'incarnation', line.incarnation, entry?.incarnation) ??
+        this.compareField(id, 'suffrage', line.suffrage, entry?.suffrage) ??
         this.compareField(id, 'isSelf', line.isSelf, id === self) ??
         this.compareField(id, 'isLeader', line.isLeader, id === raft.leader) ??
         this.compareField(id, 'isVoter', line.isVoter, member?.isVoter) ??

@@ -94,7 +94,7 @@ class LoneRequestMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   private readonly connectivity: Connectivity;
   private readonly checksJoins: boolean;
-  private readonly isOnlyCluster: boolean;
+  private isOnlyCluster: boolean;
   private readonly entryTime: Micros;
   private readonly retryInterval: Micros;
   private lone: LoneRequest | null = null;
@@ -103,7 +103,7 @@ class LoneRequestMonitor implements ClusterMonitor {
     this.view = view;
     this.report = report;
     this.checksJoins = checksJoins;
-    this.isOnlyCluster = context.hasInit !== true && context.controller?.bootstrapExpect === 0;
+    this.isOnlyCluster = context.controller?.bootstrapExpect === 0;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     this.entryTime = entryWithin(context);
@@ -111,6 +111,7 @@ class LoneRequestMonitor implements ClusterMonitor {
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+    if (body.kind === 'init') this.isOnlyCluster = false;
     if (body.kind === 'init' || body.kind === 'api-outage') this.lone = null;
     else if (body.kind === 'operate') this.lone = this.follow(node, id, body);
     else if (body.kind === 'join' && !(this.lone?.id === null && isSameJoin(this.lone.body, body)))

@@ -147,7 +147,8 @@ export class AgreedRecords {
    */
   private onTruth({ observer: a, subject, since }: TrueStatus): void {
     this.checkAt(since + this.bound);
-    if (this.world.responses(subject)?.holdsLease !== true) return;
+    if (!this.view.isUp(a) || !this.view.isUp(subject) || this.world.responses(subject)?.holdsLease !== true)
+      return;
     const by = resendTimeOf(this.view, subject, a, this.options);
     this.resentBy[a] = by;
     if (by + this.round > this.view.now + this.bound) this.report.wakeAt(by + this.round);

@@ -24,6 +24,8 @@ import { declared } from '../../declaration.ts';
 import { TrueStatuses } from '../../documented/true-statuses.ts';
 import { statusExemptions } from '../../observer/documented-conditions.ts';
 import { Observer } from '../../observer/observer.ts';
+import { ScopedView } from '../../per-cluster/scoped-view.ts';
+import { Connectivity } from '../../tracking/connectivity.ts';
 
 /** The properties that {@link statuses} checks. */
 const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, [
@@ -137,8 +139,10 @@ class StatusesMonitor implements ClusterMonitor {
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
-    this.observer = Observer.of(context, view, report);
-    this.parts = [this.observer];
+    // All clusters share the observer of the whole run, which the family of converges-in-3s has attached there.
+    const whole = view instanceof ScopedView ? view.world : view;
+    this.observer = Observer.of(context, whole, report);
+    this.parts = [Connectivity.of(context, view), ...(whole === view ? [this.observer] : [])];
     const isPromised = statusExemptions(context, controller, 0).length === 0;
     this.records = new AgreedRecords(context, view, report, this.observer, isPromised);
     this.threshold = new DynamicThreshold(controller.heartbeat, view, report);
