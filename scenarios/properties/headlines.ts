@@ -39,7 +39,7 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     property: 'join-rejects-initialised',
     measure: 'joinRejectionMs',
     compared: [],
-    figure: 'initialized nodes rejected {joinRejectionMs.n}×, blank ones joined {joinMs.n}×',
+    figure: '{joinRejectionMs.n}× initialized node rejected, {joinMs.n}× blank one joined',
   },
   {
     title: 'membership changes',

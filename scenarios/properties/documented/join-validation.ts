@@ -13,7 +13,10 @@ interface DiskPeriod {
 }
 
 /** Exemption c. */
-export const RESERVATION_ENDED = defineExcuse({ effect: 'exempt', cause: 'after its reservation had ended' });
+export const RESERVATION_ENDED = defineExcuse({
+  effect: 'exempt',
+  cause: 'after a lost or expired reservation',
+});
 
 /** The declaration of the property. */
 export const JOIN_REJECTS_INITIALISED: DeclaredProperty = {

@@ -135,6 +135,15 @@ describe('the property converges-in-3s', () => {
     expect(fixture.measured.get('statusConvergenceMs')).toContain(3500);
   });
 
+  it('fails if a leader lists itself as another incarnation than its disk has', () => {
+    const fixture = listingControllers().makeLeader(2);
+    expect(fixture.pass(0).violated).toEqual([]);
+    const { configuration } = fixture.controller(2).raft;
+    const members = configuration.members.map((member) => ({ ...member, incarnation: 77 }));
+    fixture.raft(2, { configuration: { ...configuration, members } });
+    expect(fixture.pass(0).violated).toEqual(['converges-in-3s']);
+  });
+
   it('fails if the list lacks a member that the controller has logged', () => {
     const changed = (id: number) => {
       const event = partial({ eventType: 'members.changed', peers: [{ id: 0 }, { id }] });
