@@ -34,6 +34,13 @@ it("changing a plan's intervals moves its faults and requests together, and the 
   expect(span).toEqual({ chaos: 1000, recovery: 2000 });
 });
 
+it('a fault that waits for a state keeps its duration, and its end is no time of the plan', () => {
+  const waiting = { ...input.plan.faults[0], after: { state: 'elected' } };
+  const waits = { ...input, plan: { faults: [waiting], requests: [] } };
+  expect(intervalsOf(waits)).toEqual([1000, 4000]);
+  expect(withIntervals(waits, [100, 400]).plan.faults).toEqual([{ ...waiting, at: 100 }]);
+});
+
 it('retiming a plan scales its intervals randomly within the given percentage', () => {
   const firsts = Array.from({ length: 100 }, (_, seed) => intervalsOf(retimed(input, seed, 20))[0] ?? 0);
   expect(Math.min(...firsts)).toSatisfy((least: number) => least >= 800 && least < 850);

@@ -1,6 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import { missing } from '../errors/missing.ts';
-import type { Fault } from '../plan/fault-plan.ts';
+import type { TimedFault } from '../plan/fault-plan.ts';
 import { streams } from '../random/streams.ts';
 import type { SystemInput } from '../input/system-input.ts';
 
@@ -10,7 +10,7 @@ import type { SystemInput } from '../input/system-input.ts';
  */
 function momentsOf({ plan, span }: SystemInput): Micros[] {
   const times = [
-    ...plan.faults.flatMap(({ at, fault }) => [at, at + (durationOf(fault) ?? 0)]),
+    ...plan.faults.flatMap((timed) => [timed.at, timed.at + (durationOf(timed) ?? 0)]),
     ...plan.requests.map(({ at }) => at),
   ];
   return [...new Set([0, ...times.filter((time) => time < span.chaos), span.chaos])].toSorted(
@@ -18,8 +18,9 @@ function momentsOf({ plan, span }: SystemInput): Micros[] {
   );
 }
 
-function durationOf(fault: Fault): Micros | undefined {
-  return 'for' in fault ? fault.for : undefined;
+/** Returns the time from a fault's planned time to its end, which is unknown if it waits for a state. */
+function durationOf({ after, fault }: TimedFault): Micros | undefined {
+  return after === undefined && 'for' in fault ? fault.for : undefined;
 }
 
 /** Returns the intervals between consecutive times of a plan. Each is at least 1 µs. */
@@ -43,7 +44,7 @@ export function withIntervals<I extends SystemInput>(input: I, intervals: readon
   const moved = (time: Micros): Micros => movedTo.get(time) ?? time - span.chaos + chaos;
   const faults = plan.faults.map((timed) => {
     const { at, fault } = timed;
-    const duration = durationOf(fault);
+    const duration = durationOf(timed);
     const ending = duration === undefined ? {} : { for: moved(at + duration) - moved(at) };
     return { ...timed, at: moved(at), fault: { ...fault, ...ending } };
   });

@@ -94,6 +94,17 @@ it('removes all, half and a quarter of each gap, but no less than 100 ms', () =>
   ]);
 });
 
+it('keeps the duration of a fault that waits for a state when it shortens a gap', () => {
+  const fault = { kind: 'crash', node: 'server', for: 500_000 } as const;
+  const plan = { faults: [{ at: 0, after: { state: 'ping' }, fault }], requests: [] };
+  const shrinker = inputShrinker({
+    candidate: { ...candidate, plan, span: { chaos: 800_000, recovery: 0 } },
+    failure: { ...failure, atMicros: Infinity },
+  });
+  const shorter = [...shrinker.upcoming()].filter(({ seed, span }) => seed === 1 && span.chaos < 800_000);
+  expect(shorter.map((each) => each.plan)).toEqual([plan, plan, plan]);
+});
+
 it('finally rounds times, keeping the plan sorted, and rounds the phases up', () => {
   expect(candidatesOf([[9]], [11, 12], { chaos: 1_250_000, recovery: 0 }).slice(-5)).toEqual([
     '10 | 11,12 | 1250000,0',

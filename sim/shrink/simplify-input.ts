@@ -202,7 +202,8 @@ function removeTime(input: SystemInput, from: Micros, length: Micros): SystemInp
       faults: plan.faults.map((timed) => ({
         ...timed,
         at: moved(timed.at),
-        fault: ended(timed.fault, timed.at),
+        // It is not known when a fault that waits for a state begins, so it keeps its duration.
+        fault: timed.after === undefined ? ended(timed.fault, timed.at) : timed.fault,
       })),
       requests: plan.requests.map((request) => ({ ...request, at: moved(request.at) })),
     },
