@@ -124,12 +124,13 @@ function explainedWait(
   };
 }
 
-function explainedPart({ kind, position, at }: Part, { plan, vocabulary }: PreparedRun): ExplainedPart {
-  if (kind === 'fault') {
-    const planned = plan.faults[position];
-    if (planned === undefined) throw new Error(`the plan has no fault ${position}`);
-    return { at, position, fault: planned.fault, words: formatFault(planned.fault) };
-  }
-  const request: unknown = plan.requests[position]?.body;
+function explainedPart(
+  { kind, position, at, bound }: Part,
+  { plan, vocabulary }: PreparedRun,
+): ExplainedPart {
+  const item = bound ?? (kind === 'fault' ? plan.faults : plan.requests)[position];
+  if (item === undefined) throw new Error(`the plan has no ${kind} ${position}`);
+  if ('fault' in item) return { at, position, fault: item.fault, words: formatFault(item.fault) };
+  const request: unknown = item.body;
   return { at, position, request, words: vocabulary.payload(request) };
 }

@@ -1,6 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import { mapNodes, nodesOfFault } from '../faults/map-nodes.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { KeptPlan } from '../world/events/agenda.ts';
 import { excessWaitIn } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
@@ -18,7 +19,10 @@ export interface Part {
   readonly kind: 'fault' | 'request';
   /** The index in the plan's list of faults or requests. */
   readonly position: number;
+  /** The time at which it took place, or Infinity if it has waited for a state that never came. */
   readonly at: Micros;
+  /** The item as it took place, if it has waited for a state. */
+  readonly bound?: TimedFault | TimedRequest;
 }
 
 /** Maps the name of a node to the symbol of its role, such as `@leader`. */
@@ -253,9 +257,10 @@ export class Experiments {
    */
   private byRole(input: SystemInput, since: Micros): SystemInput {
     const { plan } = input;
-    const faults = plan.faults.map((timed) => {
-      const roles = this.actual.strikes.get(timed.at)?.roles;
-      if (timed.at < since || roles === undefined || roles.size === 0) return timed;
+    const faults = plan.faults.map((timed, position) => {
+      const { at } = this.actual.bound?.fault.get(position) ?? timed;
+      const roles = this.actual.strikes.get(at)?.roles;
+      if (at < since || roles === undefined || roles.size === 0) return timed;
       const fault = mapNodes(timed.fault, { node: (ref) => roles.get(ref) ?? ref });
       return fault === null ? timed : { ...timed, fault };
     });

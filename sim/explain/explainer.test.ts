@@ -70,8 +70,9 @@ function inputWith(faults: readonly TimedFault[], node = 'server'): SystemInput 
   };
 }
 
-function outcomeOf({ input, branch }: Trial): TrialOutcome {
-  const spec = system.build(input, true);
+function outcomeOf({ input, branch }: Trial, overrides = {}): TrialOutcome {
+  const built = system.build(input, true);
+  const spec = { ...built, system: { ...built.system, ...overrides } };
   const watch = new TrialWatch(input, ANY_CLIENT, spec.system, branch === null);
   const world = createWorld({ ...spec, families: [], watch: watch.watches });
   const run = branch === null ? world : new BranchedRun(world, branch);
@@ -101,6 +102,34 @@ const causesOf = (input: SystemInput): unknown =>
 it('names the fault that clients waited for, and no other', () => {
   const faults = [pause('other', 9, 8), pause('server', 10, 5), pause('other', 11, 8)];
   expect(causesOf(inputWith(faults))).toEqual([{ because: 'parts', faults: [1], left: 0 }]);
+});
+
+describe('with items that wait for a state', () => {
+  const after = { state: 'late' };
+  const late = {
+    kind: 'condition',
+    label: '',
+    holds: ({ now }) => (now >= 20 * SECOND ? { actor: 0 } : null),
+  };
+
+  function partsOf(input: SystemInput) {
+    const explainer = new Explainer({ input, variations: [] }, ANY_CLIENT);
+    const search = explainer.search();
+    for (let next = search.next(); next.done !== true;)
+      next = search.next(outcomeOf(next.value, { states: new Map([['late', late]]) }));
+    return [...explainer.causes.values()].map(({ parts }) => parts);
+  }
+
+  it('gives the time and the node at which a fault was injected', () => {
+    const faults = [{ ...pause('@actor', 1, 5), after }, pause('other', 10, 2), pause('other', 21, 2)];
+    const bound = { ...pause('server', 20, 5), after };
+    expect(partsOf(inputWith(faults))).toEqual([[{ kind: 'fault', position: 0, at: 20 * SECOND, bound }]]);
+  });
+
+  it('does not blame a fault whose state never came', () => {
+    const faults = [{ ...pause('server', 9, 5), after: { ...after, within: 1 } }, pause('server', 10, 5)];
+    expect(partsOf(inputWith(faults))).toMatchObject([[{ position: 1 }]]);
+  });
 });
 
 it('names both of two faults as the cause if either alone makes clients wait', () => {

@@ -1,6 +1,7 @@
 import type { ClientTerms } from '../service/client-waits.ts';
 import { lengthOf } from '../service/client-waits.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import {
   ZERO_BASELINE,
   baselineOf,
@@ -98,7 +99,10 @@ export class Explainer {
    */
   *look(known: TrialOutcome | null): TrialSearch<boolean> {
     const { input } = this.explained;
-    const actual = known ?? (yield { input, branch: null });
+    // Only its actual time shows whether a request that has waited belongs to the setup.
+    const lacksTimes =
+      known?.bound === undefined && input.plan.requests.some(({ after }) => after !== undefined);
+    const actual = known === null || lacksTimes ? yield { input, branch: null } : known;
     const parts = this.partsOf(actual);
     if (parts.length === 0) return false;
     const without = yield trialWithout(input, parts);
@@ -121,13 +125,21 @@ export class Explainer {
   private partsOf(actual: TrialOutcome): readonly Part[] {
     const served = firstServedAt(actual.waits);
     const { faults, requests } = this.explained.input.plan;
-    const faultParts = faults.flatMap(({ at, fault }, position): Part[] =>
-      descriptorOf(fault).isRepair === true ? [] : [{ kind: 'fault', position, at }],
+    const partOf = (kind: Part['kind'], position: number, { at, after }: TimedFault | TimedRequest): Part => {
+      if (after === undefined) return { kind, position, at };
+      const bound = actual.bound?.[kind].get(position);
+      // An item whose state never came is no cause, but the runs without faults must not have it either.
+      return bound === undefined ? { kind, position, at: Infinity } : { kind, position, at: bound.at, bound };
+    };
+    const faultParts = faults.flatMap((planned, position) =>
+      descriptorOf(planned.fault).isRepair === true ? [] : [partOf('fault', position, planned)],
     );
     // Requests before the first client is served only set the system up.
-    const requestParts = requests.flatMap(({ at, body }, position): Part[] =>
-      at < served || this.terms.asks(body) !== null ? [] : [{ kind: 'request', position, at }],
-    );
+    const requestParts = requests
+      .flatMap((planned, position) =>
+        this.terms.asks(planned.body) === null ? [partOf('request', position, planned)] : [],
+      )
+      .filter(({ at }) => at >= served);
     return [...faultParts, ...requestParts].sort((a, b) => a.at - b.at);
   }
 }

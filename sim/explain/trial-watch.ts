@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { Watch } from '../property/property.ts';
 import { ClientWaits } from '../service/client-waits.ts';
@@ -15,6 +16,7 @@ import type { InjectionState, TrialOutcome } from './trial.ts';
 export class TrialWatch {
   private waits: ClientWaits | null = null;
   private readonly injections = new Map<Micros, InjectionState>();
+  private readonly bound = { fault: new Map<number, TimedFault>(), request: new Map<number, TimedRequest>() };
   private readonly input: SystemInput;
   private readonly terms: ClientTerms;
   private readonly system: System<ProcessTypes>;
@@ -41,17 +43,26 @@ export class TrialWatch {
 
   /** Returns the recorded outcome. `end` is the time at which the run ended or was stopped. */
   outcome(end: Micros): TrialOutcome {
-    return { waits: this.waits?.all ?? [], end, strikes: this.injections };
+    return { waits: this.waits?.all ?? [], end, strikes: this.injections, bound: this.bound };
   }
 
   private readonly recordInjections: Watch<ProcessTypes> = (view, report) => {
     const { faults, requests } = this.input.plan;
     const operatorRequests = requests.filter(({ body }) => this.terms.asks(body) === null);
+    const timed = [...faults, ...operatorRequests].filter(({ after }) => after === undefined);
+    const record = (at: Micros): void => {
+      if (!this.injections.has(at))
+        this.injections.set(at, { after: view.events, roles: this.rolesIn(view) });
+    };
     // Wake one microsecond early, before the fault or request has any effect.
-    for (const at of new Set([...faults, ...operatorRequests].map((planned) => planned.at)))
-      report.wakeAt(at - 1);
+    for (const at of new Set(timed.map((planned) => planned.at))) report.wakeAt(at - 1);
     return {
-      onWake: () => this.injections.set(view.now + 1, { after: view.events, roles: this.rolesIn(view) }),
+      onWake: () => record(view.now + 1),
+      onWaitEnd: (position, bound) => {
+        record(bound.at);
+        if ('fault' in bound) this.bound.fault.set(position, bound);
+        else this.bound.request.set(position, bound);
+      },
     };
   };
 

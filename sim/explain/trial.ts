@@ -1,6 +1,7 @@
 import type { Branch } from '../branch/branched-run.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
 /**
@@ -23,6 +24,11 @@ export interface TrialOutcome {
    * branches.
    */
   readonly strikes: ReadonlyMap<Micros, InjectionState>;
+  /**
+   * The items that have waited for a state, by their index in the plan, with the time and the nodes at which they took
+   * place. Empty for a run that branches, and absent if they were not recorded.
+   */
+  readonly bound?: Readonly<Record<'fault' | 'request', ReadonlyMap<number, TimedFault | TimedRequest>>>;
 }
 
 /** The state of a run just before a planned fault or operator request. */

@@ -22,6 +22,7 @@ const HOOKS: Readonly<Record<Hook, true>> = {
   onFault: true,
   onArmed: true,
   onFaultSkipped: true,
+  onWaitEnd: true,
   onStateMissed: true,
   onConditions: true,
   onWake: true,

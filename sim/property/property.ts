@@ -113,6 +113,11 @@ export interface Monitor<T extends ProcessTypes> {
   onArmed?(fault: ArmableFault, planned: Fault): void;
   /** A planned fault matched no node, or had no effect. */
   onFaultSkipped?(planned: Fault): void;
+  /**
+   * An item of the plan that has waited for a state is about to take place. `position` is its index among the faults or
+   * the requests. `bound` has the current time, and names in place of `@actor` and `@peer`.
+   */
+  onWaitEnd?(position: number, bound: TimedFault | TimedRequest): void;
   /** The run ends, and the state that this item of the plan has waited for has not come in time. */
   onStateMissed?(planned: TimedFault | TimedRequest): void;
   /** The condition of a link, a clock or a node has changed. */

@@ -148,6 +148,7 @@ const HOOKS = {
   onFault: null,
   onArmed: null,
   onFaultSkipped: null,
+  onWaitEnd: null,
   onStateMissed: null,
   onConditions: null,
   onWake: null,

@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import type { ReachedState } from '../plan/awaited-state.ts';
 import { incarnationInOrder } from '../plan/event-order.ts';
 import type { ArmableFault } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
@@ -77,6 +78,8 @@ export class World<T extends ProcessTypes> {
   private readonly resolver: FaultResolver<T>;
   private readonly agenda: Agenda<T>;
   private readonly waits: StateWaits<T>;
+  /** The state that each postponed fault has already reached, by its index in the plan. */
+  private readonly postponed = new Map<number, ReachedState>();
   private readonly probes: Probes<T>;
   private readonly stallWatch: StallWatch<T>;
   private readonly stormWatch: StormWatch<T>;
@@ -302,11 +305,18 @@ export class World<T extends ProcessTypes> {
     const position = event.number;
     const { chaos } = this.spec.span;
     const planned = this.agenda.fault(position);
-    const reached = planned?.after && this.waits.admit(event, planned, planned.after, chaos);
+    const reached =
+      planned?.after &&
+      (this.postponed.get(position) ?? this.waits.admit(event, planned, planned.after, chaos));
     if (reached === null) return false;
     this.world.pool.release(event);
     if (planned === undefined) return false;
-    if (this.injector.mustWait(planned.fault) && this.agenda.postpone(position, chaos)) return false;
+    const bound = reached === undefined ? planned : reached.bind(planned);
+    if (bound && this.injector.mustWait(bound.fault) && this.agenda.postpone(position, chaos)) {
+      if (reached) this.postponed.set(position, reached);
+      return false;
+    }
+    if (reached && bound) this.world.hooks.waitEnd(position, { ...bound, at: this.world.now });
     this.injector.inject(planned.fault, position, reached);
     return true;
   }
@@ -320,6 +330,7 @@ export class World<T extends ProcessTypes> {
     const reached = planned?.after && this.waits.admit(event, planned, planned.after, end);
     if (reached === null) return false;
     const bound = reached === undefined ? planned : reached.bind(planned);
+    if (reached && bound) world.hooks.waitEnd(position, { ...bound, at: world.now });
     const request = bound === undefined ? null : world.system.translate(bound.node, bound.body, this.view);
     if (request === null) {
       world.pool.release(event);

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Version } from '../../plan/fault-plan.ts';
 import { outlineOf, runHosts } from '../../testing/host-run.ts';
+import { payloadOf } from '../../testing/scripted-process.ts';
 
 const programs = { a: { change: () => 'migration' as const }, b: { change: () => 'upgrade' as const } };
 const change = (at: number, node: string, version: Version = 'next') =>
@@ -73,3 +74,27 @@ it('waits for a migration that has never run, but not for a node that changes ba
     '1 b SIGTERM, 2 b SIGTERM',
   );
 });
+
+it.each(['b', '@actor'])(
+  'retries an upgrade of %s that has waited for a state, without waiting again',
+  (node) => {
+    const holds = ({ now }: { now: number }) => (now === 2 ? { actor: 1 } : null);
+    const faults = [
+      { at: 1, after: { state: 'early' }, fault: change(1, node)[1] },
+      { at: 2, fault: change(2, 'a')[1] },
+    ];
+    const run = runHosts(
+      {
+        programs,
+        chaos: 1e6,
+        system: {
+          deployment: [['a'], ['b']],
+          states: new Map([['early', { kind: 'condition', label: '', holds }]]),
+        },
+        spec: { plan: { faults, requests: [{ at: 150_000, node: 'a', body: payloadOf('act', 0) }] } },
+      },
+      [150_000, 'a', (out) => Object.assign(out.version ?? {}, { isChanging: false })],
+    );
+    expect(outlineOf(run)).toBe('2 a SIGTERM, 200002 b SIGTERM');
+  },
+);

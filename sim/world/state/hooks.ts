@@ -62,6 +62,7 @@ export class Hooks<T extends ProcessTypes> {
   private readonly timerListeners: Listeners<T, 'onTimer'> = [];
   private readonly armedListeners: Listeners<T, 'onArmed'> = [];
   private readonly faultSkippedListeners: Listeners<T, 'onFaultSkipped'> = [];
+  private readonly waitEndListeners: Listeners<T, 'onWaitEnd'> = [];
   private readonly stateMissedListeners: Listeners<T, 'onStateMissed'> = [];
   private readonly startListeners: Listeners<T, 'onStart'> = [];
   private readonly stopListeners: Listeners<T, 'onStop'> = [];
@@ -107,6 +108,7 @@ export class Hooks<T extends ProcessTypes> {
     addListener(this.timerListeners, monitor, 'onTimer');
     addListener(this.armedListeners, monitor, 'onArmed');
     addListener(this.faultSkippedListeners, monitor, 'onFaultSkipped');
+    addListener(this.waitEndListeners, monitor, 'onWaitEnd');
     addListener(this.stateMissedListeners, monitor, 'onStateMissed');
     addListener(this.startListeners, monitor, 'onStart');
     addListener(this.stopListeners, monitor, 'onStop');
@@ -221,6 +223,10 @@ export class Hooks<T extends ProcessTypes> {
 
   faultSkipped(planned: Fault): void {
     for (const { monitor, hook } of this.faultSkippedListeners) hook.call(monitor, planned);
+  }
+
+  waitEnd(position: number, bound: TimedFault | TimedRequest): void {
+    for (const { monitor, hook } of this.waitEndListeners) hook.call(monitor, position, bound);
   }
 
   stateMissed(planned: TimedFault | TimedRequest): void {
