@@ -94,3 +94,25 @@ it.each([
   expect(problemsOf(text.replace('VALUE', valid))).toEqual([]);
   expect(problemsOf(text.replace('VALUE', invalid))).toEqual([expect.stringMatching(expected)]);
 });
+
+it.each([
+  ['every: 10ms..20ms, randomFor: VALUE', '10m', '100h', 'at most 100000 in a run'],
+  ['every: 10ms..20ms, trialsFor: 15m, randomFor: 1s..VALUE', '5m', '15m', 'at most 100000 in a run'],
+  ['every: 1h, trialsFor: VALUE', '1h', '100h', 'at most 500000 in a run'],
+  ['every: 1h, trialsFor: 1s, randomFor: VALUE', '1h', '1000h', 'at most 1000h'],
+])('limits the whole length of a run with { %s }', (chaos, allowed, refused, expected) => {
+  const file = `system: controllers\nworkload: { clients: 0 }\nduration: 20s\nchaos: { ${chaos} }`;
+  expect(problemsOf(file.replace('VALUE', allowed))).toEqual([]);
+  expect(problemsOf(file.replace('VALUE', refused))).toEqual([expect.stringContaining(expected)]);
+});
+
+it.each(["transfer: { to: '@peer' }", "transfer: { to: '@actor', via: '@peer' }", "crash: '@peer'"])(
+  'refuses %s after a state without a peer',
+  (action) => {
+    const file = (state: string) => `system: controllers\nfaults: [{ at: 0s, after: ${state}, ${action} }]`;
+    expect(problemsOf(file('transfer-begun'))).toEqual([]);
+    expect(problemsOf(file('elected'))).toEqual([
+      expect.stringContaining('elected has only one participant'),
+    ]);
+  },
+);

@@ -1,7 +1,8 @@
 import { isNode, isScalar, isMap, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { formatDuration, isParticipant, nodesOfFault, objectiveProperties } from '../../sim/index.ts';
+import { PEER, formatDuration, isParticipant, nodesOfFault, objectiveProperties } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
+import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { NameReference } from '../../sim/format/yaml/yaml-location.ts';
@@ -9,13 +10,14 @@ import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
 import type { Schema } from '../../sim/format/yaml/schema.ts';
 import type { YamlValue, YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import { isOutsider } from '../raft-cluster/outsiders.ts';
+import { hasPeer } from '../raft-cluster/states.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
 import { actionKeyOf, nodesOfAction } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-schemas.ts';
-import { checkPlanSize } from './plan-size.ts';
+import { checkPlanSize, longestPeriods } from './plan-size.ts';
 import { systemSchema } from './scenario-schema.ts';
 import { chaosSchema, clusterSchema, workloadSchema } from './section-schemas.ts';
 import type { ClusterSettings, WorkloadSettings } from './section-schemas.ts';
@@ -161,13 +163,22 @@ function checkTimes(scenario: Scenario, report: ReportProblem): void {
 }
 
 function checkSize(scenario: Scenario, report: ReportProblem): void {
-  const excess = checkPlanSize(scenario, scenario.duration?.[1] ?? DEFAULTS.duration);
+  const { chaos, workload } = scenario;
+  const duration = scenario.duration?.[1] ?? DEFAULTS.duration;
+  const longest = Math.max(duration, longestPeriods(scenario));
+  const longerPeriod =
+    (chaos?.trialsFor?.[1] ?? 0) > (chaos?.randomFor?.[1] ?? 0) ? 'trialsFor' : 'randomFor';
+  const lengthPath = longest > duration ? ['chaos', longerPeriod] : ['duration'];
+  if (longest > MAX_RUN) {
+    const expected = `at most ${formatDuration(MAX_RUN)} for the episodes, trialsFor and randomFor together`;
+    return report(lengthPath, `a run of up to ${formatDuration(longest)}`, expected);
+  }
+  const excess = checkPlanSize(scenario, longest);
   if (excess === null) return;
-  const [section, key] = excess.path;
-  // If the setting is a default or is drawn by the swarm, report the problem at the run's duration.
-  const stated =
-    section === 'chaos' ? scenario.chaos?.every : scenario.workload?.[key === 'idle' ? key : 'rate'];
-  report(stated === undefined ? ['duration'] : excess.path, excess.found, excess.expected);
+  const [, key] = excess.path;
+  // If the setting is a default or is drawn by the swarm, report the problem at the run's length.
+  const stated = key === 'idle' || key === 'rate' ? workload?.[key] : chaos?.[key];
+  report(stated === undefined ? lengthPath : excess.path, excess.found, excess.expected);
 }
 
 function checkTimeouts(scenario: Scenario, report: ReportProblem): void {
@@ -233,9 +244,16 @@ function checkParticipants({ faults }: Scenario, report: ReportProblem): void {
   faults?.forEach((action, index) => {
     const nodes = 'fault' in action ? nodesOfFault(action.fault) : nodesOfAction(action.operator);
     const participant = nodes.find(isParticipant);
-    if (participant === undefined || action.after !== undefined) return;
-    const expected = 'a state to wait for (after), which says what node that is';
-    report(['faults', index, actionKeyOf(action)], `${participant} without a state`, expected);
+    const path = ['faults', index, actionKeyOf(action)];
+    const state = action.after?.state;
+    if (state === undefined && participant !== undefined)
+      report(
+        path,
+        `${participant} without a state`,
+        'a state to wait for (after), which says what node that is',
+      );
+    if (state !== undefined && nodes.includes(PEER) && !hasPeer(state))
+      report(path, PEER, `@actor or another node, because the state ${state} has only one participant`);
   });
 }
 

@@ -17,9 +17,15 @@ const OPERATIONS_IN_BURST = 4;
 /** The extremes that a swarm can draw: its shortest mean pause between faults, and its heaviest workload. */
 const SWARM = { pause: 450_000, rate: 25, bursts: 0.4, idle: [2 * SECOND, 30 * SECOND] } as const;
 
+/** The shortest mean pause between the faults and requests of trials, which may continue to the end of the run. */
+const TRIAL_PAUSE = 300_000;
+
+/** The maximum duration to which episodes lengthen a run, whatever the warning threshold is. */
+export const MAX_DURATION: Micros = 15 * MINUTE;
+
 /** A plan that would be too large: the responsible setting, the estimated size, and the limit. */
 interface PlanSizeExcess {
-  readonly path: readonly [section: 'chaos' | 'workload', key: 'every' | 'rate' | 'idle'];
+  readonly path: readonly [section: 'chaos' | 'workload', key: 'every' | 'trialsFor' | 'rate' | 'idle'];
   /** The estimate, such as `about 300000 faults in 5m`. */
   readonly found: string;
   readonly expected: string;
@@ -39,6 +45,19 @@ export function checkPlanSize(scenario: Scenario, duration: Micros): PlanSizeExc
       longest: pause * MAX_FAULTS,
     });
   }
+  if (chaos?.trialsFor !== undefined && duration / TRIAL_PAUSE > MAX_OPERATIONS) {
+    return excess(
+      ['chaos', 'trialsFor'],
+      'faults and requests',
+      duration / TRIAL_PAUSE,
+      duration,
+      MAX_OPERATIONS,
+      {
+        hint: 'no trials',
+        longest: TRIAL_PAUSE * MAX_OPERATIONS,
+      },
+    );
+  }
   const rate = operationRate(scenario);
   if ((rate * duration) / SECOND > MAX_OPERATIONS) {
     return excess(['workload', 'rate'], 'operations', (rate * duration) / SECOND, duration, MAX_OPERATIONS, {
@@ -54,6 +73,14 @@ export function checkPlanSize(scenario: Scenario, duration: Micros): PlanSizeExc
     });
   }
   return null;
+}
+
+/** Returns an upper bound of the time to which `trialsFor` and `randomFor` extend a run, or 0 if it has neither. */
+export function longestPeriods({ chaos = {} }: Scenario): Micros {
+  const { episodes, features, trialsFor, randomFor } = chaos;
+  if (trialsFor === undefined && randomFor === undefined) return 0;
+  const opening = episodes === undefined && features === undefined ? 0 : MAX_DURATION;
+  return opening + (trialsFor?.[1] ?? 0) + (randomFor?.[1] ?? 0);
 }
 
 function faultPause({ chaos }: Scenario): number {

@@ -9,7 +9,8 @@ const MAX_NAMED = 3;
  * Reports planned faults that were never injected, because the reader of a passed run would assume that they
  * were tested.
  */
-export function watchIneffectiveFaults({ generated: { plan, stated = [] } }: FindingContext): FindingWatcher {
+export function watchIneffectiveFaults({ generated }: FindingContext): FindingWatcher {
+  const { plan, stated = [], statedWaits = [] } = generated;
   const planned = plan.faults.length;
   /**
    * The faults that the scenario's file lists explicitly. Only these are reported, because some randomly
@@ -24,7 +25,8 @@ export function watchIneffectiveFaults({ generated: { plan, stated = [] } }: Fin
   const waiting = new Map<Fault, Fault>();
   /** The state of each fault that has waited for it without success. */
   const awaited = new Map<Fault, string>();
-  /** The same for requests. Seeds draw such requests too, so they count only if no fault is drawn. */
+  const requestsInFile = new Set(statedWaits.map((position) => plan.requests[position]));
+  /** The states for which the file's requests have waited without success. */
   const missed = new Set<string>();
   let hasInjected = false;
   return {
@@ -43,7 +45,7 @@ export function watchIneffectiveFaults({ generated: { plan, stated = [] } }: Fin
       if ('fault' in item) {
         skipped.push(item.fault);
         awaited.set(item.fault, item.after.state);
-      } else if (inFile.size === planned) missed.add(item.after.state);
+      } else if (requestsInFile.has(item)) missed.add(item.after.state);
     },
     findings() {
       const unsent = [...missed].map((state) => {

@@ -1,5 +1,6 @@
-import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
+import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, NodeRef, Stream, Streams } from '../../sim/index.ts';
+import { MAX_DURATION } from '../file/plan-size.ts';
 import type { ScenarioAction } from '../file/scenario.ts';
 import type { Episode } from '../file/scenario-keywords.ts';
 import { FOREIGN } from '../raft-cluster/outsiders.ts';
@@ -48,9 +49,6 @@ interface EpisodeParts {
   /** The time after the start of `quiet` at which every client writes. */
   readonly writesAt?: Micros;
 }
-
-/** The maximum duration to which episodes lengthen a run, whatever the warning threshold is. */
-export const MAX_DURATION: Micros = 15 * MINUTE;
 
 /** The number of consecutive messages in an election: a request and a response for the pre-vote and the vote. */
 const ELECTION_MESSAGES = 4;

@@ -95,6 +95,10 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     scenario.cluster?.config?.raft?.maxSessions !== file.cluster?.config?.raft?.maxSessions;
   const inFile = new Set(fixed.map((action) => ('fault' in action ? action.fault : null)));
   const stated = plan.faults.flatMap(({ fault }, position) => (inFile.has(fault) ? [position] : []));
+  const waitsInFile = new Set([...fixed, ...requests].flatMap(({ after }) => after ?? []));
+  const statedWaits = plan.requests.flatMap(({ after }, position) =>
+    after && waitsInFile.has(after) ? [position] : [],
+  );
   return {
     scenario: scenario.name,
     seed,
@@ -113,7 +117,8 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     profile,
     span: { chaos, recovery },
     plan,
-    ...(stated.length === 0 && drawn.length > 0 ? {} : { stated }),
+    ...(stated.length + statedWaits.length === 0 && drawn.length > 0 ? {} : { stated }),
+    ...(statedWaits.length === 0 ? {} : { statedWaits }),
     clientSettings: generateClientSettings(scenario, streams, timing, size.voters + size.spares),
     ...(scenario.chaos?.features === undefined ? {} : { features: featureLabels(features) }),
     ...ifDefined('objectives', scenario.objectives),
@@ -206,7 +211,7 @@ interface PlanItems {
  * the report.
  *
  * `chaos` and `recovery` are the durations of the two phases. Drawn actions that come too late are dropped
- * without being listed. Fault objects must not be copied: `generateRun` finds the stated ones by identity.
+ * without being listed. A `fault` or an `after` must not be copied: `generateRun` finds the stated ones by identity.
  */
 function planOf(
   items: PlanItems,

@@ -38,6 +38,8 @@ export interface GeneratedRun {
   readonly plan: FaultPlan;
   /** Positions in the plan of the faults that the scenario's file states; absent: all that happens, the seed has drawn. */
   readonly stated?: readonly number[];
+  /** Positions in the plan of the requests that the scenario's file states, and that wait for a state; absent: none. */
+  readonly statedWaits?: readonly number[];
   readonly clientSettings: ClientSettings;
   /** What clients are promised; absent: nothing. */
   readonly objectives?: Objectives;

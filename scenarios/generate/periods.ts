@@ -1,8 +1,8 @@
 import { SECOND } from '../../sim/index.ts';
 import type { Micros, Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
+import { MAX_DURATION } from '../file/plan-size.ts';
 import type { Scenario } from '../file/scenario.ts';
-import { MAX_DURATION } from './episodes.ts';
 import type { Episodes } from './episodes.ts';
 import { intIn } from './random-values.ts';
 

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { run } from '../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { printScenario } from '../file/scenario-schema.ts';
+import { watchedScenario } from '../findings/testing/watched-scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { freezeScenario } from '../shrink/freeze.ts';
 import { VOCABULARY } from '../system/known-properties.ts';
@@ -91,6 +92,22 @@ it('an outage of the API that has waited for a state ends when the recovery begi
   };
   run({ ...spec, system: { ...spec.system, translate } });
   expect(ends).toEqual([spec.span.chaos]);
+});
+
+it.each(['kinds: { pause: 1 }', 'trialsFor: 30s'])(
+  'only the requests of the file are reported as not sent, beside those of chaos: { %s }',
+  (chaos) => {
+    const file = fileWith(['{ at: 0s, after: founding-outbid, remove: ctrl3 }']);
+    const { attention } = watchedScenario(`${file}chaos: { every: 5s..6s, ${chaos} }`, 1);
+    expect(attention?.remarks.filter(({ kind }) => kind === 'state-not-reached')).toMatchObject([
+      { text: 'a request was not sent: the state founding-outbid did not come in time' },
+    ]);
+  },
+);
+
+it("a file's waiting request keeps the run's warnings from counting as the routine of drawn faults", () => {
+  const file = `${fileWith(['{ at: 0s, after: elected, remove: ctrl3 }'])}chaos: { every: 5s..6s }`;
+  expect(generateRun(parse(file), 1).stated).toEqual([]);
 });
 
 it.each([

@@ -1,7 +1,7 @@
 import type { Replicated } from '../../core/controller/index.ts';
 import { committedConfiguration, isLeader, lastIndex, memberWithId } from '../../core/raft/index.ts';
 import type { Configuration, RaftState } from '../../core/raft/index.ts';
-import { messageState } from '../../sim/index.ts';
+import { PEER, messageState } from '../../sim/index.ts';
 import type { NodeIndex, Participants, StateDefinition, WorldView } from '../../sim/index.ts';
 import { payloadKinds } from './digest.ts';
 import { asMember } from './types.ts';
@@ -49,6 +49,11 @@ export const CLUSTER_STATES: ReadonlyMap<string, State> = new Map<string, State>
     before.members.find(({ id }) => memberWithId(after, id) === undefined),
   ),
 ]);
+
+/** Whether a state has a second participant. Its label names all that it has. */
+export function hasPeer(state: string): boolean {
+  return CLUSTER_STATES.get(state)?.label.includes(PEER) === true;
+}
 
 /** Finds a leader that has committed an entry of its own term, and that reaches a majority now. */
 function servingLeader(view: WorldView<ClusterTypes>): Participants | null {

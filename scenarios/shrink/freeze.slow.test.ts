@@ -36,13 +36,14 @@ describe('a frozen scenario, which lists everything that a seed has generated,',
       // The drawn timeouts are now stated, so properties no longer excuse them as drawn.
       const { skipped, ...plan } = generated.plan;
       expect(skipped === undefined || skipped.length > 0).toBe(true);
-      // The list of stated faults affects only the report.
-      expect({ ...again, stated: undefined }).toEqual({
+      // The lists of stated items affect only the report.
+      expect({ ...again, stated: undefined, statedWaits: undefined }).toEqual({
         ...generated,
         drawnTimeouts: undefined,
         drawnSessionLimit: undefined,
         features: undefined,
         stated: undefined,
+        statedWaits: undefined,
         plan,
         properties: ['log-matching'],
       });
