@@ -88,7 +88,11 @@ export function generateEpisodes(
   for (const { quiet: sequence, needsLeader, writesAt } of parts) {
     if (sequence === undefined) continue;
     if (needsLeader === true) quietUntil = Math.max(quietUntil, context.start + secondRoundEnd);
-    quiet.push(...delayActions(sequence.actions, quietUntil));
+    const actions =
+      needsLeader === true && names.includes('partitionCluster')
+        ? sequence.actions.map(awaitLeader)
+        : sequence.actions;
+    quiet.push(...delayActions(actions, quietUntil));
     if (writesAt !== undefined) writes.push(quietUntil + writesAt);
     quietUntil += sequence.length;
   }
@@ -103,6 +107,11 @@ export function generateEpisodes(
       return [...quiet, ...later.flatMap(({ actions, length }) => delayActions(actions, start(length)))];
     },
   };
+}
+
+/** Makes an action at the start of an episode wait for a leader, because a partition can leave an election behind. */
+function awaitLeader(action: ScenarioAction): ScenarioAction {
+  return action.at === 0 ? { ...action, after: { state: 'leader-serving' } } : action;
 }
 
 /** Returns the actions with `delay` added to their times. */

@@ -44,6 +44,8 @@ export interface Observation {
   responses(node: number): Responses | undefined;
   /** Returns what the node's disk holds, or null if it is blank. */
   disk(node: number): ClusterData | null;
+  /** Returns the incarnation that is saved on the node's disk, even if that has no cluster data yet. */
+  incarnation(node: number): number | undefined;
   listen(listener: Listener): void;
 
   // The rest is the simulator's own record, which no bug in a controller can falsify.

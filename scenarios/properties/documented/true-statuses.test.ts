@@ -46,6 +46,11 @@ describe('the true status of a member', () => {
     ['it has joined another cluster', false, disk(1, 2, 21)],
     ['it is cut off and does not list the observer', false, lists(1, 1, 2), cut(0, 1)],
     ['the leader reaches it before it lists anyone', true, leads(2), lists(1)],
+    [
+      'it is an initial member that is still blank',
+      undefined,
+      (world) => Object.assign(world, { incarnation: () => 20 }).setDisk(1, null),
+    ],
     ['its link is degraded', undefined, degraded(0, 1)],
     ['the link to the leader is degraded', undefined, leads(2), degraded(0, 2)],
     ['the observer is paused', undefined, cut(0, 0)],

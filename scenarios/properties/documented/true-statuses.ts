@@ -126,11 +126,14 @@ export class TrueStatuses {
     if (incarnation === undefined || rowOf(world.responses(reference), subject)?.incarnation !== incarnation)
       return 'degraded';
     const data = world.disk(subject);
+    const { condition } = world.connection(reference, subject);
+    // An initial member that has not learned of the bootstrap yet is blank, but may respond.
+    if (data === null && world.incarnation(subject) === incarnation && condition !== 'broken')
+      return 'degraded';
     // A node that has lost its disk, or has joined again, is not the listed member.
     if (data?.incarnation !== incarnation || data.cluster !== world.disk(observer)?.cluster) return 'broken';
     if (this.hasBeenMember[subject] === true && world.responses(subject)?.isMember === false)
       return 'degraded';
-    const { condition } = world.connection(reference, subject);
     // A controller sends no heartbeats to non-members. A leader soon tells it of new ones.
     const isUnknown = world.responses(subject) !== undefined && !this.lists(subject, observer);
     return isUnknown && condition === 'works' && reference === observer ? 'degraded' : condition;

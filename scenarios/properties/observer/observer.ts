@@ -2,6 +2,7 @@ import { leaderlessLine, logLineText } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { memberNodes } from '../../facts/members.ts';
 import { addressIn } from '../../raft-cluster/system.ts';
+import { diskOf } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterMonitor, Payload, View } from '../cluster.ts';
 import type { ClusterData, Connection, Listener, Observation, Responses } from '../documented/observation.ts';
@@ -71,6 +72,10 @@ export class Observer implements Observation, ClusterMonitor {
 
   disk(node: number): ClusterData | null {
     return this.disks[node] ?? null;
+  }
+
+  incarnation(node: number): number | undefined {
+    return diskOf(this.view.durable(node))?.raft.incarnation;
   }
 
   listen(listener: Listener): void {

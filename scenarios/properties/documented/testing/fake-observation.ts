@@ -91,6 +91,7 @@ export class FakeObservation implements Observation, Verdict {
   name = (node: number): string => `ctrl${node + 1}`;
   responses = (node: number): Responses | undefined => this.latest.get(node);
   disk = (node: number): ClusterData | null => this.disks.get(node) ?? null;
+  incarnation = (node: number): number | undefined => this.disk(node)?.incarnation;
   listen = (listener: Listener): void => void this.listeners.push(listener);
   clock = (): Micros => this.now;
   trueTimeOf = (_node: number, local: Micros): Micros => local;
