@@ -6,7 +6,7 @@ import { observedRun, programWith } from '../testing/observed-run.ts';
 import { linearizable } from './linearizable.ts';
 import { ANN } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
-import { DECLARED_EXIT, FAILED_START } from './tolerated-exits.ts';
+import { DECLARED_EXIT, FAILED_START, FAULTY_START } from './tolerated-exits.ts';
 
 const properties = [always('anything goes', () => true)];
 const timed = (...faults: readonly Fault[]) => faults.map((fault) => ({ at: 5 * SECOND, fault }));
@@ -28,8 +28,8 @@ testExcuse(DECLARED_EXIT, {
   withBug: () => throwing('disk full', 'a nil map'),
 });
 
-/** A server that exits if its database is down at its start. `handler` runs for each request. */
-function restartedBeforeItsDatabase(handler: string) {
+/** A server that exits if its database is down at its start. `handler` runs for each request, and `onError` in place of the exit. */
+function restartedBeforeItsDatabase(handler: string, onError = 'throw error') {
   const db = programWith(
     `(await import('node:net')).createServer((socket) => socket.on('error', () => {})).listen(7000);`,
   );
@@ -39,7 +39,7 @@ function restartedBeforeItsDatabase(handler: string) {
     (await import('node:net')).connect(7000, 'db', function () {
       this.destroy();
       http.createServer((_, response) => { ${handler}; response.end(); }).listen(80);
-    });`,
+    }).on('error', (error) => { ${onError}; });`,
   );
   const body = { url: 'http://app/' };
   const system = defineSystem({
@@ -60,6 +60,11 @@ function restartedBeforeItsDatabase(handler: string) {
 testExcuse(FAILED_START, {
   alone: () => restartedBeforeItsDatabase(''),
   withBug: () => restartedBeforeItsDatabase('null.length'),
+});
+
+testExcuse(FAULTY_START, {
+  alone: () => restartedBeforeItsDatabase('', 'error.cause.code'),
+  withBug: () => restartedBeforeItsDatabase('null.length', 'error.cause.code'),
 });
 
 /** Lists of numbers, each under its own key. The order of appends matters, so overlapping ones are expensive to search. */

@@ -1,10 +1,13 @@
+import { expect, it } from 'vitest';
 import { SECOND } from '../../sim/index.ts';
 import { testExcuse } from '../../sim/testing/test-excuse.ts';
 import { QUERY_FAILS, databaseInvariants } from '../databases/shared/invariants.ts';
 import { answersInTheEnd } from './ready-made/answers-in-the-end.ts';
+import { ABANDONED_EARLY, CUT_OFF } from './ready-made/answers-monitor.ts';
+import { UNREADABLE, converges } from './ready-made/converges.ts';
 import { NEVER_SYNCS, WITHIN_MAY_LOSE, confirmedIsKept } from './ready-made/confirmed-is-kept.ts';
 import { SEVERAL_VALUES, linearizableStore } from './ready-made/linearizable-store.ts';
-import { AFTER_A_FAULT, NOT_READY, noServerErrors } from './ready-made/no-server-errors.ts';
+import { AFTER_A_FAULT, NEVER_READY, NOT_READY, noServerErrors } from './ready-made/no-server-errors.ts';
 import { WAIT_GIVEN_UP } from './recovery/recovery-wait.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
@@ -94,4 +97,58 @@ testExcuse(WAIT_GIVEN_UP, {
   alone: () => withBacklog(Infinity),
   // The backlog ends, and the request still fails.
   withBug: () => withBacklog(100),
+});
+
+testExcuse(NEVER_READY, {
+  alone: () => withResponses(503, 503).end(),
+  withBug: () => withResponses(503, 500).end(),
+});
+
+/** The final reads of ann and bob get these results, while db fails to read that key. */
+function withUnreadableNode(ofAnn: number, ofBob: number): MockWorld {
+  const read = get('a');
+  const world = new MockWorld(converges({ write: 'set', read: 'get' })).at(41);
+  world.exchange(DB, get('b')).exchange(DB, read, { error: 'corrupt' });
+  return world.exchange(ANN, read, { result: ofAnn }).exchange(BOB, read, { result: ofBob }).end();
+}
+
+testExcuse(UNREADABLE, { alone: () => withUnreadableNode(1, 1), withBug: () => withUnreadableNode(1, 2) });
+
+/** A call hangs although a later one succeeds, until its node crashes at the given second. */
+function withCrashOfHangingCall(at: number): MockWorld {
+  const world = new MockWorld(answersInTheEnd());
+  world.request(ANN, { call: 'work' });
+  return world.at(1).exchange(ANN, { call: 'work' }).at(at).emit('onFault').emit('onStop', ANN);
+}
+
+testExcuse(CUT_OFF, {
+  alone: () => withCrashOfHangingCall(25).end(),
+  withBug() {
+    const world = withCrashOfHangingCall(25);
+    world.request(BOB, { call: 'work' });
+    return world.end();
+  },
+});
+
+it('a call that a crash ends before it is overdue needs no excuse', () => {
+  expect(withCrashOfHangingCall(5).end().causes).toEqual([]);
+});
+
+/** One request times out between two that are served. Its repetitions get this response. */
+function withTimeout(repeated: unknown, lateResponseAt = -Infinity): MockWorld {
+  const world = new MockWorld(answersInTheEnd(), 3600);
+  world.start(DB).lateResponseAt = lateResponseAt;
+  world.onProbe = () => repeated;
+  for (const response of [{ status: 200 }, { error: 'no answer within 5000 ms' }, { status: 200 }])
+    world.exchange(ANN, { url: '/' }, response);
+  return world.end();
+}
+
+testExcuse(ABANDONED_EARLY, {
+  alone: () => withTimeout({ status: 200 }),
+  withBug: () => withTimeout(undefined),
+});
+
+it('a request that timed out needs no excuse if a server has completed it', () => {
+  expect(withTimeout({ status: 200 }, 8 * SECOND).causes).toEqual([]);
 });

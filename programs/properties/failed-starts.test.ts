@@ -109,3 +109,24 @@ const afterWipeOf = (node: string): MockWorld =>
   ).end();
 
 testExcuse(DISK_LOST, { alone: () => afterWipeOf('ann'), withBug: () => afterWipeOf('bob') });
+
+it.each([
+  [DB, false],
+  [BOB, true],
+])(
+  'a lost disk excuses only the programs that depend on it: the contact %i fails: %s',
+  (contact, isViolated) => {
+    const world = fail(new MockWorld(programsRestart), 1, undefined, 1).emit('onSend', ANN, contact);
+    fail(world.emit('onFault', { kind: 'diskWipe', node: 'db' }), 3, connect);
+    expect(world.end().violation !== null).toBe(isViolated);
+  },
+);
+
+it.each([
+  ['server', listen],
+  ['worker', (program: Program) => (program.wasCalled = true)],
+])('a %s that has once exited with code 0 must still be able to start again', (_name, use) => {
+  const world = new MockWorld(programsRestart);
+  use(world.start(ANN));
+  expect(fail(world.at(5).exit(ANN, 0), 3).end().violation?.id).toBe('programs-restart');
+});

@@ -17,6 +17,7 @@ import { restartDelay } from '../runtime/restart.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { isServiceFault } from '../services/service-faults.ts';
+import { Contacts } from './contacts.ts';
 import { isServed } from './responses.ts';
 import { RecoveryWait } from './recovery/recovery-wait.ts';
 import { NO_CRASH } from '../../sim/property/built-in.ts';
@@ -67,7 +68,7 @@ interface StartHistory {
   hasListened: boolean;
   hasLoaded: boolean;
   hasRun: boolean;
-  /** Whether the program has exited with code 0, which marks it as a job rather than a service. */
+  /** Whether the program has exited with code 0 without listening or being called, which marks it as a job rather than a service. */
   isJob: boolean;
   /** The failed starts since the last successful one, or null if there are none. */
   failing: FailedStarts | null;
@@ -81,6 +82,7 @@ interface FailedStarts {
   readonly restarts: boolean;
   /** Whether any of the failed starts has used a connection or a shared disk. */
   dependsOnOthers: boolean;
+  sharesFiles: boolean;
   count: number;
   /** How many of the latest failed starts have had the same error, without using a connection or writing a file. */
   identical: number;
@@ -115,6 +117,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   private hasFault = false;
   /** The names of the nodes whose disks were wiped or corrupted. */
   private readonly lostDisks = new Set<string>();
+  private readonly contacts = new Contacts();
   private hasRequests = false;
   private hasServed = false;
   private readonly wait: RecoveryWait;
@@ -158,6 +161,10 @@ class RestartMonitor implements Monitor<ProcessTypes> {
   onFault(fault: Fault): void {
     this.hasFault = true;
     if (fault.kind === 'diskWipe' || fault.kind === 'diskCorrupt') this.lostDisks.add(fault.node);
+  }
+
+  onSend(from: NodeIndex, to: NodeIndex): void {
+    this.contacts.add(from, to);
   }
 
   onRequest(): void {
@@ -234,14 +241,19 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     const starts = this.nodes.get(node);
     const program = starts?.current ?? null;
     if (starts === undefined || program === null) return;
-    if (exit?.error) this.report.excuse?.(NO_CRASH.id, excuseOfExit(program.invocation));
+    if (exit?.error)
+      this.report.excuse?.(
+        NO_CRASH.id,
+        excuseOfExit(program.invocation, exit.error.message),
+        exit.error.message,
+      );
     const { hasListened, hasConnected } = program.kernel.ports.activity;
     const hasRun = this.hasStartedUp(starts, this.view.localClock(node)) || exit?.exitCode === 0;
     starts.current = null;
     starts.hasListened ||= hasListened;
     starts.hasLoaded ||= program.hasLoaded;
     starts.hasRun ||= hasRun;
-    starts.isJob ||= exit?.exitCode === 0;
+    starts.isJob ||= exit?.exitCode === 0 && !hasListened && !program.wasCalled;
     if (hasRun) starts.failing = null;
     if (hasRun || exit === null) return;
     const { now, events } = this.view;
@@ -250,6 +262,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       followsFault: this.hasFault,
       restarts: program.invocation.restart !== false,
       dependsOnOthers: false,
+      sharesFiles: program.kernel.sharesFiles,
       count: 0,
       identical: 0,
       delay: restartDelay(program.invocation.restart) ?? 0,
@@ -303,8 +316,14 @@ class RestartMonitor implements Monitor<ProcessTypes> {
     );
   }
 
-  private needsOperator(node: NodeIndex, { dependsOnOthers }: FailedStarts): boolean {
-    return dependsOnOthers ? this.lostDisks.size > 0 : this.lostDisks.has(this.view.name(node));
+  private needsOperator(node: NodeIndex, { dependsOnOthers, sharesFiles }: FailedStarts): boolean {
+    const { view, lostDisks, contacts } = this;
+    if (lostDisks.size === 0) return false;
+    const needs = (other: NodeIndex): boolean =>
+      other === node || sharesFiles || (dependsOnOthers && contacts.areLinked(node, other));
+    return Array.from({ length: view.nodeCount }, (_, other) => other).some(
+      (other) => lostDisks.has(view.name(other)) && needs(other),
+    );
   }
 
   private deadlineOf({ since }: FailedStarts): Micros {

@@ -174,6 +174,21 @@ it('a hanging call is undecided, and not exempt, if nothing waits on the silent 
   expect(properties.find(({ id }) => id === 'answers-in-the-end')?.undecided).toContain(AFTER_SILENCE.cause);
 });
 
+it.each([
+  ['hangs by itself is undecided', 'measure().then(() => new Promise(() => {}))', true],
+  ['fails by itself is undecided', 'measure().then(() => calls++ > 0 ? null.length : true)', true],
+  ['waits for the same server is exempt', 'new Promise(() => socket.write(""))', false],
+])('beside a silent connection, a call at a connected node that %s', async (_, work, isUndecided) => {
+  const other = programWith(`${meter('')} let calls = 0; export const work = () => ${work};`);
+  const nodes = { hub: programWith(HUB), meter: programWith(meter('')), other };
+  const requests = [
+    { at: 5 * SECOND, node: 'meter', body: { call: 'measure' } },
+    ...[8, 55].map((at) => ({ at: at * SECOND, node: 'other', body: { call: 'work' } })),
+  ];
+  const { properties } = await observedRun(systemWith('', { nodes }), { faults, requests });
+  expect(properties.find(({ id }) => id === 'answers-in-the-end')?.undecided !== undefined).toBe(isUndecided);
+});
+
 it('a connection that is given up late in the recovery excuses nothing after that', async () => {
   const guard = heartbeat(120, 'isStopped = true; own.destroy()');
   expect((await outcomeOf(guard, { faults: { also: ['blackhole'] } })).violated).toBe('answers-in-the-end');
@@ -241,5 +256,20 @@ it.each([
       world.monitors[0].excuseFor?.({ id, kind }, { node: ANN }),
     );
     expect(excused.map(([id]) => id)).toEqual(expected);
+  },
+);
+
+it.each([
+  [false, AFTER_SILENCE],
+  [true, WHILE_SILENT],
+])(
+  'exempts a violation without a node only if all programs are linked to the silence (%s)',
+  (isLinked, excuse) => {
+    const { world, end } = silenced(false);
+    end.awaitsResponse = true;
+    if (isLinked) world.emit('onSend', BOB, DB);
+    expect(world.monitors[0].excuseFor?.({ id: 'liveness', kind: 'eventually' }, { node: null })).toBe(
+      excuse,
+    );
   },
 );

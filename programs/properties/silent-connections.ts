@@ -20,6 +20,7 @@ import type { Connection } from '../os/tcp/connection.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { Contacts } from './contacts.ts';
 import { REACTION_TIME } from './recovery/expiries.ts';
+import { runningPrograms } from './running-nodes.ts';
 
 /** The id of the property that a system has if it names the fault `blackhole`. */
 export const SURVIVES_BLACKHOLE = 'survives-blackhole';
@@ -118,6 +119,29 @@ export function isBehindSilence(view: WorldView<ProcessTypes>, node: NodeIndex):
   return (monitors.get(view)?.linkedTo({ node }).length ?? 0) > 0;
 }
 
+/**
+ * Whether a node is seen to wait for a silent connection: it is the client, or awaits a response from the server, which may
+ * hold the client's locks, or from another node that waits.
+ */
+export function awaitsSilence(view: WorldView<ProcessTypes>, node: NodeIndex): boolean {
+  const silent = monitors.get(view)?.linkedTo({ node }) ?? [];
+  const waiting = new Set([node]);
+  for (const each of waiting) {
+    if (silent.some(({ client, server }) => each === client || (each === server && each !== node)))
+      return true;
+    for (const { side, peer, awaitsResponse } of programOf(view.state(each))?.kernel.ports.established ?? [])
+      if (side === 'client' && awaitsResponse) waiting.add(peer);
+  }
+  return false;
+}
+
+/** Whether a node is the client of a silent connection, or calls it, directly or through others. */
+export function callsSilence(view: WorldView<ProcessTypes>, node: NodeIndex): boolean {
+  const monitor = monitors.get(view);
+  const called = monitor?.contacts.calledBy(node);
+  return monitor?.linkedTo({ node }).some(({ client }) => called?.has(client)) === true;
+}
+
 /** Sorts stuck things so that those that no silent connection explains come first. A property reports only the first. */
 export function unexplainedFirst<T>(
   view: WorldView<ProcessTypes>,
@@ -155,7 +179,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   private readonly isNamed: boolean;
   /** All that have gone silent in this run, even if given up since. Only `stillUsed` sets `givenUpAt`. */
   private readonly silent: SilentConnection[] = [];
-  private readonly contacts = new Contacts();
+  readonly contacts = new Contacts();
   /** The first lack of progress that was excused although all connections had been given up in time. */
   private stall: ViolationDetail | null = null;
   /** The number of events before the run was extended. */
@@ -220,7 +244,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     const missedFrom = isLiveness ? Infinity : Math.min(...(violation.evidence ?? []));
     const causes = linked.filter((each) => this.lasts(each) || missedFrom <= each.givenUpAfter);
     // An idle connection may carry a subscription, but nothing shows that anybody waits for it.
-    if (causes.some((each) => !this.isIdle(each))) return WHILE_SILENT;
+    if (causes.some((each) => !this.isIdle(each)) && this.isAllLinked(violation)) return WHILE_SILENT;
     if (this.isNamed && causes.length === 0) return null;
     if (isLiveness) this.stall ??= violation;
     return AFTER_SILENCE;
@@ -263,6 +287,14 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
       ({ client }) =>
         node === null ||
         [node, ...others].some((each) => this.contacts.areLinked(each, client) || sharesFiles(each)),
+    );
+  }
+
+  /** A violation without a node may be that of any program, also of one that no silent connection can affect. */
+  private isAllLinked({ node }: AffectedNodes): boolean {
+    return (
+      node !== null ||
+      runningPrograms(this.view).every(({ kernel }) => this.linkedTo({ node: kernel.self }).length > 0)
     );
   }
 

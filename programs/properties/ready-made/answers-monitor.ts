@@ -1,5 +1,5 @@
 import { durationOfMicros, formatCount } from '../../../sim/format/text/number-format.ts';
-import { MINUTE, SECOND } from '../../../sim/index.ts';
+import { MINUTE, SECOND, defineExcuse } from '../../../sim/index.ts';
 import type {
   Clue,
   Micros,
@@ -33,10 +33,30 @@ import {
 import type { Operation } from './operations.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
-import { isBehindSilence, unexplainedFirst } from '../silent-connections.ts';
+import {
+  AFTER_SILENCE,
+  awaitsSilence,
+  callsSilence,
+  isBehindSilence,
+  unexplainedFirst,
+} from '../silent-connections.ts';
 
 /** The id of the property of `answersInTheEnd`. */
 export const ANSWERS_IN_THE_END = 'answers-in-the-end';
+
+/** Later calls had overtaken a call before any fault, and then its program ended. It may have been merely slow. */
+export const CUT_OFF = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a call that hung without any fault, until its program ended',
+  remedy: 'To decide it, run the system with `faults: []`.',
+});
+
+/** No server has responded to a request that timed out before any fault. Its handler is stuck, or has noticed the timeout. */
+export const ABANDONED_EARLY = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a request that timed out without any fault, and was never completed',
+  remedy: 'To decide it, give the request a longer `timeout`.',
+});
 
 /**
  * How often each kind of request is sent after recovery. A single attempt may fail legitimately, for example
@@ -92,6 +112,10 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private sending: object | null = null;
   private readonly exited = new Set<NodeIndex>();
   private hasFault = false;
+  /** The operations that had hung by the first fault, and have had no response since. */
+  private readonly hung = new Set<Operation>();
+  /** The requests that have timed out before any fault, although their kind had been served. */
+  private readonly abandoned: Operation[] = [];
   /** Whether the system was visibly catching up when the quiet period ended; undefined before that. */
   private wasCatchingUp: boolean | undefined;
   /** The time at which a request sent before the end of the quiet period last succeeded. */
@@ -124,11 +148,13 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   }
 
   onFault(): void {
+    this.recordHanging();
+    this.excuseAbandoned();
     this.hasFault = true;
   }
 
   onNote(node: NodeIndex, note: unknown): void {
-    this.hasFault ||= isServiceFault(note);
+    if (isServiceFault(note)) this.onFault();
     const runs = runsAfter(note);
     if (runs === true) this.onStart(node);
     if (runs !== false) return;
@@ -141,6 +167,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   }
 
   onStop(node: NodeIndex): void {
+    this.recordHanging();
     for (const operation of this.open) if (operation.node === node) this.open.delete(operation);
   }
 
@@ -151,6 +178,49 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
 
   overtime(end: Micros): Micros {
     return this.wait.overtime(end);
+  }
+
+  onEnd(): void {
+    const { view, report } = this;
+    this.excuseAbandoned();
+    for (const operation of this.hung)
+      report.excuse?.(ANSWERS_IN_THE_END, CUT_OFF, formatOperation(operation));
+    // A silent connection has excused these, although nothing shows that they depend on it.
+    const unexplained = [
+      ...[...this.open].filter((each) => this.isHanging(each) && !awaitsSilence(view, each.node)),
+      ...this.unserved().flatMap(({ last }) =>
+        hasResponse(last) && !callsSilence(view, last.node) ? last : [],
+      ),
+    ];
+    for (const operation of unexplained.filter(({ node }) => isBehindSilence(view, node)))
+      report.excuse?.(ANSWERS_IN_THE_END, AFTER_SILENCE, formatOperation(operation));
+  }
+
+  private isHanging({ requestedAt }: Operation): boolean {
+    return this.view.now - requestedAt >= DEFAULT_TIMEOUT;
+  }
+
+  /** A repetition that succeeds does not show that the original was merely slow, but a late response of a server does. */
+  private excuseAbandoned(): void {
+    const { view, report } = this;
+    for (const operation of this.abandoned.splice(0)) {
+      const age = view.now - operation.requestedAt;
+      const isCompleted = runningPrograms(view).some(
+        ({ kernel, lateResponseAt }) => view.localClock(kernel.self) - lateResponseAt <= age,
+      );
+      if (this.isHanging(operation) && !isCompleted)
+        report.excuse?.(ANSWERS_IN_THE_END, ABANDONED_EARLY, formatOperation(operation));
+    }
+  }
+
+  private recordHanging(): void {
+    if (this.hasFault) return;
+    // A system that works off a backlog serves its oldest requests first.
+    for (const operation of this.open) {
+      const later = this.served.get(kindOf(operation.request));
+      if (this.isHanging(operation) && (later?.requestEvent ?? -1) > operation.requestEvent)
+        this.hung.add(operation);
+    }
   }
 
   /** Records a request. Returns the function that records its response. */
@@ -170,8 +240,12 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     }
     const isFinal = this.time.isOver;
     return () => {
-      this.open.delete(operation);
-      if (isFetch(request) && (isFinal || !this.hasFault) && responseKind(operation.response) === 'no answer')
+      // A call that ends with its program gets an error in place of a response.
+      if (this.open.delete(operation) && responseKind(operation.response) !== 'an ended client')
+        this.hung.delete(operation);
+      const hasTimedOut = isFetch(request) && responseKind(operation.response) === 'no answer';
+      if (hasTimedOut && !this.hasFault && this.served.has(kind)) this.abandoned.push(operation);
+      if (hasTimedOut && (isFinal || !this.hasFault))
         this.timedOut.set(kind, {
           operation,
           untimed: { ...request, timeout: TIMEOUT_MAX_MS },
@@ -201,7 +275,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private outstanding(): Outstanding | null {
     const { view } = this;
     const [oldest] = unexplainedFirst(view, this.open, ({ node }) => node);
-    const isHanging = oldest !== undefined && view.now - oldest.requestedAt >= DEFAULT_TIMEOUT;
+    const isHanging = oldest !== undefined && this.isHanging(oldest);
     const failures = [isHanging ? this.hanging(oldest) : null, this.failing()].filter(
       (each) => each !== null,
     );
@@ -262,11 +336,15 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     });
   }
 
-  private failing(): Failure | null {
-    const unserved = this.comparable().filter(
+  /** Returns those of which no request has succeeded. */
+  private unserved() {
+    return this.comparable().filter(
       ({ tries }) => !tries.some((each) => hasSucceeded(each) || isServed(each.response) === null),
     );
-    const failing = unexplainedFirst(this.view, unserved, ({ last }) => last.node);
+  }
+
+  private failing(): Failure | null {
+    const failing = unexplainedFirst(this.view, this.unserved(), ({ last }) => last.node);
     if (failing[0] === undefined) return null;
     const { tries, last, earlier } = failing[0];
     return {

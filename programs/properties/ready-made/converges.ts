@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { HiddenState, UnseenState } from '../../../sim/index.ts';
+import { HiddenState, UnseenState, defineExcuse } from '../../../sim/index.ts';
 import type {
   Monitor,
   ProcessTypes,
@@ -12,7 +12,14 @@ import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { differenceClues } from './differences.ts';
-import { contentOf, eventsOf, formatOperation, isAcknowledged, trackOperations } from './operations.ts';
+import {
+  contentOf,
+  eventsOf,
+  formatOperation,
+  hasResponse,
+  isAcknowledged,
+  trackOperations,
+} from './operations.ts';
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
@@ -22,6 +29,7 @@ import { QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
+import { WHILE_SILENT, isBehindSilence } from '../silent-connections.ts';
 
 /** Options of {@link converges}. */
 export interface ConvergesOptions extends QuietOptions {
@@ -38,6 +46,16 @@ export interface ConvergesOptions extends QuietOptions {
 }
 
 const ID = 'converges';
+
+/** A node that has served none of the final reads of a key may have any value for it. */
+export const UNREADABLE = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a node that could not be read',
+  remedy: 'To decide it, add the property answersInTheEnd(), or leave the node out with `at`.',
+});
+
+/** How often a failed final read is repeated. One may fail legitimately, as on an idle connection that has broken. */
+const RETRIES = 2;
 
 /**
  * Eventual consistency: all nodes have the same data at the end. Assumes that they replicate without being prompted,
@@ -105,6 +123,10 @@ function sameResponsesMonitor(
   const reads = new Map<string | undefined, Map<number, Operation>>();
   /** The keys that were written while they differed. Their later reads say nothing about that difference. */
   const rewritten = new Set<string | undefined>();
+  /** The final reads, by node and key. */
+  const finalReads = new Map<string, Operation[]>();
+  const isUnread = (all: readonly Operation[]): boolean =>
+    all.every((each) => !hasResponse(each) || isServed(each.response) === false);
   const valueOf = (operation: Operation): unknown => {
     const content = contentOf(operation);
     return content === 'nothing' ? undefined : JSON.parse(content);
@@ -144,7 +166,9 @@ function sameResponsesMonitor(
     },
   });
   const onRead = (operation: Operation, key: string | undefined): void => {
-    // Other properties report a node that does not respond.
+    const tries = finalReads.get(`${operation.node} ${key}`) ?? [];
+    if (view.latestEnd !== undefined && tries.length <= RETRIES && isUnread(tries))
+      report.probe?.(operation.node, operation.request);
     if (isServed(operation.response) !== true || rewritten.has(key)) return;
     const byNode = reads.get(key) ?? new Map<number, Operation>();
     const isFirstReader = [...byNode.keys()][0] === operation.node;
@@ -159,7 +183,12 @@ function sameResponsesMonitor(
   return {
     ...trackOperations(view, (operation) => {
       const readFields = read.fieldsOf(operation.request);
-      if (readFields !== null) return time.isOver ? () => onRead(operation, readFields.key) : null;
+      if (readFields !== null) {
+        if (!time.isOver) return null;
+        const name = `${operation.node} ${readFields.key}`;
+        finalReads.set(name, [...(finalReads.get(name) ?? []), operation]);
+        return () => onRead(operation, readFields.key);
+      }
       const written = write?.fieldsOf(operation.request);
       if (!time.isOver) time.restart();
       else if (written !== null)
@@ -168,6 +197,15 @@ function sameResponsesMonitor(
       return () => (isWritten ||= written !== null && isAcknowledged(operation));
     }),
     onWake: () => wait.onWake(),
+    onEnd() {
+      for (const [first] of [...finalReads.values()].filter(isUnread))
+        if (first !== undefined)
+          report.excuse?.(
+            ID,
+            isBehindSilence(view, first.node) ? WHILE_SILENT : UNREADABLE,
+            `at ${view.name(first.node)}, ${formatOperation(first)}`,
+          );
+    },
     overtime: (end) => wait.overtime(end),
   };
 }

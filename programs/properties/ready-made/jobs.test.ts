@@ -73,9 +73,17 @@ it.each([
     for (const job of ['a', 'a', 'b']) world.request(ANN, submit(job));
     world.note(ANN, done('a'), done('a'), { kind: 'owns' }, done('b')).note(node, done('b'));
     expect(world).toMatchObject({
-      exercised: 2,
+      exercised: 4,
       violation: { node, others, expected: 'b is done once', evidence: [7] },
     });
     expect(doneAtMostOnce()).not.toHaveProperty('workload');
   },
 );
+
+it('doneAtMostOnce allows one execution for each submission, and no more', () => {
+  const world = new MockWorld(doneAtMostOnce({ submit: 'add' }));
+  for (const job of ['a', 'a']) world.request(ANN, submit(job));
+  expect(world.note(ANN, done('a'), done('a'), done('a')).violation?.expected).toBe(
+    'a is done once for each of its 2 submissions',
+  );
+});

@@ -138,7 +138,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
 }
 
 /**
- * At-most-once execution: no job is done twice, unless it was submitted again. Assumes that programs call `done(job)`
+ * At-most-once execution: no job is done more often than it was submitted. Assumes that programs call `done(job)`
  * from `lockstep/assert` where a job takes effect. Without `submit`, the system's own workload creates the jobs.
  *
  * ```ts
@@ -168,27 +168,30 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
     // Allow time for a redelivery after the first attempt appears to have timed out.
     recovery: new QuietPeriod('doneAtMostOnce', options.quiet).length,
     monitor(view, report) {
-      const done = new Map<string, { readonly node: number; readonly event: number }>();
-      const requested = new Set<string>();
-      const repeated = new Set<string>();
+      const done = new Map<
+        string,
+        { readonly node: number; readonly event: number; readonly times: number }
+      >();
+      const submissions = new Map<string, number>();
       return {
         ...trackOperations(view, ({ request }) => {
           const job = submit?.fieldsOf(request)?.job;
-          if (job !== undefined) (requested.has(job) ? repeated : requested).add(job);
+          if (job !== undefined) submissions.set(job, (submissions.get(job) ?? 0) + 1);
           return null;
         }),
         onNote(node, observed) {
           const note = assertionNote(observed);
-          if (note?.kind !== 'done' || repeated.has(note.job)) return;
+          if (note?.kind !== 'done') return;
           report.exercise(id);
           const first = done.get(note.job);
-          done.set(note.job, { node, event: view.events });
-          if (first === undefined) return;
+          done.set(note.job, { node, event: view.events, times: (first?.times ?? 0) + 1 });
+          const allowed = submissions.get(note.job) ?? 1;
+          if (first === undefined || first.times < allowed) return;
           report.violate(id, {
             node,
             others: first.node === node ? [] : [first.node],
             message: 'A job is done twice.',
-            expected: `${note.job} is done once`,
+            expected: `${note.job} is done once${allowed > 1 ? ` for each of its ${allowed} submissions` : ''}`,
             seen: `by ${view.name(first.node)}, and again by ${view.name(node)}`,
             evidence: [first.event],
           });

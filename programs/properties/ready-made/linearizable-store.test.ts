@@ -92,3 +92,15 @@ it('has slow clients in some seeds and fast ones in others, and writes each valu
     expect(new Set(values).size).toBe(values.length);
   }
 });
+
+it.each([
+  ['value7', false],
+  ['value8', true],
+])('without keys, tolerates only values that another request has had: %s fails: %s', (result, isViolated) => {
+  const [write, read] = [{ call: 'set', with: ['{value}'] }, { call: 'get' }];
+  const world = new MockWorld(linearizableStore({ write, read })).exchange(ANN, {
+    call: 'put',
+    with: ['value7'],
+  });
+  expect(world.exchange(BOB, read, { result }).violation !== null).toBe(isViolated);
+});

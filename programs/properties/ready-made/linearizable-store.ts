@@ -13,6 +13,7 @@ import {
   hasResponse,
   isAcknowledged,
   trackOperations,
+  wordsIn,
   wordsOf,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
@@ -100,6 +101,8 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
       const interruptions = new Interruptions(view);
       /** The operations by their id in `watch`. */
       const operations = new Map<number, Operation>();
+      /** The words of all requests that are not this property's. */
+      const foreign = new Set<string>();
       const written = new Set<string>();
 
       const violationBy = (reading: Operation): ViolationDetail => {
@@ -130,7 +133,9 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
         const values = isAnswered ? [...wordsOf(reading)].filter((word) => VALUE.test(word)) : [];
         if (values.length > 1) report.excuse?.(ID, SEVERAL_VALUES, formatOperation(reading));
         // Another workload may have written the value with a request of its own.
-        const isForeign = values.some((value) => !written.has(value)) && !OWN_KEYS.has(key);
+        const isForeign =
+          values.some((value) => !written.has(value) && (key !== '' || foreign.has(value))) &&
+          !OWN_KEYS.has(key);
         // The system's own requests may have written a value of another form.
         const isOpaque = values.length === 0 && key !== '' && !OWN_KEYS.has(key);
         if (!isAnswered || values.length > 1 || isForeign || isOpaque) return void watch.fail(id);
@@ -143,7 +148,10 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
         ...trackOperations(view, (operation) => {
           const { key = '', value } =
             write.fieldsOf(operation.request) ?? read.fieldsOf(operation.request) ?? {};
-          if (value === undefined && read.fieldsOf(operation.request) === null) return null;
+          if (value === undefined && read.fieldsOf(operation.request) === null) {
+            for (const word of wordsIn(JSON.stringify(operation.request) ?? '')) foreign.add(word);
+            return null;
+          }
           const id = watch.invoke(
             view.name(operation.node),
             value === undefined ? { kind: 'get', key } : { kind: 'put', key, value },

@@ -2,6 +2,7 @@ import type { PropertyWithWorkload } from '../../../sim/index.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { isServiceFault } from '../../services/service-faults.ts';
 import { eventsOf, formatOperation, trackOperations } from './operations.ts';
+import type { Operation } from './operations.ts';
 import { defineExcuse } from '../../../sim/index.ts';
 
 const ID = 'no-server-errors';
@@ -11,6 +12,13 @@ export const AFTER_A_FAULT = defineExcuse({ effect: 'exempt', cause: 'after a fa
 
 /** A server may respond with 503 until its first other response. */
 export const NOT_READY = defineExcuse({ effect: 'exempt', cause: 'before the server was ready' });
+
+/** A server that has responded only with 503 may be slow to start, or broken. */
+export const NEVER_READY = defineExcuse({
+  effect: 'undecided',
+  cause: 'because the server never became ready',
+  remedy: 'To decide it, give the run a longer `--duration`.',
+});
 
 /**
  * Declares that no request gets a status of 500 or more before the first fault. A server may respond with 503
@@ -34,7 +42,12 @@ export function noServerErrors(): PropertyWithWorkload {
     monitor(view, report) {
       let hasFault = false;
       let isReady = false;
+      let firstRefusal: Operation | undefined;
       return {
+        onEnd() {
+          if (!isReady && firstRefusal !== undefined)
+            report.excuse?.(ID, NEVER_READY, formatOperation(firstRefusal));
+        },
         onFault() {
           hasFault = true;
         },
@@ -49,6 +62,7 @@ export function noServerErrors(): PropertyWithWorkload {
           if (isExcused) report.nothingToCheck?.(ID);
           else report.exercise(ID);
           if (status < 500) return;
+          if (isExcused && !hasFault) firstRefusal ??= operation;
           if (isExcused) return report.excuse?.(ID, hasFault ? AFTER_A_FAULT : NOT_READY);
           report.violate(ID, {
             node: operation.node,

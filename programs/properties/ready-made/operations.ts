@@ -131,9 +131,14 @@ export function contentOf(operation: Operation): string {
   return JSON.stringify(body ?? result) ?? 'nothing';
 }
 
-/** Returns the words in a response's body or function result. An escape such as `\n` is no part of a word. */
+/** Returns the words in a response's body or function result. */
 export function wordsOf(operation: Operation): ReadonlySet<string> {
-  return new Set(contentOf(operation).split(/(?:\\(?:u[\da-f]{4}|.)|[^\w-])+/));
+  return wordsIn(contentOf(operation));
+}
+
+/** Returns the words in a JSON text. An escape such as `\n` is no part of a word. */
+export function wordsIn(json: string): ReadonlySet<string> {
+  return new Set(json.split(/(?:\\(?:u[\da-f]{4}|.)|[^\w-])+/));
 }
 
 /** Formats an operation with its outcome: `get("key1") returns "value2"`. */
