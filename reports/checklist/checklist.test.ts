@@ -45,6 +45,13 @@ const statuses = (...given: Parameters<typeof checklist>) =>
   checklist(...given).rows.map(({ title, status }) => `${title}: ${status}`);
 
 describe('the checklist', () => {
+  it('names a property with exempt checks, which it would otherwise only count', () => {
+    const excused = [{ effect: 'exempt', cause: 'as a declared exit', checks: 6 }] as const;
+    const results = [{ id: 'no-crash', kind: 'always', status: 'held', exercised: 7, excused }] as const;
+    const { rows } = checklistOf({ infos: BUILT_IN, results, measures: {}, violations: [] });
+    expect(rows).toMatchObject([{ title: 'no-crash', figure: '7 checks; 6 exempt as a declared exit' }]);
+  });
+
   it('leads with the headlines in their order, and counts the other properties', () => {
     expect(checklistLines(checklist({ ...ALL, 'rule-0': 0 }), plainPaint)).toEqual([
       '  ✓ lock                1 grant',

@@ -1,5 +1,5 @@
 import { BUILT_IN, isObjective, sumOfExcused } from '../../sim/index.ts';
-import type { Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
+import type { ExcusedChecks, Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
 import { propertyIdOf } from '../../sim/invariants/always.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import { formatExcess, formatExemption, formatFigure, formatLimits } from './format-figure.ts';
@@ -66,7 +66,10 @@ export function checklistOf(checked: CheckedResults): Checklist {
   const listed = new Set(headlines.length + own.length <= MAX_ROWS ? own.map(({ id }) => id) : []);
   for (const { id } of own) if (isObjective(infos.get(id) ?? { id })) listed.add(id);
   for (const result of checked.results)
-    if (isUndecided(result) && !headlines.some(({ property }) => property === result.id))
+    if (
+      (isUndecided(result) || exemptChecksOf(result).length > 0) &&
+      !headlines.some(({ property }) => property === result.id)
+    )
       listed.add(result.id);
   const plainRows = [
     ...headlines,
@@ -90,6 +93,12 @@ export function isUndecided({
   return undecided !== undefined || undecidedRuns !== undefined;
 }
 
+/** The exempt checks of a property. If settings rule it out altogether, its row names those instead. */
+function exemptChecksOf(result: Result | undefined): readonly ExcusedChecks[] {
+  if (result?.exemption !== undefined) return [];
+  return sumOfExcused(result?.excused ?? []).filter(({ effect }) => effect === 'exempt');
+}
+
 /** Takes the tick from a row if one of its properties is undecided, and counts the exempt checks beside its figure. */
 function withExcuses(row: ChecklistRow, { infos, results, measures }: CheckedResults): ChecklistRow {
   if (row.status === 'violated') return row;
@@ -101,8 +110,7 @@ function withExcuses(row: ChecklistRow, { infos, results, measures }: CheckedRes
   const members = results.filter((result) => result === own || related.some(({ id }) => id === result.id));
   const open = members.filter(isUndecided);
   const runs = Math.max(0, ...open.map(({ undecidedRuns = 0 }) => undecidedRuns));
-  const exempt = sumOfExcused(own?.excused ?? [])
-    .filter(({ effect }) => effect === 'exempt')
+  const exempt = exemptChecksOf(own)
     .map(({ checks, cause }) => `${count(checks)} exempt ${cause}`)
     .join('; ');
   const parts = [

@@ -1,12 +1,14 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../clock/micros.ts';
+import type { Fault } from '../plan/fault-plan.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import { payloadOf } from '../testing/scripted-process.ts';
 import type { ScriptPayload, ScriptTypes } from '../testing/scripted-process.ts';
 import { runScripted } from '../testing/scripted-run.ts';
 import { testExcuse } from '../testing/test-excuse.ts';
+import { RULED_OUT } from '../world/property-checker.ts';
 import { objectiveFamily } from './objective-family.ts';
-import { DURING_STARTUP } from './objective-report.ts';
+import { DURING_STARTUP, LONG_STARTUP } from './objective-report.ts';
 import type { Objectives } from './objectives.ts';
 import { STILL_OPEN } from './open-intervals.ts';
 
@@ -17,6 +19,20 @@ type Call = [at: number, latency: number];
 
 /** Gives each call to a node of its own, in a run of 60 s in which the node z is cut off from 20 s to 30 s. */
 function resultOf(objectives: Objectives, calls: Call[], ...families: PropertyFamily<ScriptTypes>[]) {
+  return resultWith(
+    [[20 * SECOND, { kind: 'isolate', node: 'z', for: 10 * SECOND }]],
+    objectives,
+    calls,
+    families,
+  );
+}
+
+function resultWith(
+  faults: [number, Fault][],
+  objectives: Objectives,
+  calls: Call[],
+  families: PropertyFamily<ScriptTypes>[] = [],
+) {
   const members = 'abcdz'.split('');
   const requests = calls.map(([at, latency], node) => ({
     at: at * SECOND,
@@ -29,7 +45,7 @@ function resultOf(objectives: Objectives, calls: Call[], ...families: PropertyFa
     members,
     requests,
     chaos: 60 * SECOND,
-    faults: [[20 * SECOND, { kind: 'isolate', node: 'z', for: 10 * SECOND }]],
+    faults,
     families: [...families, objectiveFamily(objectives, terms, requests)],
     script: {
       timers: ['done'],
@@ -103,4 +119,47 @@ it('an open interval does not miss a lower limit', () => {
   );
   expect(violation).toBeNull();
   expect(properties.at(-1)?.undecided).toBeDefined();
+});
+
+const LATE_START: Call[] = [
+  [35, 5],
+  [45, 0.1],
+];
+
+testExcuse(LONG_STARTUP, {
+  alone: () => afterLongStartup({ p99: SECOND }),
+  withBug: () => afterLongStartup({ p99: SECOND }, [50, 2]),
+});
+
+function afterLongStartup(objectives: Objectives, ...calls: Call[]) {
+  return resultWith([], objectives, [...LATE_START, ...calls]);
+}
+
+it.each([
+  ['a fault has delayed it', () => resultOf({ p99: SECOND }, LATE_START)],
+  ['an objective limits it', () => afterLongStartup({ p99: SECOND, outage: 20 * SECOND })],
+])('a long startup is exempt if %s', (_, run) => {
+  expect(run().properties.at(-1)).toMatchObject({
+    status: 'held',
+    excused: [{ cause: DURING_STARTUP.cause }],
+  });
+});
+
+it('requests that have hung for some seconds at the end keep a service from meeting `served`', () => {
+  const undecidedWith = (at: number) =>
+    resultOf({ served: 0.9 }, [FIRST, [at, NEVER]]).properties.at(-1)?.undecided;
+  expect(undecidedWith(55)).toContain(STILL_OPEN.cause);
+  expect(undecidedWith(59.9)).toBeUndefined();
+});
+
+/** A promise that the settings rule out. It shares the run with an objective. */
+const ruledOut: PropertyFamily<ScriptTypes> = {
+  name: 'in-time',
+  properties: [{ id: 'in-time', sentence: '', requirements: [], kind: 'always' }],
+  monitor: (_view, report) => (report.exempt?.('in-time', 'loss 5 %'), {}),
+};
+
+testExcuse(RULED_OUT, {
+  alone: () => resultOf({ p99: SECOND }, [FIRST], ruledOut),
+  withBug: () => resultOf({ p99: SECOND }, [FIRST, [10, 2]], ruledOut),
 });

@@ -45,7 +45,9 @@ export function objectiveFamily(
       ) => {
         const id = objectiveId(key);
         if (bound !== undefined && selected.has(id))
-          watches.push(of(new ObjectiveReport(id, view, report, waits), bound));
+          watches.push(
+            of(new ObjectiveReport(id, view, report, waits, outage === undefined ? faults.all : null), bound),
+          );
       };
       add('served', served, (own, minShare) => new ServedShareWatch(own, minShare, planned));
       add('outage', outage, (own, limit) => new OutageWatch(own, limit, faults.all));

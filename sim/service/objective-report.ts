@@ -1,4 +1,5 @@
 import { moment } from '../clock/duration.ts';
+import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import type { Reporter, ViolationDetail } from '../property/property.ts';
@@ -7,6 +8,7 @@ import { isPending } from './client-waits.ts';
 import type { ClientWaits } from './client-waits.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 import { defineExcuse } from '../property/excuse.ts';
+import type { FaultPeriod } from './fault-periods.ts';
 import { MIN_OPEN_WAIT, STILL_OPEN } from './open-intervals.ts';
 
 /**
@@ -18,6 +20,16 @@ const NO_RESPONSE_HINT =
 
 /** Requests that precede the first served one belong to the startup, unless none is ever served. */
 export const DURING_STARTUP = defineExcuse({ effect: 'exempt', cause: 'during the startup' });
+
+/** A service that fails for a long time without a fault may be slow to start, or broken. */
+export const LONG_STARTUP = defineExcuse({
+  effect: 'undecided',
+  cause: 'after a startup of more than 30 s',
+  remedy: 'To decide it, limit the startup with the objective `outage`.',
+});
+
+/** How long a startup may take, from the start of the run or the end of a fault. */
+const MAX_STARTUP: Micros = 30 * SECOND;
 
 /** Watches one objective in a run. */
 export interface ObjectiveWatch {
@@ -42,9 +54,18 @@ export class ObjectiveReport {
   private readonly property: string;
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
+  private readonly faults: readonly FaultPeriod[] | null;
   private hasMissed = false;
 
-  constructor(property: string, view: WorldView<ProcessTypes>, report: Reporter, waits: ClientWaits) {
+  /** `faults` are those of the run, or null if another objective limits the startup. */
+  constructor(
+    property: string,
+    view: WorldView<ProcessTypes>,
+    report: Reporter,
+    waits: ClientWaits,
+    faults: readonly FaultPeriod[] | null,
+  ) {
+    this.faults = faults;
     this.property = property;
     this.view = view;
     this.report = report;
@@ -71,10 +92,21 @@ export class ObjectiveReport {
   countedWaits(isBad: (wait: ClientWait) => boolean): readonly ClientWait[] {
     const { all, servedFrom } = this.waits;
     if (servedFrom === Infinity) return all;
-    const counted = all.filter((wait) => this.isCounted(wait) || !isBad(wait));
-    for (let left = all.length - counted.length; left > 0; left -= 1)
-      this.report.excuse?.(this.property, DURING_STARTUP);
-    return counted;
+    const isOmitted = (wait: ClientWait): boolean => !this.isCounted(wait) && isBad(wait);
+    for (const wait of all.filter(isOmitted))
+      if (this.isStartup(wait.from)) this.report.excuse?.(this.property, DURING_STARTUP);
+      else
+        this.report.excuse?.(this.property, LONG_STARTUP, `nobody was served before ${moment(servedFrom)}`);
+    return all.filter((wait) => !isOmitted(wait));
+  }
+
+  private isStartup(at: Micros): boolean {
+    const { faults } = this;
+    return (
+      faults === null ||
+      at < MAX_STARTUP ||
+      faults.some(({ from, until }) => from <= at && at < until + MAX_STARTUP)
+    );
   }
 
   /** The length from which a wait at the end of the run is more than a request in flight. */

@@ -44,11 +44,14 @@ export class ServedShareWatch implements ObjectiveWatch {
     const { report, slowest } = this;
     const isKnown = (wait: ClientWait): boolean =>
       !isPending(wait) || (report.lengthOf(wait) >= PENDING_TIMEOUT && report.lengthOf(wait) > slowest);
-    const known = report.countedWaits(({ isServed }) => !isServed).filter(isKnown);
-    this.check(
-      known.filter(({ isServed }) => !isServed),
-      known.length,
-    );
+    const counted = report.countedWaits(({ isServed }) => !isServed);
+    const known = counted.filter(isKnown);
+    const unserved = known.filter(({ isServed }) => !isServed);
+    this.check(unserved, known.length);
+    const { minOpenWait } = report;
+    const open = counted.filter((wait) => !isKnown(wait) && report.lengthOf(wait) >= minOpenWait);
+    if (open.length > 0 && (known.length - unserved.length) / (known.length + open.length) < this.minShare)
+      report.reportOpen(`${report.describeRequests(open)}, had no response`);
   }
 
   private check(unserved: readonly ClientWait[], all: number, atMost = ''): void {

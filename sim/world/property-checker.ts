@@ -32,6 +32,9 @@ export const AFTER_CLOCK_JUMP = defineExcuse({
   remedy: 'To decide it, give the system a fixed `recovery`, or the scenario `maxClockJump: 0s`.',
 });
 
+/** See {@link Reporter.exempt}. It counts once for each run. */
+export const RULED_OUT = defineExcuse({ effect: 'exempt', cause: 'with settings that rule the promise out' });
+
 /**
  * The maximum number of wake-ups at one instant. More indicate a monitor that keeps requesting the current
  * time.
@@ -262,7 +265,9 @@ export class PropertyChecker<T extends ProcessTypes> {
       excuse: (property, excuse, seen) => this.tallyOf(property).excuse(excuse, seen),
       undecided: (property, reason) => this.tallyOf(property).leaveUndecided(reason),
       exempt: (property, settings) => {
-        this.tallyOf(property).exemption ??= settings;
+        const tally = this.tallyOf(property);
+        if (tally.exemption === null) tally.excuse(RULED_OUT);
+        tally.exemption ??= settings;
       },
       probe: (node, body) => this.probes?.add(node, body),
       moveClocks: (jump) => {
