@@ -5,6 +5,14 @@ import type { Cause } from './causes/causes.ts';
 import type { CheckShard } from './shard.ts';
 import { resultOf, verdictOf } from '../reports/verdict/verdict.ts';
 import type { Claim, Outcome, Verdict } from '../reports/verdict/verdict.ts';
+import { defineExcuse } from '../sim/index.ts';
+import type { ExcusedChecks } from '../sim/index.ts';
+
+/** The user has listed the cause or the id of a finding in the accept file. */
+export const ACCEPTED = defineExcuse({ effect: 'exempt', cause: 'as an accepted finding' });
+
+/** `check` promises nothing for the differences that `docs/check-verdicts.md` lists as minor. */
+export const MINOR = defineExcuse({ effect: 'exempt', cause: 'as a minor finding' });
 
 /** A route that may change data, and was not checked. */
 export interface UncheckedRoute {
@@ -111,6 +119,17 @@ export function byCause({ findings }: CheckReport): readonly (readonly [MajorFin
 /** The routes that were not checked in full. With `--since`, only the changed ones count. */
 export function gapsOf({ unchecked, partlyChecked, changes }: CheckReport): readonly UncheckedRoute[] {
   return [...unchecked, ...partlyChecked].filter(({ route }) => changes?.routes.includes(route) ?? true);
+}
+
+/** Counts the findings that do not fail a check. */
+export function excusedFindings({
+  accepted,
+  minor,
+}: Pick<CheckReport, 'accepted' | 'minor'>): readonly ExcusedChecks[] {
+  return [
+    { effect: ACCEPTED.effect, cause: ACCEPTED.cause, checks: accepted.length },
+    { effect: MINOR.effect, cause: MINOR.cause, checks: minor.length },
+  ].filter(({ checks }) => checks > 0);
 }
 
 /**

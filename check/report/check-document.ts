@@ -1,4 +1,4 @@
-import { checkResult, checkVerdict } from '../check-report.ts';
+import { checkResult, checkVerdict, excusedFindings } from '../check-report.ts';
 import type { CheckReport, ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
 import { routeNameOf } from '../../experiments/probes/probe.ts';
 import { mechanismOf } from './finding-lines.ts';
@@ -7,6 +7,7 @@ import { mechanismOf } from './finding-lines.ts';
 export function checkDocument(report: CheckReport): object {
   const { system, source, requests, experiments, probes, checkedRoutes, unchecked, backgroundTables, notes } =
     report;
+  const excused = excusedFindings(report);
   return {
     schema: 1,
     command: 'check',
@@ -25,6 +26,7 @@ export function checkDocument(report: CheckReport): object {
     findings: report.findings.map(findingDocument),
     minor: report.minor.map(findingDocument),
     accepted: report.accepted,
+    ...(excused.length > 0 && { excused }),
     covered: report.covered,
     unproven: report.unproven,
     checkedRoutes,

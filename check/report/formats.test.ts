@@ -206,7 +206,7 @@ it('has optional fields in its JSON only if they apply, and never credentials', 
   const added = (more: object = {}, less: object = {}): string[] =>
     Object.keys(more).filter((key) => !(key in less));
   const [finding] = full.findings;
-  expect(added(full, checkDocument(PASSED))).toEqual(['shard', 'testRun', 'cutShort', 'warnings']);
+  expect(added(full, checkDocument(PASSED))).toEqual(['shard', 'testRun', 'cutShort', 'warnings', 'excused']);
   expect(added(finding, full.minor[0])).toEqual(['alias', 'causeIds', 'location', 'repeat']);
   expect(added(finding.calls[3], finding.calls[0])).toEqual(['handler']);
   expect(finding.requests).toEqual([{ route: 'PUT /a', method: 'PUT', path: '/a', body: '' }]);

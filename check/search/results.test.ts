@@ -1,6 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
+import { testExcuse } from '../../sim/testing/test-excuse.ts';
+import { ACCEPTED, MINOR, excusedFindings } from '../check-report.ts';
 import { Results, reported } from './results.ts';
 import { NOTHING_ACCEPTED, findingOf, plannedOf } from './testing/scripted-search.ts';
 
@@ -9,6 +11,22 @@ function resultsOf(findings: readonly CheckFinding[], accept: readonly string[] 
   results.record(plannedOf('POST /a'), null, findings);
   return results;
 }
+
+function outcomeOf(...given: Parameters<typeof resultsOf>) {
+  const results = resultsOf(...given);
+  const causes = excusedFindings(results.report(() => '')).map(({ cause }) => cause);
+  return { causes, violation: results.major[0] ?? null };
+}
+
+testExcuse(ACCEPTED, {
+  alone: () => outcomeOf([findingOf('race a', 60)], ['race a']),
+  withBug: () => outcomeOf([findingOf('race a', 60), findingOf('repeat a', 60)], ['race a']),
+});
+
+testExcuse(MINOR, {
+  alone: () => outcomeOf([findingOf('race a', 0)]),
+  withBug: () => outcomeOf([findingOf('race a', 0), findingOf('race a', 60)]),
+});
 
 it('divides findings into major, minor and accepted ones, in whichever order they appear', () => {
   const harms = {

@@ -260,3 +260,23 @@ it.each<[Partial<Step>, number]>([
   });
   expect(search.results.major).toHaveLength(major);
 });
+
+it.each([
+  [['items'], []],
+  [
+    ['items', 'jobs'],
+    [
+      {
+        route: 'POST /a',
+        reason: 'it writes jobs, which also changes without requests (to accept that, list it under ignore)',
+      },
+    ],
+  ],
+])(
+  'checks a route that writes %j only in part if one of them is not compared',
+  async (written, partlyChecked) => {
+    const survey = () => surveyed({ written, changed: ['items', 'jobs'] });
+    const { report } = await searched([A], { background, survey });
+    expect(report).toMatchObject({ checkedRoutes: ['POST /a'], partlyChecked });
+  },
+);

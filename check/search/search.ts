@@ -14,6 +14,7 @@ import type {
   RequestKind,
   SurveyedKind,
 } from '../../experiments/plan/plan-probes.ts';
+import { plainTableName } from '../../experiments/protocols/sql.ts';
 import type { Survey } from '../../experiments/probes/survey.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Accepted } from '../accept-file.ts';
@@ -176,6 +177,14 @@ export class Search {
           const survey = done.result;
           this.results.addReads(survey.reads);
           const isChange = survey.changed.some((table) => !this.background.tables.includes(table));
+          const uncompared = this.background.tables.filter((table) =>
+            survey.written?.includes(plainTableName(table)),
+          );
+          if (reason === undefined && uncompared.length > 0)
+            this.results.skip(
+              kind.route,
+              `it writes ${uncompared.join(', ')}, which also changes without requests (to accept that, list it under ignore)`,
+            );
           if (reason === undefined)
             surveyed.set(kind, isChange ? { ...kind, steps: kind.steps.slice(at), survey } : null);
         },

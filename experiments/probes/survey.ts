@@ -19,6 +19,8 @@ export interface Survey extends Footprint {
   readonly changesData: boolean;
   /** The tables that it has changed, apart from the ignored ones. */
   readonly changed: readonly string[];
+  /** The tables and servers to which its own calls have written, apart from the ignored ones. */
+  readonly written?: readonly string[];
   readonly calls: number;
   /** The number of calls that make a change durable. */
   readonly commits: number;
@@ -85,6 +87,7 @@ async function replay(
     failedLogin,
     changesData: changes.length > 0,
     changed: changes.map(({ table }) => table),
+    written: outcome.calls.flatMap((call) => call.writes).filter((table) => counts({ table })),
     calls: outcome.calls.length,
     commits: outcome.calls.filter(isCommit).length,
     usesSqlite: lab.hasSqlite,

@@ -81,7 +81,7 @@ it('prints the failures and a line for each package, and then the verdict', asyn
 it.each([
   ['PASSED', true, [tested(PASSED, testResult('TestLong', 'skipped'))]],
   ['INCOMPLETE', false, [tested(PASSED, NOT_RUN)]],
-  ['PASSED', true, [tested(PASSED, { ...NOT_RUN, native: 'passed' })]],
+  ['INCOMPLETE', false, [tested(PASSED, { ...NOT_RUN, native: 'passed' })]],
   ['NOTHING TESTED', false, [tested(NOT_RUN, testResult('TestLong', 'skipped'))]],
   ['NOTHING TESTED', false, []],
   ['FAILED', false, [tested(PASSED), UNBUILT]],

@@ -3,7 +3,7 @@ import { seedText } from '../seed.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { testsOf } from './test-results.ts';
 import type { PackageResult, TestResult, TestRun } from './test-results.ts';
-import { isUnbuilt, testVerdict } from './test-verdict.ts';
+import { NEEDS_PREDECESSORS, isUnbuilt, testVerdict } from './test-verdict.ts';
 import { formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
 
 /** The most seeds that a failure lists, and the most tests that a cause lists. */
@@ -61,8 +61,10 @@ export function verdictLines(packages: readonly PackageResult[], paint: Paint): 
     { violated: 'FAILED', vacuous: 'NOTHING TESTED' }[outcome as string],
   );
   const undecided = outcome === 'incomplete' ? formatUndecided(verdict) : [];
+  const dependent = tests.filter(({ status, after }) => status === 'passed' && after !== undefined).length;
   const parts = [
     tests.length === 0 ? 'no test has run' : formatCounts(tests),
+    ...(dependent === 0 ? [] : [`${count(dependent)} exempt ${NEEDS_PREDECESSORS.cause}`]),
     ...(unbuilt === 0 ? [] : [`${formatCount(unbuilt, 'package')} cannot be built`]),
   ];
   const isUnclear = tests.some((test) => failsAlways(test) && test.runs > 1 && test.native === undefined);

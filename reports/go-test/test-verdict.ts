@@ -8,7 +8,13 @@ import type { PackageResult, TestResult } from './test-results.ts';
 export const LACKS_SOMETHING = defineExcuse({
   effect: 'undecided',
   cause: 'after asking for something that is not simulated',
-  remedy: 'With --native, go test decides whether that explains a failure.',
+  remedy: 'With --native, go test shows whether it also fails with what it lacks.',
+});
+
+/** `go test` runs a package's tests in one process, so a test has not promised to pass without the earlier ones. */
+export const NEEDS_PREDECESSORS = defineExcuse({
+  effect: 'exempt',
+  cause: 'from passing without earlier tests',
 });
 
 /** The verdict on some packages. */
@@ -32,8 +38,8 @@ export function isUnbuilt(packages: readonly PackageResult[]): boolean {
 }
 
 function claimOf({ name, status, runs, failedSeeds, shown, cause = '', native }: TestResult): Claim {
-  // A test that is not run is exempt if `go test` has shown that it passes with what it lacks.
-  const isUndecided = status === 'not-run' && native !== 'passed';
+  // A pass of `go test` does not show that the lack has caused the failure: another schedule or clock may have.
+  const isUndecided = status === 'not-run';
   const remedy =
     shown.outcome.kind === 'failed' && native === undefined
       ? LACKS_SOMETHING.remedy

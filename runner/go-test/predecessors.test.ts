@@ -1,5 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { NEEDS_PREDECESSORS } from '../../reports/go-test/test-verdict.ts';
+import { testExcuse } from '../../sim/testing/test-excuse.ts';
 import { neededPredecessors, patternOf } from './predecessors.ts';
 
 const testsUpTo = (length: number) => Array.from({ length }, (_, at) => ({ pattern: `^TestNumber${at}$` }));
@@ -38,3 +40,15 @@ it.each<[string, (isAlone: boolean, seed: number) => boolean]>([
 
   expect(needed).toBeNull();
 });
+
+/** A test that fails alone, and after the earlier ones with these seeds. */
+async function dependentTest(...failedSeeds: readonly number[]) {
+  const needed = await neededPredecessors(testsUpTo(4), [1], (some, seed) =>
+    Promise.resolve(some.length > 0 && !failedSeeds.includes(seed)),
+  );
+  return needed === null
+    ? { causes: [], violation: 'it fails alone' }
+    : { causes: [NEEDS_PREDECESSORS.cause], violation: null };
+}
+
+testExcuse(NEEDS_PREDECESSORS, { alone: () => dependentTest(), withBug: () => dependentTest(3, 5, 7) });
