@@ -1,8 +1,14 @@
 /** The syntax of a printed command. PowerShell's also works in `cmd.exe`, unless it has a variable or a `$`. */
 export type Shell = 'posix' | 'powershell';
 
+/** The fields of `process` that tell the shell. Users' projects need not have Node's types. */
+interface HostProcess {
+  readonly platform: string;
+  readonly env: Readonly<Record<string, string | undefined>>;
+}
+
 /** Returns the shell for which commands are printed. On Windows, Git Bash and its like set one of two variables. */
-export function hostShell({ platform, env }: Pick<NodeJS.Process, 'platform' | 'env'> = process): Shell {
+export function hostShell({ platform, env }: HostProcess = process): Shell {
   return platform === 'win32' && !env['SHELL'] && !env['MSYSTEM'] ? 'powershell' : 'posix';
 }
 
