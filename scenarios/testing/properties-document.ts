@@ -67,7 +67,6 @@ A run checks all of them, those that its scenario lists, or those given with \`-
 - **sometimes**: must be seen at least once in a campaign.
 
 Every property counts how often it was _exercised_, that is, how often its antecedent was true. One that never was has shown nothing: a report says _not exercised_, and a campaign whose scenario requires it (\`exercise\` in the scenario's file) then ends with exit code 4.
-
 `;
 
 /** Generates docs/properties.md from the properties' own descriptions. */
