@@ -19,6 +19,7 @@ import type { Timing } from './raft-timing.ts';
 import { weightsOf } from './random-values.ts';
 import type { Situation } from './situations.ts';
 import { generateBootstrapTrials, generateTrials } from './trials/trials.ts';
+import { MILLISECOND } from '../../sim/index.ts';
 
 /** The values that are drawn before the faults, which depend on them. */
 interface DrawnSettings extends Pick<GeneratedRun, 'options' | 'profile'> {
@@ -75,7 +76,8 @@ export function generateChaosActions(
     diskLatency: profile.disk.latency[1],
   };
   const every = chaos.every ?? (chaos.swarm === true ? swarmEvery(streams, scale, end) : DEFAULTS.every);
-  const faults = end === 0 ? [] : generateChaos(context, kinds, every, situation);
+  const drawn = end === 0 ? [] : generateChaos(context, kinds, every, situation);
+  const faults = chaos.trialsFor === undefined ? drawn : drawn.map(keepMajority);
   if (controller === undefined) return delayActions(faults, start);
   const shared = { ...context, controller, clients: size.clients };
   const opening = { ...shared, end: features.openingLength, earlier: [] };
@@ -115,4 +117,15 @@ function fewestVoters({ voters }: ClusterSize, controller: ControllerLayerSettin
 function maxBlankNodes(controller: ControllerLayerSettings | undefined): number {
   const expected = controller?.bootstrapExpect ?? 0;
   return expected > 0 ? expected - 1 : Infinity;
+}
+
+/**
+ * Drops the loss of a voter's disk at run time if it would destroy a majority. The budget of lost disks cannot foresee
+ * the removals and evictions that trials leave behind.
+ */
+function keepMajority(action: ScenarioAction): ScenarioAction {
+  if (!('fault' in action) || (action.fault.kind !== 'diskWipe' && action.fault.kind !== 'diskCorrupt'))
+    return action;
+  if (action.fault.node === '@removed') return action;
+  return { ...action, after: { state: 'disk-expendable', within: MILLISECOND } };
 }

@@ -1,10 +1,16 @@
 import type { Replicated } from '../../core/controller/index.ts';
-import { committedConfiguration, isLeader, lastIndex, memberWithId } from '../../core/raft/index.ts';
+import {
+  committedConfiguration,
+  configurationAt,
+  isLeader,
+  lastIndex,
+  memberWithId,
+} from '../../core/raft/index.ts';
 import type { Configuration, RaftState } from '../../core/raft/index.ts';
 import { PEER, messageState } from '../../sim/index.ts';
 import type { NodeIndex, Participants, StateDefinition, WorldView } from '../../sim/index.ts';
 import { payloadKinds } from './digest.ts';
-import { asMember } from './types.ts';
+import { asImage, asMember } from './types.ts';
 import type { ClusterTypes } from './types.ts';
 
 type State = StateDefinition<ClusterTypes>;
@@ -21,6 +27,10 @@ export const CLUSTER_STATES: ReadonlyMap<string, State> = new Map<string, State>
   [
     'leader-serving',
     { kind: 'condition', label: '@actor serves as the leader', stepsOf: ['raft'], holds: servingLeader },
+  ],
+  [
+    'disk-expendable',
+    { kind: 'condition', label: 'the voters can lose a disk', stepsOf: ['raft'], holds: expendableDisk },
   ],
   ...payloadKinds
     .filter((kind) => PROTOCOL_MESSAGE.test(kind))
@@ -73,6 +83,23 @@ function servingLeader(view: WorldView<ClusterTypes>): Participants | null {
     if (2 * followers.length > voters.length) return { actor };
   }
   return null;
+}
+
+/** Finds the member with the newest configuration, if a majority of its voters would have their data after one more loss. */
+function expendableDisk(view: WorldView<ClusterTypes>): Participants | null {
+  let newest: { readonly actor: NodeIndex; readonly configuration: Configuration } | undefined;
+  for (let actor = 0; actor < view.nodeCount && view.isMember(actor); actor++) {
+    const disk = asImage(view.durable(actor));
+    if (disk === undefined) continue;
+    const configuration = configurationAt(disk.log, disk.snapshot, disk.log.baseIndex + disk.log.length);
+    if (configuration.index > (newest?.configuration.index ?? 0)) newest = { actor, configuration };
+  }
+  if (newest === undefined) return null;
+  const voters = newest.configuration.members.filter(({ suffrage }) => suffrage === 'voter');
+  const withData = voters.filter(
+    ({ id, incarnation }) => asImage(view.durable(id))?.incarnation === incarnation,
+  );
+  return 2 * (withData.length - 1) > voters.length ? { actor: newest.actor } : null;
 }
 
 function transferTarget({ role: before }: Member, { role: after }: Member): NodeIndex | null {
