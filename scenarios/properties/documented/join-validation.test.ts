@@ -77,6 +77,34 @@ describe('the property join-rejects-initialised', () => {
     });
   });
 
+  it.each([
+    { hasEnded: false, violations: 0 },
+    { hasEnded: true, violations: 1 },
+  ])(
+    'lets a request for a demoted newcomer succeed only during its join (ended: $hasEnded)',
+    ({ hasEnded, violations }) => {
+      const world = started().log(0, passed(3, 'reservation'));
+      world
+        .respond(0, { list: [...MEMBERS, row(3, { suffrage: 'learner' })] })
+        .setDisk(3, { cluster: 1, incarnation: 40 });
+      if (hasEnded)
+        world.log(0, {
+          kind: 'join-ended',
+          cluster: 1,
+          join: 7,
+          node: 3,
+          outcome: 'joined',
+          found: '',
+          remedy: '',
+        });
+      const request: JoinRequest = { kind: 'join', tag: 0, node: 3, address: 'tls:a:1', suffrage: 'voter' };
+      world.emit((listener) => listener.onJoinRequest?.(5, request, true));
+      expect(world.emit((listener) => listener.onJoinResponse?.(0, 5, true)).violations).toHaveLength(
+        violations,
+      );
+    },
+  );
+
   it("fails if a node's data is replaced without a blank disk in between", () => {
     expect(started().setDisk(1, null).setDisk(1, OTHER_DATA).violations).toHaveLength(0);
     expect(started().setDisk(1, OTHER_DATA).violations).toHaveLength(1);

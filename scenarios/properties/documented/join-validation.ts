@@ -40,7 +40,7 @@ export const JOIN_REJECTS_INITIALISED: DeclaredProperty = {
  *
  * EXEMPTIONS
  * a. A retry must be safe. A node that the leader already lists may pass the state check, and the request may succeed
- *    if it has the member's address and suffrage.
+ *    if it has the member's address and suffrage, or arrives while the node's own join is still under way.
  * b. A leader acts on responses, so it is enough that the node was blank at some time during the step or request.
  * c. No leader can prevent that a reserved node is initialized after its reservation has expired, or was lost with
  *    its disk. The entry may then be committed, but the node does not take it up (rule 3).
@@ -55,6 +55,8 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
   const listed = new Map<number, Set<string>>();
   /** By id: the requests that have not been justified by a or b so far. */
   const unjustified = new Map<number, { readonly request: JoinRequest; readonly isOwnAddress: boolean }>();
+  /** By node: the leader that has reserved it, until that logs the end of the join. */
+  const joining = new Map<number, number>();
 
   const leads = (node: number): boolean => rowOf(world.responses(node), node)?.isLeader === true;
 
@@ -74,6 +76,7 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
     const disks = disksSince(node, stepStarts.get(`${cluster}/${join}`) ?? 0);
     stepStarts.set(`${cluster}/${join}`, world.now);
     if (layer !== 'state' && layer !== 'reservation') return;
+    if (layer === 'reservation' && outcome === 'passed') joining.set(node, leader);
     if (outcome === 'passed' || !disks.includes(null)) verdict.exercise();
     if (outcome !== 'passed' || disks.includes(null)) return;
     if (layer === 'state' && disks.some((data) => isListedAs(world.responses(leader), node, data))) return;
@@ -117,7 +120,8 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
     return world.controllers.filter(leads).some((leader) => {
       const isLearner = rowOf(world.responses(leader), node)?.suffrage === 'learner';
       return (
-        isListedAs(world.responses(leader), node, world.disk(node)) && isLearner === (suffrage === 'learner')
+        isListedAs(world.responses(leader), node, world.disk(node)) &&
+        (isLearner === (suffrage === 'learner') || joining.get(node) === leader)
       );
     });
   }
@@ -131,6 +135,7 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
   world.listen({
     onLog(node, line, at) {
       if (line.kind === 'join-audit') checkStep(node, line);
+      else if (line.kind === 'join-ended' && line.join >= 0) joining.delete(line.node);
       else if (line.kind === 'join-reservation' && line.event === 'granted')
         checkReservation(node, line.ticket, at);
     },
