@@ -17,6 +17,10 @@ const leads =
   (node: number): Change =>
   (world) =>
     world.respond(node, { holdsLease: true });
+const wins =
+  (node: number): Change =>
+  (world) =>
+    world.log(node, { kind: 'leadership-gained', term: 2 });
 const cut =
   (a: number, b: number): Change =>
   (world) =>
@@ -39,6 +43,16 @@ describe('the true status of a member', () => {
     ['it is connected to the observer', true],
     ['its link to the observer is cut', false, cut(0, 1)],
     ['only the leader reaches it', true, cut(0, 1), leads(2)],
+    ['only a new leader without a lease reaches it', true, cut(0, 1), wins(2)],
+    ['a new leader without a lease does not reach it', false, cut(1, 2), wins(2)],
+    [
+      'only a leader that has lost its lease reaches it',
+      false,
+      cut(0, 1),
+      wins(2),
+      leads(2),
+      (world) => world.respond(2, { holdsLease: false }),
+    ],
     ['only the observer reaches it', false, cut(1, 2), leads(2)],
     ['the observer reaches it, but not the leader', true, cut(0, 2), cut(1, 2), leads(2)],
     ['the leader of another cluster does not reach it', true, disk(3, 2, 40), leads(3), cut(1, 3)],
@@ -50,6 +64,21 @@ describe('the true status of a member', () => {
       'it is an initial member that is still blank',
       undefined,
       (world) => Object.assign(world, { incarnation: () => 20 }).setDisk(1, null),
+    ],
+    [
+      'the observer has its new incarnation in the log',
+      undefined,
+      disk(1, 1, 21),
+      (world) =>
+        world.log(0, {
+          kind: 'configuration',
+          committed: false,
+          configuration: {
+            index: 9,
+            members: [{ id: 1, incarnation: 21, suffrage: 'staging' }],
+            removed: [],
+          },
+        }),
     ],
     ['its link is degraded', undefined, degraded(0, 1)],
     ['the link to the leader is degraded', undefined, leads(2), degraded(0, 2)],

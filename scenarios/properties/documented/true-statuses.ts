@@ -1,5 +1,5 @@
 import type { Micros } from '../../../sim/index.ts';
-import type { ClusterData, Condition, Observation, Responses } from './observation.ts';
+import type { ClusterData, Condition, LogLine, Observation, Responses } from './observation.ts';
 
 /**
  * The status that an observer's list must show for a subject. The subject is online if it runs as the listed
@@ -38,6 +38,10 @@ export class TrueStatuses {
   private readonly truths: (TrueStatus | undefined)[][];
   /** By node: whether it has reported to be a member with its current disk. */
   private readonly hasBeenMember: boolean[] = [];
+  /** By node: the members of the configuration that it has last logged as uncommitted, or null after a restart. */
+  private readonly proposed = new Map<number, readonly { readonly incarnation: number }[] | null>();
+  /** The nodes that have logged an election win, and have not held a lease since. They already send their view. */
+  private readonly elected = new Set<number>();
 
   private constructor(world: Observation) {
     this.world = world;
@@ -45,6 +49,11 @@ export class TrueStatuses {
     world.listen({
       onResponses: (node, before) => this.onResponses(node, before),
       onConditions: () => this.refresh(),
+      onLog: (node, line) => this.onLog(node, line),
+      onStop: (node) => {
+        this.proposed.set(node, null);
+        if (this.elected.delete(node)) this.refresh();
+      },
       onDisk: (node) => {
         this.hasBeenMember[node] = false;
         this.refresh();
@@ -84,6 +93,14 @@ export class TrueStatuses {
     return 2 * extra;
   }
 
+  private onLog(node: number, line: LogLine): void {
+    if (line.kind === 'configuration' && !line.committed) this.proposed.set(node, line.configuration.members);
+    else if (line.kind === 'leadership-gained') this.elected.add(node);
+    else if (line.kind === 'leadership-lost') this.elected.delete(node);
+    else return;
+    this.refresh();
+  }
+
   private onResponses(node: number, before: Responses | undefined): void {
     const now = this.world.responses(node);
     if (now?.isMember === true) this.hasBeenMember[node] = true;
@@ -97,7 +114,9 @@ export class TrueStatuses {
 
   private refresh(): void {
     const { world } = this;
-    const leaders = world.controllers.filter((node) => world.responses(node)?.holdsLease === true);
+    const holdsLease = (node: number): boolean => world.responses(node)?.holdsLease === true;
+    for (const node of this.elected) if (holdsLease(node)) this.elected.delete(node);
+    const leaders = world.controllers.filter((node) => holdsLease(node) || this.elected.has(node));
     let hasChanged = false;
     for (const observer of world.controllers) {
       const own = leaders.filter((node) => world.disk(node)?.cluster === world.disk(observer)?.cluster);
@@ -130,6 +149,13 @@ export class TrueStatuses {
     // An initial member that has not learned of the bootstrap yet is blank, but may respond.
     if (data === null && world.incarnation(subject) === incarnation && condition !== 'broken')
       return 'degraded';
+    // A row shows the committed member, but the heartbeats of its successor count as soon as that is in the log.
+    if (
+      data !== null &&
+      data.incarnation !== incarnation &&
+      [observer, reference].some((node) => this.mayKnow(node, data))
+    )
+      return 'degraded';
     // A node that has lost its disk, or has joined again, is not the listed member.
     if (data?.incarnation !== incarnation || data.cluster !== world.disk(observer)?.cluster) return 'broken';
     if (this.hasBeenMember[subject] === true && world.responses(subject)?.isMember === false)
@@ -155,6 +181,13 @@ export class TrueStatuses {
     (this.truths[observer] ?? [])[subject] = truth;
     for (const listener of this.listeners) listener.onTruth?.(truth, previous);
     return true;
+  }
+
+  private mayKnow(node: number, { cluster, incarnation }: ClusterData): boolean {
+    const members = this.proposed.get(node);
+    const isInLog =
+      members === null || members?.some((member) => member.incarnation === incarnation) === true;
+    return isInLog && this.world.disk(node)?.cluster === cluster;
   }
 
   /** Returns whether a controller lists a node as the incarnation that is on that node's disk. */
