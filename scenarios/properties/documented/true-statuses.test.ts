@@ -103,3 +103,15 @@ describe('the true status of a member', () => {
     expect(truthAfter(...changes)?.since).toBe(since);
   });
 });
+
+it("a follower's true status is replaced when its new leader gets the lease", () => {
+  const world = new FakeObservation();
+  const statuses = TrueStatuses.of(world);
+  world.start();
+  wins(2)(world.pass(1));
+  const beforeLease = statuses.of(0, 1);
+  leads(2)(world.pass(1));
+  const afterLease = statuses.of(0, 1);
+  expect([beforeLease?.reference, afterLease?.reference]).toEqual([2, 2]);
+  expect(afterLease).not.toBe(beforeLease);
+});

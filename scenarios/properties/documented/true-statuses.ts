@@ -115,7 +115,8 @@ export class TrueStatuses {
   private refresh(): void {
     const { world } = this;
     const holdsLease = (node: number): boolean => world.responses(node)?.holdsLease === true;
-    const newlyLeased = world.controllers.filter((node) => holdsLease(node) && this.elected.delete(node));
+    const newlyLeased = world.controllers.filter((node) => this.elected.has(node) && holdsLease(node));
+    for (const node of newlyLeased) this.elected.delete(node);
     const leaders = world.controllers.filter((node) => holdsLease(node) || this.elected.has(node));
     let hasChanged = false;
     for (const observer of world.controllers) {
@@ -168,7 +169,7 @@ export class TrueStatuses {
     return isUnknown && condition === 'works' && reference === observer ? 'degraded' : condition;
   }
 
-  /** Replaces a true status if it or one of its connections has changed, and returns whether it did. */
+  /** Replaces a true status if it or one of its connections has changed, or if it restarts. Returns whether it did. */
   private update(next: TrueStatus, restarts: boolean): boolean {
     const { world } = this;
     const { observer, subject, online, reference } = next;
@@ -187,6 +188,7 @@ export class TrueStatuses {
     return true;
   }
 
+  /** Returns whether a node's log may contain the member that has this data. After a restart, that is unknown. */
   private mayKnow(node: number, { cluster, incarnation }: ClusterData): boolean {
     const members = this.proposed.get(node);
     const isInLog =
