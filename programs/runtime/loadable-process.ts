@@ -12,7 +12,7 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<W
    * method.
    */
   schemaFiles?(): readonly string[];
-  /** Returns the version of Go that has built the program, once it is loaded. Other processes do not have this method. */
+  /** Returns the Go version that built the program, once it is loaded. Other processes do not have this method. */
   goVersion?(): string | undefined;
   /** Set if the program's TLS is real, so that it cannot connect to the simulated TLS of Node programs and servers. */
   readonly hasRealTls?: true;

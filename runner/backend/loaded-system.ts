@@ -25,7 +25,7 @@ export interface LoadedSystem {
   readonly name: string;
   /** A digest of the module and of everything that it imports, except Lockstep. */
   readonly digest: string;
-  /** The version of Go that has built its Go programs, if it has any. Several versions are joined by `+`. */
+  /** The Go version that built its Go programs, if it has any. Several versions are joined by `+`. */
   readonly go?: string;
   readonly system: DefinedSystem;
   /** Null only for a built-in system, which has no programs. */

@@ -80,7 +80,7 @@ export function binaryArguments({
 
 /**
  * The command that repeats one run. `target` names the package, `pattern` is the test's value of `-run`, and `go` is
- * the version of Go that has built the test.
+ * the Go version that built the test.
  */
 export function replayCommandOf(
   settings: TestSettings,

@@ -181,7 +181,7 @@ export interface SystemConfiguration {
   /** Path of the module, from the directory in which the command was given. */
   readonly module: string;
   readonly moduleDigest: string;
-  /** The version of Go that has built the system's Go programs, if it has any. */
+  /** The Go version that built the system's Go programs, if it has any. */
   readonly go?: string;
   /** The commit whose code the programs start with. If absent, they start with the working tree. */
   readonly upgradeFrom?: string;

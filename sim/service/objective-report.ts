@@ -117,7 +117,7 @@ export class ObjectiveReport {
 
   /** Reports that the run has ended during something that may yet miss the objective. */
   reportOpen(seen: string): void {
-    // A run goes on after a miss only if that was excused, which covers the rest of the interval.
+    // A run continues after a missed objective only if it was excused. That excuse covers the rest of the interval.
     if (!this.hasMissed) this.report.excuse?.(this.property, STILL_OPEN, seen);
   }
 

@@ -28,7 +28,7 @@ export interface StoredFailure {
   /** The digest of the simulator that shrank the scenario, or null if the file does not record it. */
   readonly simulator: string | null;
   readonly property: string;
-  /** The version of Go that has built the system's Go programs, if the file records one. */
+  /** The Go version that built the system's Go programs, if the file records one. */
   readonly go?: string;
 }
 

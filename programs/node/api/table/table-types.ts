@@ -10,6 +10,6 @@ export type Treatment = 'pure' | 'simulated' | 'refused';
 /**
  * The names of each object's members, separated by white space. A key is the object's path, which starts with a
  * module, `globalThis` or `unexported`, as in `fs.Dir.prototype`.
- * An object that has several paths stands under one of them.
+ * An object that has several paths is listed under one of them.
  */
 export type ApiTable = Readonly<Record<string, Readonly<Partial<Record<Treatment, string>>>>>;
