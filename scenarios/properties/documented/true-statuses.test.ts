@@ -112,6 +112,7 @@ it("a follower's true status is replaced when its new leader gets the lease", ()
   const beforeLease = statuses.of(0, 1);
   leads(2)(world.pass(1));
   const afterLease = statuses.of(0, 1);
-  expect([beforeLease?.reference, afterLease?.reference]).toEqual([2, 2]);
+  expect(beforeLease?.reference).toBe(2);
+  expect(afterLease?.reference).toBe(2);
   expect(afterLease).not.toBe(beforeLease);
 });
