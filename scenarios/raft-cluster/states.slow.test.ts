@@ -72,6 +72,16 @@ it('the states of a join, a transfer and a removal come in order, with their par
   ]);
 });
 
+it('a disk is expendable only while a majority of the voters would keep their data', () => {
+  const wipe = (at: string, node: string) =>
+    `{ at: ${at}, after: { state: disk-expendable, within: 1ms }, diskWipe: { node: ${node}, for: 30s } }`;
+  const scenario = parse(fileWith([wipe('15s', 'ctrl1'), wipe('16s', 'ctrl2')]));
+  const wiped = new Set<string>();
+  const watch = () => ({ onFault: (fault) => void (fault.kind === 'diskWipe' && wiped.add(fault.node)) });
+  run({ ...prepare(generateRun(scenario, 1)), watch });
+  expect([...wiped]).toEqual(['ctrl1']);
+});
+
 it('a stored scenario keeps what its faults and requests wait for', () => {
   const scenario = parse(fileWith(STORY));
   const generated = generateRun(scenario, 1);
