@@ -37,6 +37,10 @@ const disk =
   (node: number, cluster: number, incarnation: number): Change =>
   (world) =>
     world.setDisk(node, { cluster, incarnation });
+const restarts =
+  (node: number): Change =>
+  (world) =>
+    world.emit((listener) => listener.onStop?.(node)).respond(node, {});
 
 describe('the true status of a member', () => {
   it.each<[string, boolean | undefined, ...Change[]]>([
@@ -80,6 +84,15 @@ describe('the true status of a member', () => {
           },
         }),
     ],
+    ['the observer has restarted, and may know its new incarnation', undefined, restarts(0), disk(1, 1, 21)],
+    ['the observer has restarted, and another member has joined again', true, restarts(0), disk(2, 1, 31)],
+    [
+      'the observer has restarted, and lists its new incarnation',
+      true,
+      restarts(0),
+      disk(1, 1, 21),
+      (world) => world.respond(0, { list: [row(0), row(1, { incarnation: 21 }), row(2)] }),
+    ],
     ['its link is degraded', undefined, degraded(0, 1)],
     ['the link to the leader is degraded', undefined, leads(2), degraded(0, 2)],
     ['the observer is paused', undefined, cut(0, 0)],
@@ -97,22 +110,10 @@ describe('the true status of a member', () => {
   it.each<[string, number, ...Change[]]>([
     ['a change that concerns other pairs', 0, cut(1, 2)],
     ['a new leader', 1, leads(2)],
+    ['a new leader, and then its lease', 1, wins(2), leads(2)],
     ['a change of its connection, although the status stays', 2, cut(0, 1), cut(0, 1)],
     ['the loss of a link to a node that leads soon after', 1, cut(0, 2), leads(2)],
   ])('after %s, has been constant since %i', (_change, since, ...changes) => {
     expect(truthAfter(...changes)?.since).toBe(since);
   });
-});
-
-it("a follower's true status is replaced when its new leader gets the lease", () => {
-  const world = new FakeObservation();
-  const statuses = TrueStatuses.of(world);
-  world.start();
-  wins(2)(world.pass(1));
-  const beforeLease = statuses.of(0, 1);
-  leads(2)(world.pass(1));
-  const afterLease = statuses.of(0, 1);
-  expect(beforeLease?.reference).toBe(2);
-  expect(afterLease?.reference).toBe(2);
-  expect(afterLease).not.toBe(beforeLease);
 });

@@ -115,8 +115,7 @@ export class TrueStatuses {
   private refresh(): void {
     const { world } = this;
     const holdsLease = (node: number): boolean => world.responses(node)?.holdsLease === true;
-    const newlyLeased = world.controllers.filter((node) => this.elected.has(node) && holdsLease(node));
-    for (const node of newlyLeased) this.elected.delete(node);
+    for (const node of this.elected) if (holdsLease(node)) this.elected.delete(node);
     const leaders = world.controllers.filter((node) => holdsLease(node) || this.elected.has(node));
     let hasChanged = false;
     for (const observer of world.controllers) {
@@ -130,13 +129,10 @@ export class TrueStatuses {
         this.lists(reference, observer);
       // An observer uses a leader's view for a while after it has lost contact, so each leader's link matters.
       const changedAt = Math.max(...[observer, ...own].map((node) => world.connection(observer, node).since));
-      // A leader can commit only with its lease, so the periods of its followers restart then.
-      const restarts = reference !== observer && newlyLeased.includes(reference);
       for (const subject of world.controllers) {
         const reach = isClear ? this.reach(observer, reference, subject) : 'degraded';
         const online = reach === 'degraded' ? undefined : reach === 'works';
-        if (this.update({ observer, subject, online, reference, since: changedAt }, restarts))
-          hasChanged = true;
+        if (this.update({ observer, subject, online, reference, since: changedAt })) hasChanged = true;
       }
     }
     if (hasChanged) for (const listener of this.listeners) listener.onRefreshed?.();
@@ -169,13 +165,12 @@ export class TrueStatuses {
     return isUnknown && condition === 'works' && reference === observer ? 'degraded' : condition;
   }
 
-  /** Replaces a true status if it or one of its connections has changed, or if it restarts. Returns whether it did. */
-  private update(next: TrueStatus, restarts: boolean): boolean {
+  /** Replaces a true status if it or one of its connections has changed, and returns whether it did. */
+  private update(next: TrueStatus): boolean {
     const { world } = this;
     const { observer, subject, online, reference } = next;
     const previous = this.of(observer, subject);
-    const isSame =
-      !restarts && previous !== undefined && previous.online === online && previous.reference === reference;
+    const isSame = previous !== undefined && previous.online === online && previous.reference === reference;
     if (isSame && online === undefined) return false;
     const from = isSame
       ? previous.since

@@ -106,6 +106,17 @@ export class AgreedRecords {
       onRefreshed: () => this.refresh(),
       onListed: (truth) => this.onListed(truth),
     });
+    world.listen({
+      onResponses: (node, before) => {
+        if (before?.holdsLease !== true && world.responses(node)?.holdsLease === true) this.onLease(node);
+      },
+    });
+  }
+
+  /** A leader can commit only with its lease, which it gets some time after its election has changed the statuses. */
+  private onLease(leader: number): void {
+    for (const node of this.world.controllers) this.awaitResend(leader, node);
+    this.refresh();
   }
 
   /** Finds the leader that can commit records, after a change of the true statuses or of a configuration. */
@@ -141,15 +152,16 @@ export class AgreedRecords {
     this.lastScheduled = time;
   }
 
-  /**
-   * Schedules the check of a record. If the subject leads, also records when it will resend messages that were in
-   * flight to the observer, and possibly lost, when their connection changed.
-   */
-  private onTruth({ observer: a, subject, since }: TrueStatus): void {
+  /** Schedules the check of a record. */
+  private onTruth({ observer, subject, since }: TrueStatus): void {
     this.checkAt(since + this.bound);
-    if (!this.view.isUp(a) || !this.view.isUp(subject) || this.world.responses(subject)?.holdsLease !== true)
-      return;
-    const by = resendTimeOf(this.view, subject, a, this.options);
+    if (this.world.responses(subject)?.holdsLease === true) this.awaitResend(subject, observer);
+  }
+
+  /** Records when a leader will resend the messages that are in flight to A, and possibly lost. */
+  private awaitResend(leader: number, a: number): void {
+    if (!this.view.isUp(a) || !this.view.isUp(leader)) return;
+    const by = resendTimeOf(this.view, leader, a, this.options);
     this.resentBy[a] = by;
     if (by + this.round > this.view.now + this.bound) this.report.wakeAt(by + this.round);
   }
