@@ -1,5 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { sim } from './command.mjs';
+import { fastNode } from './node-version.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
@@ -36,7 +37,8 @@ process.exitCode = missed.length === 0 ? 0 : 1;
  * @param {string} seeds
  */
 function search(ids, seeds) {
-  const { document, seconds } = sim(['mutants', '--only', ids.join(','), '--seeds', seeds, '--jobs', '1']);
+  const options = ['mutants', '--only', ids.join(','), '--seeds', seeds, '--jobs', '1'];
+  const { document, seconds } = sim(options, fastNode());
   if (document.error) throw new Error(`${document.error.kind}: ${document.error.message}`);
   /** @type {readonly { id: string, found: boolean }[]} */
   const results = document.mutants;

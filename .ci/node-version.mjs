@@ -27,5 +27,14 @@ export function nodeOf(version) {
   return node;
 }
 
+/**
+ * Returns the Node for jobs that only simulate. It is a quarter faster than Node 20, and the job `determinism`
+ * checks that it gives the same runs.
+ */
+export function fastNode() {
+  const isInstallable = process.platform === 'linux' && process.arch === 'x64';
+  return isInstallable && Number.parseInt(process.versions.node) < 24 ? nodeOf('24') : process.execPath;
+}
+
 // `node .ci/node-version.mjs VERSION` prints that path.
 if (process.argv[1] === import.meta.filename) console.log(nodeOf(process.argv[2] ?? ''));

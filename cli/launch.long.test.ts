@@ -52,7 +52,7 @@ describe('the launcher', () => {
     repository.write('cli/main.ts', says('one'));
     await sim();
     const build = join(repository.path, 'build');
-    const [cache = ''] = readdirSync(build).filter((name) => name.endsWith('.cache'));
+    const [cache = ''] = readdirSync(build).filter((name) => /\.mjs\.js\.\d+\.cache$/.test(name));
     const kept = readFileSync(join(build, cache));
     // V8 itself would accept the cache of any script with the same length.
     const script = join(build, `${bundles().join()}.js`);
@@ -103,6 +103,10 @@ describe('the launcher', () => {
     repository.write('scenarios/mutants/vote-twice.json', JSON.stringify({ id: 'vote-twice', patches }));
     expect((await sim('--mutant', 'vote-twice')).stdout).toBe('twice');
     expect((await sim('--mutant=vote-twice')).stdout).toBe('twice');
+    const entryScripts = readdirSync(join(repository.path, 'build')).filter((name) =>
+      name.endsWith('.mjs.js'),
+    );
+    expect(entryScripts, 'only core is bundled again').toHaveLength(1);
     expect((await sim()).stdout).toBe('once');
     // An unknown bug is for the command to report.
     expect((await sim('--mutant', 'vote-thrice')).stdout).toBe('once');

@@ -11,11 +11,27 @@ import { showSourcesInStacks } from './source-stacks.mjs';
 /**
  * Runs a bundle with the code that V8 compiled for it in earlier processes.
  *
- * The bundle NAME.mjs only calls this module. Its code is the script NAME.mjs.js and the scripts in
- * NAME.mjs.chunks/, because Node 20 cannot cache the compiled code of modules. The cache of a script is
- * SCRIPT.TAG.cache, one for each version and configuration of V8. It only saves time: a cache that is missing,
- * corrupt or outdated is ignored, and so is a failure to write one.
+ * The bundle NAME.mjs only calls this module. Its code is in scripts, because Node 20 cannot cache the compiled
+ * code of modules: NAME.mjs.core.js has `core/`, and NAME.mjs.js and NAME.mjs.chunks/ have the rest. A variant
+ * with a known bug or with probes has only its own `core/`, and shares the rest with the ordinary bundle.
+ *
+ * The cache of a script is SCRIPT.TAG.cache, one for each version and configuration of V8. It only saves time:
+ * a cache that is missing, corrupt or outdated is ignored, and so is a failure to write one.
  */
+
+/**
+ * What the shared scripts know about the variant that runs them.
+ *
+ * @typedef {object} Variant
+ * @property {string} entry the file name of the first shared script
+ * @property {string} codeDigest
+ * @property {string} programDigest
+ * @property {string} [mutant] the id of its known bug
+ * @property {string} [codePoints] the points that its probes record, as JSON
+ */
+
+/** The specifier with which a shared script imports a module of `core/`. It ends with the path from the root. */
+const CORE_MODULE = /^\.[./]*(core\/.*)/;
 
 /**
  * The time after which the cache counts as complete. V8 compiles a function on its first call, and by then a
@@ -34,9 +50,11 @@ const HEAD_BYTES = DIGEST_BYTES + 2;
  * Loads and runs a bundle.
  *
  * @param {ImportMeta} meta the bundle's `import.meta`
+ * @param {Variant} variant
  * @returns {Promise<unknown>} the bundle's default export
  */
-export async function loadBundle(meta) {
+export async function loadBundle(meta, variant) {
+  const bundle = fileURLToPath(meta.url);
   const start = performance.now();
   const requirePackage = createRequire(meta.url);
   const showSourcesOf = showSourcesInStacks();
@@ -45,18 +63,23 @@ export async function loadBundle(meta) {
   /** @type {((ranMs: number) => void)[]} */
   const cacheUpdates = [];
 
-  /** Runs a script unless it has run, and returns its exports. Only chunks are required by relative paths. */
+  /** Runs a script unless it has run, and returns its exports. */
   const load = (/** @type {string} */ filename) => {
     if (!exportsByScript.has(filename)) {
       const { script, updateCache } = compile(filename);
       cacheUpdates.push(updateCache);
       showSourcesOf(filename);
-      /** @type {(name: string) => unknown} */
-      const require = (name) =>
-        name.startsWith('.') ? load(join(dirname(filename), name)) : requirePackage(name);
-      exportsByScript.set(filename, script.runInThisContext()(meta, require, defaultOf) ?? {});
+      const require = (/** @type {string} */ name) => requireFrom(dirname(filename), name);
+      exportsByScript.set(filename, script.runInThisContext()(meta, require, defaultOf, variant) ?? {});
     }
     return exportsByScript.get(filename);
+  };
+  /** @type {(folder: string, name: string) => unknown} */
+  const requireFrom = (folder, name) => {
+    if (!name.startsWith('.')) return requirePackage(name);
+    const path = CORE_MODULE.exec(name)?.[1];
+    if (path === undefined) return load(join(folder, name));
+    return /** @type {{ default: Record<string, unknown> }} */ (load(`${bundle}.core.js`)).default[path];
   };
   const keep = () => {
     const ranMs = Math.min(Math.ceil(performance.now() - start), COMPLETE_MS);
@@ -65,7 +88,7 @@ export async function loadBundle(meta) {
   process.on('exit', keep);
   setTimeout(keep, COMPLETE_MS).unref();
   const entry = /** @type {{ default?: unknown } | undefined} */ (
-    await load(`${fileURLToPath(meta.url)}.js`)
+    await load(join(dirname(bundle), variant.entry))
   );
   const exported = entry?.default;
   if (typeof exported !== 'function') return exported;

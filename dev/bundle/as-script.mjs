@@ -36,5 +36,5 @@ export function asScript(module, { imports }, isEntry) {
         ? `return { default: ${value} };\n`
         : `return ${String(names).replace(/([\w$]+) as ([\w$]+)/g, '$2: $1')};\n`,
     );
-  return `(${isEntry ? 'async ' : ''}function (lockstep_import_meta, require, lockstep_default) { ${body}})\n`;
+  return `(${isEntry ? 'async ' : ''}function (lockstep_import_meta, require, lockstep_default, lockstep_variant) { ${body}})\n`;
 }

@@ -3,11 +3,11 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { bundleOf } from './build.mjs';
-import { ROOT, bundled, codeDigest, viewerCode } from './bundle.mjs';
+import { ROOT, codeDigest, sharedScripts, variantScripts, viewerCode } from './bundle.mjs';
 
 /**
  * Builds dist/, which holds the package's exports as JavaScript with declarations, and the CLI as a bundle.
- * A second bundle has the probes for `--coverage`.
+ * A variant of it has the probes for `--coverage`.
  * `npm ci`, `npm pack` and an installation from a git URL run this script. It also builds the checkout's own
  * bundle, so that the first `npm run sim` does not need to write anything.
  */
@@ -21,16 +21,11 @@ if (compiler !== undefined) {
     stdio: 'inherit',
   });
   if (status !== 0) process.exit(status ?? 5);
-  const setting = { mutant: null, command: 'npx lockstep', imported: /** @type {const} */ ('all') };
-  const command = join(DIST, 'command.mjs');
+  const file = join(DIST, 'command.mjs');
   const bundles = await Promise.all([
-    bundled('cli/main.ts', { ...setting, file: command }),
-    bundled('cli/main.ts', {
-      ...setting,
-      file: join(DIST, 'command+coverage.mjs'),
-      coverage: true,
-      sharesChunksWith: command,
-    }),
+    sharedScripts('cli/main.ts', { file, imported: 'all', command: 'npx lockstep' }),
+    variantScripts({ file }),
+    variantScripts({ file: join(DIST, 'command+coverage.mjs'), ordinary: file, coverage: true }),
   ]);
   for (const { path, contents } of bundles.flat()) {
     mkdirSync(dirname(path), { recursive: true });

@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { ROOT, allSources, bundled, digestOf } from './bundle.mjs';
+import { ROOT, allSources, digestOf, sharedScripts, variantScripts } from './bundle.mjs';
 import { descriptionOf, mutatedSources } from './mutate.mjs';
 
 /**
@@ -28,6 +28,7 @@ const ENTRIES = new Map([
   ['sim', 'cli/main.ts'],
   ['bench', 'dev/bench/run-benchmark.ts'],
   ['compare', 'cli/compare/compare-status.ts'],
+  ['campaigns', '.ci/run-campaigns.ts'],
 ]);
 
 /** The files other than sources that affect a bundle. */
@@ -66,33 +67,45 @@ const UNWRITABLE = ['EROFS', 'EACCES', 'EPERM'];
 export async function bundleOf(entry, mutant, coverage = false) {
   const main = ENTRIES.get(entry);
   if (main === undefined) throw new Error(`no entry '${entry}': ${[...ENTRIES.keys()].join(' or ')}`);
-  const made = [...allSources(), ...SETTINGS];
-  if (mutant !== undefined) made.push(...descriptionOf(mutant));
-  const fingerprint = fingerprintOf(made);
+  const sources = [...new Set([...allSources(), main]), ...SETTINGS];
+  const ordinary = await cached(entry, entry, sources, async (file) => [
+    ...(await sharedScripts(main, { file, imported: 'few' })),
+    ...(await variantScripts({ file })),
+  ]);
   const mutated = mutant === undefined ? null : mutatedSources(mutant);
-  const name = [entry, ...(mutated === null ? [] : [mutant]), ...(coverage ? ['coverage'] : [])].join('+');
+  const bug = mutated === null ? null : { id: String(mutant), sources: mutated };
+  if (bug === null && !coverage) return pathToFileURL(ordinary).href;
+  const name = [entry, ...(bug === null ? [] : [bug.id]), ...(coverage ? ['coverage'] : [])].join('+');
+  const made = [...sources, ...(bug === null ? [] : descriptionOf(bug.id))];
+  const variant = await cached(entry, name, made, (file) =>
+    variantScripts({ file, ordinary, mutant: bug, coverage }),
+  );
+  return pathToFileURL(variant).href;
+}
+
+/**
+ * Returns the path of a bundle, and builds it first unless it exists for these contents of its files.
+ *
+ * @param {string} entry
+ * @param {string} name
+ * @param {readonly string[]} made the files that it is made from, as paths from the root
+ * @param {(file: string) => Promise<import('./bundle.mjs').Output[]>} build
+ */
+async function cached(entry, name, made, build) {
+  const fingerprint = fingerprintOf(made);
   const stampFile = join(BUILD, `${name}.json`);
   const stamp = readStamp(stampFile);
   if (stamp?.fingerprint === fingerprint && existsSync(join(BUILD, stamp.bundle))) {
-    return pathToFileURL(join(BUILD, stamp.bundle)).href;
+    return join(BUILD, stamp.bundle);
   }
   const bundle = `${name}-${digestOf(made)}.mjs`;
   const file = join(BUILD, bundle);
-  const url = pathToFileURL(file).href;
   const isThere = existsSync(file);
   try {
     mkdirSync(BUILD, { recursive: true });
     if (!isThere) {
       accessSync(BUILD, constants.W_OK);
-      const bug = mutated === null ? null : { id: String(mutant), sources: mutated };
-      for (const { path, contents } of await bundled(main, {
-        file,
-        mutant: bug,
-        coverage,
-        imported: 'few',
-      })) {
-        writeAtomically(path, contents);
-      }
+      for (const { path, contents } of await build(file)) writeAtomically(path, contents);
     }
     // If a source changed during the build, the earlier fingerprint no longer matches, and the next use
     // rebuilds.
@@ -104,7 +117,7 @@ export async function bundleOf(entry, mutant, coverage = false) {
     // The stamp is only a cache, so an existing bundle is usable without it.
     if (!isThere) throw unwritable(entry, code);
   }
-  return url;
+  return file;
 }
 
 /**
@@ -123,7 +136,7 @@ function unwritable(entry, code) {
 
 /** @param {readonly string[]} paths */
 function fingerprintOf(paths) {
-  const hash = createHash('sha256').update(process.version);
+  const hash = createHash('sha256');
   for (const path of paths) {
     const { size, mtimeMs, ctimeMs } = statSync(join(ROOT, path));
     hash.update(`\n${path} ${size} ${mtimeMs} ${ctimeMs}`);
@@ -149,7 +162,7 @@ function readStamp(file) {
  * @param {string} file
  * @param {string | Uint8Array} content
  */
-export function writeAtomically(file, content) {
+function writeAtomically(file, content) {
   mkdirSync(dirname(file), { recursive: true });
   const unfinished = join(BUILD, `${basename(file)}.${process.pid}.tmp`);
   writeFileSync(unfinished, content);

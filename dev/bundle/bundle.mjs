@@ -38,15 +38,9 @@ const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
  */
 
 /**
- * The settings that differ between a checkout's bundle and the package's bundle.
+ * An output file.
  *
- * @typedef {object} Setting
- * @property {string} file the absolute path of the bundle
- * @property {string} [sharesChunksWith] a bundle in the same folder. Chunks that both have are stored once.
- * @property {Mutant | null} mutant
- * @property {boolean} [coverage] whether the built-in system's code gets probes. Default: false.
- * @property {'few' | 'all'} imported the packages that stay external: all, or only those in {@link IMPORTED}
- * @property {string} [command] the command's name in messages. Default: the command of a checkout.
+ * @typedef {{ path: string, contents: string }} Output
  */
 
 /** Returns all source files that a bundle can contain, as paths from the root. */
@@ -64,27 +58,97 @@ export function codeDigest(mutantFiles = []) {
 }
 
 /**
- * Bundles an entry point in memory. Code that is reached only through `import()` goes into chunks, which are
- * loaded on demand.
+ * Bundles an entry point in memory, without `core/`. All variants of the bundle share these scripts. Code that
+ * is reached only through `import()` goes into chunks, which are loaded on demand.
  *
  * @param {string} main the entry's source file, as a path from the root
- * @param {Setting} setting
- * @returns {Promise<{ path: string, contents: string }[]>} the scripts, their source maps, and the module that
- *   loads them. Write them in this order, so that the module never exists without the others.
+ * @param {object} setting
+ * @param {string} setting.file the absolute path of the ordinary variant
+ * @param {'few' | 'all'} setting.imported the packages that stay external: all, or those in {@link IMPORTED}
+ * @param {string} [setting.command] the command's name in messages. Default: the command of a checkout.
  */
-export async function bundled(main, { file, sharesChunksWith, mutant, coverage = false, imported, command }) {
-  const esbuild = await import('esbuild');
+export function sharedScripts(main, { file, imported, command }) {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
+  return scriptsOf(main, file, {
+    entryPoints: [
+      { in: main, out: basename(file) },
+      { in: 'runner/coverage/built-in-probes.ts', out: `${basename(file)}.probes` },
+    ],
+    splitting: true,
+    chunkNames: `${basename(file)}.chunks/[hash]`,
+    external: [join(ROOT, 'core/*'), ...IMPORTED],
+    ...(imported === 'all' && { packages: 'external' }),
+    plugins: [withViewer()],
+    define: {
+      'import.meta': 'lockstep_import_meta',
+      __LOCKSTEP_CODE_DIGEST__: 'lockstep_variant.codeDigest',
+      __LOCKSTEP_PROGRAM_DIGEST__: 'lockstep_variant.programDigest',
+      __LOCKSTEP_MUTANT__: 'lockstep_variant.mutant',
+      __LOCKSTEP_CODE_POINTS__: 'lockstep_variant.codePoints',
+      __LOCKSTEP_VERSION__: JSON.stringify(version),
+      ...(command === undefined ? {} : { __LOCKSTEP_COMMAND__: JSON.stringify(command) }),
+    },
+  });
+}
+
+/**
+ * Bundles a variant in memory: `core/` as it is, with a known bug, or with probes. That takes a fraction of
+ * the time and space of the shared scripts.
+ *
+ * @param {object} setting
+ * @param {string} setting.file the absolute path of the variant
+ * @param {string} [setting.ordinary] the `file` of {@link sharedScripts}, in the same folder. Default: `file`.
+ * @param {Mutant | null} [setting.mutant]
+ * @param {boolean} [setting.coverage] whether the built-in system's code gets probes
+ * @returns {Promise<Output[]>} the script, its source map, and the module that Node imports. Write them last,
+ *   and in this order, so that the module never exists without the others.
+ */
+export async function variantScripts({ file, ordinary = file, mutant = null, coverage = false }) {
   const description = mutant === null ? [] : descriptionOf(mutant.id);
   const patched = mutant?.sources ?? new Map();
-  const instrumented = coverage ? await instrumentedSources(ROOT, patched) : null;
+  const probes = `./${basename(ordinary)}.probes.js`;
+  const instrumented = coverage ? await instrumentedSources(ROOT, patched, probes) : null;
+  const modules = sourcesOf('core');
+  const contents = [
+    ...modules.map((path, i) => `import * as module${i} from './${path}';`),
+    `export default { ${modules.map((path, i) => `'${path}': module${i}`).join(', ')} };`,
+  ].join('\n');
+  const scripts = await scriptsOf('core', file, {
+    stdin: { contents, resolveDir: ROOT },
+    outfile: `${file}.core.js`,
+    external: ['*.probes.js'],
+    plugins: [mutating(instrumented?.sources ?? patched)],
+  });
+  /** @type {import('../../cli/load-bundle.mjs').Variant} */
+  const variant = {
+    entry: `${basename(ordinary)}.js`,
+    codeDigest: codeDigest(description),
+    programDigest: digestOf([...allSources(), ...description]),
+    ...(mutant && { mutant: mutant.id }),
+    ...(instrumented && { codePoints: JSON.stringify(instrumented.points) }),
+  };
+  // Bundles are one folder below the root.
+  const module = `import { loadBundle } from '../cli/load-bundle.mjs';
+export default await loadBundle(import.meta, ${JSON.stringify(variant)});
+`;
+  return [...scripts, { path: file, contents: module }];
+}
+
+/**
+ * Runs esbuild, and returns its output as scripts with source maps.
+ *
+ * @param {string} what is bundled, for the error message
+ * @param {string} file the absolute path of the variant
+ * @param {import('esbuild').BuildOptions} options
+ * @returns {Promise<Output[]>}
+ */
+async function scriptsOf(what, file, options) {
+  const esbuild = await import('esbuild');
   const result = await esbuild
     .build({
+      ...options,
+      ...(options.outfile === undefined && { outdir: dirname(file) }),
       absWorkingDir: ROOT,
-      entryPoints: [{ in: main, out: basename(file) }],
-      outdir: dirname(file),
-      splitting: true,
-      chunkNames: `${basename(sharesChunksWith ?? file)}.chunks/[hash]`,
       write: false,
       bundle: true,
       platform: 'node',
@@ -96,45 +160,24 @@ export async function bundled(main, { file, sharesChunksWith, mutant, coverage =
       supported: { 'dynamic-import': false },
       sourcesContent: false,
       legalComments: 'none',
-      ...(imported === 'all' ? { packages: 'external' } : { external: IMPORTED }),
       logLevel: 'silent',
       banner: { js: "'use strict';" },
-      plugins: [withViewer(), mutating(instrumented?.sources ?? patched)],
-      define: {
-        'import.meta': 'lockstep_import_meta',
-        __LOCKSTEP_CODE_DIGEST__: JSON.stringify(codeDigest(description)),
-        __LOCKSTEP_PROGRAM_DIGEST__: JSON.stringify(digestOf([...allSources(), ...description])),
-        __LOCKSTEP_VERSION__: JSON.stringify(version),
-        ...(mutant === null ? {} : { __LOCKSTEP_MUTANT__: JSON.stringify(mutant.id) }),
-        ...(instrumented && {
-          __LOCKSTEP_CODE_POINTS__: JSON.stringify(JSON.stringify(instrumented.points)),
-        }),
-        ...(command === undefined ? {} : { __LOCKSTEP_COMMAND__: JSON.stringify(command) }),
-      },
     })
     .catch(async (/** @type {import('esbuild').BuildFailure} */ failure) => {
       const messages = await esbuild.formatMessages(failure.errors ?? [], { kind: 'error', color: false });
-      const error = new Error(`${main} does not bundle:\n\n${messages.join('') || failure.message}`);
+      const error = new Error(`${what} does not bundle:\n\n${messages.join('') || failure.message}`);
       error.stack = error.message; // the stack trace within esbuild is of no use
       throw error;
     });
   const outputs = new Map(
     Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]),
   );
-  const files = result.outputFiles.map(({ path, text }) => {
+  return result.outputFiles.map(({ path, text }) => {
     const output = outputs.get(path);
     if (output === undefined) throw new Error(`esbuild did not describe its output ${path}`);
     return { path, contents: path.endsWith('.map') ? text : asScript(text, output, path === `${file}.js`) };
   });
-  return [...files, { path: file, contents: MODULE }];
 }
-
-/**
- * The source of the small module that Node imports to load a bundle. Bundles are one folder below the root.
- */
-const MODULE = `import { loadBundle } from '../cli/load-bundle.mjs';
-export default await loadBundle(import.meta);
-`;
 
 /** Bundles the viewer, the browser script that is embedded in HTML reports, and returns its code. */
 export async function viewerCode() {

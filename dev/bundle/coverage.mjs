@@ -13,9 +13,10 @@ const MEASURED = /^core[\\/](?!.*invariant\.ts$)/;
  *
  * @param {string} root the repository's folder
  * @param {ReadonlyMap<string, string>} patched the sources that a known bug changes, by path from the root
+ * @param {string} probes the specifier of the script that exports the probes
  * @returns {Promise<{ sources: ReadonlyMap<string, string>, points: unknown }>} all changed sources, by path from the root
  */
-export async function instrumentedSources(root, patched) {
+export async function instrumentedSources(root, patched, probes) {
   const { instrumentSystem, PROBES } = await loadInstrumenter(root);
   /** @param {string} path */
   const isMeasured = (path) => MEASURED.test(relative(root, path));
@@ -26,8 +27,7 @@ export async function instrumentedSources(root, patched) {
     changed: new Map([...patched].map(([file, text]) => [join(root, file), text])),
     isMeasured,
   });
-  const probes = JSON.stringify(join(root, 'runner/coverage/built-in-probes.ts'));
-  const footer = `\nimport { BUILT_IN_PROBES as ${PROBES} } from ${probes};\n`;
+  const footer = `\nimport { BUILT_IN_PROBES as ${PROBES} } from ${JSON.stringify(probes)};\n`;
   return {
     sources: new Map(
       [...sources].map(([path, text]) => [relative(root, path), isMeasured(path) ? text + footer : text]),

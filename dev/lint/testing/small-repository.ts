@@ -76,6 +76,7 @@ export function createSmallRepository(): SmallRepository {
       `/** The ${module} of a small repository. */\nexport const module = '${module}';\n`,
     );
   write('.ci/run-campaigns.ts', 'export {};\n');
+  write('runner/coverage/built-in-probes.ts', 'export {};\n');
   write('examples/index.ts', '/** An example. */\nexport const example = 1;\n');
   write('reports/page/viewer/main.tsx', "document.title = 'viewer';\n");
   return {
