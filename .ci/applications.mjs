@@ -31,7 +31,7 @@ writeFileSync(marker, '');
 
 const options = ['--system', `${cwd}/system.mjs`, '--seed', '1', '--no-shrink', '--out', `${INSTALLED}/out`];
 const hashes = [1, 2].map(() => {
-  const { status, document, seconds } = sim(options, node);
+  const { status, document, seconds } = sim([...options, '--require-complete'], node);
   assert.equal(status, 0, JSON.stringify(document.violation ?? document.error ?? document, null, 2));
   console.log(`${name}: hash ${document.hash} in ${seconds.toFixed(1)} s`);
   return document.hash;

@@ -39,6 +39,7 @@ const OPTIONS = [
   '--jobs',
   '1',
   '--no-shrink',
+  '--require-complete',
   '--out',
   `${INSTALLED}/out-${kind}-${shard.replace('/', '-')}`,
 ];
@@ -61,6 +62,8 @@ for (const program of shardOf(programs, shard)) {
   const seconds = outcomes.map((outcome) => outcome.seconds.toFixed(1)).join(' and ');
   const verdict = isSame ? `${hashes}, the same` : `${results.join(' and ')}, NOT the same`;
   process.stdout.write(`${program}: ${verdict} with Node ${versions.join(', ')}; ${seconds} s\n`);
+  if (!isAsExpected)
+    process.stdout.write(`  ${outcomes.map(({ document }) => document.verdict).join(', ')}\n`);
   for (const failed of failures)
     if (failed[0] !== undefined)
       process.stdout.write(`  ${failed.length} of ${SEEDS} fail: ${failed[0].violation.message}\n`);

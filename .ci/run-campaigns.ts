@@ -21,7 +21,7 @@ for (const campaign of campaigns) {
   let summary = '';
   const stdout = { isTerminal: false, stream: null, write: (text: string) => void (summary += text) };
   const code = await command(
-    ['--scenario', scenario, '--seeds', seeds, '--jobs', '1'],
+    ['--scenario', scenario, '--seeds', seeds, '--jobs', '1', '--require-complete'],
     { ...host, stdout },
     backend,
   );

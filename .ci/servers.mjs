@@ -10,7 +10,7 @@ const [seeds = '', ...names] = process.argv.slice(2);
 
 for (const name of names) {
   const out = `build/ci/servers-${name}`;
-  const system = ['--system', `dev/servers/${name}.mjs`, '--out', out, '--no-shrink'];
+  const system = ['--system', `dev/servers/${name}.mjs`, '--out', out, '--no-shrink', '--require-complete'];
   rmSync(out, { recursive: true, force: true });
   const traced = sim([...system, '--seed', String(Number.parseInt(seeds)), '--trace']);
   assert.equal(traced.status, 0, `${name}: the traced run has failed`);
