@@ -110,7 +110,7 @@ describe('the table', () => {
         10/s       none (bare)    2,500,000 (2,500,000)  3,000,000 (3,000,000)  45,000 (45,000)    1/5.0
                    all (checked)  2,500,000 (2,500,000)  3,000,000 (3,000,000)  45,000 (45,000)    1/5.0
 
-      Controllers: the articles’ settings, delays 50–200 ms, all properties, in steady state
+      Controllers: the documented settings, delays 50–200 ms, all properties, in steady state
         nodes         messages/s           events/s    virtual s/s
             5  700,000 (700,000)  900,000 (900,000)  5,500 (5,500)
 

@@ -58,7 +58,7 @@ function loadTable(samples: Samples): string[] {
 }
 
 function controllerTable(samples: Samples): string[] {
-  return section('Controllers: the articles’ settings, delays 50–200 ms, all properties, in steady state', [
+  return section('Controllers: the documented settings, delays 50–200 ms, all properties, in steady state', [
     ['nodes', 'messages/s', 'events/s', 'virtual s/s'],
     ...samples.controllers.map(({ nodes, checked }) => [
       String(nodes),

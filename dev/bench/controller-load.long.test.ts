@@ -4,7 +4,7 @@ import { createWorld, MINUTE } from '../../sim/index.ts';
 import { controllerSpecOf } from './controller-load.ts';
 
 describe('the controllers that are measured', () => {
-  it("use the articles' settings, keep their first leader, and are checked against every property", () => {
+  it('use the documented settings, keep their first leader, and are checked against every property', () => {
     const spec = controllerSpecOf({ nodes: 5, duration: 2 * MINUTE }, 1);
     expect(spec.properties).toBeUndefined();
     expect(spec.profile.network).toMatchObject({ latency: [50_000, 200_000], loss: 0, duplicate: 0 });

@@ -19,7 +19,7 @@ export interface ControllerLoad {
 function scenarioOf({ nodes, duration }: ControllerLoad): string {
   return [
     'name: controllers-at-rest',
-    'summary: controllers at rest with the articles’ settings',
+    'summary: controllers at rest with the documented settings',
     'system: controllers',
     `cluster: { nodes: ${String(nodes)} }`,
     'network: { latency: 50ms..200ms }',

@@ -22,7 +22,7 @@ import { simulatedMarks } from './testing/simulated-marks.ts';
 /** The parts of the up and down marks that are compared. */
 const SECONDS = 13.5;
 
-/** The HAProxy configuration from the articles. */
+/** The HAProxy configuration of requirement S3.3. */
 const articles: BalancerSettings = { ...BALANCER_PROFILES.standard, mode: 'tcp', connectTimeout: 5 * SECOND };
 
 /** The additional backend settings, both for the real HAProxy and for the simulated one. */

@@ -66,7 +66,7 @@ A run checks all of them, those that its scenario lists, or those given with \`-
 - **eventually**: comes true within a bound of its trigger.
 - **sometimes**: must be seen at least once in a campaign.
 
-Every property counts how often it was _exercised_, that is, how often its antecedent was true. One that never was has shown nothing: a report says _not exercised_, and a campaign whose scenario requires it (\`exercise\` in the scenario's file) then ends with exit code 4.
+Every property counts how often it was _exercised_, that is, how often its antecedent was true. One that never was has shown nothing: a report says _not exercised_, and a campaign whose scenario requires it (\`exercise\` in the scenario's file) then ends with exit code 4. Ids such as S0.7 name the [requirements](../scenarios/requirements.md) that a property checks.
 `;
 
 /** Generates docs/properties.md from the properties' own descriptions. */

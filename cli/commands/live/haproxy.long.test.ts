@@ -55,7 +55,7 @@ async function expectLinearizable(): Promise<void> {
   expect(verdictOf(wrong as readonly StoreEvent[])).toBe('not-linearizable');
 }
 
-describe('clients of HAProxy with the articles’ configuration, in tcp and in http mode, lose nothing (S3.3, S3.4)', () => {
+describe('clients of HAProxy with the documented configuration, in tcp and in http mode, lose nothing (S3.3, S3.4)', () => {
   beforeAll(async () => {
     cluster = await BalancedCluster.start({ settings, lines });
   });
