@@ -37,6 +37,8 @@ export interface PageRun {
   /** The command that repeats the run. `replay` is the command that replays its trace. */
   readonly rerun: string | null;
   readonly replay: string | null;
+  /** The command that stops in a debugger, without the event's number. Absent if only a test can replay the run. */
+  readonly debug?: string;
   /** The point at which the nearest passing run diverges from this one, if one is known. */
   readonly nearestPass?: NearestPass;
   /**

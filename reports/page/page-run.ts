@@ -1,4 +1,5 @@
 import type { RunResult } from '../../sim/index.ts';
+import { COMMAND } from '../command-name.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
@@ -54,7 +55,8 @@ export function pageRunOf(
   context: Pick<FailureContext, 'chain'> | null,
   role: PageRun['role'],
 ): PageRun {
-  const { seed, result, plan, files, rerun, mutant, replay } = report;
+  const { seed, result, plan, files, rerun, mutant } = report;
+  const replay = report.replay ?? replayOf(files.trace, mutant) ?? null;
   const { counts } = result;
   const chain = context?.chain ?? [];
   const last = chain.find(({ isDeadline }) => isDeadline)?.n ?? result.violation?.event ?? 0;
@@ -96,7 +98,8 @@ export function pageRunOf(
       })),
     }),
     rerun,
-    replay: replay ?? replayOf(files.trace, mutant) ?? null,
+    replay,
+    ...(replay?.startsWith(`${COMMAND} replay `) === true && { debug: `${replay} --break` }),
   };
 }
 

@@ -180,10 +180,9 @@ describe('the HTML report of a run in a browser', () => {
     expect(await page.locator('.comparison').innerText()).toContain('when it sent this');
     // What the event changed, beside what it was before.
     expect(await page.locator('.comparison del').allInnerTexts()).toContain('candidate');
-    expect(await page.locator('.command').innerText()).toContain('/shrunk/trace.jsonl');
+    expect(await page.locator('.details .command').innerText()).toContain('/shrunk/trace.jsonl --break');
     expect(await steps.last().locator('.field-changes').innerText()).toMatch(/voted for: ctrl\d → ctrl\d/);
-    expect(await page.locator('.which-run strong').allInnerTexts()).toEqual(['Shrunk run', 'Original run']);
-    expect(await page.locator('.nodes h2').first().innerText()).toContain('in the shrunk run');
+    expect(await page.locator('.choice [aria-pressed=true]').innerText()).toContain('Shrunk run');
     const last = await event(page);
     await page.keyboard.press('ArrowUp');
     expect(await event(page)).toBeLessThan(last);

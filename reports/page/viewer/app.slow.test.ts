@@ -220,48 +220,33 @@ describe('the selection', () => {
     }
   });
 
-  it('is highlighted only in its own run', async () => {
-    const page = await Page.open(BOTH_RUNS, '#event=3');
+  it('is in one run at a time, the shrunk one first', async () => {
+    const page = await Page.open(BOTH_RUNS);
     const shown = (): object => ({
-      hash: page.location.hash,
-      timeline: page.texts('.choice [aria-pressed=true]').join(),
-      inDiagram: page.all('[aria-current]').length,
-      inTimeline: page.canvas.inColour('accent-soft').length,
-      notes: page.all('.waits, .run > header .none').length,
+      chosen: page.texts('.choice [aria-pressed=true]').join(),
+      steps: page.all('.diagram li').length,
+      waits: page.all('.waits').length,
     });
-    expect(shown()).toEqual({
-      hash: '#event=3',
-      timeline: 'Shrunk run',
-      inDiagram: 1,
-      inTimeline: 1,
-      notes: 0,
-    });
+    expect(shown()).toEqual({ chosen: 'Shrunk run: 1 fault', steps: 3, waits: 0 });
     await page.click('.choice button', 'Original');
-    expect(page.texts('.details h2')).toEqual(['Event 15 of 15 in the original run']);
-    await page.navigate('#run=found&event=3');
-    expect(shown()).toEqual({
-      hash: '#run=found&event=3',
-      timeline: 'Original run',
-      inDiagram: 0,
-      inTimeline: 1,
-      notes: 2,
-    });
-    await page.click('.sequence button', 'learns');
-    expect(shown()).toEqual({
-      hash: '#event=5',
-      timeline: 'Original run',
-      inDiagram: 1,
-      inTimeline: 0,
-      notes: 2,
-    });
+    expect(shown()).toEqual({ chosen: 'Original run: 2 faults', steps: 6, waits: 1 });
+    expect(page.location.hash).toBe('#run=found&event=15');
   });
 
-  it('does not move in the original run by the event numbers of the shrunk one', async () => {
-    const page = await Page.open(BOTH_RUNS, '#run=found&event=15');
-    expect(await page.press('ArrowUp')).toBe(false);
-    expect(page.selected).toBe(15);
-    await page.navigate('#event=5');
-    expect(await page.press('ArrowUp')).toBe(true);
+  it('has the command that stops at it in a debugger, unless it is a fault', async () => {
+    const page = await openRun({ ...FAILED, debug: 'lockstep replay t --break' }, ELECTION, '#event=6');
+    await page.click('.details .command button');
+    expect(page.clipboard).toBe('lockstep replay t --break 6');
+    await page.navigate('#event=9');
+    expect(page.all('.details .command')).toEqual([]);
+  });
+
+  it('starts a passing run at the first fault after which a member is up', async () => {
+    const crash = (ms: number) => ({ ms, e: 'fault', fault: { kind: 'crash', node: 'bob' } });
+    const page = await openRun(
+      PASSED,
+      record([crash(0), { ms: 0, e: 'start', node: 'ann', states: { ann: 1 } }, crash(5), tick(9)]),
+    );
     expect(page.selected).toBe(3);
   });
 

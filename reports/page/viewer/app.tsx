@@ -18,22 +18,11 @@ import { StateTree } from './state-tree.tsx';
 import { StoryList } from './story-list.tsx';
 import { Timeline } from './timeline.tsx';
 
-const RUN_NAMES = { found: 'original run', shrunk: 'shrunk run' } as const;
-
 /**
- * The root component of the HTML report. It holds the selected event, which all other components show.
+ * The root component of the HTML report. It holds the selected run and event, which all other components show.
  *
- * `runs` is keyed by role: `found` is the original run, and `shrunk` is its minimized version, if there is one.
- * Three variables each hold a role, and they can differ only if the report has both runs:
- *
- * - `main` is the run in the sequence diagram: the shrunk run if there is one. It never changes.
- * - `selection.role` is the run of the selected event. The event details, the node table, the state tree, the
- *   keyboard and the URL fragment all refer to this run.
- * - `shown` is the run in the timeline and the search box. It equals `selection.role`, except on a page that
- *   was opened without a selection in its URL, and after a click in the diagram.
- *
- * An event number is valid only within its own run, so the diagram and the timeline highlight the selected
- * event only if their role equals `selection.role`. `waits` belong to the original run.
+ * `runs` is keyed by role: `found` is the original run, and `shrunk` is its minimized version, if there is one. `waits`
+ * belong to the original run.
  */
 export function App({
   runs,
@@ -42,35 +31,23 @@ export function App({
   readonly runs: ReadonlyMap<string, DecodedRun>;
   readonly waits: readonly PageWait[];
 }): JSX.Element {
-  const main = mainRole(runs);
   const [selection, setSelection] = useState<Selection>(
-    () => selectionIn(location.hash, runs) ?? startOf(runs, main),
-  );
-  // The timeline initially shows the original run, below the diagram of the shrunk one.
-  const [shown, setShown] = useState(() =>
-    selectionIn(location.hash, runs) === null && runs.has('found') ? 'found' : selection.role,
+    () => selectionIn(location.hash, runs) ?? startOf(runs, mainRole(runs)),
   );
   // The path of the field that is chosen in the state tree, or null.
   const [field, setField] = useState<readonly string[] | null>(null);
   // The node that is chosen in the node table. Null stands for the node of the selected event.
   const [node, setNode] = useState<number | null>(null);
   const run = runs.get(selection.role);
-  const timelineRun = runs.get(shown) ?? run;
-  const story = useMemo(() => {
-    const explained = runs.get(main);
-    return explained === undefined ? null : storyOf(explained);
-  }, [runs, main]);
+  const story = useMemo(() => (run === undefined ? null : storyOf(run)), [run]);
 
-  // Every change of the selection goes through this function, which clamps the event number and updates the
-  // URL. `follows` specifies whether the timeline switches to the event's run. Only the diagram passes false,
-  // so that a click there leaves the timeline as it is.
+  // Every change of the selection goes through this function, which clamps the event number and updates the URL.
   const select = useCallback(
-    (event: number, role = selection.role, follows = true) => {
+    (event: number, role = selection.role) => {
       const last = runs.get(role)?.eventCount ?? 1;
       const next = { role, event: Math.max(1, Math.min(last, event)) };
       setSelection(next);
       setNode(null);
-      if (follows) setShown(role);
       history.replaceState(null, '', hashOf(next, runs));
     },
     [runs, selection.role],
@@ -90,23 +67,16 @@ export function App({
   }, [runs, select]);
 
   const inspected = node ?? Math.max(0, run?.nodeOf[selection.event] ?? 0);
-  const selectedStory = selection.role === main ? story : null;
   useLayoutEffect(
     () =>
-      run === undefined
-        ? undefined
-        : listenToKeys({ run, selection, story: selectedStory, node: inspected, field, select }),
-    [run, selection, selectedStory, inspected, field, select],
+      run === undefined ? undefined : listenToKeys({ run, selection, story, node: inspected, field, select }),
+    [run, selection, story, inspected, field, select],
   );
 
-  if (run === undefined || timelineRun === undefined) return <p>This report contains no run.</p>;
-  // The headline always gets the original run, whichever run is selected.
-  const found = runs.get('found') ?? run;
-  const runName = runs.size > 1 ? RUN_NAMES[run.run.role] : null;
-  const details = <EventDetails run={run} runName={runName} event={selection.event} select={select} />;
+  if (run === undefined) return <p>This report contains no run.</p>;
+  const details = <EventDetails run={run} event={selection.event} select={select} />;
   const tree = (
     <StateTree
-      runName={runName}
       run={run}
       event={selection.event}
       node={inspected}
@@ -119,78 +89,30 @@ export function App({
   const isFocused = run.run.violation !== null && run.states.some(hasFormattedFields);
   return (
     <>
-      <Headline found={found} shrunk={runs.get('shrunk') ?? null} />
+      <Headline runs={runs} shown={run} show={(role) => select(startOf(runs, role).event, role)} />
       {story !== null && (
         <div class="explanation">
-          <Sequence
-            run={runs.get(main) ?? run}
-            story={story}
-            caption={runs.size > 1 ? 'Steps to the violation in the shrunk run' : null}
-            selected={selection.role === main ? selection.event : null}
-            select={(event) => {
-              select(event, main, false);
-            }}
-          />
+          <Sequence key={selection.role} run={run} story={story} selected={selection.event} select={select} />
           {details}
         </div>
       )}
-      <LogPane run={run} runName={runName} event={selection.event} select={select} />
-      <section class="run" aria-labelledby="timeline-title">
+      <LogPane run={run} event={selection.event} select={select} />
+      <section key={selection.role} class="run" aria-labelledby="timeline-title">
         <header>
           <h2 id="timeline-title">Timeline</h2>
-          {runs.size > 1 && (
-            <div class="choice" role="group" aria-label="Run">
-              {[...runs.keys()].sort().map((role) => (
-                <button
-                  key={role}
-                  type="button"
-                  aria-pressed={role === shown}
-                  onClick={() => {
-                    select(startOf(runs, role).event, role);
-                  }}
-                >
-                  {role === 'found' ? 'Original run' : 'Shrunk run'}
-                </button>
-              ))}
-            </div>
-          )}
-          {shown === 'found' && runs.size > 1 && (
-            <p class="none">The end of the original run. The diagram above shows the shrunk run.</p>
-          )}
-          <SearchBox
-            run={timelineRun}
-            event={shown === selection.role ? selection.event : 0}
-            select={(event) => {
-              select(event, shown);
-            }}
-          />
+          <SearchBox run={run} event={selection.event} select={select} />
         </header>
         <Timeline
-          key={shown}
-          run={timelineRun}
-          waits={shown === 'found' ? waits : []}
-          selected={shown === selection.role ? selection.event : null}
-          select={(event) => {
-            select(event, shown);
-          }}
+          run={run}
+          waits={selection.role === 'found' ? waits : []}
+          selected={selection.event}
+          select={select}
         />
-        <StoryList
-          run={timelineRun}
-          selected={shown === selection.role ? selection.event : null}
-          select={(event) => {
-            select(event, shown);
-          }}
-        />
+        <StoryList run={run} selected={selection.event} select={select} />
       </section>
       <div class={story === null ? 'states with-details' : isFocused ? 'states focused' : 'states'}>
         {story === null && details}
-        <NodeTable
-          run={run}
-          runName={runName}
-          event={selection.event}
-          inspected={inspected}
-          inspect={setNode}
-        />
+        <NodeTable run={run} event={selection.event} inspected={inspected} inspect={setNode} />
         {isFocused ? (
           <details>
             <summary>Raw state of {run.nodes[inspected]?.name}</summary>

@@ -43,7 +43,7 @@ export interface TimelineDrawing {
   /** The explained waits of clients. The faults that caused them are highlighted. */
   readonly waits: readonly PageWait[];
   readonly window: TimeWindow;
-  readonly selected: number | null;
+  readonly selected: number;
   readonly palette: ReadonlyMap<string, string>;
   readonly width: number;
   /** Resolves one of the page's CSS colour names to its value. */
@@ -290,7 +290,6 @@ function drawViolation(context: CanvasRenderingContext2D, drawing: TimelineDrawi
 /** Highlights the selected event, the message that caused it, and the messages that it sent. */
 function drawSelection(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
   const { run, selected, ink } = drawing;
-  if (selected === null) return;
   const x = xOf(drawing, run.times[selected] ?? 0);
   context.fillStyle = ink('accent-soft');
   context.fillRect(x - 1, AXIS - 6, 2, 6 + LANE * run.nodes.length);

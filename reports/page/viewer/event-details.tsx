@@ -4,7 +4,10 @@ import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun, PageEvent } from '../decoded-run.ts';
 import { factsAt, hasFormattedFields } from '../decoded-state.ts';
 import { effectsOfEvent } from '../event-effects.ts';
-import { RunName } from './run-name.tsx';
+import { Command } from './command.tsx';
+
+/** The kinds of events that belong to a step, at which a debugger can stop. */
+const STEPS: ReadonlySet<string> = new Set(['start', 'deliver', 'request', 'timer', 'durable']);
 
 /** The maximum number of effects that are listed. */
 const EFFECTS_SHOWN = 8;
@@ -23,12 +26,7 @@ interface Details {
 }
 
 /** The selected event: what happened, why, what followed, and the states of the nodes that it concerns. */
-export function EventDetails({
-  run,
-  runName,
-  event: n,
-  select,
-}: Details & { readonly runName: string | null }): JSX.Element {
+export function EventDetails({ run, event: n, select }: Details): JSX.Element {
   const event = run.event(n);
   const effects = effectsOfEvent(run, n);
   return (
@@ -42,7 +40,6 @@ export function EventDetails({
               Event {count(n)} <small>of {count(simulatedEvents(run))}</small>
             </>
           )}
-          <RunName name={runName} />
         </h2>
         <time>{moment(event.at)}</time>
         <span class="steps">
@@ -107,6 +104,7 @@ export function EventDetails({
           )}
         </dl>
       )}
+      {run.run.debug !== undefined && STEPS.has(event.kind) && <Command text={`${run.run.debug} ${n}`} />}
     </section>
   );
 }

@@ -1,23 +1,31 @@
 import type { JSX } from 'preact';
-import { count, formatCount, duration, moment } from '../../../sim/format/text/number-format.ts';
+import { formatCount, duration, moment } from '../../../sim/format/text/number-format.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
 import { simulatedEvents } from '../decoded-run.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageRun } from '../page-data.ts';
+import { Command } from './command.tsx';
 import { WithCode } from './with-code.tsx';
 import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
 
+const RUN_NAMES = [
+  ['shrunk', 'Shrunk run'],
+  ['found', 'Original run'],
+] as const;
+
+/** The runs of a page by their roles, the one that it shows, and a function that shows another. */
+interface Runs {
+  readonly runs: ReadonlyMap<string, DecodedRun>;
+  readonly shown: DecodedRun;
+  readonly show: (role: string) => void;
+}
+
 /** The verdict: the checklist of a passing run, or the violation with its expected and actual values. */
-export function Headline({
-  found,
-  shrunk,
-}: {
-  readonly found: DecodedRun;
-  readonly shrunk: DecodedRun | null;
-}): JSX.Element {
-  const { run, eventCount } = found;
-  const violation = shrunk?.run.violation ?? run.violation;
-  const name = `${run.scenario}, seed ${run.seed}`;
+export function Headline({ runs, shown, show }: Runs): JSX.Element {
+  const { run, eventCount } = shown;
+  const { violation } = run;
+  const { scenario, seed } = runs.get('found')?.run ?? run;
+  const name = `${scenario}, seed ${seed}`;
   if (violation === null) {
     return (
       <header class="headline compact">
@@ -43,14 +51,9 @@ export function Headline({
       <p class="about">
         <strong class="violated">✗ Violated</strong>{' '}
         <strong>{headline === undefined ? property : `${headline} › ${property}`}</strong> <span>{name}</span>{' '}
-        {shrunk === null && <span>found {whenFound(found)}</span>}
+        {runs.size > 1 && <RunChoice runs={runs} shown={shown} show={show} />}{' '}
+        <span>found {whenFound(shown)}</span>
       </p>
-      {shrunk !== null && (
-        <p class="which-run">
-          <strong>Shrunk run</strong>{' '}
-          <span>{`${formatShrunkSize(found, shrunk)}, fails ${whenFound(shrunk)}:`}</span>
-        </p>
-      )}
       <h1>
         <WithCode text={message} />
       </h1>
@@ -87,16 +90,10 @@ export function Headline({
           </div>
         )}
       </dl>
-      {shrunk !== null && <Commands run={shrunk.run} />}
-      <div class={shrunk === null ? 'context' : 'context original'}>
-        {shrunk !== null && (
-          <p class="which-run">
-            <strong>Original run</strong> <span>fails {whenFound(found)}</span>
-          </p>
-        )}
+      <div class="context">
         <Facts run={run} />
         <Findings run={run} />
-        {shrunk === null && <Commands run={run} />}
+        <Commands run={run} />
       </div>
     </header>
   );
@@ -126,7 +123,7 @@ function Checklist({ run: { checklist } }: { readonly run: PageRun }): JSX.Eleme
   );
 }
 
-/** Lists the injected faults and the clients' results of the original run. */
+/** Lists the injected faults and the clients' results. */
 function Facts({ run: { features, injected, happened, clients } }: { readonly run: PageRun }): JSX.Element {
   const facts = Object.entries({
     Features: features,
@@ -164,28 +161,26 @@ function Findings({ run: { findings = [] } }: { readonly run: PageRun }): JSX.El
   );
 }
 
-function formatShrunkSize(found: DecodedRun, shrunk: DecodedRun): string {
-  return `${formatCount(shrunk.run.faultCount, 'fault')} of ${count(found.run.faultCount)}`;
+/** The buttons that choose between the shrunk run and the original one. */
+function RunChoice({ runs, shown, show }: Runs): JSX.Element {
+  const buttons = RUN_NAMES.map(([role, name]) => (
+    <button key={role} type="button" aria-pressed={role === shown.run.role} onClick={() => show(role)}>
+      {`${name}: ${formatCount(runs.get(role)?.run.faultCount ?? 0, 'fault')}`}
+    </button>
+  ));
+  return (
+    <span class="choice" role="group" aria-label="Run">
+      {buttons}
+    </span>
+  );
 }
 
 function whenFound(run: DecodedRun): string {
   return `at ${moment(run.times[run.eventCount] ?? 0)}, after ${formatCount(simulatedEvents(run), 'event')}`;
 }
 
-/** Shows the command that repeats a run, with a button to copy it. */
+/** Shows the command that repeats a run. */
 function Commands({ run }: { readonly run: PageRun }): JSX.Element | null {
   const command = run.replay ?? run.rerun;
-  return command === null ? null : (
-    <p class="command">
-      <code>{command}</code>
-      <button
-        type="button"
-        onClick={() => {
-          void navigator.clipboard.writeText(command);
-        }}
-      >
-        Copy
-      </button>
-    </p>
-  );
+  return command === null ? null : <Command text={command} />;
 }

@@ -2,7 +2,6 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { JSX } from 'preact';
 import { count, moment } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
-import { RunName } from './run-name.tsx';
 
 /** The number of lines that are rendered on each side of the selected event. */
 const LINES_AROUND = 150;
@@ -10,12 +9,10 @@ const LINES_AROUND = 150;
 /** The log lines of all programs, merged by time. The pane scrolls to the last line up to the selected event. */
 export function LogPane({
   run: { logs, nodes, nodeOf, times },
-  runName,
   event,
   select,
 }: {
   readonly run: DecodedRun;
-  readonly runName: string | null;
   readonly event: number;
   readonly select: (event: number) => void;
 }): JSX.Element | null {
@@ -31,10 +28,7 @@ export function LogPane({
   const first = Math.max(0, current - LINES_AROUND);
   return (
     <section class="logs" aria-label="Logs">
-      <h2>
-        Logs{omitted > 0 && <small>{` without the first ${count(omitted)} lines`}</small>}
-        <RunName name={runName} />
-      </h2>
+      <h2>Logs{omitted > 0 && <small>{` without the first ${count(omitted)} lines`}</small>}</h2>
       <ol ref={list}>
         {lines.slice(first, current + LINES_AROUND).map((line, at) => (
           <li key={first + at} class={first + at === current ? 'current' : line.event > event ? 'later' : ''}>

@@ -4,7 +4,6 @@ import { factsAt, hasFormattedFields, plainAt, valueAt } from '../decoded-state.
 import { inFlight } from '../event-effects.ts';
 import { paletteOf, roleAt } from './colours.ts';
 import { OperatorView } from './operator-view.tsx';
-import { RunName } from './run-name.tsx';
 
 /** The maximum number of state fields that get a column. */
 const FACTS_SHOWN = 10;
@@ -15,13 +14,11 @@ const MESSAGES_SHOWN = 12;
 /** A table of all nodes' states after the selected event, and the messages in flight. */
 export function NodeTable({
   run,
-  runName,
   event,
   inspected,
   inspect,
 }: {
   readonly run: DecodedRun;
-  readonly runName: string | null;
   readonly event: number;
   readonly inspected: number;
   readonly inspect: (node: number) => void;
@@ -37,10 +34,7 @@ export function NodeTable({
   const palette = paletteOf(run);
   return (
     <section class="nodes" aria-label="All nodes">
-      <h2>
-        All nodes
-        <RunName name={runName} />
-      </h2>
+      <h2>All nodes</h2>
       <div class="scrolls">
         <table>
           <thead>

@@ -1,4 +1,5 @@
 import type { DecodedRun } from '../decoded-run.ts';
+import { plainAt, valueAt } from '../decoded-state.ts';
 
 /** The selected run and event. The page shows the state after that event. */
 export interface Selection {
@@ -29,12 +30,16 @@ export function mainRole(runs: ReadonlyMap<string, DecodedRun>): string {
   return runs.has('shrunk') ? 'shrunk' : 'found';
 }
 
-/** Returns the initial selection: the violation, or else the first fault, or else the end of the run. */
+/** Returns the initial selection: the violation, or else the first fault after which a member is up, or else the end. */
 export function startOf(runs: ReadonlyMap<string, DecodedRun>, role: string): Selection {
   const run = runs.get(role);
-  const violation = run?.run.violation?.event;
-  return {
-    role,
-    event: Math.max(1, Math.min(violation ?? run?.faults[0]?.event ?? Infinity, run?.eventCount ?? 1)),
-  };
+  if (run === undefined) return { role, event: 1 };
+  const event = run.run.violation?.event ?? run.faults.find((fault) => isAnyUp(run, fault.event))?.event;
+  return { role, event: Math.max(1, Math.min(event ?? Infinity, run.eventCount)) };
+}
+
+function isAnyUp({ nodes, states }: DecodedRun, event: number): boolean {
+  return states.some(
+    (state, node) => nodes[node]?.isMember === true && plainAt(valueAt(state, ['is']), event) === 'up',
+  );
 }

@@ -21,15 +21,13 @@ const NAME_LETTER_WIDTH = 7.8;
 export function Sequence({
   run,
   story,
-  caption,
   selected,
   select,
 }: {
   readonly run: DecodedRun;
   readonly story: Story;
   /** The heading that names the run, or null if the page has only one. */
-  readonly caption: string | null;
-  readonly selected: number | null;
+  readonly selected: number;
   readonly select: (event: number) => void;
 }): JSX.Element {
   const list = useRef<HTMLOListElement>(null);
@@ -63,7 +61,6 @@ export function Sequence({
       aria-label="Steps to the violation"
       style={{ '--nodes': String(story.nodes.length) }}
     >
-      {caption !== null && <h2>{caption}</h2>}
       <div
         class={longestName * NAME_LETTER_WIDTH > lane ? 'lanes upright' : 'lanes'}
         ref={names}

@@ -6,7 +6,6 @@ import { changeAt, existsAt, plainAt, valueAt } from '../decoded-state.ts';
 import type { ValueHistory } from '../decoded-state.ts';
 import { LIST } from '../page-data.ts';
 import { adjacentChange } from './keys.ts';
-import { RunName } from './run-name.tsx';
 
 /** The maximum number of items shown of a list. Longer lists show only their end. */
 const ITEMS_SHOWN = 50;
@@ -23,7 +22,6 @@ interface Tree {
 /** The whole state of one node after the selected event. */
 export function StateTree({
   run,
-  runName,
   event,
   node,
   field,
@@ -31,7 +29,6 @@ export function StateTree({
   select,
 }: Omit<Tree, 'latest'> & {
   readonly run: DecodedRun;
-  readonly runName: string | null;
   readonly node: number;
   readonly select: (event: number) => void;
 }): JSX.Element {
@@ -43,10 +40,7 @@ export function StateTree({
   return (
     <section class="tree" aria-label="State">
       <header>
-        <h2>
-          State of {run.nodes[node]?.name}
-          <RunName name={runName} />
-        </h2>
+        <h2>State of {run.nodes[node]?.name}</h2>
         <span class="steps">
           <span>{field === null ? 'any change' : field.slice(1).join(' › ')}</span>
           <button

@@ -10,7 +10,7 @@ export function StoryList({
   select,
 }: {
   readonly run: DecodedRun;
-  readonly selected: number | null;
+  readonly selected: number;
   readonly select: (event: number) => void;
 }): JSX.Element | null {
   const { lines, omitted } = story;

@@ -44,7 +44,7 @@ export function Timeline({
   readonly run: DecodedRun;
   /** The explained waits of clients in this run. */
   readonly waits: readonly PageWait[];
-  readonly selected: number | null;
+  readonly selected: number;
   readonly select: (event: number) => void;
 }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
@@ -56,11 +56,10 @@ export function Timeline({
   const [hovered, setHovered] = useState<number | null>(null);
   const palette = useMemo(() => paletteOf(run), [run]);
   const height = heightOf(run);
-  const selectedAt = selected === null ? null : (run.times[selected] ?? 0);
-  const middle = selectedAt ?? (window.from + window.to) / 2;
+  const selectedAt = run.times[selected] ?? 0;
 
   useLayoutEffect(() => {
-    if (selectedAt !== null) setWindow((current) => revealTime(run, current, selectedAt));
+    setWindow((current) => revealTime(run, current, selectedAt));
   }, [run, selectedAt]);
   useLayoutEffect(() => watchWidth(canvas.current, setWidth), []);
   useLayoutEffect(() => {
@@ -92,15 +91,16 @@ export function Timeline({
   useLayoutEffect(() => {
     const onKey = (pressed: KeyboardEvent): void => {
       if (pressed.target instanceof HTMLInputElement || pressed.ctrlKey || pressed.metaKey) return;
-      if (pressed.key === '+' || pressed.key === '=') setWindow((now) => zoomWindow(run, now, ZOOM, middle));
-      else if (pressed.key === '-') setWindow((now) => zoomWindow(run, now, 1 / ZOOM, middle));
+      if (pressed.key === '+' || pressed.key === '=')
+        setWindow((now) => zoomWindow(run, now, ZOOM, selectedAt));
+      else if (pressed.key === '-') setWindow((now) => zoomWindow(run, now, 1 / ZOOM, selectedAt));
       else if (pressed.key === '0') setWindow(wholeRun(run));
     };
     addEventListener('keydown', onKey);
     return () => {
       removeEventListener('keydown', onKey);
     };
-  }, [run, middle]);
+  }, [run, selectedAt]);
 
   const timeAt = (x: number): number => window.from + (x / width) * (window.to - window.from);
   useLayoutEffect(() => {
@@ -139,7 +139,7 @@ export function Timeline({
             type="button"
             aria-label="Zoom out"
             onClick={() => {
-              setWindow(zoomWindow(run, window, 1 / ZOOM, middle));
+              setWindow(zoomWindow(run, window, 1 / ZOOM, selectedAt));
             }}
           >
             −
@@ -148,7 +148,7 @@ export function Timeline({
             type="button"
             aria-label="Zoom in"
             onClick={() => {
-              setWindow(zoomWindow(run, window, ZOOM, middle));
+              setWindow(zoomWindow(run, window, ZOOM, selectedAt));
             }}
           >
             +
