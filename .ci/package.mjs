@@ -4,6 +4,8 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
+import { debugSession, documentIn } from '../dev/debugger/debug-session.mjs';
+import { BREAKS, DEBUGGED_FILES } from '../dev/debugger/debugged-systems.mjs';
 import { sim } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
 
@@ -157,6 +159,9 @@ try {
   const clusterGate = run('npx', ['vitest', 'run', 'leader-online.test.ts'], environment, 1);
   assert.match(clusterGate.stdout + clusterGate.stderr, violated);
 
+  for (const [file, text] of Object.entries(DEBUGGED_FILES)) writeIn(file, text);
+  for (const each of BREAKS) await expectBreak(each, environment);
+
   // BullMQ is optional, so the worker must explain how to install it.
   const queue = ['lockstep', 'worker', '--queue', 'redis://queue.invalid:6379'];
   assert.match(run('npx', queue, environment, 2).stderr, /npm install --save-dev bullmq ioredis/);
@@ -183,6 +188,22 @@ function pack() {
   run('npx', ['publint', 'run', tarball, '--strict'], process.env, 0, ROOT);
   run('npx', ['attw', tarball, '--profile', 'esm-only'], process.env, 0, ROOT);
   return tarball;
+}
+
+/**
+ * Checks that `replay --break` stops a debugger once in a source file, and continues to the same hash.
+ *
+ * @param {(typeof BREAKS)[number]} expected
+ * @param {NodeJS.ProcessEnv} env
+ */
+async function expectBreak({ run: args, at, expression, stop }, env) {
+  const command = 'node_modules/.bin/lockstep';
+  const written = spawnSync(command, [...args, '--json'], { cwd: project, env, encoding: 'utf8' });
+  const { hash, files } = documentIn(written.stdout);
+  const replay = [command, 'replay', files.trace, '--json', '--break', ...at];
+  const { stops, stdout } = await debugSession(replay, project, expression, env);
+  assert.deepEqual(stops, [{ code: stops[0]?.code || 'a line of the source', ...stop }]);
+  assert.equal(documentIn(stdout).hash, hash);
 }
 
 /**

@@ -24,6 +24,8 @@ if (isMainThread) {
 async function loadJobs(name: string): Promise<readonly ThreadJob<never, never, unknown>[]> {
   if (name === 'check') return [(await import('../check/search/check-threads.ts')).CHECK_JOB];
   if (name === 'go test') return [(await import('../runner/go-test/test-job.ts')).GO_TEST_JOB];
+  if (name === 'first statement')
+    return [(await import('../runner/debug/first-statement.ts')).FIRST_STATEMENT_JOB];
   return [CAMPAIGN_JOB, COMPARISON_JOB, SHRINK_JOB, SEARCH_JOB];
 }
 

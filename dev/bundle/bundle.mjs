@@ -117,6 +117,8 @@ export async function variantScripts({ file, ordinary = file, mutant = null, cov
     stdin: { contents, resolveDir: ROOT },
     outfile: `${file}.core.js`,
     external: ['*.probes.js'],
+    // A debugger shows these, because the installed package has no sources.
+    sourcesContent: !coverage,
     plugins: [mutating(instrumented?.sources ?? patched)],
   });
   /** @type {import('../../cli/load-bundle.mjs').Variant} */
@@ -146,6 +148,7 @@ async function scriptsOf(what, file, options) {
   const esbuild = await import('esbuild');
   const result = await esbuild
     .build({
+      sourcesContent: false,
       ...options,
       ...(options.outfile === undefined && { outdir: dirname(file) }),
       absWorkingDir: ROOT,
@@ -158,7 +161,6 @@ async function scriptsOf(what, file, options) {
       metafile: true,
       // A script with a code cache cannot use dynamic imports.
       supported: { 'dynamic-import': false },
-      sourcesContent: false,
       legalComments: 'none',
       logLevel: 'silent',
       banner: { js: "'use strict';" },
@@ -175,7 +177,10 @@ async function scriptsOf(what, file, options) {
   return result.outputFiles.map(({ path, text }) => {
     const output = outputs.get(path);
     if (output === undefined) throw new Error(`esbuild did not describe its output ${path}`);
-    return { path, contents: path.endsWith('.map') ? text : asScript(text, output, path === `${file}.js`) };
+    if (path.endsWith('.map')) return { path, contents: text };
+    // The package's shared scripts have no sources for a debugger to show. Their maps serve only stack traces.
+    const link = options.packages !== 'external' ? `//# sourceMappingURL=${basename(path)}.map\n` : '';
+    return { path, contents: asScript(text, output, path === `${file}.js`) + link };
   });
 }
 

@@ -3,6 +3,7 @@ import { kindOfFailure, traceLine, withCause } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { expectRepeatable } from './same-run.ts';
 import { GateEvidence } from '../gate-evidence.ts';
+import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { watchedRun } from '../../runner/run/run-world.ts';
 
 /** A generated input whose run fails, with the run's result. */
@@ -122,6 +123,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
 
   private firstPasses(input: D): boolean {
     const spec = this.spec(input);
+    showNextRun();
     const result = watchedRun(spec);
     this.hashes.push(result.hash);
     this.evidence.add(result);

@@ -2,6 +2,7 @@ import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
 import { programObserver } from '../../programs/properties/program-observer.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import type { Seed } from '../../reports/index.ts';
+import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
 import { inSlices } from '../../runner/run/run-world.ts';
 import { causesOfDifference } from '../../runner/system/first-difference.ts';
@@ -55,6 +56,8 @@ export function definedSubject(system: DefinedSystem, location: TestLocation): G
 /** Runs a seed, and returns its result with the attempts of its programs. */
 async function observedRun(system: DefinedSystem, seed: Seed): Promise<ObservedRun> {
   const observer = system.programs === undefined ? null : programObserver();
+  await loadPrograms(system);
+  showNextRun();
   const result = await resultOf(system, seed, observer?.watches);
   return { result, ...observer?.findings(result) };
 }

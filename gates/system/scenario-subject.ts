@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
 import { recheckLines } from '../../reports/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
+import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
 import { causesOfNondeterminism } from '../../runner/run/execute.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
@@ -27,7 +28,10 @@ export async function scenarioSubject(named: string, location: TestLocation): Pr
   return {
     required: opened.properties.filter(({ id }) => opened.required.includes(id)),
     ...(opened.seeds === undefined ? {} : { seeds: opened.seeds }),
-    run: (seed) => opened.prepare(seed, true).run(yieldNow),
+    run(seed) {
+      showNextRun();
+      return opened.prepare(seed, true).run(yieldNow);
+    },
     async repeat(seed, first) {
       const prepared = opened.prepare(seed);
       if (prepared.system.kind === 'processes') return prepared.system.repeat();

@@ -125,6 +125,8 @@ export interface TraceRequest {
   readonly file: string;
   /** The known bug that the trace was written with, or null. */
   readonly mutant: string | null;
+  /** Where a replay stops in a debugger: at an event, or at the step of the violation. Default: nowhere. */
+  readonly breakAt?: number | 'violation';
 }
 
 /** A time-limited analysis of the run in a trace. */

@@ -35,6 +35,7 @@ import type {
   Variation,
   Violation,
   Watch,
+  World,
 } from '../../sim/index.ts';
 import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -297,7 +298,7 @@ export interface OpenTrace {
   /** Set to false if the command can only display the trace, and cannot repeat its run. */
   readonly isRepeatable?: false;
   /** Runs again and compares each event with its line. */
-  replay(yieldNow: YieldNow): Promise<ReplayOutcome>;
+  replay(yieldNow: YieldNow, beforeEvent?: (world: World<ProcessTypes>) => void): Promise<ReplayOutcome>;
 }
 
 /** The result of replaying a trace. */

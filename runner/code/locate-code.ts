@@ -1,12 +1,14 @@
 import type { CodeLine, FailureContext } from '../../reports/index.ts';
 import type { Subsystem, Violation } from '../../sim/index.ts';
 import type { PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
+import { invisibly } from '../debug/visible-run.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { executedLines } from './executed-lines.ts';
-import type { KnownReaders } from './executed-lines.ts';
+import type { ExecutedLine, KnownReaders } from './executed-lines.ts';
 import { rankLines } from './rank-lines.ts';
 import { linesOfStacks } from './stack-lines.ts';
 import { takenSteps } from './taken-steps.ts';
+import type { TakenStep } from './taken-steps.ts';
 import { isRunaway } from '../run/endless-steps.ts';
 
 /** The number of most important steps that are executed again. Each takes a stack trace at every read. */
@@ -38,15 +40,14 @@ export async function withCode(
   const { ofChain, samples } = await takenSteps(code.spec(), chain, violation.event, yieldNow);
   const sourceOf = code.sources();
   const readers: KnownReaders = new Map();
+  const linesOf = (step: TakenStep): readonly ExecutedLine[] =>
+    invisibly(() => executedLines(step, subsystem, sourceOf, readers));
   const steps = chain.flatMap((entry) => {
     const step = ofChain.get(entry);
     if (step === undefined || (entry.rank ?? 0) >= MAX_STEPS) return [];
-    const lines = executedLines(step, subsystem, sourceOf, readers);
+    const lines = linesOf(step);
     return [{ at: entry.at, node: step.node, isEvidence: entry.isEvidence === true, lines }];
   });
-  const lines = rankLines(
-    steps,
-    samples.map((step) => executedLines(step, subsystem, sourceOf, readers)),
-  );
+  const lines = rankLines(steps, samples.map(linesOf));
   return withLines(lines);
 }

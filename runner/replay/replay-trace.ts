@@ -1,3 +1,4 @@
+import { expectDebugger } from '../../programs/runtime/debugger.ts';
 import {
   COMMAND,
   FailureTimeline,
@@ -21,6 +22,7 @@ import type {
   SimulationBackend,
 } from '../backend/simulation-backend.ts';
 import { withCode } from '../code/locate-code.ts';
+import { visibleReplay } from '../debug/visible-replay.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import type { Host } from '../host/host.ts';
@@ -47,6 +49,7 @@ export async function replayTrace(
   backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
   onOpened: (scenario: string, seed: Seed) => void = () => undefined,
 ): Promise<ReplayResult> {
+  expectDebugger(request.breakAt !== undefined);
   const interrupt = listenForInterrupt(host);
   const meter = host.progress.run('replaying');
   try {
@@ -68,7 +71,7 @@ async function replayOpened(
 ): Promise<ReplayResult> {
   const { file } = request;
   const start = host.clock();
-  const own = await guarded(file, () => trace.replay(yieldNow));
+  const own = await guarded(file, () => visibleReplay(trace, request, host, yieldNow));
   const realMs = host.clock() - start;
   const { divergence } = own;
   const sameCode =

@@ -5,6 +5,7 @@ import { isInvariant } from '../../sim/invariants/always.ts';
 import { stateViewOf } from '../../sim/invariants/state-view.ts';
 import { pathName, scalarReads, valueAt } from '../../sim/values/watched-reads.ts';
 import type { ReadState } from '../../sim/values/watched-reads.ts';
+import { invisibly } from '../debug/visible-run.ts';
 
 /** The maximum number of nodes whose values are shown, and of values for each. */
 const MAX_NODES = 3;
@@ -38,7 +39,9 @@ export function readsOfInvariant(
       state: (each: string) => (each === name ? watched : states.state(each)),
     };
     try {
-      invariant.holds(world, invariant.remember?.(world, invariant.initial) ?? invariant.initial);
+      invisibly(() =>
+        invariant.holds(world, invariant.remember?.(world, invariant.initial) ?? invariant.initial),
+      );
     } catch {
       // The invariant relies on its history. What it has read until then still counts.
     }

@@ -1,5 +1,5 @@
 import { beginReplay } from '../../sim/index.ts';
-import type { ProcessTypes, RunSpec, Trace } from '../../sim/index.ts';
+import type { ProcessTypes, RunSpec, Trace, World } from '../../sim/index.ts';
 import type { ReplayOutcome } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -10,8 +10,11 @@ export async function replayAgainstTrace<T extends ProcessTypes>(
   trace: Trace,
   spec: () => RunSpec<T>,
   yieldNow: YieldNow,
+  beforeEvent?: (world: World<T>) => void,
 ): Promise<Pick<ReplayOutcome, 'divergence' | 'result'>> {
   const { world, finish } = beginReplay(trace, spec);
+  const step = world.step.bind(world);
+  if (beforeEvent !== undefined) world.step = () => (beforeEvent(world), step());
   await inSlices(world, yieldNow, ({ events }) => events / trace.footer.events);
   const { divergence, result } = finish();
   if (divergence === null) return { divergence, result };

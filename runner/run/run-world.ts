@@ -14,6 +14,8 @@ import type {
   World,
 } from '../../sim/index.ts';
 import type { Outcome, PreparedRun } from '../backend/simulation-backend.ts';
+import { visibilityOf } from '../debug/visible-run.ts';
+import type { Visibility } from '../debug/visible-run.ts';
 import type { RunPosition, YieldNow } from '../host/slices.ts';
 import { endlessCode, locateLoop } from './endless-steps.ts';
 
@@ -41,10 +43,19 @@ export async function inSlices(
 ): Promise<void> {
   const driver = new RunDriver(world);
   const { hasPrograms = false } = world;
+  const visibility = visibilityOf(world);
+  const advance = async (): Promise<boolean> => {
+    const restore = visibility.takeConsole();
+    try {
+      return await driver.advance(SLICE_EVENTS);
+    } finally {
+      restore();
+    }
+  };
   try {
     for (;;) {
-      if (!hasPrograms && !world.unsettled && !watchedSteps(world, SLICE_EVENTS)) return;
-      if ((hasPrograms || world.unsettled) && !(await driver.advance(SLICE_EVENTS))) return;
+      if (!hasPrograms && !world.unsettled && !watchedSteps(world, SLICE_EVENTS, visibility)) return;
+      if ((hasPrograms || world.unsettled) && !(await advance())) return;
       const { now, events } = world.view;
       const position = { now, events };
       await yieldNow(
@@ -62,7 +73,7 @@ export async function inSlices(
  *
  * @throws {CommandError} of kind `system` if other code never returns, such as a property
  */
-function watchedSteps(run: SteppableRun, events: number): boolean {
+function watchedSteps(run: SteppableRun, events: number, visibility: Visibility): boolean {
   const steps = (): boolean => {
     for (let left = events; left > 0 && !run.unsettled; left -= 1) {
       tick();
@@ -71,7 +82,13 @@ function watchedSteps(run: SteppableRun, events: number): boolean {
     return true;
   };
   const { runningStep } = run;
-  const ended = stoppable(steps, () => runningStep?.isRunning() === true);
+  const restore = visibility.takeConsole();
+  let ended;
+  try {
+    ended = stoppable(steps, () => runningStep?.isRunning() === true, visibility.skipsBreakpoints);
+  } finally {
+    restore();
+  }
   if ('result' in ended) return ended.result;
   if (runningStep === undefined || !ended.wasInStep) throw endlessCode('a property or a callback', ended);
   runningStep.abort(runawayError(ended, locateLoop(ended)));
@@ -80,8 +97,9 @@ function watchedSteps(run: SteppableRun, events: number): boolean {
 
 /** Steps a run of pure processes to its end. */
 export function watchToEnd(run: SteppableRun): void {
+  const visibility = visibilityOf(run);
   // `step` rejects a run with programs.
-  while (watchedSteps(run, Infinity)) if (run.unsettled) run.step();
+  while (watchedSteps(run, Infinity, visibility)) if (run.unsettled) run.step();
 }
 
 /** Like `run` of the simulator, but a step that never returns is a violation. */

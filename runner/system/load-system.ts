@@ -5,6 +5,7 @@ import { basename, dirname, parse, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
 import type { BuildFailure } from 'esbuild';
 import { relativePath } from '../../reports/paths.ts';
+import { needsSourceMaps } from '../../programs/runtime/debugger.ts';
 import { isProgram } from '../../programs/runtime/loadable-process.ts';
 import * as lockstep from '../../exports/index.ts';
 import * as raft from '../../exports/raft.ts';
@@ -226,8 +227,9 @@ function evaluateModule(code: string, { file, path, places, inputs, probes }: Mo
   try {
     // Evaluate in strict mode like an ES module, so that a write to a frozen object throws.
     const names = ['require', 'module', 'exports', 'process', MODULE_META, PROBES];
+    const map = needsSourceMaps() ? places.debugComment() : '';
     // Turn a shebang line into a comment.
-    const evaluate = compileFunction(`'use strict';${code.replace(/^#!/, '//')}`, names, {
+    const evaluate = compileFunction(`'use strict';${code.replace(/^#!/, '//')}${map}`, names, {
       filename: places.script,
     });
     const meta = metaOf(dirname(file));

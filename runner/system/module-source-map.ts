@@ -1,6 +1,8 @@
 import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { inlineSourceMap } from '../../programs/runtime/modules/compile/transpile.ts';
 import { functionOf } from '../host/stack-locations.ts';
 import type { StackLocation } from '../host/stack-locations.ts';
 
@@ -25,6 +27,14 @@ export class ModuleSourceMap {
     this.module = module;
     this.script = `lockstep-system:${module.file}`;
     this.map = new SourceMap(JSON.parse(module.map) as SourceMapPayload);
+  }
+
+  /** Returns the comment through which a debugger finds the source files. */
+  debugComment(): string {
+    const map = JSON.parse(this.module.map) as SourceMapPayload;
+    const module = pathToFileURL(this.module.file);
+    const sources = map.sources.map((source) => new URL(source, module).href);
+    return inlineSourceMap(JSON.stringify({ ...map, sources }));
   }
 
   /** The functions of the module that an error has passed through, the innermost first. */

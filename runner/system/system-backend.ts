@@ -253,11 +253,13 @@ export function openSystemTrace(
     codeDigest,
     ...opened,
     ...(go && property !== undefined && { stale: { property, ...versions, go, varied: { prepare } } }),
-    async replay(yieldNow) {
+    async replay(yieldNow, beforeEvent) {
       const observer = observerOf(loaded, chosen.input, true);
       const { watches: watch } = observer;
       const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
-      const outcome = await withUserErrors(loaded, () => replayAgainstTrace(trace, spec, yieldNow));
+      const outcome = await withUserErrors(loaded, () =>
+        replayAgainstTrace(trace, spec, yieldNow, beforeEvent),
+      );
       return { ...outcome, ...observer.findings(outcome.result) };
     },
   };

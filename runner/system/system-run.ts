@@ -27,6 +27,7 @@ import type { LoadedSystem, ProgramSupport } from '../backend/loaded-system.ts';
 import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../backend/simulation-backend.ts';
 import { sourceMapper } from '../code/source-lines.ts';
 import { withMeasuredSteps } from '../coverage/measured-run.ts';
+import { invisibly } from '../debug/visible-run.ts';
 import type { Host } from '../host/host.ts';
 import { preparedRun } from '../run/prepared-run.ts';
 import { inSlices, watchedRun } from '../run/run-world.ts';
@@ -129,7 +130,7 @@ function processSystem(loaded: LoadedSystem, recipe: RunRecipe): ProcessSystem {
       reload === null
         ? null
         : guarded(() => ({
-            result: watchedRun(specOf({ ...loaded, system: reload() }, recipe)),
+            result: watchedRun(specOf({ ...loaded, system: invisibly(reload) }, recipe)),
             causes: [LEFT_BEHIND],
           })),
   };

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
+import { withInheritedInspector } from '../../programs/runtime/debugger.ts';
 import type { StartThreads } from '../host/host.ts';
 
 /** Starts worker threads with Piscina. `program` is the path of the module whose default export runs each task. */
@@ -8,15 +9,18 @@ export function piscinaThreads(program: string): StartThreads {
     // V8's helper threads for garbage collection only compete with the workers when every processor already has one.
     if (size >= availableParallelism()) setFlagsFromString('--no-parallel-scavenge');
     const { Piscina } = await import('piscina');
-    const pool = new Piscina<unknown, unknown>({
-      filename: program,
-      minThreads: size,
-      maxThreads: size,
-      workerData: data,
-      recordTiming: false,
-      concurrentTasksPerWorker: tasksPerThread,
-      ...(keepsEventLoop && { atomics: 'disabled' }),
-    });
+    const pool = withInheritedInspector(
+      () =>
+        new Piscina<unknown, unknown>({
+          filename: program,
+          minThreads: size,
+          maxThreads: size,
+          workerData: data,
+          recordTiming: false,
+          concurrentTasksPerWorker: tasksPerThread,
+          ...(keepsEventLoop && { atomics: 'disabled' }),
+        }),
+    );
     // The caller of a task gets the error that ended its thread. An error between tasks ends the next task as well.
     pool.on('error', () => undefined);
     return { run: (task) => pool.run(task), destroy: () => pool.destroy() };

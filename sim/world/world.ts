@@ -57,6 +57,8 @@ import { WorldState } from './state/world-state.ts';
 export interface RunningStep {
   /** Whether a process has been called, and has not returned. */
   isRunning(): boolean;
+  /** The name of that process's node, or null if none is running. */
+  node(): string | null;
   /** Completes the event whose stack was discarded, as if its step had thrown the error. */
   abort(error: Error): void;
 }
@@ -165,6 +167,7 @@ export class World<T extends ProcessTypes> {
     const { dispatcher, world } = this;
     return {
       isRunning: () => dispatcher.stepping >= 0,
+      node: () => (dispatcher.stepping < 0 ? null : world.machine(dispatcher.stepping).name),
       abort: (error) => {
         dispatcher.reportError(world.machine(dispatcher.stepping), error);
         this.afterEvent();
@@ -175,6 +178,11 @@ export class World<T extends ProcessTypes> {
   /** Whether any node runs a program. */
   get hasPrograms(): boolean {
     return this.world.machines.some(({ program }) => program !== null);
+  }
+
+  /** Whether the node with this name runs a program. */
+  runsProgram(node: string): boolean {
+    return this.world.machines.some(({ name, program }) => name === node && program !== null);
   }
 
   /** Handles one event. Returns false, having done nothing, when the run is over. */

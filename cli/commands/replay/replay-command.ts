@@ -5,7 +5,7 @@ import { replayTrace } from '../../../runner/replay/replay-trace.ts';
 import { exitCodeOfVerdict } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf } from '../../options/raw-options.ts';
-import { pathValue } from '../../options/values.ts';
+import { integerValue, pathValue } from '../../options/values.ts';
 import { showRun } from '../run/show-run.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
@@ -15,6 +15,7 @@ export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
   name: 'replay',
   about: 'replay a trace and compare event by event',
   positionals: [['<file>', 'the trace.jsonl of a run']],
+  options: [['--break [EVENT]', "wait for a debugger, and stop at this event (default: the violation's)"]],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
   accepts: ['junit', 'mutant', 'requireComplete', ...OUTPUT_OPTIONS],
   describes: { mutant: 'the known bug that the trace was written with' },
@@ -26,8 +27,9 @@ code is that of the run: 0, or 1 for a reproduced violation. At the first differ
 the line, the recorded event and the actual event are printed. If the code has changed since the
 trace was written, its plan is run again and the current verdict is reported.
 `),
-  read: ({ positionals: [file = ''], raw }) => ({
+  read: ({ positionals: [file = ''], own, raw }) => ({
     file: pathValue('replay', file),
+    ...breakAtOf(own['break']),
     mutant: raw.mutant ?? null,
     junit: junitOf(raw),
   }),
@@ -44,3 +46,8 @@ trace was written, its plan is run again and the current verdict is reported.
     return exitCodeOfVerdict(runVerdict(report), show.requiresComplete);
   },
 };
+
+function breakAtOf(given: string | true | undefined): Pick<TraceRequest, 'breakAt'> {
+  if (given === undefined) return {};
+  return { breakAt: given === true ? 'violation' : integerValue('--break', given, 1, 1e12) };
+}

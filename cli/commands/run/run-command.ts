@@ -3,6 +3,7 @@ import { openSystemOf } from '../../../runner/backend/expect-mutants.ts';
 import type { ReportDetail } from '../../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { inputsOfRun } from '../../../runner/files/inputs.ts';
+import { showNextRun } from '../../../runner/debug/visible-run.ts';
 import { runSeed } from '../../../runner/seed/run-seed.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT, exitCodeOfVerdict } from '../../exit-code.ts';
@@ -21,6 +22,7 @@ export async function executeRun(
   backend: Pick<SimulationBackend, 'open'>,
 ): Promise<ExitCode> {
   let isShown = false as boolean;
+  showNextRun(true);
   const result = await runSeed({ ...request, detail: detailOf(request) }, host, backend, {
     started: (scenario, seed) => show.suiteSoFar(() => emptySuite(runSuiteName(scenario, seed))),
     executed: ({ report, context }) => show.suiteSoFar(() => runSuite(report, context)),

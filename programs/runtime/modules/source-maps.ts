@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { needsSourceMaps } from '../debugger.ts';
 import type { ModuleText } from './compile/compile-module.ts';
 import { inlineSourceMap } from './compile/transpile.ts';
 
@@ -61,19 +62,11 @@ export function loadSourceMap(file: string, text: string, generatedMap: string |
 }
 
 /**
- * Returns whether the inspector is listening, so that a debugger can attach. Node may be built without an
- * inspector.
- */
-function isDebugged(): boolean {
-  return process.features.inspector && process.getBuiltinModule('node:inspector').url() !== undefined;
-}
-
-/**
  * Returns the function that builds a module's source map comment, or undefined if no debugger can attach. A
  * debugger needs a map for every module, because scripts are named by their simulated paths.
  */
 export function debugCommentFor(file: string, text: string): ModuleText['debugComment'] {
-  if (!isDebugged()) return undefined;
+  if (!needsSourceMaps()) return undefined;
   return ({ sourceMap }, code) => {
     const sameLines = `AAAA${';AACA'.repeat(code.split('\n').length)}`;
     const identity = { version: 3, sources: [pathToFileURL(file).href], names: [], mappings: sameLines };

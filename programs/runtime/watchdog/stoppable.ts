@@ -1,4 +1,5 @@
 import { Session } from 'node:inspector';
+import type { Runtime } from 'node:inspector';
 import { runInThisContext } from 'node:vm';
 import { isClaimed } from './heartbeat.ts';
 import type { Alarm } from './watchdog-thread.ts';
@@ -34,9 +35,13 @@ let pendingWork: (() => void) | null = null;
  * Runs synchronous code, which calls `tick` before each step, and stops it if a step exceeds the watchdog's limits.
  *
  * Only the inspector can end running JavaScript, and that skips every `catch` and `finally`. But the termination ends at
- * the nearest evaluation by the inspector, so `work` runs inside one.
+ * the nearest evaluation by the inspector, so `work` runs inside one. With `disableBreaks`, no debugger stops in it.
  */
-export function stoppable<R>(work: () => R, isInStep: () => boolean): { readonly result: R } | Runaway {
+export function stoppable<R>(
+  work: () => R,
+  isInStep: () => boolean,
+  disableBreaks = false,
+): { readonly result: R } | Runaway {
   const { session, expression } = (boundary ??= openBoundary());
   const depth = cleanups.length;
   const state: { ended?: { result: R } | { error: unknown }; runaway?: Runaway } = {};
@@ -55,7 +60,7 @@ export function stoppable<R>(work: () => R, isInStep: () => boolean): { readonly
       state.ended = { error };
     }
   };
-  session.post('Runtime.evaluate', { expression });
+  session.post('Runtime.evaluate', { expression, disableBreaks } as Runtime.EvaluateParameterType);
   unwatch();
   for (const cleanup of cleanups.splice(depth).reverse()) cleanup();
   const { ended, runaway } = state;

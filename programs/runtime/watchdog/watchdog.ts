@@ -1,9 +1,10 @@
 import { existsSync, realpathSync } from 'node:fs';
-import { Session, url as debuggerUrl } from 'node:inspector';
+import { Session } from 'node:inspector';
 import { Worker, threadId } from 'node:worker_threads';
 import { OUT_OF_MEMORY, RunawayError } from '../../../sim/index.ts';
 import type { Clue } from '../../../sim/index.ts';
 import { ExitError, currentProgramOrNull } from '../current.ts';
+import { isInspectorOpen } from '../debugger.ts';
 import type { RunningProgram } from '../running-program.ts';
 import { MAX_HEAP_BYTES, isHeapFull } from './heap.ts';
 import { heartbeat, isLeavingStep, rest, watching } from './heartbeat.ts';
@@ -58,7 +59,7 @@ export function setWatchdog(isOn: boolean): void {
     if (limitSeconds > 0) startWatchdogThread(limitSeconds);
   }
   // The watchdog stays off while a debugger uses the inspector.
-  watching[0] = Number(isOn && debuggerUrl() === undefined);
+  watching[0] = Number(isOn && !isInspectorOpen());
 }
 
 /**

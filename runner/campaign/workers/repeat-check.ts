@@ -56,7 +56,7 @@ export class RepeatCheck {
 
 /** Repeats a seed's run and returns its result, or null if Ctrl-C came first. */
 async function secondResult(seed: number, pool: Pick<WorkerPool, 'runs'>): Promise<RunResult | null> {
-  const { runs, fault } = await pool.runs({ from: seed, to: seed });
+  const { runs, fault } = await pool.runs({ from: seed, to: seed, isRerun: true });
   if (fault !== null && fault.kind !== 'interrupted') throw fault;
   return runs[0]?.result ?? null;
 }

@@ -9,6 +9,8 @@ import type { Outcome, ScenarioChanges } from '../../backend/simulation-backend.
 export interface SeedRange {
   readonly from: number;
   readonly to: number;
+  /** Set if the seeds have run before, so that they print nothing. */
+  readonly isRerun?: true;
 }
 
 /** The settings that all runs of a campaign share, as plain data that can be sent to a thread. */

@@ -7,6 +7,7 @@ import { CommandError, asCommandError } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import { NO_PROGRESS } from '../../host/progress.ts';
 import type { YieldNow } from '../../host/slices.ts';
+import { showNextRun } from '../../debug/visible-run.ts';
 import { execute, repeatWithFiles } from '../../run/execute.ts';
 import type { Execution } from '../../run/execute.ts';
 import type { NotShrunk, SmallestRun } from '../../shrink/shrink-result.ts';
@@ -46,10 +47,13 @@ export class WorkerTasks {
   }
 
   /** See {@link WorkerPool.runs}. */
-  async runs({ from, to }: SeedRange): Promise<CompletedRange> {
+  async runs({ from, to, isRerun }: SeedRange): Promise<CompletedRange> {
     const runs: CompletedRun[] = [];
     try {
-      for (let seed = from; seed <= to; seed++) runs.push(await this.run(seed));
+      for (let seed = from; seed <= to; seed++) {
+        if (isRerun !== true) showNextRun();
+        runs.push(await this.run(seed));
+      }
       return { runs, fault: null };
     } catch (error) {
       return { runs, fault: asCommandError(error) };

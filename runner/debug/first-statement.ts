@@ -1,0 +1,110 @@
+import { Session } from 'node:inspector';
+import type { Debugger } from 'node:inspector';
+import { compileFunction } from 'node:vm';
+import type { ProcessTypes, World } from '../../sim/index.ts';
+import type { TraceRequest } from '../backend/run-request.ts';
+import { PACKAGE_ROOT } from '../host/package-root.ts';
+import type { ThreadJob } from '../threads/thread-pool.ts';
+import type { HandledEvent } from './handlers.ts';
+
+/** The place in a script at which the code under test begins to handle an event. Lines and columns count from 0. */
+export interface FirstStatement {
+  readonly event: HandledEvent;
+  readonly url: string;
+  readonly lineNumber: number;
+  readonly columnNumber: number;
+}
+
+/** What a rerun has found. `divergesAt` is the number of the first event that differs from the trace, if any. */
+interface Found {
+  readonly statement: FirstStatement | null;
+  readonly divergesAt: number | null;
+}
+
+/**
+ * Reruns a trace, and finds the last of some events that runs code under test, with the first statement that it runs.
+ * It needs a thread of its own: once a thread has paused itself, Node's `waitForDebugger` never returns in it.
+ */
+export const FIRST_STATEMENT_JOB: ThreadJob<TraceRequest, readonly HandledEvent[], Found> = {
+  name: 'first statement',
+  async start({ file, mutant }, { backend }) {
+    const goOn = (): Promise<void> => Promise.resolve();
+    const trace = await backend.openTrace(file, goOn, mutant);
+    return async (handlers) => {
+      const search = new FirstStatementSearch(handlers);
+      const { divergence } = await trace
+        .replay(goOn, (world) => search.beforeEvent(world))
+        .finally(() => search.end());
+      return { statement: search.found, divergesAt: divergence?.event ?? null };
+    };
+  },
+};
+
+/** The name of a script that only pauses. No pattern below matches it. */
+const PAUSE = 'pause.core.js';
+
+/** Matches the URL of every script but those with state machines: a user's system, and `core/` of the bundle. */
+const NO_STATE_MACHINE = String.raw`^(?!lockstep-system:|.*\.core\.js$)`;
+
+/** Matches the URL of every script but a program's own files. */
+const NO_PROGRAM = [
+  '^$|^node:|^wasm:|^lockstep-system:|/node_modules/',
+  `^${PACKAGE_ROOT.href.replace(/\W/g, '\\$&')}(build|cli|dist)/`,
+].join('|');
+
+/**
+ * A program has no single handler function, so V8 steps into whatever an event calls, and skips all other scripts. No
+ * other debugger may be attached, because V8 skips a script only if all debuggers do.
+ */
+class FirstStatementSearch {
+  /** The result so far. */
+  found: FirstStatement | null = null;
+  private readonly handlers: ReadonlyMap<number, HandledEvent>;
+  private readonly session = new Session();
+  private readonly urls = new Map<string, string>();
+  private readonly pause = compileFunction('debugger', [], { filename: PAUSE }) as () => void;
+  private skipped = '';
+  private current: { readonly event: HandledEvent; readonly isInStep: () => boolean } | null = null;
+
+  constructor(handlers: readonly HandledEvent[]) {
+    this.handlers = new Map(handlers.map((event) => [event.n, event]));
+    const { session } = this;
+    session.connect();
+    session.on('Debugger.scriptParsed', ({ params }) => this.urls.set(params.scriptId, params.url));
+    session.on('Debugger.paused', ({ params }) => this.onPause(params.callFrames[0]?.location));
+    session.post('Debugger.enable');
+  }
+
+  /** Call it before each event of the run. */
+  beforeEvent(world: World<ProcessTypes>): void {
+    this.current = null;
+    const event = this.handlers.get(world.view.events + 1);
+    if (event === undefined) return;
+    const isProgram = world.runsProgram(event.node);
+    const skipped = isProgram ? NO_PROGRAM : NO_STATE_MACHINE;
+    if (skipped !== this.skipped) this.session.post('Debugger.setBlackboxPatterns', { patterns: [skipped] });
+    this.skipped = skipped;
+    // The script of a system also has its properties, which run before and after a step.
+    this.current = { event, isInStep: () => isProgram || world.runningStep.isRunning() };
+    this.pause();
+  }
+
+  end(): void {
+    this.session.disconnect();
+  }
+
+  private onPause(location: Debugger.Location | undefined): void {
+    const { current } = this;
+    if (current !== null && location !== undefined) {
+      const { scriptId, lineNumber, columnNumber = 0 } = location;
+      const url = this.urls.get(scriptId) ?? '';
+      if (url === PAUSE || new RegExp(this.skipped).test(url) || !current.isInStep()) {
+        this.session.post('Debugger.stepInto');
+        return;
+      }
+      this.found = { event: current.event, url, lineNumber, columnNumber };
+      this.current = null;
+    }
+    this.session.post('Debugger.resume');
+  }
+}

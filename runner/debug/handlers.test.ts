@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { handlersUpTo } from './handlers.ts';
+
+const EVENTS = [
+  { n: 1, t: 0, e: 'start', node: 'a' },
+  { n: 2, t: 1, e: 'timer', node: 'a' },
+  { n: 3, t: 2, e: 'deliver', node: 'b' },
+  { n: 4, t: 3, e: 'durable', node: 'a' },
+  { n: 5, t: 4, e: 'fault' },
+];
+
+const traceWith = (violation: unknown) => ({ events: EVENTS, footer: { events: EVENTS.length, violation } });
+
+it.each([
+  ['an input is its own step', 3, null, [1, 2, 3]],
+  ['the end of a save stands for the step that began it', 4, null, [1, 2]],
+  ['a fault stands for the step before it', 5, null, [1, 2, 3]],
+  [
+    'a violation stands for its step, whichever node it names',
+    'violation',
+    { event: 3, atMicros: 2, node: 'a' },
+    [1, 2, 3],
+  ],
+  [
+    'a missed deadline stands for the last step of its node',
+    'violation',
+    { event: 5, atMicros: 9, node: 'a' },
+    [1, 2],
+  ],
+  [
+    'a deadline of the whole system stands for the last step',
+    'violation',
+    { event: 5, atMicros: 9, node: null },
+    [1, 2, 3],
+  ],
+])('%s', (_, target, violation, numbers) => {
+  expect(handlersUpTo(traceWith(violation), target).map(({ n }) => n)).toEqual(numbers);
+});
+
+it.each([
+  [6, '--break: the trace has no event 6; its events are 1 to 5'],
+  ['violation', '--break: the trace has no violation, so name an event; its events are 1 to 5'],
+])('refuses the target %s of a short passing trace', (target, message) => {
+  expect(() => handlersUpTo(traceWith(null), target)).toThrow(message);
+});

@@ -1,0 +1,90 @@
+import { close as closeInspector } from 'node:inspector';
+import { isMainThread } from 'node:worker_threads';
+import { isInspectorOpen } from '../../programs/runtime/debugger.ts';
+import { stoppable } from '../../programs/runtime/watchdog/stoppable.ts';
+import { moment } from '../../sim/index.ts';
+import type { RunResult, RunningStep } from '../../sim/index.ts';
+import type { RunPosition } from '../host/slices.ts';
+
+/** The methods of `console` that write. The others, such as `table` and `trace`, call these. */
+const WRITERS = ['log', 'info', 'debug', 'warn', 'error', 'dir'] as const;
+
+type Writer = (...values: unknown[]) => void;
+
+/** A run, as far as its visibility depends on it. */
+interface DrivenRun {
+  readonly view: RunPosition;
+  readonly runningStep?: RunningStep;
+  readonly hasPrograms?: boolean;
+  result?(): RunResult;
+}
+
+/** What the user sees of one execution of a run. */
+export interface Visibility {
+  /** Whether a debugger must not stop in the run's state machines and properties. */
+  readonly skipsBreakpoints: boolean;
+  /** Takes over `console` for some of the run's events, and returns the function that restores it. */
+  takeConsole(): () => void;
+}
+
+let next: { readonly isOnly: boolean } | null = null;
+
+/** Returns whether the user has seen the run that they are after, so that only reruns follow. */
+let hasSeenAll = (): boolean => false;
+
+/**
+ * Makes the next run of this thread visible: it prints its calls of `console` with their node and time, and stops at
+ * breakpoints. Every other run is a rerun, and does neither. `isOnly` says that no visible run follows, even if it passes.
+ */
+export function showNextRun(isOnly = false): void {
+  next = { isOnly };
+}
+
+/** Returns the visibility of a run that is about to start. */
+export function visibilityOf(run: DrivenRun): Visibility {
+  const shown = next;
+  next = null;
+  if (shown !== null) {
+    if (isInspectorOpen()) hasSeenAll = () => shown.isOnly || Boolean(run.result?.().violation);
+    // `dir` takes one value and its options, which leaves no place for a label.
+    const labelled = (write: Writer, name: string): Writer =>
+      name === 'dir' ? write : withLabel(write, run);
+    return { skipsBreakpoints: false, takeConsole: () => replaceWriters(labelled) };
+  }
+  // V8 can skip breakpoints only during a synchronous call, which the step of a program is not.
+  if (run.hasPrograms === true && isMainThread && isInspectorOpen() && hasSeenAll()) closeInspector();
+  return { skipsBreakpoints: isInspectorOpen(), takeConsole: muteConsole };
+}
+
+/** Executes code of a system again outside of any run, without its output and its breakpoints. */
+export function invisibly<R>(work: () => R): R {
+  const restore = muteConsole();
+  try {
+    if (!isInspectorOpen()) return work();
+    // The watchdog is off while the inspector is open, so the work is never stopped.
+    return (stoppable(work, () => false, true) as { readonly result: R }).result;
+  } finally {
+    restore();
+  }
+}
+
+function withLabel(write: Writer, { view, runningStep }: DrivenRun): Writer {
+  return (...values) => {
+    const where = [moment(view.now), runningStep?.node() ?? []].flat().join(' ');
+    const label = `[${where}, event ${view.events}]`.replaceAll('%', '%%');
+    // Only the first argument can be a format string.
+    const [first, ...rest] = values;
+    if (typeof first === 'string' && rest.length > 0) write(`${label} ${first}`, ...rest);
+    else write(`${label}%s`, '', ...values);
+  };
+}
+
+function muteConsole(): () => void {
+  return replaceWriters(() => () => undefined);
+}
+
+function replaceWriters(replace: (write: Writer, name: string) => Writer): () => void {
+  const before = Object.fromEntries(WRITERS.map((name) => [name, Reflect.get(console, name) as Writer]));
+  for (const name of WRITERS) console[name] = replace((console[name] as Writer).bind(console), name);
+  return () => void Object.assign(console, before);
+}
