@@ -5,8 +5,11 @@ const mysql = require('mysql2/promise');
 
 const [url, step] = process.argv.slice(2);
 
+// The first login to a new MySQL server needs its public key. The test has started that server on loopback.
+const ADMIN = { uri: url, multipleStatements: true, allowPublicKeyRetrieval: true };
+
 async function create() {
-  const admin = await mysql.createConnection({ uri: url, multipleStatements: true });
+  const admin = await mysql.createConnection(ADMIN);
   await admin.query(`create database shop; use shop;
     create table items (name varchar(20) primary key, stock int, doubled int as (stock * 2));
     create table orders (id int auto_increment primary key, item varchar(20), foreign key (item) references items (name));
@@ -17,7 +20,7 @@ async function create() {
 }
 
 async function dump() {
-  const admin = await mysql.createConnection({ uri: url, multipleStatements: true });
+  const admin = await mysql.createConnection(ADMIN);
   const [results] = await admin.query(
     'show databases; select * from shop.items; select * from shop.orders; show create table shop.orders',
   );
@@ -57,7 +60,7 @@ async function test() {
   const post = async (path) =>
     (await fetch(`http://127.0.0.1:${server.address().port}${path}`, { method: 'POST' })).status;
 
-  const admin = await mysql.createConnection({ uri: url, multipleStatements: true });
+  const admin = await mysql.createConnection(ADMIN);
   await admin.query(
     "create database scratch; use scratch; create table t (n int); update shop.items set stock = 1 where name = 'lamp'",
   );
