@@ -66,6 +66,8 @@ function project(
 export default defineConfig({
   test: {
     projects: [project('quick', '**/*.test.ts', [SLOW, LONG]), project('slow', SLOW), project('long', LONG)],
+    // The default reporter prints a line for each of a thousand files. This one prints failures and the totals.
+    reporters: ['minimal'],
     // By default, vitest leaves one core idle. This is set here because a project's setting would override
     // `--maxWorkers`.
     maxWorkers: availableParallelism(),

@@ -10,6 +10,7 @@ import { nodeOf } from './node-version.mjs';
  */
 const versions = process.argv.slice(2).filter((version) => !process.version.startsWith(`v${version}.`));
 const SEEDS = ['1', '42', '9007199254740991', 'a seed of text'];
+const ONE_PROPERTY = ['--properties', 'no-crash'];
 
 const hashes = SEEDS.map((seed) => {
   const [first, second] = [sim(['--seed', seed]), sim(['--seed', seed])];
@@ -31,18 +32,17 @@ assert.equal(again.document.hash, once.document.hash, 'the campaign 1..5 ran dif
 process.stdout.write(`seeds 1..5: ${once.document.hash}, with one thread and with two\n`);
 
 // A campaign's hash chains the hashes of its runs. Recompute it from runs in separate processes, to check
-// that no run affects the next.
+// that no run affects the next. The selection of properties does not affect the hash, and one is fastest.
 let chain = '';
 for (const seed of ['1', '2', '3', '4', '5']) {
-  const alone = seed === SEEDS[0] ? hashes[0] : sim(['--seed', seed]).document.hash;
+  const alone = seed === SEEDS[0] ? hashes[0] : sim(['--seed', seed, ...ONE_PROPERTY]).document.hash;
   chain = createHash('sha256').update(chain).update(alone).digest('hex');
 }
 const together = chain.slice(0, 16);
 assert.equal(together, once.document.hash, 'a seed ran differently after others than alone');
 process.stdout.write('seeds 1..5: the same alone\n');
 
-// The selection of properties does not affect the hash, so check only one, which is fastest.
-const swarm = ['--scenario', 'swarm', '--seeds', '1..20', '--jobs', '1', '--properties', 'no-crash'];
+const swarm = ['--scenario', 'swarm', '--seeds', '1..20', '--jobs', '1', ...ONE_PROPERTY];
 const here = sim(swarm);
 process.stdout.write(`seeds 1..20: ${here.document.hash} with Node ${process.version}\n`);
 for (const version of versions) {

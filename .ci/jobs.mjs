@@ -48,6 +48,23 @@ const SERVERS = [...ALL_DATABASES, 'haproxy', 'pgbouncer', 'iproute2'];
 const LONG_TOOLS = [...SERVERS, 'chromium'];
 
 /**
+ * The groups of slow test files that have their own task, by path prefix. Tests of one subject share a process,
+ * so that V8 optimises their code once. `core`, `sim` and `scenarios` use none of Node's API.
+ */
+const SLOW_TESTS = {
+  simulation: ['core/', 'sim/', 'scenarios/'],
+  commands: [
+    'cli/',
+    'runner/',
+    'gates/',
+    'reports/',
+    'dev/documents/',
+    'dev/released/commands.',
+    'dev/released/stored.',
+  ],
+};
+
+/**
  * The groups of long test files that have their own task, by path prefix. The longest prefix decides.
  * `compatibility-rest` runs all other files.
  */
@@ -82,52 +99,55 @@ const LONG_TESTS = {
 };
 
 /**
- * The jobs of the CI gate, which must take at most 16 minutes in total on two cores.
+ * The jobs of the CI gate, which must take at most 20 minutes in total on two cores.
  *
  * @type {readonly Job[]}
  */
 export const GATE = [
-  single('types', 'the type checker, on all code but the tests', 'npm run types', 12),
-  single('lint', 'the lint rules, on source and tests', 'npm run lint', 25),
+  single('types', 'the type checker, on all code but the tests', 'npm run types', 30),
+  single('lint', 'the lint rules, on source and tests', 'npm run lint', 40),
   single('format', 'the formatting of code and documents', 'npm run format:check', 2),
   {
     name: 'test',
     covers: 'the quick test files, as an ordinary user whose temporary folder is behind a link',
-    tasks: () => [vitest('test', '.ci/as-user npm test --', 260)],
+    tasks: () => [vitest('test', '.ci/as-user npm test --', 170)],
   },
   {
     name: 'slow-tests',
     covers: 'the files *.slow.test.ts',
     debian: SERVERS,
-    tasks: () =>
-      shards(3, (shard) => vitest(`slow tests ${shard}`, `npm run test:slow -- --shard=${shard}`, 250)),
+    tasks: () => [
+      slowTests('simulation', 270, withNode('')),
+      slowTests('commands', 400),
+      slowTests(undefined, 450),
+    ],
   },
   single(
     'package',
     'the tarball, installed and used in an empty project',
     'node .ci/package.mjs tarball',
-    90,
+    150,
   ),
   single(
     'determinism',
     `one seed, one run: twice, after other seeds, in threads, and with Node ${NODE_VERSIONS.join(', ')}`,
     `node .ci/determinism.mjs ${NODE_VERSIONS.join(' ')}`,
-    70,
+    105,
   ),
   {
     ...single(
       'programs',
       'a quarter of the examples find their bugs, with the same hash on Node 24',
       'node .ci/programs.mjs 2/4 24',
-      30,
+      45,
     ),
     debian: DATABASES,
   },
-  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 30),
+  single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 35),
   {
     name: 'campaigns',
     covers: 'at least seeds 1..8 of each scenario, and seed 1 of the stress scenarios',
-    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 8, stressSeeds: 1 }, 70),
+    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 8, stressSeeds: 1 }, 110),
   },
 ];
 
@@ -451,12 +471,32 @@ function withNextGo(name, files) {
 }
 
 /**
+ * Returns the prefix of a command that puts a version of Node on its PATH.
+ *
+ * @param {string} version empty: the fastest one for simulations
+ */
+function withNode(version) {
+  return `PATH="$(dirname "$(node .ci/node-version.mjs ${version})"):$PATH"`;
+}
+
+/**
+ * @param {keyof typeof SLOW_TESTS | undefined} group undefined: the files in no group
+ * @param {number} seconds
+ * @param {string} prefix of the command
+ */
+function slowTests(group, seconds, prefix = '') {
+  const files = testFiles('*.slow.test.ts', SLOW_TESTS, group);
+  const command = `${prefix} npm run -s test:slow -- ${files.join(' ')}`.trim();
+  return vitest(`slow tests ${group ?? 'programs'}`, command, seconds);
+}
+
+/**
  * @param {string} version an exact one, because a test fails for each member that a release adds to Node's API
  * @param {readonly string[]} projects the kinds of test files that run beside the quick ones
  * @returns {Job}
  */
 function nodeTests(version, projects) {
-  const onPath = `PATH="$(dirname "$(node .ci/node-version.mjs ${version})"):$PATH"`;
+  const onPath = withNode(version);
   const options = projects.map((project) => `--project ${project}`).join(' ');
   return {
     name: `node-${Number.parseInt(version)}`,
@@ -529,11 +569,20 @@ function withMongodb(job, first, others) {
 
 /** @param {string | undefined} group a key of {@link LONG_TESTS}; undefined: the files in no group */
 function longTestFiles(group) {
-  const prefixes = Object.entries(LONG_TESTS)
+  return testFiles('*.long.test.ts', LONG_TESTS, group);
+}
+
+/**
+ * @param {string} pattern
+ * @param {Record<string, readonly string[]>} groups the path prefixes of each group
+ * @param {string | undefined} group undefined: the files in no group
+ */
+function testFiles(pattern, groups, group) {
+  const prefixes = Object.entries(groups)
     .flatMap(([name, paths]) => paths.map((path) => ({ name, path })))
     .sort((a, b) => b.path.length - a.path.length);
   const groupOf = (/** @type {string} */ file) => prefixes.find(({ path }) => file.startsWith(path))?.name;
-  const files = git('ls-files', '--cached', '--others', '--exclude-standard', '*.long.test.ts').split('\n');
+  const files = git('ls-files', '--cached', '--others', '--exclude-standard', pattern).split('\n');
   return files.filter((file) => groupOf(file) === group);
 }
 

@@ -36,5 +36,6 @@ export function fastNode() {
   return isInstallable && Number.parseInt(process.versions.node) < 24 ? nodeOf('24') : process.execPath;
 }
 
-// `node .ci/node-version.mjs VERSION` prints that path.
-if (process.argv[1] === import.meta.filename) console.log(nodeOf(process.argv[2] ?? ''));
+// `node .ci/node-version.mjs [VERSION]` prints the path of that version, or of the Node for simulations.
+if (process.argv[1] === import.meta.filename)
+  console.log(process.argv[2] ? nodeOf(process.argv[2]) : fastNode());

@@ -163,10 +163,12 @@ describe("--config runs a scenario with a controller's file", () => {
     const prepared = bench.open(scenario, { ...changes, config: 'ctrl1.yaml' }).prepare(7);
     const lines: string[] = [];
     const turn = (): Promise<void> => Promise.resolve();
-    await prepared.trace(
-      (line) => lines.push(line),
-      () => undefined,
-      turn,
+    const stopAfterHeader = (line: string): never => {
+      lines.push(line);
+      throw new Error('the header is enough');
+    };
+    await expect(prepared.trace(stopAfterHeader, () => undefined, turn)).rejects.toThrow(
+      'the header is enough',
     );
     const header = JSON.parse(lines[0] ?? '') as { configuration: { drawn: Record<string, unknown> } };
     return header.configuration.drawn;

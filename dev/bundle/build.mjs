@@ -73,12 +73,12 @@ export async function bundleOf(entry, mutant, coverage = false) {
     ...(await variantScripts({ file })),
   ]);
   const mutated = mutant === undefined ? null : mutatedSources(mutant);
-  const bug = mutated === null ? null : { id: String(mutant), sources: mutated };
+  const bug = mutated === null ? null : { mutant: String(mutant), patched: mutated };
   if (bug === null && !coverage) return pathToFileURL(ordinary).href;
-  const name = [entry, ...(bug === null ? [] : [bug.id]), ...(coverage ? ['coverage'] : [])].join('+');
-  const made = [...sources, ...(bug === null ? [] : descriptionOf(bug.id))];
+  const name = [entry, ...(bug === null ? [] : [bug.mutant]), ...(coverage ? ['coverage'] : [])].join('+');
+  const made = [...sources, ...(bug === null ? [] : descriptionOf(bug.mutant))];
   const variant = await cached(entry, name, made, (file) =>
-    variantScripts({ file, ordinary, mutant: bug, coverage }),
+    variantScripts({ file, ordinary, coverage, ...bug }),
   );
   return pathToFileURL(variant).href;
 }

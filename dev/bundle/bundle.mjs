@@ -32,12 +32,6 @@ const VIEWER = 'reports/page/viewer-build.json';
 const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
 
 /**
- * A known bug in the bundle: its id, and the sources that it changes, by path from the root.
- *
- * @typedef {{ id: string, sources: ReadonlyMap<string, string> }} Mutant
- */
-
-/**
  * An output file.
  *
  * @typedef {{ path: string, contents: string }} Output
@@ -98,14 +92,20 @@ export function sharedScripts(main, { file, imported, command }) {
  * @param {object} setting
  * @param {string} setting.file the absolute path of the variant
  * @param {string} [setting.ordinary] the `file` of {@link sharedScripts}, in the same folder. Default: `file`.
- * @param {Mutant | null} [setting.mutant]
+ * @param {ReadonlyMap<string, string>} [setting.patched] sources that replace files, by path from the root
+ * @param {string} [setting.mutant] the id of the known bug that has patched them
  * @param {boolean} [setting.coverage] whether the built-in system's code gets probes
  * @returns {Promise<Output[]>} the script, its source map, and the module that Node imports. Write them last,
  *   and in this order, so that the module never exists without the others.
  */
-export async function variantScripts({ file, ordinary = file, mutant = null, coverage = false }) {
-  const description = mutant === null ? [] : descriptionOf(mutant.id);
-  const patched = mutant?.sources ?? new Map();
+export async function variantScripts({
+  file,
+  ordinary = file,
+  patched = new Map(),
+  mutant,
+  coverage = false,
+}) {
+  const description = mutant === undefined ? [] : descriptionOf(mutant);
   const probes = `./${basename(ordinary)}.probes.js`;
   const instrumented = coverage ? await instrumentedSources(ROOT, patched, probes) : null;
   const modules = sourcesOf('core');
@@ -126,7 +126,7 @@ export async function variantScripts({ file, ordinary = file, mutant = null, cov
     entry: `${basename(ordinary)}.js`,
     codeDigest: codeDigest(description),
     programDigest: digestOf([...allSources(), ...description]),
-    ...(mutant && { mutant: mutant.id }),
+    ...(mutant !== undefined && { mutant }),
     ...(instrumented && { codePoints: JSON.stringify(instrumented.points) }),
   };
   // Bundles are one folder below the root.

@@ -26,6 +26,15 @@ test('each long test file belongs to one long task', () => {
   expect(files(commands.join(' '))).toEqual(files(listing));
 });
 
+test('each slow test file belongs to one task of the gate', () => {
+  const listing = execFileSync('npx', ['vitest', 'list', '--filesOnly', '--project', 'slow'], {
+    encoding: 'utf8',
+  });
+  const files = (text: string): string[] => text.match(/\S+\.slow\.test\.ts/g)?.sort() ?? [];
+  expect(files(listing)).not.toEqual([]);
+  expect(files(commandsOf('GATE').join(' '))).toEqual(files(listing));
+});
+
 test('each scenario has a campaign in the gate, and fresh seeds in a long job', () => {
   const listing = execFileSync(process.execPath, ['cli/launch.mjs', 'sim', 'list', 'scenarios', '--json']);
   const { scenarios } = JSON.parse(listing.toString()) as { scenarios: { id: string }[] };

@@ -1,11 +1,13 @@
 import { spawnSync } from 'node:child_process';
-import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { build } from 'esbuild';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import ts from 'typescript6';
 import { parse } from 'yaml';
 import { describe, expect, it } from 'vitest';
 import { campaignDocumentSchema } from '../../reports/testing/document-schemas.ts';
+import { bundleOf } from '../bundle/build.mjs';
+import { variantScripts } from '../bundle/bundle.mjs';
 import { brokenTypedRules } from '../lint/testing/lint.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { ROOT, block, example, manual, timeless, transcript } from './testing/readme.ts';
@@ -51,6 +53,9 @@ function complaints(files: ReadonlyMap<string, string>): string[] {
     return found.map(({ messageText }) => `${path}: ${ts.flattenDiagnosticMessageText(messageText, ' ')}`);
   });
 }
+
+/** The flag of `npm run sim`, without which the bundle's code caches do not apply. */
+const V8_FLAG = '--max-semi-space-size=32';
 
 const debugging = manual.get('docs/debugging.md') ?? '';
 const protocolTutorial = manual.get('docs/test-a-protocol.md') ?? '';
@@ -106,40 +111,13 @@ describe('the README and the manual', () => {
     const whole = readFileSync(join(ROOT, file), 'utf8');
     expect(whole.split(`${before}\n`)).toHaveLength(2);
     const sandbox = new Sandbox();
-    const bundle = join(sandbox.directory, 'build/broken.mjs');
-    // The command reads its scenarios from the package that contains it.
-    for (const part of ['package.json', 'scenarios']) {
-      symlinkSync(join(ROOT, part), join(sandbox.directory, part));
-    }
-    await build({
-      entryPoints: { broken: join(ROOT, 'cli/main.ts') },
-      outdir: join(sandbox.directory, 'build'),
-      outExtension: { '.js': '.mjs' },
-      splitting: true,
-      bundle: true,
-      platform: 'node',
-      format: 'esm',
-      banner: {
-        js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
-      },
-      plugins: [
-        {
-          name: 'break',
-          setup(broken) {
-            // Outside the checkout, there are no sources from which to build the viewer.
-            broken.onLoad({ filter: /viewer-code\.ts$/ }, () => {
-              return { contents: "export const viewerCode = async () => '';", loader: 'ts' };
-            });
-            broken.onLoad({ filter: new RegExp(`${file.replaceAll('.', '\\.')}$`) }, () => {
-              return { contents: whole.replace(before, after), loader: 'ts' };
-            });
-          },
-        },
-      ],
-    });
-    // Worker threads need packages next to the bundle, and none are installed there.
+    const ordinary = fileURLToPath(await bundleOf('sim'));
+    const bundle = join(dirname(ordinary), 'sim+debugging-example.mjs');
+    const patched = new Map([[file, whole.replace(before, after)]]);
+    for (const { path, contents } of await variantScripts({ file: bundle, ordinary, patched }))
+      writeFileSync(path, contents);
     const argv = [
-      bundle,
+      ...[V8_FLAG, bundle],
       ...['--scenario', 'swarm'],
       '--seeds',
       '1..24',
@@ -160,7 +138,7 @@ describe('the README and the manual', () => {
     expect(failures.map(({ seed }) => String(seed))).toContain(shownSeed);
     const report = spawnSync(
       process.execPath,
-      [bundle, '--seed', shownSeed, '--scenario', 'swarm', '--no-shrink'],
+      [V8_FLAG, bundle, '--seed', shownSeed, '--scenario', 'swarm', '--no-shrink'],
       {
         cwd: sandbox.directory,
         encoding: 'utf8',

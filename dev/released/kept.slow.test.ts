@@ -16,6 +16,9 @@ it('each test that --keep wrote runs its scenario, and finds its bug', () => {
   // This environment resolves `lockstep` to today's sources.
   const test = {
     pool: 'threads',
+    // One worker loads the sources once for all files.
+    isolate: false,
+    maxWorkers: 1,
     experimental: { viteModuleRunner: false, nodeLoader: false },
     environment: inRepository('dev/vitest/environment.mjs'),
   };

@@ -149,7 +149,8 @@ describe('in real runs', () => {
     sandbox.remove();
     const bench = createBackend(sandbox.host());
     const told = new Set<string>();
-    const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: null };
+    const unlabelled: unknown[] = [];
+    const changes = { nodes: null, durationMicros: 60_000_000, config: null, properties: ['no-crash'] };
     for (const scenario of ['membership', 'join-validation']) {
       const run = bench.open(scenario, changes).prepare(1);
       const { vocabulary } = run;
@@ -161,16 +162,17 @@ describe('in real runs', () => {
             for (const each of [fields['message'], fields['body']]) {
               if (each === undefined) continue;
               told.add((each as { kind: string }).kind);
-              expect(vocabulary.payload(each)).not.toBe(plainVocabulary.payload(each));
+              if (vocabulary.payload(each) === plainVocabulary.payload(each)) unlabelled.push(each);
             }
-            if (fields['note'] !== undefined) {
-              expect(vocabulary.note(fields['note'])).not.toBe(plainVocabulary.note(fields['note']));
-            }
+            const { note } = fields;
+            if (note !== undefined && vocabulary.note(note) === plainVocabulary.note(note))
+              unlabelled.push(note);
           }
         },
         noInterrupt,
       );
     }
+    expect(unlabelled).toEqual([]);
     const unknown = [...told].filter((kind) => !payloadKinds.some((known) => known === kind));
     expect(unknown).toEqual([]);
     expect(told.size).toBeGreaterThan(12);

@@ -30,7 +30,7 @@ function hashWith(warnAfter: Micros, seed: number): { readonly hash: string; rea
   if (generated.controller === undefined) throw new Error('the members are no controllers');
   const leaderless = { ...generated.controller.leaderless, warnAfter, criticalAfter: 5 * warnAfter };
   const { hash, properties } = run(
-    prepare({ ...generated, controller: { ...generated.controller, leaderless } }),
+    prepare({ ...generated, controller: { ...generated.controller, leaderless } }, ['leader-fell']),
   );
   return { hash, gaps: properties.find(({ id }) => id === 'leader-fell')?.exercised ?? 0 };
 }

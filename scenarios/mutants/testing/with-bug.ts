@@ -16,7 +16,15 @@ export interface BundleEntry {
   readonly plugins?: readonly Plugin[];
 }
 
-type CommonJsModule = (module: object, require: (path: string) => unknown) => void;
+/** A CommonJS bundle that can be evaluated many times. */
+interface Bundle {
+  /** The modules that it requires: packages, or paths from this folder. */
+  readonly imports: readonly string[];
+  evaluate(module: object, require: (path: string) => unknown): void;
+}
+
+/** The bundles without `core`, by their entry. All known bugs share them. */
+const dependents = new Map<string, Bundle>();
 
 /**
  * Bundles a module with a known bug in `core`, as `--mutant` does, and returns its exports. The bundle shares the
@@ -24,9 +32,25 @@ type CommonJsModule = (module: object, require: (path: string) => unknown) => vo
  * optimised them.
  */
 export async function withBug(mutant: string, entry: BundleEntry): Promise<unknown> {
-  const { contents, resolveDir, define = {}, plugins = [] } = entry;
   const sources = mutatedSources(mutant);
   if (sources === null) throw new Error(`there is no known bug ${mutant}`);
+  const key = JSON.stringify(entry);
+  const dependent = dependents.get(key) ?? (await bundled(entry, ['sim/*', 'core/*']));
+  dependents.set(key, dependent);
+  const paths = dependent.imports.filter((path) => path.startsWith('../../../core/'));
+  const core = await bundled(
+    {
+      contents: paths.map((path) => `export * as '${path}' from '${path}';`).join('\n'),
+      resolveDir: import.meta.dirname,
+      plugins: [mutating(sources)],
+    },
+    ['sim/*'],
+  );
+  return exportsOf(dependent, await exportsOf(core, {}));
+}
+
+async function bundled(entry: BundleEntry, external: readonly string[]): Promise<Bundle> {
+  const { contents, resolveDir, define = {}, plugins = [] } = entry;
   const { outputFiles, metafile } = await build({
     stdin: { contents, resolveDir },
     // The bundle refers to external modules by their paths from this folder.
@@ -37,18 +61,28 @@ export async function withBug(mutant: string, entry: BundleEntry): Promise<unkno
     platform: 'browser',
     format: 'cjs',
     packages: 'external',
-    external: [fileURLToPath(new URL('sim/*', ROOT))],
+    external: external.map((pattern) => fileURLToPath(new URL(pattern, ROOT))),
     logLevel: 'silent',
     define: { ...define },
-    plugins: [...plugins, mutating(sources)],
+    plugins: [...plugins],
   });
-  const shared = new Map<string, unknown>();
-  for (const { path } of Object.values(metafile.outputs).flatMap(({ imports }) => imports))
-    if (!shared.has(path)) shared.set(path, await import(path));
-  const evaluate = runInThisContext(
-    `(module, require) => { ${outputFiles[0]?.text ?? ''}\n}`,
-  ) as CommonJsModule;
+  const imports = Object.values(metafile.outputs).flatMap((output) => output.imports.map(({ path }) => path));
+  return {
+    imports: [...new Set(imports)],
+    evaluate: runInThisContext(
+      `(module, require) => { ${outputFiles[0]?.text ?? ''}\n}`,
+    ) as Bundle['evaluate'],
+  };
+}
+
+/** Evaluates a bundle. It gets the `replaced` modules, and shares the others with the running test. */
+async function exportsOf(
+  bundle: Bundle,
+  replaced: Record<string, unknown>,
+): Promise<Record<string, unknown>> {
+  const modules = new Map<string, unknown>();
+  for (const path of bundle.imports) modules.set(path, replaced[path] ?? (await import(path)));
   const module = { exports: {} };
-  evaluate(module, (path) => shared.get(path));
+  bundle.evaluate(module, (path) => modules.get(path));
   return module.exports;
 }

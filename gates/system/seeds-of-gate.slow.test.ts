@@ -32,7 +32,7 @@ describe('a gate that names its seed', () => {
 });
 
 describe('a regression test of a scenario that the first release has shrunk', () => {
-  const where = { file: 'gates/system/seeds-of-gate.test.ts', test: 'a stored scenario' };
+  const where = { file: 'gates/system/seeds-of-gate.slow.test.ts', test: 'a stored scenario' };
   afterAll(() => {
     rmSync(directoryOf(where), { recursive: true, force: true });
   });

@@ -6,7 +6,7 @@ import { prepare } from '../system/prepare.ts';
 import { clusterFormatters } from './cluster-labels.ts';
 
 it("shows each controller's list, whether it leads, and its warnings", () => {
-  const world = createWorld(prepare(generateRun(openScenario('leaderless-warning'), 1)));
+  const world = createWorld(prepare(generateRun(openScenario('leaderless-warning'), 1), []));
   const { view } = world;
   const nodes = Array.from({ length: view.nodeCount }, (_, node) => node);
   const words = clusterFormatters(nodes.map((node) => view.name(node)));

@@ -195,7 +195,7 @@ describe('a gate that fails', () => {
     const whole = readFileSync(file, 'utf8');
     expect(whole).toContain('Node states at the failure');
     expect(planIn(whole)).toEqual(planIn(report));
-    expect(report).toContain(`LOCKSTEP_REPLAY=${traceOf(report)} npx vitest run gates/gate.test.ts -t `);
+    expect(report).toContain(`LOCKSTEP_REPLAY=${traceOf(report)} npx vitest run gates/gate.slow.test.ts -t `);
   });
 
   it('has a trace for which lockstep replay names the command that replays it', async () => {
