@@ -19,7 +19,7 @@ it('a shrunk scenario from an older release still fails, although its duration n
   const argv = ['--scenario', './old.yaml', '--seeds', '1..5', '--jobs', '1', '--no-shrink'];
   expect(await sandbox.run(backend, ...argv)).toBe(1);
   writeFileSync(join(sandbox.directory, 'old.yaml'), `${text}seed: 1\n`);
-  expect(await sandbox.run(backend, ...argv)).not.toBe(1);
+  expect(await sandbox.run(backend, ...argv)).toBe(0);
   sandbox.remove();
 });
 

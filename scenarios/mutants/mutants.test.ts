@@ -1,5 +1,6 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { transformSync } from 'oxc-transform';
 import { describe, expect, it } from 'vitest';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
 import { ALL_PROPERTIES } from '../system/known-properties.ts';
@@ -40,6 +41,27 @@ const mutants = readdirSync(fileURLToPath(FOLDER))
     mutant: JSON.parse(readFileSync(new URL(name, FOLDER), 'utf8')) as Mutant,
   }));
 
+/** Returns those of a replacement's words that the patched file uses as variables, but does not declare. */
+function undeclaredNames(file: string, text: string, replacement: string): string[] {
+  const words = replacement.match(/\b[a-z_]\w*/gi) ?? [];
+  const candidates = words.filter((word) => word !== 'this' && !(word in globalThis));
+  // `define` replaces only references to global variables.
+  const define = Object.fromEntries(candidates.map((word) => [word, `UNDECLARED_${word}`]));
+  const { code, errors } = transformSync(file, text, { define });
+  expect(errors).toEqual([]);
+  return code.match(/(?<=UNDECLARED_)\w+/g) ?? [];
+}
+
+/** Returns the values that a replacement imports, but that their modules do not export. */
+async function missingImports(file: string, replacement: string): Promise<string[]> {
+  const missing = [];
+  for (const [, names = '', path = ''] of replacement.matchAll(/import \{([^}]*)\} from '(.+)'/g)) {
+    const exported = (await import(new URL(path, new URL(file, ROOT)).href)) as object;
+    missing.push(...(names.match(/(?<=(?:^|,)\s*)\w+/g) ?? []).filter((name) => !(name in exported)));
+  }
+  return missing;
+}
+
 describe('the known bugs', () => {
   it('are not an empty list', () => {
     expect(mutants.length).toBeGreaterThan(120);
@@ -58,19 +80,26 @@ describe('the known bugs', () => {
     expect(mutant.family ?? mutant.property).toBeDefined();
   });
 
-  it.each(mutants)('$name applies to the current sources', ({ mutant }) => {
-    const texts = new Map<string, string>();
-    for (const { file, find, replace } of mutant.patches) {
-      expect(file).toMatch(/^core\/.*\.ts$/);
-      const text = texts.get(file) ?? readFileSync(new URL(file, ROOT), 'utf8');
-      expect(text.split(find)).toHaveLength(2);
-      texts.set(
-        file,
-        text.replace(find, () => replace),
-      );
-    }
-    for (const [file, text] of texts) expect(text).not.toBe(readFileSync(new URL(file, ROOT), 'utf8'));
-  });
+  it.each(mutants)(
+    '$name applies to the current sources, and uses only names that exist',
+    async ({ mutant }) => {
+      const texts = new Map<string, string>();
+      for (const { file, find, replace } of mutant.patches) {
+        expect(file).toMatch(/^core\/.*\.ts$/);
+        const text = texts.get(file) ?? readFileSync(new URL(file, ROOT), 'utf8');
+        expect(text.split(find)).toHaveLength(2);
+        texts.set(
+          file,
+          text.replace(find, () => replace),
+        );
+      }
+      for (const [file, text] of texts) expect(text).not.toBe(readFileSync(new URL(file, ROOT), 'utf8'));
+      for (const { file, replace } of mutant.patches) {
+        expect(undeclaredNames(file, texts.get(file) ?? '', replace)).toEqual([]);
+        expect(await missingImports(file, replace)).toEqual([]);
+      }
+    },
+  );
 });
 
 describe('the groups of properties that known bugs name', () => {

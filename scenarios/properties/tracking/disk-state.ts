@@ -10,6 +10,9 @@ export function joinStateOf(durable: ClusterTypes['Durable'] | undefined): JoinD
 /**
  * Returns whether a disk belongs or has belonged to a cluster: it is bound, is marked as removed, or has a
  * Raft log or configuration. This reads the disk itself, and does not rely on what the controller reports.
+ *
+ * An accepted bootstrap proposal does not count. It does for `isBlank` of a live controller's state, which
+ * decides something else: whether the node may switch to a recovered cluster.
  */
 export function isInitialised(durable: ClusterTypes['Durable'] | undefined): boolean {
   const disk = diskOf(durable);

@@ -18,14 +18,25 @@ function programs() {
   return { template, db, ann: { name: 'ann', kernel: db.kernel }, bob: { name: 'bob', kernel: db.kernel } };
 }
 
+it('finds the standbys of a primary', () => {
+  expect([...standbysOf(programs().db, 'db')]).toEqual([['ann', standby]]);
+});
+
 it('has one cluster for a primary and its standbys in each run', () => {
-  const { db, ann, bob } = programs();
-  expect([...standbysOf(db, 'db')]).toEqual([['ann', standby]]);
+  const { db, ann } = programs();
+  const inAnotherRun = Cluster.of(programs().db, 'db');
   expect(Cluster.of(ann, 'db')).toBe(Cluster.of(db, 'db'));
-  expect(Cluster.of(programs().db, 'db')).not.toBe(Cluster.of(db, 'db'));
+  expect(inAnotherRun).not.toBe(Cluster.of(db, 'db'));
+});
+
+it('rejects a primary that is a standby itself, or is no node', () => {
+  const { bob } = programs();
   expect(() => Cluster.of(bob, 'ann')).toThrow('must name a postgres() node that is not a replica');
   expect(() => Cluster.of(bob, 'eve')).toThrow('not another node');
-  expect(Membership.of(bob, null, false)).toBeNull();
+});
+
+it('gives a server without standbys no membership', () => {
+  expect(Membership.of(programs().bob, null, false)).toBeNull();
 });
 
 it('starts all servers from the same data, and diverges when a second primary starts', async () => {

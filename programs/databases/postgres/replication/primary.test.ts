@@ -60,28 +60,22 @@ it('ships the log in order, at once to a synchronous standby, and answers heartb
 });
 
 it.each([
-  [[], [1, 1, 1]],
-  [['ann'], [0, 1, 1]],
-  [
-    ['ann', 'bob'],
-    [0, 0, 1],
-  ],
-])('responds to a client when the synchronous standbys %j have its commit', async (names, expected) => {
-  const { primary, connect, flush } = started(...names);
-  const send = vi.fn();
+  { synchronous: [], respondsAfter: 'the flush' },
+  { synchronous: ['ann'], respondsAfter: 'ann has the commit' },
+  { synchronous: ['ann', 'bob'], respondsAfter: 'bob has the commit' },
+])('with the synchronous standbys $synchronous, responds once, after $respondsAfter', async (row) => {
+  const { primary, connect, flush } = started(...row.synchronous);
+  const responses: string[] = [];
+  let latest = 'the flush';
   await flush(10);
-  primary.respond(send);
-  const counts = (
-    [
-      ['ann', 9],
-      ['ann', 10],
-      ['bob', 10],
-    ] as const
-  ).map(([name, position]) => {
-    connect(name).has(position);
-    return send.mock.calls.length;
-  });
-  expect(counts).toEqual(expected);
+  primary.respond(() => responses.push(latest));
+  latest = 'ann has all but the commit';
+  connect('ann').has(9);
+  latest = 'ann has the commit';
+  connect('ann').has(10);
+  latest = 'bob has the commit';
+  connect('bob').has(10);
+  expect(responses).toEqual([row.respondsAfter]);
 });
 
 it('ships nothing after its log has diverged, and disconnects its clients after a failover', async () => {

@@ -33,12 +33,14 @@ it.each(MADE)(
   },
 );
 
-const hasSameCompiler = ({ processor, source }: (typeof MADE)[number]): boolean =>
-  source.includes(`// ${compilerFor(processor)}\n`);
-
-it.each(MADE.filter(hasSameCompiler))(
+it.for(MADE)(
   'the stored binary of the C library $name for $processor is reproduced exactly by the same compiler version',
-  ({ name, processor, made }) => {
+  ({ name, processor, made, source }, { skip }) => {
+    const compiler = compilerFor(processor);
+    skip(
+      !source.includes(`// ${compiler}\n`),
+      `it was not built with this machine's compiler (${compiler ?? 'none'})`,
+    );
     expect(compileLibrary(name, processor).equals(made)).toBe(true);
   },
 );

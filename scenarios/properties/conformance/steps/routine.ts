@@ -21,6 +21,9 @@ export const ROUTINES = 6;
  * a write, and returns that kind's index. Nine in ten steps are routine, and differ only in clocks and
  * indices. Returns -1 for any unusual step, such as a refusal, a different term, a duplicated or reordered
  * message, or a membership change.
+ *
+ * The result decides which steps the step rules SKIP: `step-monitor.ts` checks only the first few steps of each
+ * kind after a change, and every step with -1. A step that is wrongly called routine can hide a bug.
  */
 export function routineOf(was: MemberState, is: MemberState, input: Input<ClusterTypes>): number {
   const { role, durable } = was;
