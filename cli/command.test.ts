@@ -83,6 +83,7 @@ describe('the command reports an error', () => {
     };
     expect(await run('--seed', '7')).toBe(5);
     expect(sandbox.stderr).toMatch(/^error: internal error in Lockstep: no such thing\n/);
+    expect(sandbox.stderr).toMatch(/^Lockstep 9\.9\.9, build c0de00000000c0de, /m);
   });
 });
 
@@ -91,6 +92,11 @@ describe('help and version under --json', () => {
     ['help', ['--help', '--json'], /^Usage: npm run sim -- /],
     ['help', ['replay', '--json', '--help'], /^Usage: npm run sim -- replay /],
     ['version', ['--json', '--version'], /^9\.9\.9$/],
+    [
+      'version',
+      ['--json', '--version', '--verbose'],
+      /^Lockstep 9\.9\.9, build c0de\w+, simulation code c0de\w+, Node /,
+    ],
   ])('are each printed as one JSON document: %s', async (kind, argv, text) => {
     sandbox.isTerminal = true;
     expect(await run(...argv)).toBe(0);

@@ -41,12 +41,13 @@ describe('the --junit file', () => {
     expect(readdirSync(join(sandbox.directory, 'results/a'))).toEqual(['r.xml']);
   });
 
-  it('names the version and the code in each suite', async () => {
+  it('names the version, the code and the build in each suite', async () => {
     await run('--seed', '17');
     const [properties] = xmlRoot(written()).children[0]?.children ?? [];
-    expect(properties?.children.slice(0, 2).map(({ attributes }) => attributes)).toEqual([
+    expect(properties?.children.slice(0, 3).map(({ attributes }) => attributes)).toEqual([
       { name: 'lockstep', value: '9.9.9' },
       { name: 'code', value: 'c0de00000000c0de' },
+      { name: 'build', value: 'c0de00000000c0de' },
     ]);
   });
 

@@ -29,13 +29,14 @@ export class JunitFile {
    */
   constructor(
     path: string | null,
-    { directory, version, codeDigest }: CommandHost,
+    { directory, version, codeDigest, programDigest }: CommandHost,
     inputs: readonly string[] = [],
   ) {
     this.path = path === null ? null : resolve(directory, path);
     this.fixed = [
       ['lockstep', version],
       ['code', codeDigest],
+      ['build', programDigest],
     ];
     if (path === null || this.path === null) return;
     if (new ProtectedFiles(inputs, directory).has(this.path)) {

@@ -3,6 +3,7 @@ import type { JunitSuite, Paint } from '../../reports/index.ts';
 import type { CommandError } from '../../runner/host/command-error.ts';
 import type { CommandHost, Output } from '../command-host.ts';
 import type { JunitOptions, ShowOptions } from '../options/command-request.ts';
+import { buildName } from './build-name.ts';
 import { JunitFile } from './junit-file.ts';
 
 /**
@@ -23,6 +24,7 @@ export class Printer {
   private readonly stderr: Output;
   private readonly errorPaint: Paint;
   private readonly junit: JunitFile;
+  private readonly build: string;
 
   /**
    * `inputs` are files that must not be replaced, relative to the current directory.
@@ -41,6 +43,7 @@ export class Printer {
     inputs: readonly string[] = [],
   ) {
     const { stdout, stderr, environment } = host;
+    this.build = buildName(host);
     this.json = json;
     this.quiet = quiet;
     this.verbose = verbose;
@@ -125,6 +128,7 @@ export class Printer {
     // An interruption is not labelled as an error.
     const opening = error.kind === 'interrupted' ? '' : `${red('error:')} `;
     const lines = [`${opening}${printable(error.line())}`, ...error.notes.map(printable)];
+    if (error.kind === 'internal') lines.push(this.build);
     // A stack trace helps with an internal error, but not with a user's mistake.
     if (error.kind === 'internal' && error.cause instanceof Error)
       lines.push('', dim(error.cause.stack ?? ''));
