@@ -14,7 +14,10 @@ import { runQueue } from './queue.mjs';
  *
  * This script runs before `npm ci`, so it must not import a package. Its last line of output counts tasks and tests.
  */
-const INSTALL = { name: 'install', covers: 'npm ci, and the Debian packages that the other jobs need' };
+const INSTALL = {
+  name: 'install',
+  covers: 'npm ci, dist/, and the Debian packages that the other jobs need',
+};
 const JOBS = [...GATE, ...LONG];
 
 const args = process.argv.slice(2);
@@ -52,7 +55,7 @@ function selected(names) {
  */
 function tasksOf(jobs, install) {
   const debian = new Set((jobs.length > 0 ? jobs : GATE).flatMap((job) => job.debian ?? []));
-  const npm = { name: 'install', command: 'npm ci', seconds: 30 };
+  const npm = { name: 'install', command: 'npm ci && npm run prepare', seconds: 30 };
   const apt = {
     name: 'debian packages',
     command: `.ci/debian-packages ${[...debian].join(' ')}`,

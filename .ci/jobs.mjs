@@ -172,17 +172,13 @@ export const LONG = [
     name: 'mutations',
     covers: "a fresh sample of one-line mutations of each source folder, against the gate's tests",
     debian: SERVERS,
-    tasks: () => [task('mutations', `npx tsx dev/mutations/main.ts --seed ${firstFreshSeed()}`, 1500)],
+    tasks: () => [task('mutations', `npm run mutations -- --seed ${firstFreshSeed()}`, 1500)],
   },
   {
     name: 'mutations-by-seeds',
     covers: 'a fresh sample of one-line mutations of core, against 50 default seeds alone',
     tasks: () => [
-      task(
-        'mutations by seeds',
-        `npx tsx dev/mutations/seeds/main.ts --seed ${firstFreshSeed()} --count 100`,
-        1200,
-      ),
+      task('mutations by seeds', `npm run mutations:seeds -- --seed ${firstFreshSeed()} --count 100`, 1200),
     ],
   },
   {
@@ -260,8 +256,9 @@ export const LONG = [
   },
   {
     name: 'packages',
-    covers: `the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')}`,
+    covers: `the sources under tsx, and the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')}`,
     tasks: () => [
+      task('sources without a bundle', 'node .ci/sources.mjs', 20),
       task('package from git', `node .ci/package.mjs git ${NODE_VERSIONS[0]}`, 90),
       ...NODE_VERSIONS.map((node) =>
         task(`package on Node ${node}`, `node .ci/package.mjs tarball ${node}`, 45),

@@ -6,7 +6,6 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { debugSession, documentIn } from '../dev/debugger/debug-session.mjs';
 import { BREAKS, DEBUGGED_FILES } from '../dev/debugger/debugged-systems.mjs';
-import { sim } from './command.mjs';
 import { nodeOf } from './node-version.mjs';
 
 /**
@@ -17,6 +16,8 @@ import { nodeOf } from './node-version.mjs';
 const [way = 'tarball', version] = process.argv.slice(2);
 const ROOT = resolve('.');
 const { devDependencies, exports } = JSON.parse(readFileSync('package.json', 'utf8'));
+const README_HASH = /\bhash ([\da-f]{16})\b/.exec(readFileSync('README.md', 'utf8'))?.[1];
+const MAX_UNPACKED_BYTES = 20_000_000;
 /** A port derived from the process id, because several installations are tested concurrently. */
 const PORT = 27_000 + (process.pid % 1000);
 /** A program that starts a single-member cluster, writes a value and reads it back. */
@@ -85,8 +86,7 @@ try {
 
   const seedRun = run('npx', ['lockstep', '--seed', '42', '--json'], environment);
   const { verdict, hash } = JSON.parse(seedRun.stdout);
-  const { document } = sim(['--seed', '42']);
-  assert.deepEqual({ verdict, hash }, { verdict: document.verdict, hash: document.hash });
+  assert.deepEqual({ verdict, hash }, { verdict: 'passed', hash: README_HASH });
 
   const entries = Object.keys(exports).filter((entry) => entry !== './package.json');
   const imports = entries.map(
@@ -177,13 +177,14 @@ try {
   rmSync(folder, { recursive: true, force: true });
 }
 
-/** Packs the build that `npm ci` produced, checks the tarball with publint and attw, and returns its path. */
+/** Packs the build that `npm run prepare` produced, checks the tarball with publint and attw, and returns its path. */
 function pack() {
-  const [{ filename }] = JSON.parse(
+  const [{ filename, unpackedSize }] = JSON.parse(
     execFileSync('npm', ['pack', '--ignore-scripts', '--json', '--pack-destination', folder], {
       encoding: 'utf8',
     }),
   );
+  assert.ok(unpackedSize <= MAX_UNPACKED_BYTES, `the unpacked package has ${unpackedSize} bytes`);
   const tarball = join(folder, filename);
   run('npx', ['publint', 'run', tarball, '--strict'], process.env, 0, ROOT);
   run('npx', ['attw', tarball, '--profile', 'esm-only'], process.env, 0, ROOT);

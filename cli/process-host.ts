@@ -40,7 +40,8 @@ export function processHost(program: string): CommandHost {
     mutant: typeof __LOCKSTEP_MUTANT__ === 'string' ? __LOCKSTEP_MUTANT__ : null,
     launch,
     progress: warningsTo(stderr),
-    startThreads: piscinaThreads(fileURLToPath(program)),
+    // tsx does not load the sources in worker threads.
+    startThreads: program.endsWith('.ts') ? null : piscinaThreads(fileURLToPath(program)),
     processors: availableParallelism(),
     clock: () => performance.now(),
     drawSeed: () => randomInt(DRAWN_SEEDS),

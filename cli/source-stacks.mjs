@@ -1,11 +1,13 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
+import { gunzipSync } from 'node:zlib';
 
 /**
  * Makes stack traces name the source files instead of the bundle. Node's own source map support reads the map
  * at every start, and is slow to decode it for the first stack, which every user's system requests.
  *
- * @returns {(script: string) => void} registers a script by its path. Its source map is SCRIPT.map.
+ * @returns {(script: string) => void} registers a script by its path. Its source map is SCRIPT.map, or
+ *   SCRIPT.map.gz.
  */
 export function showSourcesInStacks() {
   const usual = Reflect.get(Error, 'prepareStackTrace');
@@ -50,8 +52,9 @@ const NEXT_LINE = ';'.charCodeAt(0);
  * @returns {SourceMap}
  */
 function mapIn(file) {
+  const json = existsSync(file) ? readFileSync(file) : gunzipSync(readFileSync(`${file}.gz`));
   /** @type {{ sources: string[], mappings: string }} */
-  const { sources, mappings } = JSON.parse(readFileSync(file, 'utf8'));
+  const { sources, mappings } = JSON.parse(json.toString());
   // Each number takes at least one digit, and is the difference from the same field of the previous segment.
   const segments = new Int32Array(mappings.length);
   const sums = new Int32Array(4);

@@ -1,26 +1,31 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { dirname, join } from 'node:path';
-import { bundleOf } from './build.mjs';
+import { dirname, join, resolve } from 'node:path';
 import { ROOT, codeDigest, sharedScripts, variantScripts, viewerCode } from './bundle.mjs';
+
+const DIST = join(ROOT, 'dist');
 
 /**
  * Builds dist/, which holds the package's exports as JavaScript with declarations, and the CLI as a bundle.
  * A variant of it has the probes for `--coverage`.
- * `npm ci`, `npm pack` and an installation from a git URL run this script. It also builds the checkout's own
- * bundle, so that the first `npm run sim` does not need to write anything.
  */
-const DIST = join(ROOT, 'dist');
-
-const compiler = compilerOrNone();
-if (compiler !== undefined) {
+export async function buildPackage() {
+  const compiler = compilerOrNone();
+  if (compiler === undefined) {
+    process.stdout.write(
+      'Development dependencies are missing, so dist/ is not built; only packaging needs it.\n',
+    );
+    return;
+  }
   rmSync(DIST, { recursive: true, force: true });
-  const { status } = spawnSync(process.execPath, [compiler, '-p', 'dev/tsconfig/dist.json'], {
-    cwd: ROOT,
-    stdio: 'inherit',
-  });
-  if (status !== 0) process.exit(status ?? 5);
+  // Only the declarations keep their comments, which editors show.
+  for (const options of [['--emitDeclarationOnly'], ['--declaration', 'false', '--removeComments']]) {
+    const args = [compiler, '-p', 'dev/tsconfig/dist.json', ...options];
+    const { status } = spawnSync(process.execPath, args, { cwd: ROOT, stdio: 'inherit' });
+    if (status !== 0) process.exit(status ?? 5);
+  }
+  removePrivateDeclarations();
   const file = join(DIST, 'command.mjs');
   const bundles = await Promise.all([
     sharedScripts('cli/main.ts', { file, imported: 'all', command: 'npx lockstep' }),
@@ -35,12 +40,22 @@ if (compiler !== undefined) {
   // files.
   writeFileSync(join(DIST, 'viewer.js'), await viewerCode());
   writeFileSync(join(DIST, 'code-digest.txt'), codeDigest());
-} else {
-  process.stdout.write(
-    'Development dependencies are missing, so dist/ is not built; only packaging needs it.\n',
-  );
 }
-await bundleOf('sim');
+
+/** Removes the declaration files to which none of the package's entry points leads. */
+function removePrivateDeclarations() {
+  const manifest = readFileSync(join(ROOT, 'package.json'), 'utf8');
+  const reached = new Set(manifest.match(/\.\/dist\/[\w/-]+\.d\.ts/g)?.map((path) => resolve(ROOT, path)));
+  for (const file of reached) {
+    const imports = readFileSync(file, 'utf8').matchAll(
+      /(?:^(?!\s*\/?\*).*from |^import |import\()['"](\.[^'"]*)\.[jt]sx?['"]/gm,
+    );
+    for (const [, path] of imports) reached.add(resolve(dirname(file), `${path}.d.ts`));
+  }
+  for (const name of readdirSync(DIST, { recursive: true, encoding: 'utf8' })) {
+    if (name.endsWith('.d.ts') && !reached.has(join(DIST, name))) rmSync(join(DIST, name));
+  }
+}
 
 /** Returns the path of `tsc`, or undefined if the development dependencies are not installed. */
 function compilerOrNone() {

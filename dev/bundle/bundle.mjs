@@ -2,6 +2,7 @@ import { readFileSync, readdirSync, existsSync } from 'node:fs';
 import { createHash } from 'node:crypto';
 import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
 import { asScript } from './as-script.mjs';
 import { instrumentedSources } from './coverage.mjs';
 import { descriptionOf, mutating } from './mutate.mjs';
@@ -34,7 +35,7 @@ const IMPORTED = ['bullmq', 'esbuild', 'piscina', 'playwright-core'];
 /**
  * An output file.
  *
- * @typedef {{ path: string, contents: string }} Output
+ * @typedef {{ path: string, contents: string | Uint8Array }} Output
  */
 
 /** Returns all source files that a bundle can contain, as paths from the root. */
@@ -174,12 +175,15 @@ async function scriptsOf(what, file, options) {
   const outputs = new Map(
     Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]),
   );
+  // The package's shared scripts have no sources for a debugger to show. Their maps serve only stack traces,
+  // so they can be compressed.
+  const isForDebuggers = options.packages !== 'external';
   return result.outputFiles.map(({ path, text }) => {
+    if (path.endsWith('.map'))
+      return isForDebuggers ? { path, contents: text } : { path: `${path}.gz`, contents: gzipSync(text) };
     const output = outputs.get(path);
     if (output === undefined) throw new Error(`esbuild did not describe its output ${path}`);
-    if (path.endsWith('.map')) return { path, contents: text };
-    // The package's shared scripts have no sources for a debugger to show. Their maps serve only stack traces.
-    const link = options.packages !== 'external' ? `//# sourceMappingURL=${basename(path)}.map\n` : '';
+    const link = isForDebuggers ? `//# sourceMappingURL=${basename(path)}.map\n` : '';
     return { path, contents: asScript(text, output, path === `${file}.js`) + link };
   });
 }

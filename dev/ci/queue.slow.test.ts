@@ -49,7 +49,7 @@ function withFakeInstallers(npmStatus: number, ...args: string[]): Promise<Outco
     ['bin/npm', npmStatus],
     ['.ci/debian-packages', 0],
   ] as const) {
-    repository.write(file, `#!/bin/sh\necho "$@" >${file}.log\nexit ${status}\n`);
+    repository.write(file, `#!/bin/sh\necho "$@" >>${file}.log\nexit ${status}\n`);
     chmodSync(join(repository.path, file), 0o755);
   }
   return repository.run('bash', '-c', 'PATH=$PWD/bin:$PATH .ci/run "$@"', 'bash', ...args);
@@ -100,12 +100,12 @@ test('installs what the selected jobs need before they start', async () => {
     { name: 'slow', command: 'test -e .ci/debian-packages.log', debian: ['haproxy'], seconds: 999 },
   ]);
   expect(summary(await withFakeInstallers(0))).toEqual(['ok install', 'ok quick']);
+  expect(read('bin/npm.log')).toBe('ci\nrun prepare\n');
   expect(summary(await withFakeInstallers(0, 'install', 'slow'))).toEqual([
     'ok install',
     'ok debian packages',
     'ok slow',
   ]);
-  expect(read('bin/npm.log')).toBe('ci\n');
   expect(read('.ci/debian-packages.log')).toBe('haproxy\n');
   expect((await withFakeInstallers(0, '--long')).stdout).toMatch(/\n4 passed, 0 failed\n$/);
   const failed = await withFakeInstallers(1);

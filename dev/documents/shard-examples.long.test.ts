@@ -34,8 +34,8 @@ function requestIn(script: string, environment: Readonly<Record<string, string>>
     env: { PATH: [folder, process.env['PATH']].join(delimiter), ...environment },
   });
   expect(stderr).toBe('');
-  const [program, ...options] = z.array(z.string()).parse(JSON.parse(stdout));
-  expect(program).toBe('lockstep');
+  const [flag, program, ...options] = z.array(z.string()).parse(JSON.parse(stdout));
+  expect({ flag, program }).toEqual({ flag: '--no-install', program: 'lockstep' });
   const reading = readArguments(options, { version: '1', colours: false });
   return reading.kind === 'request' ? reading.request : reading;
 }

@@ -9,7 +9,7 @@
 #
 # These environment variables change what it does. Their defaults are in the code below.
 #
-#   SIM           the command that starts Lockstep; in your own project, set it to `npx lockstep`
+#   SIM           the command that starts Lockstep; in your own project, set it to `npx --no-install lockstep`
 #   SCENARIOS     the scenarios to run
 #   SEEDS         fresh seeds for each scenario
 #   NIGHT_TIME    real time for each scenario at night

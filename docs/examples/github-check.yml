@@ -28,7 +28,7 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm run migrate --if-present
-      - run: npx lockstep check --in-place --disposable --experiments 2000 -- npm test
+      - run: npx --no-install lockstep check --in-place --disposable --experiments 2000 -- npm test
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}
         with:

@@ -29,7 +29,7 @@ jobs:
         # Each night tries other seeds, and all of its machines divide the same range.
         run: |
           first=$((GITHUB_RUN_NUMBER * 1000000))
-          npx lockstep --system ./lockstep/tickets.ts --seeds "$first..$((first + 159999))" --shard "$SHARD"
+          npx --no-install lockstep --system ./lockstep/tickets.ts --seeds "$first..$((first + 159999))" --shard "$SHARD"
         env:
           SHARD: ${{ matrix.part }}/${{ strategy.job-total }}
 
@@ -67,7 +67,7 @@ jobs:
           path: reports/out
 
       - name: What one machine would have said
-        run: npx lockstep merge reports/out --report --junit reports/out/results.xml
+        run: npx --no-install lockstep merge reports/out --report --junit reports/out/results.xml
 
       - uses: actions/upload-artifact@v7
         if: ${{ !cancelled() }}

@@ -13,7 +13,7 @@ lockstep-part:
   script:
     # Each pipeline tries other seeds, and all of its machines divide the same range.
     - first=$((CI_PIPELINE_IID * 1000000))
-    - npx lockstep --system ./lockstep/tickets.ts --seeds "$first..$((first + 159999))" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"
+    - npx --no-install lockstep --system ./lockstep/tickets.ts --seeds "$first..$((first + 159999))" --shard "$CI_NODE_INDEX/$CI_NODE_TOTAL"
   # A failure that a part has found is one of the whole campaign: the job below reports it.
   allow_failure:
     exit_codes: 1
@@ -29,7 +29,7 @@ lockstep:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: always
   script:
-    - npx lockstep merge reports/out --report --junit results.xml
+    - npx --no-install lockstep merge reports/out --report --junit results.xml
   artifacts:
     when: always
     paths: [reports/out]

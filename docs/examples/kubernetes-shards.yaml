@@ -21,7 +21,7 @@ spec:
             # The index counts from 0. Exit code 1 is a result, and no reason to try again. A pod that is moved to another node
             # goes on where it was.
             - >-
-              npx lockstep --system ./lockstep/tickets.ts --seeds 1..160000 --shard "$((JOB_COMPLETION_INDEX + 1))/16"
+              npx --no-install lockstep --system ./lockstep/tickets.ts --seeds 1..160000 --shard "$((JOB_COMPLETION_INDEX + 1))/16"
               --jobs 4 --out /results --resume || [ $? -eq 1 ]
           resources:
             requests: { cpu: '4', memory: 4Gi }
@@ -50,7 +50,7 @@ spec:
           args:
             - |
               until [ "$(find /results -name '*-of-16.json' | wc -l)" -eq 16 ]; do sleep 10; done
-              npx lockstep merge /results --out /results --report
+              npx --no-install lockstep merge /results --out /results --report
           volumeMounts:
             - { name: results, mountPath: /results }
       volumes:

@@ -1,4 +1,4 @@
-// Generated: npx tsx live/simulated/testing/issue-certificates.ts
+// Generated: npm run generate:certificates
 
 /** The CA certificate that every node of the simulated cluster trusts, in PEM. */
 export const AUTHORITY = `-----BEGIN CERTIFICATE-----

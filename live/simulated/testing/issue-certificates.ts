@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { issueCertificate } from '../../certificates/issue-certificate.ts';
 
 /*
- * Generates the certificates of the simulated cluster: `npx tsx
- * live/simulated/testing/issue-certificates.ts`. They protect nothing. They are checked in, because a seed
+ * Generates the certificates of the simulated cluster: `npm run
+ * generate:certificates`. They protect nothing. They are checked in, because a seed
  * reproduces a run only if its files are the same each time.
  */
 
@@ -12,7 +12,7 @@ const dates = { from: new Date('2000-01-01'), to: new Date('2190-01-01') };
 const authority = { name: 'Simulation', ...issueCertificate({ name: 'Simulation', ...dates }) };
 
 const lines = [
-  '// Generated: npx tsx live/simulated/testing/issue-certificates.ts',
+  '// Generated: npm run generate:certificates',
   '',
   '/** The CA certificate that every node of the simulated cluster trusts, in PEM. */',
   `export const AUTHORITY = \`${authority.cert}\`;`,

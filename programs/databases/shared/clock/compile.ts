@@ -10,7 +10,7 @@ import { deflateRawSync } from 'node:zlib';
  * The preloaded C libraries that make a real server part of a simulated machine. This script compiles them
  * into TypeScript modules, so that users need no compiler.
  *
- * Run it with `npx tsx programs/databases/shared/clock/compile.ts`. It needs the compilers for both
+ * Run it with `npm run generate:c-libraries`. It needs the compilers for both
  * architectures, which Debian has in the packages gcc, gcc-aarch64-linux-gnu and libc6-dev-arm64-cross.
  */
 export const LIBRARIES = [
