@@ -28,6 +28,7 @@ import {
   roundLength,
   simplerActions,
   truncateAtFailure,
+  unlimitedWaits,
 } from './times.ts';
 import { farLessWork, lessWork, noWork } from './less-work.ts';
 import { FEW_FAULTS, smallRuns } from './small-runs.ts';
@@ -61,7 +62,13 @@ const largeCuts: RunPass = inTurn(
   thenTruncate(farFewerActions),
   thenTruncate(redrawn(fewerNodes, withExtraTime(fewSeeds))),
   repeated(
-    inTurn(thenTruncate(fewerActions), thenTruncate(fewerNodes), thenTruncate(lessWork), simplerSettings),
+    inTurn(
+      thenTruncate(fewerActions),
+      thenTruncate(unlimitedWaits),
+      thenTruncate(fewerNodes),
+      thenTruncate(lessWork),
+      simplerSettings,
+    ),
     3,
   ),
 );

@@ -218,3 +218,13 @@ describe('the parts of a very small run', () => {
     ).toEqual([]);
   });
 });
+
+it('a small run can have a snapshot, although the failing run needs many entries for one', () => {
+  const raft = { snapshotThreshold: [40, 40], trailingLogs: [10, 10] } as const;
+  const compactsSoon = ({ scenario, seed }: Candidate): boolean => {
+    const { snapshotThreshold, trailingLogs } = generateRun(scenario, seed).options;
+    return snapshotThreshold + trailingLogs <= 4;
+  };
+  const { best } = search(compactsSoon, { ...long, cluster: { ...long.cluster, config: { raft } } });
+  expect(faultsOf(best).length).toBeLessThanOrEqual(2);
+});

@@ -16,6 +16,9 @@ export const FEW_FAULTS = 2;
 /** The seeds of small runs are drawn from 1 to this number, so that they are short. */
 const MAX_SEED = 99;
 
+/** The values of `snapshotThreshold` that a small run can reach, in log entries. */
+const LOW_THRESHOLDS = [1, 2, 4];
+
 /** The minimum cost that a run counts against a budget, in member-seconds. */
 const MIN_COST = 50;
 
@@ -81,8 +84,25 @@ function drawRun(
   const requests = (scenario.requests ?? [])
     .map((request) => ({ ...request, at: request.at + shift }))
     .filter(({ at }) => at >= 0 && at < duration);
-  const moved = { ...scenario, duration: exactRange(duration), faults: actions, requests };
+  const moved = {
+    ...withEarlierSnapshots(scenario, stream),
+    duration: exactRange(duration),
+    faults: actions,
+    requests,
+  };
   return onFewNodes(stream.chance(0.3) ? withoutWorkload(moved) : moved, failure, stream);
+}
+
+/**
+ * In half of the runs of a scenario that sets a snapshot threshold, lets members compact their whole log after a few entries.
+ * If a failure needs a snapshot, most of its faults only serve to fill the log, and a small run never would.
+ */
+function withEarlierSnapshots(scenario: Scenario, stream: Stream): Scenario {
+  const raft = scenario.cluster?.config?.raft;
+  const lower = LOW_THRESHOLDS.filter((threshold) => threshold < (raft?.snapshotThreshold?.[0] ?? 0));
+  if (lower.length === 0 || stream.chance(0.5)) return scenario;
+  const compaction = { snapshotThreshold: exactRange(stream.pick(lower)), trailingLogs: exactRange(0) };
+  return withSetting(scenario, ['cluster', 'config', 'raft'], { ...raft, ...compaction });
 }
 
 /**

@@ -8,7 +8,7 @@ import { parseScenario } from '../file/parse-scenario.ts';
 import { printScenario } from '../file/scenario-schema.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { otherSeeds } from './candidate.ts';
-import { removeTime, suffixFrom } from './times.ts';
+import { removeTime, suffixFrom, unlimitedWaits } from './times.ts';
 
 const SEEDS = Array.from({ length: 4 }, (_, index) => index + 1);
 
@@ -80,4 +80,14 @@ it('removing time moves a fault that waits for a state, and keeps its state and 
   const waiting = { at: 9, after: { state: 'join-bind' }, fault: { kind: 'crash', node: '@peer', for: 5 } };
   const { faults } = removeTime({ name: 'a', summary: 'a', duration: [20, 20], faults: [waiting] }, 2, 10);
   expect(faults).toEqual([{ ...waiting, at: 2 }]);
+});
+
+it('the actions that wait for a state lose their time limits at once, and keep their delays', () => {
+  const waiting = (after: object) => ({ at: 0, after, fault: { kind: 'crash', node: '@actor' } });
+  const faults = [waiting({ state: 'a', within: SECOND }), waiting({ state: 'b', delay: 5, within: SECOND })];
+  const proposed = unlimitedWaits({ candidate: { scenario: { faults }, seed: 1 } } as never).next().value;
+  expect(proposed).toEqual({
+    scenario: { faults: [waiting({ state: 'a' }), waiting({ state: 'b', delay: 5 })] },
+    seed: 1,
+  });
 });

@@ -39,6 +39,22 @@ function withMovedEnd(fault: Fault, at: Micros, moved: (time: Micros) => Micros)
   return { ...fault, for: Math.max(1, moved(at + fault.for) - moved(at)) };
 }
 
+/**
+ * A pass that lets all actions wait for their states without a time limit. They then still happen if a state comes later
+ * because an earlier action has been removed.
+ */
+export const unlimitedWaits: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
+  const { faults = [] } = scenario;
+  if (faults.some(({ after }) => after?.within !== undefined))
+    yield { ...scenario, faults: faults.map(withoutWaitLimit) };
+});
+
+function withoutWaitLimit(action: ScenarioAction): ScenarioAction {
+  if (action.after === undefined) return action;
+  const { state, delay } = action.after;
+  return { ...action, after: { state, ...(delay !== undefined && { delay }) } };
+}
+
 /** A pass that simplifies one fault at a time. */
 export const simplerActions: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   const actions = scenario.faults ?? [];
