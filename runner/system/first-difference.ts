@@ -1,17 +1,21 @@
-import { isDeepStrictEqual } from 'node:util';
+import { inspect, isDeepStrictEqual } from 'node:util';
 import { isSegment } from '../../programs/os/tcp/segment.ts';
 import { programLabels } from '../../programs/runtime/labels/labels.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { inSlices } from '../run/run-world.ts';
 
-/** A message or a note of a node. */
+/** A message, a note, or a response to the plan. */
 interface Output {
   readonly from: string;
-  /** The receiver, or null for a note. */
+  /** The receiver, or null for a note or a response to the plan. */
   readonly to: string | null;
   readonly payload: unknown;
+  /** The id of the plan's request that this is the response to. */
+  readonly request?: number;
 }
+
+const ONE_LINE = { breakLength: Infinity, maxStringLength: 200, maxArrayLength: 10 };
 
 const PROPERTY_KEEPS_DATA =
   'The programs did the same in two more runs. Usually a property keeps data in a module-level variable between runs: keep the history of a monitor in local variables of its monitor function.';
@@ -54,6 +58,9 @@ async function outputsOf(spec: RunSpec<ProcessTypes>): Promise<readonly Output[]
         onSend: (from, to, payload) =>
           void outputs.push({ from: view.name(from), to: view.name(to), payload }),
         onNote: (node, payload) => void outputs.push({ from: view.name(node), to: null, payload }),
+        onRespond(node, request, payload, origin) {
+          if (origin < 0) outputs.push({ from: view.name(node), to: null, payload, request });
+        },
       }),
     ],
   });
@@ -80,7 +87,9 @@ function formatMessage(payload: unknown): string {
   return programLabels.message?.(payload) ?? 'a message';
 }
 
-function formatOutput({ from, to, payload }: Output): string {
+function formatOutput({ from, to, payload, request }: Output): string {
+  if (request !== undefined)
+    return `${from} responds to request ${request} with ${inspect(payload, ONE_LINE)}`;
   if (to !== null) return `${from} sends ${formatMessage(payload)} to ${to}`;
   return `${from} ${programLabels.note?.(payload) ?? 'takes a note'}`;
 }

@@ -250,6 +250,7 @@ export class World<T extends ProcessTypes> {
       virtualMicros: world.now,
       events: world.events,
       hash: world.hash.digest(),
+      ...(world.outcomeHash !== null && { outcomeHash: world.outcomeHash.digest() }),
       properties: checker.results(),
       measures: checker.measures(),
       violation,

@@ -10,7 +10,8 @@ export async function tryLibrary(file: string): Promise<string | null> {
   try {
     const [first, second] = [await runSystem(system, 1), await runSystem(system, 1)];
     if (first.violation !== null) return first.violation.message;
-    return first.hash === second.hash ? null : 'the second run differs from the first';
+    const isSame = first.hash === second.hash && first.outcomeHash === second.outcomeHash;
+    return isSame ? null : 'the second run differs from the first';
   } catch (error) {
     return (error as Error).message;
   }

@@ -308,6 +308,7 @@ export class EffectExecutor<T extends ProcessTypes> {
     if (world.recorder !== null) world.recorder.effect({ respond: id, body });
     world.hooks.respond(machine.index, id, body, origin);
     if (origin >= 0) this.send(machine, origin, body);
+    else world.markOutcome(id, body);
   }
 
   /**

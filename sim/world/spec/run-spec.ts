@@ -88,8 +88,10 @@ export interface RunResult {
   readonly verdict: 'passed' | 'violated';
   readonly virtualMicros: Micros;
   readonly events: number;
-  /** Rolling hash of all events, as 16 hexadecimal digits. Equal hashes mean equal runs. */
+  /** Rolling hash of all events, as 16 hexadecimal digits. Runs are equal if this and `outcomeHash` are. */
   readonly hash: string;
+  /** Rolling hash of the responses to the plan's requests and calls, which are not events. Absent if there were none. */
+  readonly outcomeHash?: string;
   readonly properties: readonly PropertyResult[];
   readonly measures: Readonly<Record<string, Measure>>;
   readonly violation: Violation | null;

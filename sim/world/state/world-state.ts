@@ -37,6 +37,8 @@ export class WorldState<T extends ProcessTypes> {
   readonly queue: Pick<EventQueue<WorldEvent<T>>, 'push' | 'pop'>;
   readonly pool = new EventPool<T>();
   readonly hash = new RollingHash();
+  /** See {@link RunResult.outcomeHash}. Null until the plan gets a response. */
+  outcomeHash: RollingHash | null = null;
   readonly counts = new RunningCounts();
   /**
    * The pending requests of nodes that have gone down, which another node may still respond to. Maps each id
@@ -88,6 +90,17 @@ export class WorldState<T extends ProcessTypes> {
   /** Mixes an occurrence within an event into the run's hash, without counting an event. */
   mark(kind: number, node: number, from: number, detail: number): void {
     this.hash.mixThree(this.now | 0, kind | (node << 4) | (from << 18), detail);
+  }
+
+  /** Mixes the response to a request of the plan into {@link WorldState.outcomeHash}. */
+  markOutcome(id: number, response: T['Response']): void {
+    let digest = 0;
+    try {
+      digest = this.system.digestOf(response);
+    } catch {
+      // A call may return a value that is not data, such as one that refers to itself. Its time still counts.
+    }
+    (this.outcomeHash ??= new RollingHash()).mixThree(this.now | 0, id, digest);
   }
 
   /** Notifies the monitors that the condition of a link, a clock or a node has changed. */
