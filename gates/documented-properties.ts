@@ -13,6 +13,7 @@ import type { Gate } from './gate.ts';
 import { faultPlans } from './plan/fault-plans.ts';
 import { schedules } from './plan/schedules.ts';
 import { seeds } from './plan/world-profiles.ts';
+import { withScenarios } from './run/command-report.ts';
 import { testHost } from './system/test-host.ts';
 import * as fc from 'fast-check';
 
@@ -24,13 +25,16 @@ export interface DocumentedPropertiesOptions {
   readonly nodes?: number;
   /** The number of plans to try. Default: 16. */
   readonly runs?: number;
+  /** Real-time limit for shrinking a failure, such as `30s`. Default: a fixed amount of work, about a minute. */
+  readonly shrinkFor?: string;
   /** Whether to check the conformance rules too, which fail for intended changes of the controller. Default: false. */
   readonly conformance?: boolean;
 }
 
 /**
  * Returns a gate for the four documented properties of the controller cluster: single leader, status convergence,
- * leaderless warning and join validation. fast-check generates and shrinks the faults and the joins.
+ * leaderless warning and join validation. fast-check generates and shrinks the faults and the joins. A
+ * counterexample is then reported like a seed, with a scenario file and a trace for `replay`.
  *
  * ```ts
  * test('our controllers', { timeout: 0 }, () => gate(documentedProperties({ config: './ctrl.yaml' })));
@@ -41,11 +45,11 @@ export interface DocumentedPropertiesOptions {
 export function documentedProperties(
   options: DocumentedPropertiesOptions = {},
 ): Gate<{ readonly seed: number; readonly plan: FaultPlan }, ProcessTypes> {
-  const { config, nodes = 3, runs = 16, conformance = false, ...others } = options;
+  const { config, nodes = 3, runs = 16, conformance = false, shrinkFor, ...others } = options;
   const [unknown] = Object.keys(others).sort();
   if (unknown !== undefined)
     throw new TypeError(
-      `documentedProperties: there is no option '${unknown}'; available: config, conformance, nodes, runs`,
+      `documentedProperties: there is no option '${unknown}'; available: config, conformance, nodes, runs, shrinkFor`,
     );
   if (!Number.isInteger(nodes) || nodes < 3 || nodes > 9)
     throw new TypeError('documentedProperties: nodes must be an integer from 3 to 9');
@@ -65,9 +69,14 @@ export function documentedProperties(
   if (notes.length > 0) console.warn(notes.join('\n'));
   return {
     of: fc.record({ seed: seeds(), plan: plansOf(cluster) }),
-    spec: ({ seed, plan }) => cluster.specOf(seed, plan),
+    spec: withScenarios(
+      ({ seed, plan }) => cluster.specOf(seed, plan),
+      ({ seed, plan }, property) => cluster.fileOf(seed, plan, property),
+    ),
     runs,
-    shrinkRuns: 150,
+    // The command continues, and can also remove nodes, clients and settings.
+    shrinkRuns: 30,
+    ...(shrinkFor !== undefined && { shrinkFor }),
     exercise: cluster.exercise,
     vocabulary: vocabularyOf(clusterFormatters([...cluster.voters, ...cluster.spares])),
   };

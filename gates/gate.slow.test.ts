@@ -133,6 +133,10 @@ describe('a gate', () => {
     expect(parts[1]).toMatch(/^Run \d+ of 100 was the first to fail/m);
   });
 
+  it('stops shrinking when the time for that is up', () => {
+    expect(failure({ ...broken, shrinkFor: '1us' })).toContain('After 0 runs of shrinking, the max allowed');
+  });
+
   it('ends when its time is up, after one run at least', () => {
     expect(gate({ ...sound, budget: '1us' }).runs).toBe(1);
     expect(gate({ ...sound, budget: '1h' }).runs).toBe(5);

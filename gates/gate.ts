@@ -18,6 +18,8 @@ export interface Gate<D, T extends ProcessTypes> {
   readonly budget?: string;
   /** Max runs for shrinking a failure. Default: 500. */
   readonly shrinkRuns?: number;
+  /** Real-time limit for shrinking a failure, such as `30s`. Default: none. */
+  readonly shrinkFor?: string;
   /** Seed of the inputs, a number or any string, which is combined with the name of the test. Default: 0. */
   readonly seed?: number | string;
   /** Inputs to try first, such as earlier counterexamples. */

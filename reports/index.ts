@@ -51,8 +51,15 @@ export type { ListedEntry, Listing } from './run/listed-entries.ts';
 export type { FinalNodeState } from './run/final-node-state.ts';
 export { finalNodeStates } from './run/final-node-states.ts';
 export type { FailureFiles, RunFiles, RunReport } from './run/run-report.ts';
-export type { RecheckReport } from './run/recheck-report.ts';
-export { STALE_CAMPAIGN_NOTE, otherGoNote, recheckLines, recheckResult } from './terminal/recheck-lines.ts';
+export type { RecheckReport, RecordedFailure } from './run/recheck-report.ts';
+export { isStale } from './run/recheck-report.ts';
+export {
+  STALE_CAMPAIGN_NOTE,
+  otherGoNote,
+  recheckLines,
+  recheckResult,
+  recheckWarning,
+} from './terminal/recheck-lines.ts';
 export type { Robustness, RunSize, ShrunkReport } from './run/shrunk-report.ts';
 export { shrunkFirstSummary } from './terminal/shrunk-first-summary.ts';
 export { shrunkLine, shrunkSummary, shrunkTables } from './terminal/shrunk-tables.ts';

@@ -288,7 +288,14 @@ export { WORLD_FIDELITY, worldFidelity } from './fidelity/world-fidelity.ts';
 export { parseInSlices, parseTrace } from './trace/trace-parser.ts';
 export { TraceError } from './trace/trace-error.ts';
 export { TRACE_SCHEMA } from './trace/trace-format.ts';
-export type { Trace, TraceEvents, TraceFooter, TraceHeader, TraceText } from './trace/trace-format.ts';
+export type {
+  FailureRate,
+  Trace,
+  TraceEvents,
+  TraceFooter,
+  TraceHeader,
+  TraceText,
+} from './trace/trace-format.ts';
 export { TraceWriter } from './trace/trace-writer.ts';
 export { traceLine } from './values/trace-line.ts';
 export { beginReplay, replayTrace } from './trace/replay.ts';
@@ -315,6 +322,7 @@ export { farFewerItems, fewerItems } from './shrink/shrink-list.ts';
 export type { ListOf } from './shrink/shrink-list.ts';
 export { Shrinker } from './shrink/shrinker.ts';
 export { kindOfFailure } from './shrink/kind-of-failure.ts';
+export { nearbyInput } from './shrink/nearby-input.ts';
 export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './shrink/retime.ts';
 export { isShrunk, shrunkTitle } from './shrink/shrunk-title.ts';
 export { signatureOf, withCause } from './shrink/signature.ts';

@@ -177,6 +177,7 @@ describe('replay and list', () => {
       file: 'a/trace.jsonl',
       mutant: null,
       junit: null,
+      out: 'reports/out',
       json: true,
       quiet: false,
     };
@@ -411,7 +412,8 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['--config', 'a', '--config', 'b'], /^--config is given twice$/],
     [['replay', 'a', '--config', 'b'], /^--config cannot be used with replay$/],
     [['replay', 'a', '--seed', '1'], /^--seed cannot be used with replay$/],
-    [['replay', 'a', '--out', 'b'], /^--out cannot be used with replay$/],
+    [['replay', 'a', '--keep'], /^--keep cannot be used with replay$/],
+    [['--seeds', '1..2', '--nearby', '5'], /^--nearby requires a single run/],
     [['replay', 'a', '--trace'], /^--trace cannot be used with replay$/],
     [['--junit'], /^the value is missing: --junit <FILE>$/],
     [['--junit', ''], /^--junit takes a path/],

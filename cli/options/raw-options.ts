@@ -1,4 +1,5 @@
 import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
+import type { NearbyOption } from '../../runner/backend/run-request.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import type { ShowOptions } from './command-request.ts';
@@ -8,6 +9,7 @@ import { integerValue, pathValue } from './values.ts';
 const DEFAULT_EXPLAIN_MS = 30_000;
 
 const MAX_JOBS = 1024;
+const MAX_NEARBY_RUNS = 1_000_000;
 
 /** The options as Commander parses them: strings, or true for a flag or an omitted value. */
 export interface RawOptions {
@@ -39,6 +41,7 @@ export interface RawOptions {
   readonly shrink?: boolean;
   readonly shrinkFor?: string;
   readonly keep?: true;
+  readonly nearby?: string;
   readonly explain?: true;
   readonly explainFor?: string;
   readonly junit?: string;
@@ -51,6 +54,11 @@ export interface RawOptions {
 /** Parses `--jobs`. Returns null for one job per processor. */
 export function jobsOf({ jobs }: RawOptions): number | null {
   return jobs === undefined ? null : integerValue('--jobs', jobs, 1, MAX_JOBS);
+}
+
+/** Parses `--nearby`. */
+export function nearbyOf({ nearby }: RawOptions): NearbyOption {
+  return nearby === undefined ? {} : { nearbyRuns: integerValue('--nearby', nearby, 0, MAX_NEARBY_RUNS) };
 }
 
 /** Parses the options that select the output format. */

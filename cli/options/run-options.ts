@@ -1,6 +1,7 @@
 import { Option } from 'commander';
 import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
+import { NEARBY_RUNS } from '../../runner/shrink/recheck.ts';
 import { DEFAULT_SEEDS } from './run-or-campaign.ts';
 import { DEFAULT_COMPARED_SEEDS } from './comparison.ts';
 
@@ -87,6 +88,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         'time limit for shrinking each failure (default: a fixed amount of simulated work; 60s with a database)',
       ),
       new Option('--keep', 'store each shrunk failure as a regression test that your test runner finds'),
+      new Option(
+        '--nearby <N>',
+        `runs with other seeds and timings if a stored failure passes (default: ${NEARBY_RUNS}, fewer if they are long)`,
+      ),
       // The command `explain` replaces these two.
       new Option('--explain', 'find the faults that made clients wait (see explain)').hideHelp(),
       new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)').hideHelp(),

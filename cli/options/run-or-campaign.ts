@@ -7,7 +7,15 @@ import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import type { RunOptions } from '../../runner/backend/run-request.ts';
 import type { CampaignCommand, JunitOptions, RunCommand, ShowOptions } from './command-request.ts';
 import { keysOf } from './key-values.ts';
-import { explainTimeOf, jobsOf, junitOf, outOf, showOptionsOf, shrinkTimeOf } from './raw-options.ts';
+import {
+  explainTimeOf,
+  jobsOf,
+  junitOf,
+  nearbyOf,
+  outOf,
+  showOptionsOf,
+  shrinkTimeOf,
+} from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';
 import {
   integerValue,
@@ -56,6 +64,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
       seed,
       trace: raw.trace === true,
       ...(jobs !== null && { jobs }),
+      ...nearbyOf(raw),
       ...(raw.report === true ? { page: true } : {}),
       ...(raw.explain === true ? { explainMs: explainTimeOf(raw.explainFor) } : {}),
       ...options,
@@ -63,6 +72,8 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
   }
   if (raw.explain === true)
     throw new CommandError('usage', '--explain requires a single run, not a campaign: use --seed');
+  if (raw.nearby !== undefined)
+    throw new CommandError('usage', '--nearby requires a single run, not a campaign');
   const campaign = raw.seeds === undefined ? String(openEnd) : '--seeds';
   if (raw.seed !== undefined) {
     throw new CommandError('usage', `--seed is for one run and ${campaign} for a campaign: use only one`);

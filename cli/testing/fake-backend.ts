@@ -187,6 +187,10 @@ class FakeShrinking implements ShrinkSearch {
     return Promise.resolve();
   }
 
+  measureNearby(): Promise<void> {
+    return Promise.resolve();
+  }
+
   nearestPass(): Promise<null> {
     return Promise.resolve(null);
   }

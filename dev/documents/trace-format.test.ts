@@ -112,8 +112,8 @@ describe('the documented trace format', () => {
     const footers = tableAfter('## Footer');
     for (const record of others) {
       const table = 'schema' in record ? headers : footers;
-      // None of these runs has a substitute for its scenario.
-      const fields = [...table.keys()].filter((field) => field !== 'substitute');
+      // None of these runs has a substitute for its scenario, or was shrunk.
+      const fields = [...table.keys()].filter((field) => field !== 'substitute' && field !== 'nearby');
       expect(Object.keys(record).sort()).toEqual(fields.sort());
     }
     expect(others).toHaveLength(8);

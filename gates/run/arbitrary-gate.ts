@@ -1,15 +1,16 @@
-import { writeSync } from 'node:fs';
-import { formatCount, resultOf } from '../../reports/index.ts';
+import { formatCount } from '../../reports/index.ts';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
+import { announceFailure, printNow } from '../announce-failure.ts';
 import { Counterexample } from '../counterexample.ts';
 import { thisTest, timeLeft } from '../current-test.ts';
 import { drawingSeed, readOverrides } from '../environment-overrides.ts';
 import type { Gate, GateSummary } from '../gate.ts';
 import { commandOf } from '../test-location.ts';
+import { replayByCommand, reportByCommand } from './command-report.ts';
 import { reportCounterexample } from './counterexample-report.ts';
 import { replayOf } from './replay-counterexample.ts';
-import { RunBudget, boundsOf } from './run-budget.ts';
+import { RunBudget, boundsOf, shrinkMsOf } from './run-budget.ts';
 import { TrialRunner } from './trial.ts';
 import * as fc from 'fast-check';
 
@@ -33,9 +34,13 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const spec = (input: D): RunSpec<T> => given.spec(input);
   const reportOptions = given.vocabulary === undefined ? {} : { vocabulary: given.vocabulary };
   if (overrides.replay !== null) {
-    const outcome = replayOf(overrides.replay, spec, location, reportOptions);
-    if (resultOf(outcome.verdict, given.requireComplete) !== 'passed')
-      throw new Counterexample(outcome.lines, from);
+    const outcome =
+      replayByCommand(given, overrides.replay) ??
+      replayOf(overrides.replay, spec, location, {
+        ...reportOptions,
+        requiresComplete: given.requireComplete,
+      });
+    if (!outcome.passes) throw new Counterexample(outcome.lines, from);
     console.log(outcome.lines.join('\n'));
     return { runs: 1, exercised: {}, hashes: [outcome.hash] };
   }
@@ -48,35 +53,44 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const shareOf = (total: number): number =>
     shard === null ? total : Math.ceil((total - shard.number + 1) / shard.of);
   const runBudget = new RunBudget({ ...bounds, runs: shareOf(numRuns), limitMs: timeLeft() });
+  const variables = {
+    ...(overrides.seed === null ? {} : { LOCKSTEP_GATE_SEED: overrides.seed }),
+    ...(overrides.runs === null ? {} : { LOCKSTEP_GATE_RUNS: String(overrides.runs) }),
+    ...(shard === null ? {} : { LOCKSTEP_SHARD: `${shard.number}/${shard.of}` }),
+  };
+  const rerun = commandOf(location, variables);
+  const shrinkMs = shrinkMsOf(given) ?? Infinity;
+  let shrinkEnd = Infinity;
   const trials = new TrialRunner(spec, {
     budget: given.shrinkRuns ?? 500,
     redraws: true,
     isOurs: (number) => shard === null || number % shard.of === shard.number % shard.of,
     allows(runs) {
       const progress = runBudget.progressMessage(runs);
-      // Write directly to stderr, because vitest buffers its own output until the test ends.
-      if (progress !== null) writeSync(process.stderr.fd, `${location.test}: ${progress}\n`);
+      if (progress !== null) printNow(`${location.test}: ${progress}`);
       return runBudget.allows(runs);
     },
+    onFailure(violation, runSeed) {
+      announceFailure(location, runSeed, violation, rerun);
+      shrinkEnd = performance.now() + shrinkMs;
+    },
+    hasTime: () => performance.now() < shrinkEnd,
   });
   fc.check(fc.property(given.of, trials.passes), {
     seed: drawingSeed(location.test, seed),
     numRuns,
     examples,
-    // Shrinking is bounded by what was tried, never by the time it takes.
+    // `trials` bounds the shrinking.
     endOnFailure: false,
   });
   const shrinkage = trials.outcome();
   const runs = trials.hashes.length;
   if (shrinkage !== null) {
-    const variables = {
-      ...(overrides.seed === null ? {} : { LOCKSTEP_GATE_SEED: overrides.seed }),
-      ...(overrides.runs === null ? {} : { LOCKSTEP_GATE_RUNS: String(overrides.runs) }),
-      ...(shard === null ? {} : { LOCKSTEP_SHARD: `${shard.number}/${shard.of}` }),
-    };
-    const rerun = commandOf(location, variables);
     const found = { ...shrinkage, run: runs, runs: bounds.runs === null ? null : shareOf(bounds.runs) };
-    throw new Counterexample(reportCounterexample(found, spec, location, { ...reportOptions, rerun }), from);
+    const lines =
+      reportByCommand(given, found, location, shrinkEnd - performance.now()) ??
+      reportCounterexample(found, spec, location, { ...reportOptions, rerun });
+    throw new Counterexample(lines, from);
   }
   const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;
   const cut = `the test's time limit left time for ${formatCount(runs, 'run')}${wanted}. Raise its timeout: test(name, { timeout: 0 }, …).`;

@@ -1,4 +1,5 @@
 import { readTrace } from '../../runner/replay/trace-file.ts';
+import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
@@ -6,12 +7,11 @@ import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
 import { printable } from '../../reports/index.ts';
-import { formatUndecided, runVerdict } from '../../reports/index.ts';
-import type { Verdict } from '../../reports/index.ts';
+import { formatUndecided, resultOf, runVerdict } from '../../reports/index.ts';
 
 /** The verdict, hash and report of a replayed counterexample. */
-interface GateReplay {
-  readonly verdict: Verdict;
+export interface GateReplay {
+  readonly passes: boolean;
   readonly hash: string;
   readonly lines: readonly string[];
 }
@@ -25,7 +25,10 @@ export function replayOf<D, T extends ProcessTypes>(
   file: string,
   spec: (input: D) => RunSpec<T>,
   location: TestLocation,
-  reportOptions: Pick<ReportOptions, 'vocabulary'>,
+  {
+    requiresComplete,
+    ...reportOptions
+  }: Pick<ReportOptions, 'vocabulary'> & { readonly requiresComplete: boolean | undefined },
 ): GateReplay {
   const trace = readTrace(file, process.cwd());
   const found = gateInputOf(trace);
@@ -59,10 +62,10 @@ export function replayOf<D, T extends ProcessTypes>(
   const verdict = runVerdict({ result });
   const heading = `${verdict.outcome.toUpperCase()}  ${scenario}, hash ${result.hash}`;
   const summary = again.summary.length > 0 ? again.summary : [heading, ...formatUndecided(verdict)];
-  return { verdict, hash: result.hash, lines: [...preface, ...summary.map(printable)] };
+  const passes = resultOf(verdict, requiresComplete) === 'passed';
+  return { passes, hash: result.hash, lines: [...preface, ...summary.map(printable)] };
 }
 
 function expectSame(first: RunResult, second: RunResult, file: string): void {
-  if (first.hash === second.hash) return;
-  throw new Error(`the run of ${file} is not deterministic: first hash ${first.hash}, then ${second.hash}`);
+  if (!isSameRun(first, second)) throw new Error(differenceOf(`the run of ${file}`, first, second));
 }

@@ -27,6 +27,11 @@ export function boundsOf(
   return { runs: given.runs ?? (budgetMs === null ? runs : null), budgetMs };
 }
 
+/** Parses a gate's option `shrinkFor`. Returns milliseconds, or null for the default budget. */
+export function shrinkMsOf({ shrinkFor }: { readonly shrinkFor?: string }): number | null {
+  return shrinkFor === undefined ? null : durationValue('shrinkFor', shrinkFor) / 1000;
+}
+
 /** Decides whether a gate continues, and when it reports its progress. */
 export class RunBudget {
   private readonly bounds: Bounds;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { kindOfFailure, traceLine, withCause } from '../../sim/index.ts';
-import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
+import type { ProcessTypes, RunResult, RunSpec, Violation } from '../../sim/index.ts';
 import { expectRepeatable } from './same-run.ts';
 import { GateEvidence } from '../gate-evidence.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
@@ -20,7 +20,7 @@ export interface ShrinkOutcome<D> {
   readonly best: FailingTrial<D>;
   /** The number of runs that shrinking made. */
   readonly attempts: number;
-  /** Whether shrinking stopped because it had used its maximum number of runs. */
+  /** Whether shrinking stopped at its limit of runs or of time. */
   readonly spent: boolean;
 }
 
@@ -34,6 +34,10 @@ interface TrialLimits {
   isOurs?(number: number): boolean;
   /** Whether another run may begin after `runs` runs, before the first failure. Default: always. */
   allows?(runs: number): boolean;
+  /** Called with the first failure, before it is shrunk. */
+  onFailure?(violation: Violation, seed: number | string): void;
+  /** Whether there is still time for shrinking. Default: always. */
+  hasTime?(): boolean;
 }
 
 /**
@@ -79,9 +83,9 @@ export class TrialRunner<D, T extends ProcessTypes> {
     return this.best;
   }
 
-  /** Whether the budget of shrinking runs is used up. */
+  /** Whether the runs or the time for shrinking are used up. */
   get isSpent(): boolean {
-    return this.attempts >= this.limits.budget;
+    return this.attempts >= this.limits.budget || this.limits.hasTime?.() === false;
   }
 
   /** Whether the plans had requests, but none of them reached a node. */
@@ -139,6 +143,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
     this.best = { input, result };
     this.failure = { first: this.best, kind: kindOfFailure(withCause(result.violation), spec) };
     this.tried.add(traceLine({ draw: input }));
+    this.limits.onFailure?.(result.violation, spec.seed);
     return false;
   }
 

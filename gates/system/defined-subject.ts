@@ -10,9 +10,8 @@ import { faultOf, repeatLater, strictRun } from '../../runner/system/repeat-late
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { ImpureProcessError, createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
-import type { TestLocation } from '../test-location.ts';
 import { yieldNow } from './subject.ts';
-import type { ObservedRun, GateSubject } from './subject.ts';
+import type { ObservedRun, GateSubject, GateTest } from './subject.ts';
 import { locateLoop } from '../../runner/run/endless-steps.ts';
 import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
 
@@ -20,7 +19,7 @@ import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-st
  * Wraps a system that a test has defined or imported in the interface through which a gate runs, reports and
  * replays it. The runner is loaded lazily, because most gates pass and do not need it.
  */
-export function definedSubject(system: DefinedSystem, location: TestLocation): GateSubject {
+export function definedSubject(system: DefinedSystem, test: GateTest): GateSubject {
   return {
     required: system.properties.filter(({ id }) => id !== ASSERTIONS_HOLD),
     run: (seed) => observedRun(system, seed),
@@ -39,16 +38,16 @@ export function definedSubject(system: DefinedSystem, location: TestLocation): G
     },
     async report(seed, failed) {
       const { reportOfDefined } = await import('./module-of.ts');
-      return reportOfDefined(system, seed, failed, location);
+      return reportOfDefined(system, seed, failed, test);
     },
     async campaign(seed) {
       const { campaignOfDefined } = await import('./module-of.ts');
-      return campaignOfDefined(system, seed, location);
+      return campaignOfDefined(system, seed, test.location);
     },
     async replay(trace) {
       const { replayOfDefined } = await import('./module-of.ts');
       await loadPrograms(system);
-      return replayOfDefined(system, trace, location);
+      return replayOfDefined(system, trace, test);
     },
   };
 }

@@ -78,7 +78,8 @@ async function runSearch(
     import('./module-of.ts'),
   ]);
   const { replay } = readOverrides(process.env, () => 1);
-  const replayed = replay === null ? null : await subjects.replayOfDefined(system, replay, location);
+  const test = { location, failure: { shrinkMs: null } };
+  const replayed = replay === null ? null : await subjects.replayOfDefined(system, replay, test);
   if (replayed?.verdict.outcome === 'violated') return replayed.text;
   const {
     for: time = '60s',

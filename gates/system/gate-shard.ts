@@ -7,14 +7,14 @@ import type { Shard } from '../../runner/backend/shard.ts';
 import { shardLine } from '../../runner/campaign/shards/shard-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
+import { announceFailure } from '../announce-failure.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import { RunBudget } from '../run/run-budget.ts';
 import type { Bounds } from '../run/run-budget.ts';
-import type { TestLocation } from '../test-location.ts';
 import { codeDigest } from './code-digest.ts';
 import { DEFAULT_OPTIONS } from './run-in-test.ts';
 import type { GateSeeds } from './seeds-of-gate.ts';
-import type { GateSubject } from './subject.ts';
+import type { GateSubject, GateTest } from './subject.ts';
 import type { SystemGate } from './system-gate.ts';
 import { TestMessage, testHost } from './test-host.ts';
 
@@ -31,7 +31,7 @@ export async function runGateShard(
   subject: GateSubject,
   { exercise, requireComplete }: SystemGate,
   { number, of, own, from, bounds }: GateShard,
-  location: TestLocation,
+  { location, failure }: GateTest,
 ): Promise<string | null> {
   if (bounds.runs === null)
     return 'LOCKSTEP_SHARD divides a number of runs, and this gate has only a budget: give it runs, or set LOCKSTEP_GATE_RUNS.';
@@ -61,6 +61,7 @@ export async function runGateShard(
     resume: false,
     untilCovered: false,
     ...DEFAULT_OPTIONS,
+    shrinkMs: failure.shrinkMs,
     out: directoryOf(location),
   };
   const { from: first, to: last } = request;
@@ -73,7 +74,7 @@ export async function runGateShard(
     progress: {
       ...machine.progress,
       shrinkingFailure(seed, property) {
-        console.log(`shrinking seed ${seed} (${property})`);
+        announceFailure(location, seed, { property });
       },
       work: () => ({
         update({ done }) {

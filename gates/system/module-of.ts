@@ -16,7 +16,7 @@ import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { resultOf } from './defined-subject.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
-import type { CampaignSubject, GateSubject } from './subject.ts';
+import type { CampaignSubject, GateSubject, GateTest } from './subject.ts';
 import { testHost } from './test-host.ts';
 
 /**
@@ -27,8 +27,9 @@ export async function reportOfDefined(
   system: DefinedSystem,
   seed: Seed,
   { hash }: RunResult,
-  location: TestLocation,
+  test: GateTest,
 ): Promise<string> {
+  const { location } = test;
   const isSame = async (other: LoadedSystem): Promise<boolean> =>
     (await resultOf(other.system, seed)).hash === hash;
   const module = await definingModule(system, process.cwd(), isSame);
@@ -37,7 +38,7 @@ export async function reportOfDefined(
     open: (_path: string, changes: Parameters<typeof openSystem>[1]) =>
       openSystem({ loaded, scenario: null }, changes, testHost()),
   };
-  return runInTest(loaded.path, seed, location, backend, module === null ? byTest(location) : undefined);
+  return runInTest(loaded.path, seed, test, backend, module === null ? byTest(location) : undefined);
 }
 
 /**
@@ -82,7 +83,7 @@ function eitherOf(inTest: StackOf, inModule: StackOf): StackOf {
 export function replayOfDefined(
   system: DefinedSystem,
   file: string,
-  location: TestLocation,
+  { location, failure }: GateTest,
 ): ReturnType<GateSubject['replay']> {
   const host = testHost();
   const backend = {
@@ -96,7 +97,7 @@ export function replayOfDefined(
       return openSystemTrace(trace, loaded, path, host);
     },
   };
-  return replayInTest(file, backend, byTest(location));
+  return replayInTest(file, failure, backend, byTest(location));
 }
 
 /** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */

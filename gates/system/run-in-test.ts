@@ -1,13 +1,14 @@
 import { runSummary, runVerdict } from '../../reports/index.ts';
 import type { GateCommand, Paint, Seed } from '../../reports/index.ts';
-import type { RunRequest } from '../../runner/backend/run-request.ts';
+import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
+import type { NearbyOption, RunRequest } from '../../runner/backend/run-request.ts';
 import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import { replayTrace } from '../../runner/replay/replay-trace.ts';
 import { failureMessage, runSeed } from '../../runner/seed/run-seed.ts';
 import type { SeedResult } from '../../runner/seed/run-seed.ts';
+import { announceFailure } from '../announce-failure.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
-import type { TestLocation } from '../test-location.ts';
-import type { GateSubject } from './subject.ts';
+import type { GateSubject, GateTest } from './subject.ts';
 import { TestMessage, testHost } from './test-host.ts';
 
 /** The options of a run that a gate does not change. */
@@ -24,31 +25,47 @@ export const DEFAULT_OPTIONS = {
 export async function runInTest(
   scenario: string,
   seed: Seed,
-  location: TestLocation,
+  { location, failure }: GateTest,
   backend: Pick<SimulationBackend, 'open'>,
   gate?: GateCommand,
 ): Promise<string> {
   const message = new TestMessage();
   const request: RunRequest = {
     ...DEFAULT_OPTIONS,
+    ...failure,
     scenario,
     seed,
     out: directoryOf(location),
     trace: false,
     detail: 'unexpected-waits',
   };
-  message.add(reportLines(await runSeed(request, testHost(message, gate), backend), message.paint));
+  const result = await runSeed(request, testHost(message, gate), backend, {
+    shrinking({
+      report: {
+        result: { violation },
+        rerun,
+      },
+    }) {
+      if (violation !== null) announceFailure(location, seed, violation, rerun);
+    },
+  });
+  message.add(reportLines(result, message.paint));
   return message.text();
 }
 
 /** Replays a trace, and returns its verdict and report. */
 export async function replayInTest(
   file: string,
+  option: NearbyOption,
   backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
   gate?: GateCommand,
 ): ReturnType<GateSubject['replay']> {
   const message = new TestMessage();
-  const replayed = await replayTrace({ file, mutant: null }, testHost(message, gate), backend);
+  const replayed = await replayTrace(
+    { file, mutant: null, out: DEFAULT_OUT, ...option },
+    testHost(message, gate),
+    backend,
+  );
   message.add([replayed.comparison, '', ...reportLines(replayed, message.paint)]);
   return { verdict: runVerdict(replayed.report), text: message.text() };
 }

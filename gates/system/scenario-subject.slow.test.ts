@@ -59,6 +59,13 @@ describe('a gate over a scenario that another simulator has shrunk', () => {
     expect(await runGate(file, { runs: 1 }, overrides, location)).toContain('VIOLATED  no-race');
   });
 
+  it('makes the number of nearby runs that a kept test asks for, even if the same code has shrunk it', async () => {
+    const line = `shrunkWith: { simulator: '${codeDigest()}', property: no-race }`;
+    const file = stored(raceSystem(1020, 1400), RACE_SCENARIO + line);
+    expect(await said(file, { runs: 1, nearbyRuns: 10, shrinkFor: '100ms' })).toContain('VIOLATED  no-race');
+    expect(await said(file, { runs: 1, nearbyRuns: 0 })).toBeNull();
+  });
+
   it('passes with a note once it is fixed, and without one if the same code has shrunk it', async () => {
     const log = vi.spyOn(console, 'log').mockReturnValue();
     const line = `shrunkWith: { simulator: '${codeDigest()}', property: no-race }`;

@@ -1,17 +1,17 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
-import { recheckLines } from '../../reports/index.ts';
+import { isStale, recheckLines, recheckWarning } from '../../reports/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
 import { causesOfNondeterminism } from '../../runner/run/execute.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
-import { recheck } from '../../runner/shrink/recheck.ts';
+import { hasFailed, searchNearby } from '../../runner/shrink/recheck.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
 import { yieldNow } from './subject.ts';
-import type { GateSubject } from './subject.ts';
+import type { GateSubject, GateTest } from './subject.ts';
 import { testHost } from './test-host.ts';
 
 /**
@@ -20,7 +20,8 @@ import { testHost } from './test-host.ts';
  *
  * @throws {CommandError} if the scenario is missing or invalid
  */
-export async function scenarioSubject(named: string, location: TestLocation): Promise<GateSubject> {
+export async function scenarioSubject(named: string, test: GateTest): Promise<GateSubject> {
+  const { location, failure } = test;
   const nameOrPath = besideTest(named, location) ?? named;
   const backend = await createBackend(testHost()).backendFor(nameOrPath, null);
   const changes = { nodes: null, durationMicros: null, config: null, properties: null };
@@ -38,18 +39,20 @@ export async function scenarioSubject(named: string, location: TestLocation): Pr
       const { result } = await prepared.run(yieldNow);
       return { result, causes: isSameRun(first, result) ? [] : await causesOfNondeterminism(prepared) };
     },
-    report: (seed) => runInTest(nameOrPath, seed, location, backend),
+    report: (seed) => runInTest(nameOrPath, seed, test, backend),
     async recheck() {
-      if (opened.stale === undefined) return null;
-      const report = await recheck(opened.stale, yieldNow);
-      // The command finds the same variation, writes its files and shrinks it.
-      if (report.reproduced) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, location, backend);
-      console.log([`${named}:`, ...recheckLines(report)].join('\n').trimEnd());
+      if (opened.stored === undefined || failure.nearbyRuns === 0) return null;
+      const report = await searchNearby(opened.stored, failure, yieldNow);
+      // The runner finds the same run, writes its files and shrinks it.
+      if (hasFailed(report)) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
+      const warning = recheckWarning(report);
+      if (warning !== null || isStale(report))
+        console.log([`${named}:`, ...recheckLines(report).slice(0, -1), warning ?? ''].join('\n').trimEnd());
       return null;
     },
     campaign: () =>
       Promise.resolve({ scenario: nameOrPath, open: (path, changes) => backend.open(path, changes) }),
-    replay: (trace) => replayInTest(trace, backend),
+    replay: (trace) => replayInTest(trace, failure, backend),
   };
 }
 

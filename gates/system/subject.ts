@@ -1,6 +1,14 @@
+import type { RunRequest } from '../../runner/backend/run-request.ts';
 import type { RepeatedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import type { GateCommand, RunEvidence, Seed, Verdict } from '../../reports/index.ts';
 import type { PropertyInfo, RunResult } from '../../sim/index.ts';
+import type { TestLocation } from '../test-location.ts';
+
+/** The test that a gate is in, and the gate's options for failures. */
+export interface GateTest {
+  readonly location: TestLocation;
+  readonly failure: Pick<RunRequest, 'shrinkMs' | 'nearbyRuns'>;
+}
 
 /** The result of a run, with the attempts that show whether it tested anything. */
 export interface ObservedRun extends RunEvidence {
@@ -20,10 +28,7 @@ export interface GateSubject {
   report(seed: Seed, failed: RunResult): Promise<string>;
   /** Prepares the subject for the runner's campaigns. `seed` is the first seed. */
   campaign(seed: number): Promise<CampaignSubject>;
-  /**
-   * Tries other timings of a scenario that another simulator version has shrunk. Returns the report if one
-   * fails. Otherwise it logs a note if the scenario is stale, and returns null.
-   */
+  /** Makes the nearby runs of a shrunk scenario. Returns the report if one fails, and otherwise null. */
   recheck?(): Promise<string | null>;
   /** Replays a trace with the runner, and returns its verdict and report. */
   replay(trace: string): Promise<{ readonly verdict: Verdict; readonly text: string }>;

@@ -224,6 +224,10 @@ describe('a test file with gates', () => {
     project.remove();
   });
 
+  it('prints the violation and its seed before the report', () => {
+    expect(stdout).toMatch(/has one token: seed \d+ violates \S+; shrinking it\n {2}found [^]*VIOLATED/);
+  });
+
   /** Runs a command from a report in the project's folder. */
   async function lockstep(line: string): Promise<{ code: number; said: string }> {
     const sandbox = new Sandbox();

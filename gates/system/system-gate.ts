@@ -5,12 +5,13 @@ import { EvidenceTally, neverRuns, resultOf } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
-import { RunBudget, boundsOf } from '../run/run-budget.ts';
+import { RunBudget, boundsOf, shrinkMsOf } from '../run/run-budget.ts';
 import type { TestLocation } from '../test-location.ts';
 import { readOverrides } from '../environment-overrides.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import { definedSubject } from './defined-subject.ts';
 import { seedsOfGate } from './seeds-of-gate.ts';
+import type { GateTest } from './subject.ts';
 import { GateEvidence } from '../gate-evidence.ts';
 
 /** Options of a {@link gate} over a system or a scenario. */
@@ -19,6 +20,10 @@ export interface SystemGate {
   readonly runs?: number;
   /** Real-time limit, such as `30s` or `10m`. The current run finishes, and a failure is still shrunk. */
   readonly budget?: string;
+  /** Real-time limit for shrinking a failure, such as `30s`. Default: a fixed amount of work, about a minute. */
+  readonly shrinkFor?: string;
+  /** Number of runs with other seeds and timings if a shrunk scenario or a replayed failure passes. Default: up to 60. */
+  readonly nearbyRuns?: number;
   /** The first seed; a string is hashed to a number. Default: the scenario file's seed, or 1. */
   readonly seed?: number | string;
   /**
@@ -78,16 +83,24 @@ export async function runGate(
   }
 }
 
+function failureOptionsOf(options: SystemGate): GateTest['failure'] {
+  const { nearbyRuns } = options;
+  if (nearbyRuns !== undefined && !(Number.isInteger(nearbyRuns) && nearbyRuns >= 0))
+    throw new TypeError(`nearbyRuns must be a whole number, found ${String(nearbyRuns)}`);
+  return { shrinkMs: shrinkMsOf(options), ...(nearbyRuns !== undefined && { nearbyRuns }) };
+}
+
 async function runGateSeeds(
   system: DefinedSystem | string,
   options: SystemGate,
   overrides: EnvironmentOverrides,
   location: TestLocation,
 ): Promise<string | null> {
+  const test = { location, failure: failureOptionsOf(options) };
   const subject =
     typeof system === 'string'
-      ? await (await import('./scenario-subject.ts')).scenarioSubject(system, location)
-      : definedSubject(system, location);
+      ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test)
+      : definedSubject(system, test);
   if (overrides.replay !== null) {
     const { verdict, text } = await subject.replay(overrides.replay);
     if (resultOf(verdict, options.requireComplete) !== 'passed') return text;
@@ -100,7 +113,7 @@ async function runGateSeeds(
   const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
   if (overrides.shard !== null) {
     const { runGateShard } = await import('./gate-shard.ts');
-    const problem = await runGateShard(subject, options, { ...overrides.shard, own, from, bounds }, location);
+    const problem = await runGateShard(subject, options, { ...overrides.shard, own, from, bounds }, test);
     return problem ?? (overrides.shard.number === 1 ? ((await subject.recheck?.()) ?? null) : null);
   }
   const runBudget = new RunBudget(bounds);

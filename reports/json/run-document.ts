@@ -70,10 +70,7 @@ export interface RunDocument extends Partial<RunTotals> {
    * passed.
    */
   readonly kept?: KeptTest;
-  /**
-   * The result of rerunning a shrunk scenario with other timings, to see whether its bug still exists.
-   * Present if another simulator version shrank the scenario, and the run passed.
-   */
+  /** The search in nearby runs. Present if a trace or a shrunk scenario has recorded a failure, and its run passed. */
   readonly recheck?: NonNullable<RunReport['recheck']>;
   /** The explanation of why clients waited. */
   readonly explanation?: object;

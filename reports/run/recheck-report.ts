@@ -1,21 +1,30 @@
-/**
- * The result of rerunning a shrunk scenario with varied timings, because it passed under a different
- * simulator version than the one that wrote it.
- */
-export interface RecheckReport {
-  /** Id of the property that the scenario violated when it was written. */
+import type { FailureRate } from '../../sim/index.ts';
+
+/** A failure that a trace or a shrunk scenario has recorded. */
+export interface RecordedFailure {
+  /** The id of the property that was violated. */
   readonly property: string;
-  /** The digest of the simulator that wrote the scenario, or null if the file does not record it. */
+  /** The digest of the simulator that wrote the file, or null if the file does not record it. */
   readonly recordedSimulator: string | null;
   /** Digest of this simulator. */
   readonly simulator: string;
   /** The version of Go with which the failure was stored, and the current one. Present only if they differ. */
   readonly go?: { readonly recorded: string; readonly current: string };
-  /** The number of runs that were made with other seeds and timings. */
+  /** How often nearby runs failed when the file was written. Absent if that was not measured. */
+  readonly before?: FailureRate;
+}
+
+/** The result of searching nearby runs for a recorded failure whose own run now passes. */
+export interface RecheckReport extends RecordedFailure {
+  /** The number of nearby runs that were made. They stop at the first violation. */
   readonly runs: number;
-  /**
-   * Whether one of the reruns with other timings violated the property again. The reruns stop at the first
-   * that does.
-   */
+  /** Whether the last of them violated the property again. */
   readonly reproduced: boolean;
+  /** The built-in property that the last of them violated instead, such as `no-crash`. */
+  readonly otherProperty?: string;
+}
+
+/** Whether a failure was recorded with another simulator or Go. */
+export function isStale({ recordedSimulator, simulator, go }: RecordedFailure): boolean {
+  return recordedSimulator !== simulator || go !== undefined;
 }

@@ -1,4 +1,6 @@
 import { formatCount } from '../../sim/format/text/number-format.ts';
+import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
+import { isStale } from '../run/recheck-report.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import { wrapped } from './columns.ts';
 
@@ -9,7 +11,7 @@ const REASON = 'The code has changed since this scenario was shrunk.';
 
 /** The note that a campaign prints first if its scenario was shrunk with different code. */
 export const STALE_CAMPAIGN_NOTE: readonly string[] = wrapped(
-  `${REASON} A campaign varies only its seed. A single run of it that passes also tries other timings.`,
+  `${REASON} A campaign varies only its seed. A single run of it that passes also tries nearby runs.`,
   WIDTH,
 );
 
@@ -18,18 +20,40 @@ export function otherGoNote({ recorded, current }: NonNullable<RecheckReport['go
   return `This failure was found with ${recorded}, and this is ${current}, with which runs differ.`;
 }
 
-/** Gives the result of rerunning a stored failure with other timings. */
-export function recheckResult({ property, runs, reproduced }: RecheckReport): string {
-  return reproduced
-    ? `Its own run passes, but the bug is still there: run ${runs} with another seed and timing violates ${property}.`
-    : `It passes, and ${property} also holds in ${formatCount(runs, 'run')} with other seeds and timings.`;
+/** Gives the result of the search in nearby runs. */
+export function recheckResult(report: RecheckReport): string[] {
+  return wrapped(resultOf(report), WIDTH);
 }
 
-/**
- * Explains why a shrunk scenario was rerun with other timings, and gives the result. Ends with an empty line.
- */
+/** Explains why nearby runs of a shrunk scenario were made, and gives the result. Ends with an empty line. */
 export function recheckLines(report: RecheckReport): string[] {
-  const reason = report.go === undefined ? REASON : otherGoNote(report.go);
-  const advice = report.reproduced ? ' --keep stores a newly shrunk scenario.' : '';
-  return [...wrapped(`${reason} ${recheckResult(report)}${advice}`, WIDTH), ''];
+  const { go, reproduced } = report;
+  const change = isStale(report) ? REASON : 'This scenario was shrunk from a failure.';
+  const advice = reproduced ? ' --keep stores a newly shrunk scenario.' : '';
+  return [
+    ...wrapped(`${go === undefined ? change : otherGoNote(go)} ${resultOf(report)}${advice}`, WIDTH),
+    '',
+  ];
+}
+
+/** Returns a warning if nearby runs have passed, but failed too rarely before for that to confirm a fix. */
+export function recheckWarning({ runs, reproduced, otherProperty, before }: RecheckReport): string | null {
+  if (reproduced || otherProperty !== undefined || before === undefined) return null;
+  const opening = 'warning: this does not confirm a fix';
+  if (before.failures === 0)
+    return `${opening}, because no nearby run failed before it either: run new seeds`;
+  const needed = seedsToConfirm(before.failures, before.runs);
+  if (runs >= needed) return null;
+  return `${opening}, because the failure was too rare: use --nearby ${needed}, or nearbyRuns in a gate`;
+}
+
+function resultOf({ property, runs, reproduced, otherProperty, before }: RecheckReport): string {
+  if (reproduced)
+    return `The run passes, but the bug is still there: nearby run ${runs} violates ${property}.`;
+  if (otherProperty !== undefined) return `The run passes, but nearby run ${runs} violates ${otherProperty}.`;
+  const rate =
+    before === undefined
+      ? 'It is not known how often they failed before.'
+      : `Before, ${before.failures} of ${before.runs} failed.`;
+  return `The run passes, and ${property} also holds in ${formatCount(runs, 'nearby run')}, which have other seeds and timings. ${rate}`;
 }

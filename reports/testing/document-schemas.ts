@@ -215,6 +215,8 @@ export const runDocumentSchema = z.strictObject({
       go: z.strictObject({ recorded: z.string(), current: z.string() }).optional(),
       runs: count,
       reproduced: z.boolean(),
+      otherProperty: z.string().optional(),
+      before: z.strictObject({ failures: count, runs: count }).optional(),
     })
     .optional(),
   refusedRequests: z

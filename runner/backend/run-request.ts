@@ -44,8 +44,14 @@ export interface RunOptions {
  */
 export type ReportDetail = 'verdict' | 'operators' | 'unexpected-waits' | 'all-waits';
 
+/** The option of commands that search for a stored failure if its own run passes. */
+export interface NearbyOption {
+  /** The number of nearby runs. 0 disables the search. Default: see `recheck`. */
+  readonly nearbyRuns?: number;
+}
+
 /** A request for a single run. */
-export interface RunRequest extends RunOptions {
+export interface RunRequest extends RunOptions, NearbyOption {
   /** The seed, or null for a random one. */
   readonly seed: Seed | null;
   /** Whether to write the trace even if nothing is violated. */
@@ -127,6 +133,12 @@ export interface TraceRequest {
   readonly mutant: string | null;
   /** Where a replay stops in a debugger: at an event, or at the step of the violation. Default: nowhere. */
   readonly breakAt?: number | 'violation';
+}
+
+/** A request to replay a trace. */
+export interface ReplayRequest extends TraceRequest, NearbyOption {
+  /** The directory for the files of a nearby run that fails. */
+  readonly out: string;
 }
 
 /** A time-limited analysis of the run in a trace. */

@@ -11,8 +11,10 @@ export interface SearchOver<Run> {
   readonly best: ShrunkRun<Run> | ShrinkObstacle;
   /** Tries reductions until none is left, or until `yieldNow` throws. It calls `yieldNow` before it uses each result. */
   reduce(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void>;
-  /** Measures how reliably the smallest run fails, and moves its times so that it fails more often. Call it last. */
+  /** Measures how reliably the smallest run fails, and moves its times so that it fails more often. Call it after `reduce`. */
   makeRobust(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void>;
+  /** Measures how often the runs near the smallest one fail, for its file and its trace. Call it after `makeRobust`. */
+  measureNearby(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void>;
   /** Returns the passing run, among those tried, that matches the smallest run longest, or null if there is none. */
   nearestPass(yieldNow: YieldNow): Promise<NearestPass | null>;
   /** Runs a candidate on behalf of the same search in another thread. */

@@ -2,7 +2,7 @@ import type {
   CodePoint,
   FinalNodeState,
   ReachedPoints,
-  RecheckReport,
+  RecordedFailure,
   RecordedRun,
   RunEvidence,
   Seed,
@@ -133,11 +133,8 @@ export interface OpenScenario {
    * not store it.
    */
   readonly seeds?: readonly Seed[];
-  /**
-   * The recorded failure, and a variant of the scenario with other timings. Present only if the scenario was
-   * shrunk by a different version of the simulator, so that a passing run may not mean that the bug is fixed.
-   */
-  readonly stale?: StaleScenario;
+  /** The failure that the scenario was shrunk from. Absent for other scenarios, and if options change its run. */
+  readonly stored?: StoredFailure<OpenScenario>;
   /**
    * Generates everything that the seed determines, and returns the run. With `quick`, the run skips checks
    * that only some runs need, such as whether a user's processes are pure.
@@ -293,8 +290,8 @@ export interface OpenTrace {
   readonly mutant?: string;
   /** The path of the user's system module, if its code has changed since the trace was written. */
   readonly changed?: string;
-  /** Present if the trace has a failure that was found with another version of Go. */
-  readonly stale?: StaleFailure;
+  /** The failure that the trace has recorded. Absent if it has none, or if the order of its events is fixed. */
+  readonly stored?: StoredFailure;
   /** Set to false if the command can only display the trace, and cannot repeat its run. */
   readonly isRepeatable?: false;
   /** Runs again and compares each event with its line. */
@@ -352,16 +349,8 @@ export interface SearchableSystem {
   failure(order: EventOrder, folder: string): { readonly prepared: PreparedRun; readonly file: string };
 }
 
-/** A stored failure that may pass only because timings have changed, with the runs near it. */
-export interface StaleFailure extends Omit<RecheckReport, 'runs' | 'reproduced'> {
-  readonly varied: Pick<OpenScenario, 'prepare'>;
-}
-
-/**
- * A shrunk scenario that another version of the simulator wrote. It may pass only because timings have
- * changed since, although its bug still exists.
- */
-export interface StaleScenario extends StaleFailure {
-  /** The same scenario, in which each seed also varies the times of the plan. */
-  readonly varied: OpenScenario;
+/** A recorded failure with its nearby runs. Its own run may pass only because timings have changed. */
+export interface StoredFailure<Runs = Pick<OpenScenario, 'prepare'>> extends RecordedFailure {
+  /** The nearby runs, each with its number as its seed. They check only the violated property and the built-in ones. */
+  readonly nearby: Runs;
 }

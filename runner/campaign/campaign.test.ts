@@ -83,7 +83,7 @@ it('needs a coverage goal only for --until-covered', async () => {
 });
 
 it('warns of a stale scenario, except in a gate', async () => {
-  const run = campaigns({ stale: {} });
+  const run = campaigns({ stored: { recordedSimulator: 'old', simulator: 'new' } });
   expect((await run({ to: 3 })).notes).toEqual(STALE_CAMPAIGN_NOTE);
   expect((await run({ to: 3, gate: {} as never })).notes).toEqual([]);
 });

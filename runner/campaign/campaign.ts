@@ -5,6 +5,7 @@ import {
   MAX_SEED,
   PointTally,
   STALE_CAMPAIGN_NOTE,
+  isStale,
   campaignSummary,
   formatCount,
   plainPaint,
@@ -94,7 +95,8 @@ async function executeCampaign(
 ): Promise<CampaignResult> {
   const scenario = backend.open(request.scenario, request);
   host.progress.notes([...(scenario.notes ?? []), ...adjustedNotes(scenario.adjusted)]);
-  if (scenario.stale !== undefined && request.gate === undefined) host.progress.notes(STALE_CAMPAIGN_NOTE);
+  if (scenario.stored !== undefined && isStale(scenario.stored) && request.gate === undefined)
+    host.progress.notes(STALE_CAMPAIGN_NOTE);
   expectWritable(resolve(host.directory, request.out));
   const { from, to, shard } = request;
   const frame: CampaignSettings = {

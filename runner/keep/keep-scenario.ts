@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isScalar, parseDocument } from 'yaml';
 import { joinPath, relativePath } from '../../reports/paths.ts';
-import { shellQuote } from '../../reports/index.ts';
+import { seedsToConfirm, shellQuote } from '../../reports/index.ts';
 import type { KeptTest } from '../../reports/index.ts';
 import { isScenarioPath } from '../files/inputs.ts';
 import { writeFileWhole } from '../files/output-file.ts';
@@ -13,6 +13,7 @@ import type { Host } from '../host/host.ts';
 import { isInstalled, packageManagerOf } from '../host/package-manager.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 import { readInputText } from '../files/scenario-loader.ts';
+import { NEARBY_RUNS } from '../shrink/recheck.ts';
 import { testConventionOf } from './project-tests.ts';
 import type { TestConvention, TestRunner } from './project-tests.ts';
 
@@ -34,6 +35,9 @@ const CHECKOUT_FOLDER = 'scenarios/kept';
 const PROJECT_FOLDER = 'lockstep/regressions';
 
 const MAX_NAME_LENGTH = 60;
+
+/** The number of nearby runs of a kept test, unless its failure is too rare for so few. */
+const FEW_NEARBY_RUNS = 10;
 
 /** The command that runs one test file, by runner. */
 const COMMANDS: Readonly<Record<TestRunner, string>> = {
@@ -71,7 +75,7 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
   const test = joinPath(convention.folder, `${name}${convention.suffix}`);
   const fromTest = pathFrom(resolve(directory, convention.folder), keptScenario, directory);
   writeUnlessPresent(resolve(directory, keptScenario), keptText);
-  writeUnlessPresent(resolve(directory, test), testText(property, fromTest, convention));
+  writeUnlessPresent(resolve(directory, test), testText(property, fromTest, nearbyRunsFor(text), convention));
 
   const command = `${COMMANDS[convention.runner]} ${shellQuote(test)}`;
   const lacksPeer = convention.runner === 'vitest' && !isInstalled('fast-check', directory);
@@ -109,18 +113,31 @@ function yamlPath(path: string): string {
 /** A short digest of a scenario that does not depend on the version of the code that shrank it. */
 function digestOf(text: string): string {
   return createHash('sha256')
-    .update(text.replace(/^shrunkWith:.*$/m, ''))
+    .update(text.replace(/^shrunkWith:.*(?:\n .*)*/m, ''))
     .digest('hex')
     .slice(0, 6);
 }
 
-function testText(property: string, scenario: string, { runner, isCommonJs }: TestConvention): string {
+/** Returns the number of nearby runs with which the test of a scenario would probably notice that its bug is back. */
+function nearbyRunsFor(text: string): number {
+  const rate = parseDocument(text).getIn(['shrunkWith', 'nearby']);
+  if (typeof rate !== 'string') return FEW_NEARBY_RUNS;
+  const [failures = 0, runs = 1] = rate.split('/').map(Number);
+  return Math.min(NEARBY_RUNS, Math.max(FEW_NEARBY_RUNS, seedsToConfirm(failures, runs)));
+}
+
+function testText(
+  property: string,
+  scenario: string,
+  nearbyRuns: number,
+  { runner, isCommonJs }: TestConvention,
+): string {
   const entry = `'lockstep/${runner}'`;
   const quoted = (text: string): string => (/^[\w ./-]*$/.test(text) ? `'${text}'` : JSON.stringify(text));
   return [
     isCommonJs ? `const { gate } = require(${entry});` : `import { gate } from ${entry};`,
     '',
-    `gate(${quoted(`${property} holds`)}, ${quoted(scenario)}, { runs: 1 });`,
+    `gate(${quoted(`${property} holds`)}, ${quoted(scenario)}, { runs: 1, nearbyRuns: ${nearbyRuns} });`,
     '',
   ].join('\n');
 }

@@ -17,7 +17,7 @@ function replayed(divergence: object | null, trace: object = {}, codeDigest = 's
   };
   const backend = { openTrace: () => Promise.resolve(opened as never), mutants: () => [] };
   const host = { ...temporarySandbox().host(), codeDigest };
-  return replayTrace({ file: 'a.jsonl', mutant: null }, host, backend);
+  return replayTrace({ file: 'a.jsonl', mutant: null, out: 'out' }, host, backend);
 }
 
 it.each([

@@ -6,14 +6,16 @@ import {
   otherGoNote,
   recheckResult,
   replayRunCommand,
+  runDirectory,
   shellQuote,
   substituteOf,
 } from '../../reports/index.ts';
-import type { FailureContext, RecheckReport, RunReport, Seed } from '../../reports/index.ts';
+import type { FailureContext, RunReport, Seed } from '../../reports/index.ts';
+import { joinPath } from '../../reports/paths.ts';
 import { SpecError } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 import { openTrace } from '../backend/expect-mutants.ts';
-import type { TraceRequest } from '../backend/run-request.ts';
+import type { ReplayRequest } from '../backend/run-request.ts';
 import type {
   Divergence,
   OpenTrace,
@@ -23,6 +25,7 @@ import type {
 } from '../backend/simulation-backend.ts';
 import { withCode } from '../code/locate-code.ts';
 import { visibleReplay } from '../debug/visible-replay.ts';
+import { ProtectedFiles } from '../files/inputs.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import type { Host } from '../host/host.ts';
@@ -31,20 +34,22 @@ import { metered } from '../host/progress.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { ExecutedRun } from '../run/execute.ts';
 import { recheck } from '../shrink/recheck.ts';
+import type { Recheck } from '../shrink/recheck.ts';
 
 /** The result of a replay. */
 export interface ReplayResult extends Pick<ExecutedRun, 'report' | 'context'> {
-  /** A sentence that says whether the run matched the trace, and whether the code has changed since. */
+  /** Says whether the run matched the trace, whether the code has changed since, and what nearby runs have shown. */
   readonly comparison: string;
 }
 
 /**
- * Repeats the run of a trace, and compares each event with its line. `onOpened` is called when the trace has been read.
+ * Repeats the run of a trace, and compares each event with its line. If the trace has a failure and the run now passes,
+ * it searches nearby runs, and reports the first that fails instead. `onOpened` is called when the trace has been read.
  *
  * @throws {CommandError} of kind `divergence` if the run differs although the code is the same, or `trace` if the file is invalid
  */
 export async function replayTrace(
-  request: TraceRequest,
+  request: ReplayRequest,
   host: Host,
   backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
   onOpened: (scenario: string, seed: Seed) => void = () => undefined,
@@ -65,7 +70,7 @@ export async function replayTrace(
 
 async function replayOpened(
   trace: OpenTrace,
-  request: TraceRequest,
+  request: ReplayRequest,
   host: Host,
   yieldNow: YieldNow,
 ): Promise<ReplayResult> {
@@ -80,10 +85,18 @@ async function replayOpened(
   // was edited.
   if (divergence !== null && (sameCode || divergence.line === 1)) throw divergenceError(file, divergence);
 
+  const { prepared } = trace;
+  const { result } = own;
   const nearby =
-    own.result.violation === null ? await guarded(file, () => searchNearby(trace, yieldNow)) : null;
-  const { prepared, replayed } = nearby?.failure ?? { prepared: trace.prepared, replayed: own };
-  const { result } = replayed;
+    result.violation === null
+      ? await guarded(file, () => recheckTrace(trace, request, host, yieldNow))
+      : null;
+  const comparison = [
+    ...(trace.stored?.go === undefined ? [] : [otherGoNote(trace.stored.go)]),
+    comparisonOf(own, trace, host.codeDigest, nearby !== null),
+    ...(nearby === null ? [] : recheckResult(nearby.report)),
+  ].join('\n');
+  if (nearby?.failed) return { ...nearby.failed, comparison };
   const report: RunReport = {
     scenario: prepared.scenario,
     ...substituteOf(prepared),
@@ -101,31 +114,42 @@ async function replayOpened(
     files: { trace: file },
     ...(nearby && { recheck: nearby.report }),
     ...(request.mutant !== null && { mutant: request.mutant }),
-    ...evidenceIn(replayed),
-    ...(replayed.operator === undefined ? {} : { operator: replayed.operator }),
-    ...(replayed.account === undefined ? {} : { account: replayed.account }),
+    ...evidenceIn(own),
+    ...(own.operator === undefined ? {} : { operator: own.operator }),
+    ...(own.account === undefined ? {} : { account: own.account }),
   };
-  const context = await contextOf(file, prepared, result, yieldNow);
-  const sentences = [
-    ...(trace.stale?.go === undefined ? [] : [otherGoNote(trace.stale.go)]),
-    nearby === null ? comparisonOf(own, trace, host.codeDigest) : recheckResult(nearby.report),
-  ];
-  return { report, context, comparison: sentences.join(' ') };
+  return { report, context: await contextOf(file, prepared, result, yieldNow), comparison };
 }
 
-/** The result of a search for a trace's failure in nearby runs, with the first run that has it. */
-interface NearbyRuns {
-  readonly report: RecheckReport;
-  readonly failure?: { readonly prepared: PreparedRun; readonly replayed: Omit<ReplayOutcome, 'divergence'> };
-}
-
-/** Returns null unless the trace is stale. */
-async function searchNearby({ stale }: OpenTrace, yieldNow: YieldNow): Promise<NearbyRuns | null> {
-  if (stale === undefined) return null;
-  const report = await recheck(stale, yieldNow);
-  if (!report.reproduced) return { report };
-  const prepared = stale.varied.prepare(report.runs);
-  return { report, failure: { prepared, replayed: await prepared.run(yieldNow) } };
+/** Searches the nearby runs of a trace's failure. Returns null if it has none, or if the request asks for no runs. */
+async function recheckTrace(
+  { stored, prepared: { scenario, seed } }: OpenTrace,
+  request: ReplayRequest,
+  host: Host,
+  yieldNow: YieldNow,
+): Promise<Recheck | null> {
+  const { file, mutant, out, nearbyRuns } = request;
+  if (stored === undefined || nearbyRuns === 0) return null;
+  const rerun = mutant === null ? [] : ['--mutant', mutant];
+  const found = await recheck(stored, request, {
+    host: { ...host, mutant },
+    scenario,
+    seed,
+    rerun,
+    command: replayRunCommand(file, host.gate ?? rerun),
+    inputs: new ProtectedFiles([file], host.directory),
+    out,
+    directory: joinPath(out, `${runDirectory(scenario, seed)}-nearby`),
+    trace: false,
+    watched: true,
+    yieldNow,
+    wantsFiles: () => true,
+  });
+  if (found.failed?.context !== null) return found;
+  const notes = recheckResult(found.report);
+  throw new CommandError('interrupted', 'interrupted before the report of a nearby run was written', {
+    notes,
+  });
 }
 
 /** Whether both the trace's and the current code digest are known. Tests run without one. */
@@ -133,7 +157,12 @@ function isKnown({ codeDigest }: OpenTrace, ours: string): boolean {
   return codeDigest !== UNKNOWN_CODE && ours !== UNKNOWN_CODE;
 }
 
-function comparisonOf({ divergence }: ReplayOutcome, trace: OpenTrace, ours: string): string {
+function comparisonOf(
+  { divergence, result }: ReplayOutcome,
+  trace: OpenTrace,
+  ours: string,
+  isRechecked: boolean,
+): string {
   const { codeDigest: theirs, changed } = trace;
   const known = isKnown(trace, ours);
   if (changed === undefined && (known ? theirs === ours : divergence === null))
@@ -146,7 +175,10 @@ function comparisonOf({ divergence }: ReplayOutcome, trace: OpenTrace, ours: str
       : `The code has changed since the trace was written: ${changed} or a file that it uses is different now.`;
   if (divergence === null) return `${other} Every event still matches the trace.`;
   const event = divergence.event === null ? '' : `, event ${divergence.event}`;
-  return `${other} Its plan was run again: the run diverges at line ${divergence.line} of the trace${event}. Current verdict:`;
+  const diverges = `${other} Its plan was run again: the run diverges at line ${divergence.line} of the trace${event}.`;
+  if (isRechecked) return diverges;
+  const stillFails = trace.stored !== undefined && result.violation?.property === trace.stored.property;
+  return `${diverges} ${stillFails ? 'The run still fails:' : 'Current verdict:'}`;
 }
 
 function divergenceError(file: string, { line, event, expected, seen }: Divergence): CommandError {

@@ -59,6 +59,8 @@ export interface Execution {
   readonly seed: Seed;
   /** The options that, together with the seed, repeat this run. */
   readonly rerun: Rerun;
+  /** The command that repeats this run, if no seed does. */
+  readonly command?: string;
   /** The input files that the run's output must not replace. */
   readonly inputs: ProtectedFiles;
   /** Output directory, as given. */
@@ -245,8 +247,13 @@ function fileOf(
 }
 
 /** Returns the command that repeats a run. */
-export function rerunCommand({ seed, rerun, host }: Pick<Execution, 'seed' | 'rerun' | 'host'>): string {
-  return runCommand(seed, host.gate ?? rerun);
+export function rerunCommand({
+  seed,
+  rerun,
+  host,
+  command,
+}: Pick<Execution, 'seed' | 'rerun' | 'host' | 'command'>): string {
+  return command ?? runCommand(seed, host.gate ?? rerun);
 }
 
 interface TracedRun extends TracedOutcome {

@@ -146,5 +146,6 @@ function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDige
     plan,
     configuration,
     codeDigest,
+    ...(run.nearby && { nearby: run.nearby }),
   };
 }

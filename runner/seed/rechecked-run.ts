@@ -1,31 +1,34 @@
 import { recheckLines } from '../../reports/index.ts';
+import type { Seed } from '../../reports/index.ts';
+import type { NearbyOption } from '../backend/run-request.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
-import { execute } from '../run/execute.ts';
 import type { ExecutedRun, Execution } from '../run/execute.ts';
-import { isOwnSeed, recheck } from '../shrink/recheck.ts';
+import { recheck } from '../shrink/recheck.ts';
 
-/** The run that decides the verdict of a scenario: the requested one, or a failing variation of it. */
+/** The run that decides the verdict of a scenario: the requested one, or a nearby one that fails. */
 interface RecheckedRun extends ExecutedRun {
-  /** The varied scenario that this run belongs to. Present only if it is not the requested run. */
-  readonly varied?: OpenScenario;
+  /** The scenario of the nearby runs. Present only if this is one of them. */
+  readonly nearby?: OpenScenario;
 }
 
-/**
- * If `own` is a passing run of a stale shrunk scenario, reruns it with varied timings and returns the first
- * variation that fails. The same command always finds the same variation.
- */
+/** If `own` is the run of a shrunk scenario and passes, returns the first nearby run that fails, if there is one. */
 export async function recheckedRun(
   own: ExecutedRun,
   scenario: OpenScenario,
+  option: NearbyOption,
   execution: Execution,
 ): Promise<RecheckedRun> {
-  const { seed } = execution;
-  const { stale } = scenario;
-  if (stale === undefined || own.report.result.violation !== null || !isOwnSeed(scenario, seed)) return own;
-  const report = await recheck(stale, (position) => execution.yieldNow({ ...position, share: 0 }));
+  const { stored } = scenario;
+  if (stored === undefined || option.nearbyRuns === 0) return own;
+  if (own.report.result.violation !== null || !isOwnSeed(scenario, execution.seed)) return own;
+  const { report, failed } = await recheck(stored, option, execution);
   execution.host.progress.notes(recheckLines(report));
-  if (!report.reproduced) return { ...own, report: { ...own.report, recheck: report } };
-  const { varied } = stale;
-  const failed = await execute(() => varied.prepare(report.runs), execution);
-  return { ...failed, report: { ...failed.report, recheck: report }, varied };
+  return failed === null
+    ? { ...own, report: { ...own.report, recheck: report } }
+    : { ...failed, nearby: stored.nearby };
+}
+
+/** Whether a run with this seed is meant to repeat the stored failure: the file holds this seed, or none. */
+function isOwnSeed({ seeds = [] }: OpenScenario, seed: Seed): boolean {
+  return seeds.length !== 1 || seeds[0] === seed;
 }

@@ -54,12 +54,11 @@ export interface SeedListener {
 /**
  * Runs a scenario with one seed. If a property is violated, it writes the trace and the reports.
  *
- * A scenario file is stale if another version of the simulator has shrunk it. Its failure may now need other
- * timings, so if the requested run (`own`) passes, `recheckedRun` tries variations. One that fails replaces
- * the requested run, and `found.varied` is then its scenario.
+ * The failure of a shrunk scenario may now need other timings, so if the requested run (`own`) passes,
+ * `recheckedRun` tries nearby runs. One that fails replaces the requested run, and `found.nearby` is then its scenario.
  *
  * A failure is shrunk unless `shrinkMs` is 0 or the scenario is already shrunk. Such a scenario is shrunk
- * again only with `shrinksAgain` (`--shrink-for` or `--keep`), or if a variation has failed.
+ * again only with `shrinksAgain` (`--shrink-for` or `--keep`), or if a nearby run has failed.
  *
  * `--keep` acts in two places. `shrinkFailure` stores the shrunk scenario of a failure, so a failure that is
  * not shrunk is not kept. `keepFixed` stores the given shrunk scenario if its run passes.
@@ -101,7 +100,7 @@ export async function runSeed(
       rerun,
     };
     const found = await execute(() => scenario.prepare(seed), execution)
-      .then((own) => recheckedRun(own, scenario, execution))
+      .then((own) => recheckedRun(own, scenario, request, execution))
       .finally(() => meter.end());
     const { context, prepared } = found;
     const { violation } = found.report.result;
@@ -114,8 +113,8 @@ export async function runSeed(
     }
     const report = { ...found.report, ...(await waitsAfterRun(found, request, host, interrupt)) };
 
-    // A stale file that fails only with varied timings is shrunk again, so that there is one to replace it.
-    const shrinksAgain = request.shrinksAgain === true || found.varied !== undefined;
+    // A file that fails only in a nearby run is shrunk again, so that there is one to replace it.
+    const shrinksAgain = request.shrinksAgain === true || found.nearby !== undefined;
     let result: SeedResult;
     if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {
       const next = nextAfterRun(report, rerun);
@@ -136,7 +135,7 @@ export async function runSeed(
       listener.shrinking?.({ report, context });
       const shrunk = await shrinkFailure(
         { prepared, violation },
-        found.varied ?? scenario,
+        found.nearby ?? scenario,
         request,
         host,
         interrupt,

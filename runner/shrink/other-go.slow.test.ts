@@ -53,12 +53,12 @@ describe('a failure that was stored with another version of Go', () => {
       expect(sandbox.stderr).toContain('found with go1.26.8, and this is go1.27.3');
     });
 
-    it('makes no further runs with its own version', async () => {
+    it('names no versions if it has its own', async () => {
       const command = (await storedCommands())[kind];
       writeSystem(go.recorded, -2, -1);
 
       expect(await run(...command, '--json')).toBe(0);
-      expect(JSON.parse(sandbox.stdout)).not.toHaveProperty('recheck');
+      expect(JSON.parse(sandbox.stdout)).not.toHaveProperty('recheck.go');
     });
   });
 });

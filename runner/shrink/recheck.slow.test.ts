@@ -41,6 +41,7 @@ describe('a stored failure that needs different timings with the current simulat
     ['records no simulator', RACE_SCENARIO, null],
     ['was renamed', RACE_SCENARIO.replace('race-shrunk', 'issue-7'), null],
     ['has another summary', RACE_SCENARIO.replace(/summary: .*/, 'summary: a race'), null],
+    ['records this simulator', shrunkWith('c0de00000000c0de'), 'c0de00000000c0de'],
     ['records another simulator', shrunkWith('0123456789012345'), '0123456789012345'],
   ])(
     'is found again by trying other timings if its scenario file %s',
@@ -57,7 +58,7 @@ describe('a stored failure that needs different timings with the current simulat
     const { files, shrunk } = await documentOf(RACE_SCENARIO);
     expect(await run('replay', files.trace ?? '')).toBe(1);
     const file = shrunk?.scenario ?? '';
-    const record = `shrunkWith: { simulator: ${sandbox.codeDigest}, property: no-race }`;
+    const record = `shrunkWith: { simulator: ${sandbox.codeDigest}, property: no-race, nearby: `;
     expect(readFileSync(join(sandbox.directory, file), 'utf8')).toContain(record);
     expect(await run('--scenario', file, '--json')).toBe(1);
     expect(JSON.parse(sandbox.stdout)).not.toHaveProperty('recheck');
@@ -68,7 +69,7 @@ describe('a stored failure that needs different timings with the current simulat
   });
 
   it.each([
-    ['this simulator wrote the file', shrunkWith('c0de00000000c0de'), []],
+    ['no nearby runs are asked for', RACE_SCENARIO, ['--nearby', '0']],
     ['shrinking did not write the file', RACE_SCENARIO.replace(/name: .*\n.*/, 'name: a\nsummary: b'), []],
     ['another seed is asked for', RACE_SCENARIO, ['--seed', '4']],
     ['another duration is asked for', RACE_SCENARIO, ['--duration', '3s']],
@@ -93,7 +94,7 @@ it('an old shrunk scenario passes once its bug is fixed, after runs with other t
     seed: 3,
     recheck: { runs: 60, reproduced: false },
   });
-  expect(sandbox.stderr).toContain('holds in 60 runs');
+  expect(sandbox.stderr.replaceAll('\n', ' ')).toContain('holds in 60 nearby runs');
   expect(sandbox.stderr).not.toContain('shrunkWith');
 });
 

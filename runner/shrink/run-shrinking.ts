@@ -1,7 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { NearestPass, Robustness } from '../../reports/index.ts';
-import { SpecError, createWorld } from '../../sim/index.ts';
-import type { Failing, ProcessTypes, RunSpec, Shrinker, SystemInput, Violation } from '../../sim/index.ts';
+import { SpecError, createWorld, nearbyInput } from '../../sim/index.ts';
+import type {
+  Failing,
+  FailureRate,
+  ProcessTypes,
+  RunSpec,
+  Shrinker,
+  SystemInput,
+  Violation,
+} from '../../sim/index.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
 import type {
   CandidateResult,
@@ -29,8 +37,8 @@ interface Candidates<C, T extends ProcessTypes> {
   isSame(violation: Violation): boolean;
   search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
   /** The text of the candidate's file; null if it would not be read back as the same run. */
-  fileOf(candidate: C): string | null;
-  runOf(candidate: C): PreparedRun;
+  fileOf(candidate: C, nearby?: FailureRate): string | null;
+  runOf(candidate: C, nearby?: FailureRate): PreparedRun;
   inputOf(candidate: C): SystemInput;
   /**
    * Returns the candidate with the seed, plan and span of an input. If absent, the candidate's times are
@@ -51,13 +59,16 @@ const PASSED_KEPT = 20;
  */
 const EVENTS_PER_REPLAYED_ATTEMPT = 5;
 
+/** The number of nearby runs whose failures are counted. */
+const NEARBY_MEASURED = 20;
+
 /** The position that `yieldNow` gets while no run is in progress. */
 const BETWEEN_RUNS = { now: 0, events: 0 };
 
 /**
  * The search for a smaller run that fails in the same way.
  *
- * `smallestRun` calls `reduce`, `makeRobust` and `nearestPass` in this order. It ends a phase by throwing
+ * `smallestRun` calls `reduce`, `makeRobust`, `measureNearby` and `nearestPass` in this order. It ends a phase by throwing
  * from `yieldNow`, and also reads `best` there, so the fields must be consistent at each such call. A helper
  * thread has its own instance and calls only `run`, which must not depend on the progress of the search.
  */
@@ -71,6 +82,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   private trimmed: Failing<C, Violation> | null = null;
   /** The more robust variant that replaces the shrinker's result, or null until robustness has been measured. */
   private robust: (Failing<C, Violation> & { readonly robustness: Robustness }) | null = null;
+  /** How often the runs near the final result fail, or null until that has been measured. */
+  private nearby: FailureRate | null = null;
   /** A cache for {@link RunShrinking.best}: the failure that it was last computed for, and the resulting run. */
   private bestRun: { readonly of: Failing<C, Violation>; readonly run: ShrunkRun<PreparedRun> } | null = null;
   /** The scenario files of the accepted candidates. Once there is one, every accepted candidate has one. */
@@ -95,7 +108,12 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     if (file === undefined) return 'not-writable';
     // Preparing a run can take as long as executing it, and this getter is called after each candidate.
     if (this.bestRun?.of !== best) {
-      const run = { file, violation: best.failure, prepared: this.candidates.runOf(best.candidate) };
+      const { candidates, nearby } = this;
+      const run = {
+        file: (nearby && candidates.fileOf(best.candidate, nearby)) ?? file,
+        violation: best.failure,
+        prepared: candidates.runOf(best.candidate, nearby ?? undefined),
+      };
       this.bestRun = { of: best, run: robust === null ? run : { ...run, robustness: robust.robustness } };
     }
     return this.bestRun.run;
@@ -157,6 +175,21 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
       const candidate = candidateOf(input);
       if ((await this.run(candidate, yieldNow)).violation === null) this.passed.push(candidate);
     }
+  }
+
+  async measureNearby(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
+    const { candidates, robust } = this;
+    if (robust === null || candidates.withPlanOf === undefined) return;
+    const input = candidates.inputOf(robust.candidate);
+    const candidateOf = candidates.withPlanOf.bind(candidates, robust.candidate);
+    const nearby = Array.from({ length: NEARBY_MEASURED }, (_, index) =>
+      candidateOf(nearbyInput(input, index + 1)),
+    );
+    const usable = isCopyable(robust.candidate) ? helpers : NO_HELPERS;
+    let failures = 0;
+    for await (const isFailure of this.failures(nearby, yieldNow, usable)) if (isFailure) failures += 1;
+    this.nearby = { failures, runs: NEARBY_MEASURED };
+    this.bestRun = null;
   }
 
   async nearestPass(yieldNow: YieldNow): Promise<NearestPass | null> {

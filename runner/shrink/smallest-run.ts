@@ -19,11 +19,12 @@ export interface FailedRun {
 }
 
 /**
- * The fractions of the budget at which shrinking, the search for robust timings, and the comparison with passing runs
- * end. The rest of a time limit is for analysing the violation.
+ * The fractions of the budget at which shrinking, the search for robust timings, the nearby runs, and the comparison with
+ * passing runs end. The rest of a time limit is for analysing the violation.
  */
 const SHRINK_END = 0.75;
 const ROBUSTNESS_END = 0.85;
+const NEARBY_END = 0.88;
 const COMPARISON_END = 0.9;
 
 /** The context in which a failure is shrunk. */
@@ -75,6 +76,7 @@ export async function smallestRun(
   try {
     ending = await phase(SHRINK_END, (yieldNow) => shrinking.reduce(yieldNow, helpers));
     await phase(ROBUSTNESS_END, (yieldNow) => shrinking.makeRobust(yieldNow, helpers));
+    await phase(NEARBY_END, (yieldNow) => shrinking.measureNearby(yieldNow, helpers));
   } finally {
     progress.end();
   }

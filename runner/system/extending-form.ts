@@ -26,8 +26,8 @@ export function extendingForm(
       const module = JSON.stringify(pathFrom(folder, loaded.path, directory));
       return {
         ...reduction,
-        fileOf(candidate) {
-          const text = reduction.fileOf(candidate);
+        fileOf(candidate, nearby) {
+          const text = reduction.fileOf(candidate, nearby);
           return text === null ? null : withSystem(text, module);
         },
       };

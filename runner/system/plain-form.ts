@@ -134,8 +134,9 @@ export function plainForm(
         withPlanOf: (_candidate, other) => other,
         isSame: (other) => kindOf(other) === kind,
         search: (failing) => inputShrinker(failing, (candidate) => simplerInputs(loaded, candidate)),
-        fileOf(candidate) {
-          const text = printSystemScenario(scenarioOf(title, candidate), system);
+        fileOf(candidate, nearby) {
+          const measured = title.shrunkWith && nearby && { shrunkWith: { ...title.shrunkWith, nearby } };
+          const text = printSystemScenario(scenarioOf({ ...title, ...measured }, candidate), system);
           const read = parseSystemScenario('shrunk.yaml', text, { system, properties: title.properties });
           if ('problems' in read || read.seed === undefined) return null;
           return isDeepStrictEqual(inputOf(read, read.seed, system), candidate) ? text : null;

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { seedsOfScenario } from '../../sim/format/seed.ts';
+import { storedFailure } from '../../sim/format/scenario/shrunk-with.ts';
 import { selectProperties } from '../../sim/property/headline.ts';
-import { BUILT_IN, REQUESTS_DELIVERED, isObjective } from '../../sim/index.ts';
+import { BUILT_IN, REQUESTS_DELIVERED, isObjective, nearbyInput } from '../../sim/index.ts';
 import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { searchableOf } from './searchable.ts';
@@ -11,13 +12,14 @@ import { isScenarioPath } from '../files/inputs.ts';
 import { expectBundledWith } from '../backend/expect-mutants.ts';
 import { expectUneditedHeader, replayAgainstTrace } from '../run/replayed-run.ts';
 import { scenarioIn, readInputText } from '../files/scenario-loader.ts';
-import { otherGo, stalenessOf, variedInput } from '../shrink/recheck.ts';
+import { otherGo } from '../shrink/recheck.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import type {
   OpenScenario,
   OpenTrace,
   ScenarioChanges,
   SimulationBackend,
+  StoredFailure,
 } from '../backend/simulation-backend.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
@@ -103,8 +105,8 @@ async function openedSystem(
  * Opens a scenario of a system: for single runs, campaigns and gates.
  *
  * The system's form reads its scenarios, and turns them into inputs. `digest` identifies the scenario for
- * `--resume` and for worker threads, so a change to what it hashes invalidates saved campaigns. `stale` is
- * set for a scenario that another version of the simulator has shrunk, and offers it with varied timings.
+ * `--resume` and for worker threads, so a change to what it hashes invalidates saved campaigns. `stored` is
+ * set for a shrunk scenario, and offers its nearby runs.
  *
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
@@ -137,7 +139,7 @@ export function openSystem(
       : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
   const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
   const isHandWritten = original !== null && !generated.includes('faults') && !('shrunkWith' in scenario);
-  const opened = (inputOf: typeof statedInput): OpenScenario => ({
+  const opened = (inputOf: typeof statedInput, differences: Partial<RunRecipe> = {}): OpenScenario => ({
     name,
     ...substituteOf(named),
     digest: createHash('sha256').update(content).digest('hex').slice(0, 16),
@@ -160,6 +162,7 @@ export function openSystem(
           properties,
           isHandWritten,
           ...(changes.measuresToEnd && { measuresToEnd: true }),
+          ...differences,
         },
         host,
         quick,
@@ -170,20 +173,18 @@ export function openSystem(
       const reduction = form.reduce(scenario, inputOf(seed), violation, directory, simulator());
       // Only the violated property is checked, because a smaller run need not satisfy all others.
       const only = [violation.property];
-      const recipeOf = (candidate: unknown): RunRecipe => {
-        const input = reduction.inputOf(candidate);
-        const { name: scenarioName } = reduction;
-        return {
-          scenario: scenarioName,
-          input,
-          selected: only,
-          properties: checkedOf(form.propertiesIn(input), only),
-        };
-      };
       return new RunShrinking(reduction.start, {
         ...reduction,
         specOf: (candidate) => specOf(loaded, { input: reduction.inputOf(candidate), selected: only }),
-        runOf: (candidate) => systemRun(loaded, recipeOf(candidate), host),
+        runOf(candidate, nearby) {
+          const input = reduction.inputOf(candidate);
+          const checks = checkingOnly(violation.property, form.propertiesIn(input));
+          return systemRun(
+            loaded,
+            { scenario: reduction.name, input, ...checks, ...(nearby && { nearby }) },
+            host,
+          );
+        },
       });
     },
   });
@@ -193,10 +194,24 @@ export function openSystem(
     changes.durationMicros !== null ||
     changes.config !== null ||
     keys !== undefined;
-  const stale = isChanged || 'steps' in scenario ? null : stalenessOf(scenario, simulator, loaded.go);
-  if (stale === null || !checked.has(stale.property)) return opened(statedInput);
-  const varied = opened((seed, quick) => variedInput(statedInput(seed, quick)));
-  return { ...opened(statedInput), stale: { ...stale, varied } };
+  const stored = isChanged || 'steps' in scenario ? null : storedFailure(scenario);
+  if (stored === null || !checked.has(stored.property)) return opened(statedInput);
+  const { property, nearby: before } = stored;
+  const go = otherGo(stored.go, loaded.go);
+  const nearby = opened(
+    (seed, quick) => nearbyInput(statedInput(seed, quick), Number(seed)),
+    checkingOnly(property, all),
+  );
+  const versions = { recordedSimulator: stored.simulator, simulator: simulator(), ...(go && { go }) };
+  return {
+    ...opened(statedInput, before && { nearby: before }),
+    stored: { property, ...versions, ...(before && { before }), nearby },
+  };
+}
+
+/** Returns the part of a recipe that checks one property, and the built-in ones. */
+function checkingOnly(id: string, all: readonly PropertyInfo[]): Pick<RunRecipe, 'selected' | 'properties'> {
+  return { selected: [id], properties: checkedOf(all, [id]) };
 }
 
 /** Returns the ids of the properties to check, or null for all. `requests-delivered` is always included. */
@@ -242,17 +257,12 @@ export function openSystemTrace(
   expectUneditedHeader(trace, file);
   const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
   const recipe = { scenario, ...substituteOf(header), ...chosen, properties };
-  const { configuration } = header;
-  const go = isSystemConfiguration(configuration) ? otherGo(configuration.go, loaded.go) : undefined;
-  const property = trace.footer.violation?.property;
-  const prepare: OpenScenario['prepare'] = (seed, quick) =>
-    systemRun(loaded, { ...recipe, input: variedInput({ ...chosen.input, seed }) }, host, quick);
-  const versions = { recordedSimulator: codeDigest, simulator: host.codeDigest };
+  const stored = failureIn(trace, loaded, recipe, host);
   return {
     prepared: systemRun(loaded, recipe, host),
     codeDigest,
     ...opened,
-    ...(go && property !== undefined && { stale: { property, ...versions, go, varied: { prepare } } }),
+    ...(stored && { stored }),
     async replay(yieldNow, beforeEvent) {
       const observer = observerOf(loaded, chosen.input, true);
       const { watches: watch } = observer;
@@ -261,6 +271,32 @@ export function openSystemTrace(
         replayAgainstTrace(trace, spec, yieldNow, beforeEvent),
       );
       return { ...outcome, ...observer.findings(outcome.result) };
+    },
+  };
+}
+
+/** Returns the failure that a trace has recorded, or null if it has none, or if no nearby run can show it. */
+function failureIn(
+  { header, footer }: Trace,
+  loaded: LoadedSystem,
+  recipe: RunRecipe,
+  host: Host,
+): StoredFailure | null {
+  const { input, properties } = recipe;
+  const property = properties.find(({ id }) => id === footer.violation?.property)?.id;
+  if (property === undefined || input.order !== undefined) return null;
+  const { configuration, codeDigest, nearby: before } = header;
+  const go = isSystemConfiguration(configuration) ? otherGo(configuration.go, loaded.go) : undefined;
+  const checks = checkingOnly(property, properties);
+  return {
+    property,
+    recordedSimulator: codeDigest,
+    simulator: host.codeDigest,
+    ...(go && { go }),
+    ...(before && { before }),
+    nearby: {
+      prepare: (seed, quick) =>
+        systemRun(loaded, { ...recipe, ...checks, input: nearbyInput(input, Number(seed)) }, host, quick),
     },
   };
 }

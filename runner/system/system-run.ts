@@ -12,6 +12,7 @@ import {
 import type {
   AnyForm,
   ChosenInput,
+  FailureRate,
   Finding,
   ProcessTypes,
   PropertyInfo,
@@ -49,6 +50,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly isHandWritten?: boolean;
   /** See {@link ScenarioChanges.measuresToEnd}. */
   readonly measuresToEnd?: true;
+  /** How often nearby runs failed when this run was shrunk, for the header of its trace. */
+  readonly nearby?: FailureRate;
   /** The properties to check. */
   readonly properties: readonly PropertyInfo[];
 }
@@ -77,6 +80,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     plan: input.plan,
     properties,
     configuration: formOf(loaded, host).configurationOf(recipe),
+    ...(recipe.nearby && { nearby: recipe.nearby }),
     ...(system.words === undefined ? {} : { words: system.words }),
     ...system.describe?.(input),
     spec: () => specOf(loaded, recipe, quick),

@@ -1,5 +1,12 @@
 import { faultKey } from '../../sim/index.ts';
-import type { AwaitedState, Micros, Objectives, NodeRef, TimedFault } from '../../sim/index.ts';
+import type {
+  AwaitedState,
+  CommonScenario,
+  Micros,
+  Objectives,
+  NodeRef,
+  TimedFault,
+} from '../../sim/index.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { ClientOperation } from '../raft-cluster/client-state.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
@@ -42,7 +49,7 @@ export interface Scenario {
   readonly objectives?: Objectives;
   readonly properties?: 'all' | readonly string[];
   readonly exercise?: readonly string[];
-  readonly shrunkWith?: { readonly simulator: string; readonly property: string };
+  readonly shrunkWith?: NonNullable<CommonScenario['shrunkWith']>;
 }
 
 /**

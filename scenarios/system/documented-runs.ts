@@ -1,13 +1,15 @@
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { FaultPlan, Micros, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { printScenario } from '../file/scenario-schema.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { PROTOCOLS } from '../generate/trials/protocols.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { undocumentedSettings } from '../properties/observer/documented-conditions.ts';
 import { FOREIGN } from '../raft-cluster/outsiders.ts';
 import { OPERATOR, memberName } from '../raft-cluster/system.ts';
-import { withOwnProperties } from './own-properties.ts';
+import { plannedScenario, withOwnProperties } from './own-properties.ts';
+import type { PlannedRun } from './own-properties.ts';
 import { ALL_PROPERTIES } from './known-properties.ts';
 
 /** The settings, the network and the clients under which the four properties are documented. It has no faults. */
@@ -57,6 +59,8 @@ export interface DocumentedRuns {
   readonly exemptions: readonly string[];
   /** Builds the run of a plan, which checks the main properties and those that support them. */
   specOf(seed: number, plan: FaultPlan): RunSpec<ProcessTypes>;
+  /** Returns the text of a scenario file with the same run, which checks one property. */
+  fileOf(seed: number, plan: FaultPlan, property: string): string;
 }
 
 /** Describes the runs with `size` initial voters. `scenario` is {@link DOCUMENTED_SCENARIO}, possibly with other settings. */
@@ -82,6 +86,10 @@ export function documentedRuns(scenario: Scenario, size: number, checksConforman
     ({ headline, tier }) => headline !== undefined && (checksConformance || tier !== 'conformance'),
   ).map(({ id }) => id);
   const cluster = withOwnProperties(scenario, []);
+  const runOf = (seed: number, { faults, requests }: FaultPlan): PlannedRun => {
+    const plan = { faults: [...starts, ...faults], requests };
+    return { seed, nodes: size, spares: SPARES, duration: span, plan };
+  };
   return {
     voters: names.slice(0, size),
     spares,
@@ -92,10 +100,8 @@ export function documentedRuns(scenario: Scenario, size: number, checksConforman
     timeout,
     exercise: HEADLINES.map(({ property }) => property).filter((id) => !exempt.has(id)),
     exemptions: [...exempt].map(([id, why]) => `${id} is not checked: ${why}.`),
-    specOf(seed, { faults, requests }) {
-      const plan = { faults: [...starts, ...faults], requests };
-      const spec = cluster.specOf({ seed, nodes: size, spares: SPARES, duration: span, plan });
-      return { ...spec, properties };
-    },
+    specOf: (seed, plan) => ({ ...cluster.specOf(runOf(seed, plan)), properties }),
+    fileOf: (seed, plan, property) =>
+      printScenario({ ...plannedScenario(scenario, runOf(seed, plan)), properties: [property] }),
   };
 }

@@ -128,15 +128,29 @@ function isFamily(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'monitor' in value && 'properties' in value;
 }
 
-function plannedInput(base: Scenario, { seed, nodes, spares = 0, duration, plan }: PlannedRun): GeneratedRun {
+/**
+ * Returns `base` with the seed, the size and the plan of a run.
+ *
+ * @throws {SpecError} if a request of the plan is invalid
+ */
+export function plannedScenario(
+  base: Scenario,
+  { seed, nodes, spares = 0, duration, plan }: PlannedRun,
+): Scenario {
   const wrong = validateRequests(plan.requests);
   if (wrong !== null) throw new SpecError('plan', wrong);
-  const scenario: Scenario = {
+  return {
     ...withSetting(base, ['chaos'], undefined),
-    cluster: { ...base.cluster, spares: exactRange(spares) },
+    seed,
+    cluster: { ...base.cluster, nodes: exactRange(nodes), spares: exactRange(spares) },
+    duration: exactRange(duration),
     faults: [...plan.faults, ...plan.requests.map(operatorAction)],
   };
-  const input = generateRun(scenario, seed, { nodes, duration });
+}
+
+function plannedInput(base: Scenario, run: PlannedRun): GeneratedRun {
+  const { seed, nodes, duration } = run;
+  const input = generateRun(plannedScenario(base, run), seed, { nodes, duration });
   const [skipped] = input.plan.skipped ?? [];
   if (skipped === undefined) return input;
   const why = skipped.why === 'late' ? 'comes after the duration' : 'names a node that the run does not have';

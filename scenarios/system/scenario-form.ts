@@ -154,7 +154,11 @@ function reductionOf(
     withPlanOf,
     isSame: (other) => sameFailure(other, violation),
     search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
-    fileOf: (candidate) => fileOf(candidate, vocabulary),
+    fileOf({ scenario: shrunk, seed }, nearby) {
+      const { shrunkWith } = shrunk;
+      const measured = shrunkWith && nearby && { shrunkWith: { ...shrunkWith, nearby } };
+      return fileOf({ scenario: { ...shrunk, ...measured }, seed }, vocabulary);
+    },
   };
 }
 

@@ -3,6 +3,7 @@ import type { FaultPlan, MicrosRange } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { ReportFormatters } from '../property/report-formatters.ts';
 import type { PropertyInfo, Watch } from '../property/property.ts';
+import type { FailureRate } from '../trace/trace-format.ts';
 import type { RunResult, RunSpec } from '../world/spec/run-spec.ts';
 import type { Features } from './activity.ts';
 import type { Attempts } from './attempts.ts';
@@ -27,6 +28,8 @@ export interface SystemRun<T extends ProcessTypes> {
   readonly properties: readonly PropertyInfo[];
   /** JSON for the trace's header. With the seed and the plan, it determines the run. */
   readonly configuration: unknown;
+  /** See {@link TraceHeader.nearby}. */
+  readonly nearby?: FailureRate;
   readonly words?: ReportFormatters;
   /**
    * Returns the specification from which a world is created. Each call returns a new one, because a system

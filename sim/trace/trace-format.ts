@@ -6,6 +6,12 @@ import type { Violation } from '../property/violation.ts';
 /** The version of the trace format that is written, and the only one that is read. */
 export const TRACE_SCHEMA = 1;
 
+/** How many of a number of runs have failed. */
+export interface FailureRate {
+  readonly failures: number;
+  readonly runs: number;
+}
+
 /** The first line of a trace: everything that determines the run. */
 export interface TraceHeader {
   readonly schema: typeof TRACE_SCHEMA;
@@ -20,6 +26,8 @@ export interface TraceHeader {
   readonly configuration: unknown;
   /** A digest of the code that ran, so that a replay can detect a change. */
   readonly codeDigest: string;
+  /** How often nearby runs failed with that code. Present only if shrinking has measured it. */
+  readonly nearby?: FailureRate;
 }
 
 /** The last line of a trace: the outcome. */

@@ -3,7 +3,7 @@ import type { Measure } from '../property/measure.ts';
 import { isRecord } from './line-reader.ts';
 import type { LineReader } from './line-reader.ts';
 import { TRACE_SCHEMA } from './trace-format.ts';
-import type { TraceFooter, TraceHeader } from './trace-format.ts';
+import type { FailureRate, TraceFooter, TraceHeader } from './trace-format.ts';
 import type { Violation } from '../property/violation.ts';
 
 /** The fields of the two kinds of measure: a summary and a share. */
@@ -23,6 +23,8 @@ export function readHeader(line: LineReader): TraceHeader {
   }
   const plan = line.fields['plan'];
   if (!isPlan(plan)) line.fail('plan', 'an object with the lists "faults" and "requests"');
+  const { nearby } = line.fields;
+  if (nearby !== undefined && !isRate(nearby)) line.fail('nearby', 'the counts "failures" and "runs"');
   return {
     schema: TRACE_SCHEMA,
     lockstep: line.text('lockstep'),
@@ -32,6 +34,7 @@ export function readHeader(line: LineReader): TraceHeader {
     plan,
     configuration: line.fields['configuration'],
     codeDigest: line.text('codeDigest'),
+    ...(nearby !== undefined && { nearby }),
   };
 }
 
@@ -60,6 +63,10 @@ function isPlan(value: unknown): value is FaultPlan {
   }
   const { skipped } = value;
   return skipped === undefined || (Array.isArray(skipped) && skipped.every(isSkipped));
+}
+
+function isRate(value: unknown): value is FailureRate {
+  return isRecord(value) && Number.isSafeInteger(value['failures']) && Number.isSafeInteger(value['runs']);
 }
 
 function isSkipped(value: unknown): value is SkippedItem {

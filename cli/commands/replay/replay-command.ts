@@ -1,23 +1,23 @@
 import { withActualCommand, emptySuite, runSuite, runSuiteName, runVerdict } from '../../../reports/index.ts';
-import type { TraceRequest } from '../../../runner/backend/run-request.ts';
+import type { ReplayRequest } from '../../../runner/backend/run-request.ts';
 import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { replayTrace } from '../../../runner/replay/replay-trace.ts';
 import { exitCodeOfVerdict } from '../../exit-code.ts';
 import type { JunitOptions } from '../../options/command-request.ts';
-import { junitOf } from '../../options/raw-options.ts';
+import { junitOf, nearbyOf, outOf } from '../../options/raw-options.ts';
 import { integerValue, pathValue } from '../../options/values.ts';
 import { showRun } from '../run/show-run.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
 /** The subcommand `replay`, which repeats the run of a trace and compares it event by event. */
-export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
+export const REPLAY: Subcommand<Request & ReplayRequest & JunitOptions> = {
   name: 'replay',
   about: 'replay a trace and compare event by event',
   positionals: [['<file>', 'the trace.jsonl of a run']],
   options: [['--break [EVENT]', "wait for a debugger, and stop at this event (default: the violation's)"]],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
-  accepts: ['junit', 'mutant', 'requireComplete', ...OUTPUT_OPTIONS],
+  accepts: ['junit', 'mutant', 'nearby', 'out', 'requireComplete', ...OUTPUT_OPTIONS],
   describes: { mutant: 'the known bug that the trace was written with' },
   help: withActualCommand(`Example:
   npm run sim -- replay reports/out/chaos-17/trace.jsonl
@@ -25,13 +25,16 @@ export const REPLAY: Subcommand<Request & TraceRequest & JunitOptions> = {
 Repeats the run in the trace's header and compares each event with the trace. If all match, the exit
 code is that of the run: 0, or 1 for a reproduced violation. At the first difference it is 3, and
 the line, the recorded event and the actual event are printed. If the code has changed since the
-trace was written, its plan is run again and the current verdict is reported.
+trace was written, its plan is run again and the current verdict is reported. If a failure is gone,
+nearby runs must pass too.
 `),
   read: ({ positionals: [file = ''], own, raw }) => ({
     file: pathValue('replay', file),
     ...breakAtOf(own['break']),
     mutant: raw.mutant ?? null,
     junit: junitOf(raw),
+    out: outOf(raw),
+    ...nearbyOf(raw),
   }),
   inputs: ({ file }) => [file],
   maxInputBytes: MAX_LINES_BYTES,
@@ -47,7 +50,7 @@ trace was written, its plan is run again and the current verdict is reported.
   },
 };
 
-function breakAtOf(given: string | true | undefined): Pick<TraceRequest, 'breakAt'> {
+function breakAtOf(given: string | true | undefined): Pick<ReplayRequest, 'breakAt'> {
   if (given === undefined) return {};
   return { breakAt: given === true ? 'violation' : integerValue('--break', given, 1, 1e12) };
 }

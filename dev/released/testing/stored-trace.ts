@@ -40,7 +40,7 @@ export async function expectSamePlan(sandbox: Sandbox, file: string, trace: stri
 export async function expectReplayed(sandbox: Sandbox, trace: string, isFixed = false): Promise<void> {
   const [{ scenario, seed, plan }, ...events] = linesOf(sandbox, trace) as [Header, ...unknown[]];
   const { verdict, violation } = isFixed ? { verdict: 'passed', violation: null } : (events.at(-1) as Footer);
-  await run(sandbox, 'replay', unpacked(sandbox, trace), '--json');
+  await run(sandbox, 'replay', unpacked(sandbox, trace), '--json', '--nearby', '1');
   expect(JSON.parse(sandbox.stdout)).toMatchObject({
     scenario,
     seed,

@@ -1,8 +1,23 @@
 import { isShrunk } from '../../index.ts';
-import type { CommonScenario } from '../../index.ts';
+import type { CommonScenario, FailureRate } from '../../index.ts';
 import { optional, record, required } from '../yaml/record.ts';
 import { text } from '../yaml/scalars.ts';
+import { UNREADABLE } from '../yaml/schema.ts';
+import type { Schema } from '../yaml/schema.ts';
 import { propertySchema } from './scenario-keys.ts';
+
+const rateText = text('failures and runs, such as 17/20', '[0-9]{1,9}/[1-9][0-9]{0,8}');
+
+const rateSchema: Schema<FailureRate> = {
+  ...rateText,
+  read(node, location) {
+    const written = rateText.read(node, location);
+    if (written === UNREADABLE) return UNREADABLE;
+    const [failures = 0, runs = 0] = written.split('/').map(Number);
+    return { failures, runs };
+  },
+  print: ({ failures, runs }) => `${failures}/${runs}`,
+};
 
 /** The `shrunkWith` key of a scenario file. */
 export const SHRUNK_WITH = optional(
@@ -19,8 +34,9 @@ export const SHRUNK_WITH = optional(
       text('a version of Go', 'go[0-9a-z.+]+', 64),
       'The version that has built the Go programs.',
     ),
+    optional('nearby', rateSchema, 'How often nearby runs failed.'),
   ]),
-  'Shrinking writes it. If the file passes under another simulator or Go, Lockstep tries other seeds and timings of its plan against this property before it reports a pass.',
+  'Shrinking writes it. If the run of the file passes, Lockstep checks this property in nearby runs before it reports a pass.',
 );
 
 /** The failure that a scenario was shrunk from. */
@@ -30,6 +46,7 @@ export interface StoredFailure {
   readonly property: string;
   /** The Go version that built the system's Go programs, if the file records one. */
   readonly go?: string;
+  readonly nearby?: FailureRate;
 }
 
 /**

@@ -4,7 +4,7 @@ import type { ClientTerms } from '../../service/client-waits.ts';
 import type { Variation } from '../../explain/variation.ts';
 import type { Failing } from '../../shrink/shrink-search.ts';
 import type { Shrinker } from '../../shrink/shrinker.ts';
-import type { TraceHeader } from '../../trace/trace-format.ts';
+import type { FailureRate, TraceHeader } from '../../trace/trace-format.ts';
 import type { System } from '../../world/spec/system.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { KnownBugs, NodeConfiguration, Reading, ScenarioChoices } from './system-module.ts';
@@ -20,8 +20,17 @@ export interface CommonScenario {
   readonly seed?: number | string;
   /** The ids of the properties to check. Default: all. */
   readonly properties?: 'all' | readonly string[];
-  /** The digest of the simulator that shrank a failure to this scenario, the violated property, and the version of Go. */
-  readonly shrunkWith?: { readonly simulator: string; readonly property: string; readonly go?: string };
+  /** What shrinking has recorded about the failure that it has reduced to this scenario. */
+  readonly shrunkWith?: {
+    /** The digest of the simulator. */
+    readonly simulator: string;
+    /** The id of the violated property. */
+    readonly property: string;
+    /** The version of Go. */
+    readonly go?: string;
+    /** How often nearby runs failed. */
+    readonly nearby?: FailureRate;
+  };
 }
 
 /** The input of a run, and the ids of the selected properties, or null for all. */
@@ -126,8 +135,11 @@ export interface InputReduction<I extends SystemInput, C> {
   /** Whether a violation is of the same kind as the original one. */
   isSame(violation: Violation): boolean;
   search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
-  /** Returns the text of the candidate's scenario file, or null if parsing it would not give the same run. */
-  fileOf(candidate: C): string | null;
+  /**
+   * Returns the text of the candidate's scenario file, or null if parsing it would not give the same run. `nearby` is
+   * for its key `shrunkWith`.
+   */
+  fileOf(candidate: C, nearby?: FailureRate): string | null;
 }
 
 /**
