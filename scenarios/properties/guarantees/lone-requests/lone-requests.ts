@@ -36,10 +36,13 @@ const LONE_REQUESTS = declared({ tier: 'guarantee', subject: 'membership-changes
  */
 const ENTRIES_FOR = { change: 10, none: 4 };
 
-/** The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault. */
+/**
+ * The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault: an entry
+ * that overtakes its predecessor is refused, and is sent again only after a later heartbeat has been answered.
+ */
 const ENTRIES_WITHIN = {
   timeout: ENTRIES_FOR.change,
-  stepTimeout: 1,
+  stepTimeout: 3,
   bindTimeout: 3,
   reservationTime: ENTRIES_FOR.change,
 };
