@@ -1,5 +1,5 @@
-import { MILLISECOND, SECOND } from '../../sim/index.ts';
-import type { FaultPlan, Micros, ProcessTypes, RunSpec } from '../../sim/index.ts';
+import { MILLISECOND, PEER, SECOND, nodesOfFault } from '../../sim/index.ts';
+import type { FaultPlan, Micros, ProcessTypes, RunSpec, TimedFault } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { printScenario } from '../file/scenario-schema.ts';
 import { generateRun } from '../generate/generate-run.ts';
@@ -7,6 +7,7 @@ import { PROTOCOLS } from '../generate/trials/protocols.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { undocumentedSettings } from '../properties/observer/documented-conditions.ts';
 import { FOREIGN } from '../raft-cluster/outsiders.ts';
+import { hasPeer } from '../raft-cluster/states.ts';
 import { OPERATOR, memberName } from '../raft-cluster/system.ts';
 import { plannedScenario, withOwnProperties } from './own-properties.ts';
 import type { PlannedRun } from './own-properties.ts';
@@ -101,7 +102,14 @@ export function documentedRuns(scenario: Scenario, size: number, checksConforman
     exercise: HEADLINES.map(({ property }) => property).filter((id) => !exempt.has(id)),
     exemptions: [...exempt].map(([id, why]) => `${id} is not checked: ${why}.`),
     specOf: (seed, plan) => ({ ...cluster.specOf(runOf(seed, plan)), properties }),
-    fileOf: (seed, plan, property) =>
-      printScenario({ ...plannedScenario(scenario, runOf(seed, plan)), properties: [property] }),
+    fileOf(seed, plan, property) {
+      const run = runOf(seed, { ...plan, faults: plan.faults.filter(canHit) });
+      return printScenario({ ...plannedScenario(scenario, run), properties: [property] });
+    },
   };
+}
+
+/** A fault on the peer of a state that has none is always skipped, and a scenario file must not have it. */
+function canHit({ after, fault }: TimedFault): boolean {
+  return after === undefined || hasPeer(after.state) || !nodesOfFault(fault).includes(PEER);
 }
