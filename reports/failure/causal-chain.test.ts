@@ -56,6 +56,29 @@ const acts = (node: string, ...effects: object[]): Draft => timer(node, { since:
 const START = { e: 'start', node: 'a', disk: 'durable' };
 
 describe('the subject of a violation', () => {
+  const noise = Array.from({ length: 26 }, (_, at) => logs('b', String.fromCharCode(97 + at).repeat(3)));
+
+  it('is the stuck node that it states: its last steps come first', () => {
+    const drafts = [deliver('b', 'c', 'snapshot'), deliver('b', 'c', 'ping'), ...noise];
+    const chain = chainOf(drafts, { node: null, subject: ['c'], atMicros: 99 });
+    expect(ranked(chain.filter(({ node }) => node !== null)).slice(0, 2)).toEqual([1, 0]);
+  });
+
+  it('has the last change of role of a node that is not involved otherwise', () => {
+    const drafts = [logs('c', 'runs'), logs('c', 'leads'), ...noise, logs('a', 'fails')];
+    const chain = chainOf(drafts, {}, { changesRole: (event) => event < 2 });
+    expect(numbers(chain.filter(({ node }) => node === 'c'))).toEqual([1]);
+  });
+
+  it('has a cited response, with what it returned, even if its request is not cited', () => {
+    const drafts = [acts('c', { respond: 1, body: 'old' }, { note: 'reads' }), ...noise, logs('a', 'fails')];
+    expect(chainOf(drafts, { evidence: [0] })[0]).toMatchObject({
+      n: 0,
+      words: 'reads; returns old',
+      rank: 1,
+    });
+  });
+
   it('is a file that the last step read: its writers are shown, and no node that never touched it', () => {
     const shared = { on: 'disk' };
     const drafts = [

@@ -5,7 +5,7 @@ import type { Vocabulary } from '../text/vocabulary.ts';
 import { chainSteps } from './chain-steps.ts';
 import type { ChainStep, NodeFieldList } from './chain-steps.ts';
 import { injectedFaults } from './injected-faults.ts';
-import { MAX_PLAN_STEPS, withPlan } from './plan-steps.ts';
+import { fitsIntoSteps, repeatedFaults, withPlan } from './plan-steps.ts';
 import { RunSteps } from './run-steps.ts';
 import { selectSteps } from './step-selection.ts';
 import type { Selection } from './step-selection.ts';
@@ -38,6 +38,8 @@ export interface ViolationAnalysis {
   readonly values?: readonly NodeFieldList[];
   /** Describes how an event changed its node's state, or returns null if there is no visible change. */
   readonly changeOf?: (event: number) => string | null;
+  /** Whether an event changed its node's role. */
+  readonly changesRole?: (event: number) => boolean;
 }
 
 /** The events of a run that failed: its latest ones, and all that come from its plan. */
@@ -63,7 +65,7 @@ export function causalChain(
   const selection = selectSteps(
     run,
     violation,
-    { isOverdue, witnesses, needed, states, changeOf },
+    { isOverdue, witnesses, needed, states, changeOf, changesRole: known.changesRole ?? (() => false) },
     vocabulary,
   );
   const fields = states?.subsystem.state === undefined ? null : states;
@@ -80,15 +82,18 @@ export function causalChain(
       vocabulary,
     ),
   ];
-  const isWhole = isShrunk || planned.length <= MAX_PLAN_STEPS;
+  const isWhole = isShrunk || fitsIntoSteps(planned, vocabulary);
+  const repeated = isWhole ? [] : repeatedFaults(planned, vocabulary);
   const items = withPlan(
     own,
-    isWhole ? planned : itemsNear(selection, violation, events),
+    isWhole ? planned : itemsNear(selection, violation, events, repeated),
     events,
     vocabulary,
   );
   const ordered = items.toSorted((a, b) => a.n - b.n);
-  const steps = isWhole ? ordered : ordered.map((step, at) => asOptional(step, ordered.slice(at), violation));
+  const steps = ordered.map((step, at) =>
+    isWhole || step.isGroup === true ? step : asOptional(step, ordered.slice(at), violation, selection),
+  );
   const late = chainSteps(known.next ? [known.next] : [], vocabulary);
   const chain = [
     ...withClockStart(steps, violation),
@@ -132,15 +137,16 @@ function withImportance(step: ChainStep, { steps, decisive }: Selection): ChainS
 
 /**
  * Ranks a fault that the violation may not need, so that a summary can omit it: the sooner an important step follows,
- * the longer it stays. `rest` is the chain from this step on.
+ * the longer it stays, but never longer than the decisive steps. `rest` is the chain from this step on.
  */
 function asOptional(
   { planned: _, ...step }: ChainStep,
   rest: readonly ChainStep[],
   { evidence }: Violation,
+  { decisive }: Selection,
 ): ChainStep {
   const ranks = rest.map(({ n, rank = rest.length }, at) => at + (evidence?.includes(n) === true ? 0 : rank));
-  return { rank: Math.min(...ranks), ...step };
+  return { rank: ranks[0] === 0 ? 0 : Math.max(decisive.length, Math.min(...ranks)), ...step };
 }
 
 /** Marks the step from which a missed deadline was counted. */
@@ -162,13 +168,14 @@ function waitStep(deadline: TraceEvent, { since }: Violation, last: ChainStep | 
 }
 
 /**
- * Selects the faults of a long plan that was not shrunk: those that the violation cites, and the latest ones at the
- * nodes involved before the moment at which it went wrong.
+ * Selects the faults of a long plan that was not shrunk: the `repeated` ones, those that the violation cites, and
+ * the latest ones at the nodes involved before the moment at which it went wrong.
  */
 function itemsNear(
   { nodes, decisive }: Selection,
   { evidence = [], since, event: last }: Violation,
   events: readonly TraceEvent[],
+  repeated: readonly TraceEvent[],
 ): readonly TraceEvent[] {
   const isNear = (named: readonly string[]): boolean =>
     named.length === 0 || named.some((node) => nodes.includes(node));
@@ -181,7 +188,7 @@ function itemsNear(
     ...decisive.flatMap(({ end }) => before(end.n).slice(-1)),
     ...before(last).slice(-LATEST_FAULTS),
   ];
-  return [...new Set([...cited, ...latest])].sort((a, b) => a.n - b.n);
+  return [...new Set([...repeated, ...cited, ...latest])].sort((a, b) => a.n - b.n);
 }
 
 /**

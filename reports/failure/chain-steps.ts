@@ -18,6 +18,8 @@ export interface ChainStep {
   readonly words: string;
   /** Set if the step stands for items of the plan: what they are, without their outcome. No report omits it. */
   readonly planned?: string;
+  /** Set if it stands for several items. */
+  readonly isGroup?: true;
   /** The step's position in the order of importance, from 0. A shortened chain omits the highest first. Default: 0. */
   readonly rank?: number;
   /** Set if the property saw the violation in this step, or cites it as evidence. */
@@ -115,9 +117,17 @@ export function chainSteps(
     const change =
       cited.includes(ended.n) || (!hasNote(ended) && ended.e !== 'start') ? changeOf(ended.n) : null;
     const client = actsAfterWait(ended) ? servedBy(ended) : null;
+    const hasRequest = ({ respond }: Effect): boolean =>
+      whole.some((each) => each.e === 'request' && each['id'] === respond && nodeOf(each) === node);
+    // A request of the chain has its response in its own line, and the last step shows all its effects.
+    const responses =
+      cited.includes(ended.n) && after.length > 0
+        ? effectsOf(ended).filter((each) => 'respond' in each && !hasRequest(each))
+        : [];
     const description = [
       ...(change === null ? [] : [change]),
       ...describeStep({ began, ended, before, after, client }, vocabulary),
+      ...describeEffects(responses, node, vocabulary),
       ...(isSaving(ended, chain.at(-1)) ? ['not yet durable'] : []),
     ];
     // The completion of a save has no description if its start is not part of the chain.

@@ -45,9 +45,18 @@ describe('the faults and requests of a shrunk plan', () => {
   });
 
   it('are shown for a run that was not shrunk only if its plan is short', () => {
-    const load = Array.from({ length: MAX_PLAN_STEPS }, (_, id) => asked(1, 'cid', id, 'write'));
+    const load = Array.from({ length: MAX_PLAN_STEPS }, (_, id) => asked(1, 'cid', id, `write ${id}`));
     expect(stepsOf(events, false)).toEqual(stepsOf(events));
     expect(stepsOf([...load, ...events], false)).toEqual([
+      '20 ann receives request read from the workload; returns old',
+    ]);
+  });
+
+  it('include equal faults as one step, however long the plan of a run that was not shrunk is', () => {
+    const load = Array.from({ length: MAX_PLAN_STEPS }, (_, id) => asked(1, 'cid', id, `write ${id}`));
+    const faults = [2, 3, 4].map((t) => fault(t, full));
+    expect(stepsOf([...load, ...faults, ...events], false)).toEqual([
+      '2 fault 4 × fill the disk of server; the last at 0:00.000005',
       '20 ann receives request read from the workload; returns old',
     ]);
   });
@@ -123,7 +132,7 @@ describe('the faults and requests of a shrunk plan', () => {
   it('give the outcome of the last one in a group', () => {
     const load = [1, 2, 3, 4].map((id) => asked(id, 'cid', id, 'put', { respond: id, body: 'error' }));
     expect(stepsOf([...load, last])[0]).toBe(
-      '1 cid 4 × receives request put from the workload; the last at 0:00.000004 returns error',
+      '1 cid 4 × receives request put from the workload; the last at 0:00.000004 returns error, like 3 others',
     );
   });
 

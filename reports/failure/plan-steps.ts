@@ -9,7 +9,7 @@ import { firingOf } from './fired-faults.ts';
 import { messagesLostTo } from './injected-faults.ts';
 import { effectsOf, nodeOf } from './trace-fields.ts';
 
-/** The maximum number of steps for a plan's items. More items are grouped, and a plan within it is always shown. */
+/** The maximum number of steps for a plan's items. More items are grouped. */
 export const MAX_PLAN_STEPS = 10;
 
 /** Equal items are grouped from this number on, even if there is room for all. */
@@ -33,6 +33,34 @@ interface Item {
 }
 
 type Group = readonly [Item, ...Item[]];
+
+/** Whether all items of a plan can be shown if only equal ones share a step. */
+export function fitsIntoSteps(planned: readonly TraceEvent[], vocabulary: Vocabulary): boolean {
+  return (
+    equalItems(planned, vocabulary).reduce(
+      (sum, { length }) => sum + (length < MIN_REPEATS ? length : 1),
+      0,
+    ) <= MAX_PLAN_STEPS
+  );
+}
+
+/** Returns the faults that share a step with equal ones. A failure may need them all, as that of a leak does. */
+export function repeatedFaults(
+  planned: readonly TraceEvent[],
+  vocabulary: Vocabulary,
+): readonly TraceEvent[] {
+  const faults = planned.filter(({ e }) => e === 'fault');
+  return equalItems(faults, vocabulary)
+    .filter(({ length }) => length >= MIN_REPEATS)
+    .flat();
+}
+
+function equalItems(
+  planned: readonly TraceEvent[],
+  vocabulary: Vocabulary,
+): readonly (readonly TraceEvent[])[] {
+  return groupBy(planned, (event) => `${nodeOf(event)} ${describeInput(event, vocabulary)}`);
+}
 
 /**
  * Returns the chain with a step for each of the `planned` events: a fault with what it hit, and a request with its
@@ -131,12 +159,19 @@ function stepOfGroup(group: Group): ChainStep {
   const nodes = [...new Set(group.flatMap((item) => item.nodes))].join(', ');
   const planned = `${group.length} × ${isEqual ? first.label : `${first.kind}${nodes && ` at ${nodes}`}`}`;
   const last = group.at(-1) ?? first;
-  const words = [`${planned}; the last at ${moment(last.step.at)}`, last.outcome ?? []].flat().join(' ');
+  const resultOf = ({ outcome }: Item): string | undefined => outcome?.replace(/^after .*? (?=returns)/, '');
+  const alike = group.filter((item) => item !== last && resultOf(item) === resultOf(last)).length;
+  const outcome =
+    last.outcome === undefined
+      ? ''
+      : ` ${last.outcome}${alike > 0 ? `, like ${formatCount(alike, 'other')}` : ''}`;
+  const words = `${planned}; the last at ${moment(last.step.at)}${outcome}`;
   return {
     n,
     at,
     node: isEqual || first.kind !== 'request' ? node : 'workload',
     words,
     planned,
+    isGroup: true,
   };
 }

@@ -76,6 +76,15 @@ export class ReportedEvents<T extends ProcessTypes> {
       : changed.map(([name, value]) => `${name} becomes ${value}`).join(', ');
   }
 
+  /** Whether an event changed its node's role: its label, or the field `role` of its formatted state. */
+  changesRole(event: number): boolean {
+    const { formatters } = this;
+    const { before, after } = this.states.get(event) ?? {};
+    const roleOf = (state: unknown): string | undefined =>
+      formatters.label?.(state) ?? formatters.state?.(state)?.['role'];
+    return before !== undefined && roleOf(before) !== roleOf(after);
+  }
+
   /** Returns the effects with fragmented messages reassembled, or null if there are no fragments. */
   private reassemble(effects: readonly Effect[]): readonly Effect[] | null {
     if (this.formatters.joined === undefined) return null;

@@ -1,11 +1,12 @@
 import type { Violation } from '../../sim/index.ts';
+import { groupBy } from '../../sim/values/group-by.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { duplicateOf } from './duplicates.ts';
 import { byEnd } from './run-steps.ts';
 import type { NodeStep, RunSteps } from './run-steps.ts';
 import { StepView } from './step-view.ts';
 import type { Leads } from './step-view.ts';
-import { namesIn, resourceHistory } from './subject.ts';
+import { resourceHistory, subjectOf } from './subject.ts';
 import { effectsOf, senderOf } from './trace-fields.ts';
 
 /** The maximum number of steps in a chain, unless the violation cites more or is known to need more. */
@@ -16,6 +17,12 @@ const MAX_CANDIDATES = 200;
 
 /** The number of equal changes of a resource that are shown: a cited one, one on each side, and the last. */
 const EQUAL_CHANGES = 4;
+
+/** The number of nodes whose last change of role is shown. */
+const MAX_ROLES = 3;
+
+/** The number of different last steps that are shown of a node that is stuck. */
+const STUCK_STEPS = 4;
 
 /** The steps that explain a violation. */
 export interface Selection {
@@ -29,7 +36,8 @@ export interface Selection {
 
 /**
  * Selects the steps that explain a violation. First comes the moment at which it went wrong. Then come the steps that
- * changed its subject: the things that it names, and the resources that this moment used. The remaining room goes in
+ * changed its subject: the things that it names, and the resources that this moment used, and the last
+ * changes of role. The remaining room goes in
  * turns to the messages that led to the moment, to the changes of the nodes involved, and to their last inputs, because
  * a bug can also fail to change something.
  */
@@ -40,7 +48,7 @@ export function selectSteps(
   vocabulary: Vocabulary,
 ): Selection {
   const view = new StepView(leads, vocabulary);
-  const named = [violation.node, ...violation.others].filter((node) => node !== null);
+  const { nodes: named, things } = subjectOf(violation, [...new Set(run.all.map(({ node }) => node))]);
   const { decisive, cited, until } = momentOf(run, violation, leads, view, named);
   const needed = leads.needed && new Set(run.containing(leads.needed));
   // The search for needed steps never omits a start.
@@ -48,7 +56,7 @@ export function selectSteps(
     step.end.n <= until && (step.input.e === 'start' || needed?.has(step) !== false) && view.isShown(step);
   const latestFirst = run.all.filter(isCandidate).reverse();
 
-  const mentions = view.hasFields ? [] : mentionsOf(run, violation, latestFirst, view, leads.isOverdue);
+  const mentions = view.hasFields ? [] : mentionsOf(things, latestFirst, view, leads.isOverdue);
   const failure = cited
     .flatMap((step) => [step, ...run.pathTo(step)])
     .filter((step) => view.hasFailed(step))
@@ -73,19 +81,34 @@ export function selectSteps(
   const restarts = (view.hasFields ? [] : nodes).flatMap((node) =>
     restartOf(node, changes, ends.length > 1 ? Math.min(...ends) : 0),
   );
+  const newRoles = view.hasFields ? [] : changes.filter(({ end }) => leads.changesRole(end.n));
+  const roles = groupBy(newRoles, ({ node }) => node)
+    .map(([last]) => last)
+    .slice(0, MAX_ROLES);
   const ofEach = (some: readonly string[], steps: readonly NodeStep[]): readonly NodeStep[] =>
     inTurns(
       some.map((node) => view.varied(steps.filter((step) => step.node === node).slice(0, MAX_CANDIDATES))),
     );
   const inputs = leads.isOverdue || view.hasFields ? ofEach(named, nearestFirst) : [];
 
-  // The line of a request already says what it has returned.
+  // If the whole system has waited, the first node of the subject is the one that is stuck.
+  const ofStuck =
+    leads.isOverdue && violation.node === null ? latestFirst.filter(({ node }) => node === named[0]) : [];
+  const stuck = view.varied(ofStuck.slice(0, MAX_CANDIDATES), 1).slice(0, STUCK_STEPS);
+
+  // The line of a cited request already says what it has returned.
   const isResponse = (step: NodeStep): boolean =>
-    step.end.n < until && !view.isChange(step) && effectsOf(step.end).some((effect) => 'respond' in effect);
+    step.end.n < until &&
+    !view.isChange(step) &&
+    cited.some(
+      ({ node, input }) =>
+        node === step.node &&
+        effectsOf(step.end).some(({ respond }) => respond === input['id'] && input.e === 'request'),
+    );
   const ranked = new Set([
     ...cited.filter((step) => !isResponse(step)),
     ...decisive.flatMap((step) => overtakerOf(step, latestFirst) ?? []),
-    ...inTurns([aboutSubject, history, restarts]),
+    ...inTurns([aboutSubject, history, restarts, roles, stuck]),
     ...inTurns([inTurns(paths), inTurns(mentions), ofEach(nodes, notes), ofEach(nodes, changes), inputs]),
   ]);
   const withFirstCopy = (step: NodeStep): NodeStep[] => [
@@ -105,13 +128,12 @@ export function selectSteps(
  * repeated during a wait, such as an error, they have the first occurrence.
  */
 function mentionsOf(
-  run: RunSteps,
-  violation: Violation,
+  things: readonly RegExp[],
   latestFirst: readonly NodeStep[],
   view: StepView,
   isOverdue: boolean,
 ): readonly (readonly NodeStep[])[] {
-  return namesIn(violation, [...new Set(run.all.map(({ node }) => node))]).map((name) => {
+  return things.map((name) => {
     const steps = latestFirst.filter((step) => view.isChange(step) && name.test(view.textOf(step)));
     return isOverdue ? view.varied(steps.toReversed(), 1).toReversed() : view.varied(steps);
   });

@@ -22,6 +22,8 @@ export interface Leads {
   readonly states: SubsystemStates | null;
   /** Describes how an event changed its node's state, or returns null if there is no visible change. */
   readonly changeOf: (event: number) => string | null;
+  /** Whether an event changed its node's role. */
+  readonly changesRole: (event: number) => boolean;
 }
 
 /** What the steps of a run look like to the violated property. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { namesIn } from './subject.ts';
+import { subjectOf } from './subject.ts';
 
 const mentions = (seen: string, step: string): boolean =>
-  namesIn({ message: '', expected: '', seen }, ['app1']).some((name) => name.test(step));
+  subjectOf({ others: [], message: '', expected: '', seen }, ['app1']).things.some((name) => name.test(step));
 
 it.each([
   ['job-7 is lost', 'claims job-7'],
@@ -20,4 +20,14 @@ it.each([
   ["the store's value isn't there", 'reads s value isn'],
 ])('does not take the subject of "%s" to occur in "%s"', (seen, step) => {
   expect(mentions(seen, step)).toBe(false);
+});
+
+it('takes a stated subject literally, and ignores the texts', () => {
+  const violation = { node: 'a', others: [], seen: 'job-7 is lost', subject: ['b', 'cart (x*)'] };
+
+  const { nodes, things } = subjectOf(violation, ['a', 'b', 'c']);
+
+  expect(nodes).toEqual(['a', 'b']);
+  const steps = ['fills cart (x*)', 'fills cart x', 'claims job-7'];
+  expect(steps.filter((step) => things.some((thing) => thing.test(step)))).toEqual(['fills cart (x*)']);
 });

@@ -11,20 +11,32 @@ const MAX_HISTORY = 12;
 const NAME =
   /(?<!\w)(["'])([\p{L}\d_./:@ -]{3,40})\1|\b[a-z][\w:-]*\d[\w:-]*|(?<!\S)\/[\w./-]*\w|\b[a-z]{3,} \d+\b(?![.,:]\d)/giu;
 
-/**
- * Returns a pattern for each thing that a violation names, such as `job-7`, `"orders"` or `letter 99`, apart from the
- * nodes. The last one also matches `letter:99` and `{"letter":99}`.
- */
-export function namesIn({ message, expected, seen }: Violation, nodes: readonly string[]): readonly RegExp[] {
-  const names = Array.from(`${seen}; ${expected}; ${message}`.matchAll(NAME), ([name, , quoted]) =>
+/** The nodes and the other things that a violation is about. */
+export interface Subject {
+  readonly nodes: readonly string[];
+  /** A pattern for each thing, such as `job-7` or `letter 99`. The latter also matches `letter:99` and `{"letter":99}`. */
+  readonly things: readonly RegExp[];
+}
+
+/** Returns the subject that a violation states. If it states none, the things are whatever its texts seem to name. */
+export function subjectOf(violation: Violation, allNodes: readonly string[]): Subject {
+  const { node, others, subject } = violation;
+  const stated = (subject ?? []).filter((name) => allNodes.includes(name));
+  const things = [...new Set(subject ?? namesIn(violation))].filter(
+    (name) => name !== '' && !allNodes.includes(name),
+  );
+  return { nodes: [...new Set([node ?? [], others, stated].flat())], things: things.map(patternOf) };
+}
+
+function namesIn({ message, expected, seen }: Violation): readonly string[] {
+  return Array.from(`${seen}; ${expected}; ${message}`.matchAll(NAME), ([name, , quoted]) =>
     (quoted ?? name).replace(/[^\p{L}\w]+$/u, ''),
   );
-  return [...new Set(names)]
-    .filter((name) => name !== '' && !nodes.includes(name))
-    .map(
-      (name) =>
-        new RegExp(`(?<!\\w)${name.replaceAll('.', '\\.').replace(/ (?=\d+$)/, 's?\\W+')}(?!\\w)`, 'i'),
-    );
+}
+
+function patternOf(name: string): RegExp {
+  const escaped = name.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  return new RegExp(`(?<!\\w)${escaped.replace(/ (?=\d+$)/, 's?\\W+')}(?!\\w)`, 'i');
 }
 
 /**

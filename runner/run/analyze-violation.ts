@@ -40,6 +40,7 @@ export async function analyzeViolation<T extends ProcessTypes>(
     isShrunk: isSmall,
     witnesses,
     changeOf: (event) => reported.stateChange(event),
+    changesRole: (event) => reported.changesRole(event),
     needed: isSearched ? await found((until) => neededSteps(run, violation, witnesses, until), null) : null,
     losses: isSmall ? await found((until) => neededLosses(run, violation, until), []) : [],
     next: await found((until) => nextChange(run, violation, last, until), null),

@@ -31,6 +31,8 @@ export interface InvariantDetails {
   readonly cause?: string;
   /** The nodes involved, whose events the report shows. Default: the node that took the last step. */
   readonly nodes?: readonly string[];
+  /** The keys, jobs or other things whose changes the report shows. Default: whatever looks like a name in `seen`. */
+  readonly subject?: readonly string[];
 }
 
 /**
@@ -315,6 +317,7 @@ function violationOf(
     expected: details?.expected ?? sentence,
     seen: details?.seen ?? NO_DETAILS,
     ...(details?.cause === undefined ? {} : { cause: details.cause }),
+    ...(Array.isArray(details?.subject) && { subject: details.subject.map(String) }),
     partsOf,
     more,
   };

@@ -249,6 +249,11 @@ export interface ViolationDetail {
   readonly pattern?: string;
   /** The numbers of earlier events that prove the violation. */
   readonly evidence?: readonly number[];
+  /**
+   * The names of what it is about, as messages and notes have them: keys, values, jobs or further nodes. The report shows
+   * their last steps. Default: whatever looks like a name in its texts.
+   */
+  readonly subject?: readonly string[];
   /** For a missed deadline: the true time at which its clock started. Reports mark the event at that time. */
   readonly since?: Micros;
   /** Observations that may explain the violation. A replay does not compare them. */

@@ -29,6 +29,8 @@ export interface Violation {
    * alone.
    */
   readonly evidence?: readonly number[];
+  /** The names of the things and further nodes that it is about. Absent if only its texts name them. */
+  readonly subject?: readonly string[];
   /** For a missed deadline: the true time at which its clock started, if the property states it. */
   readonly since?: Micros;
   /** The version that each upgradable node was running, by name. */

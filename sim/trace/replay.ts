@@ -163,13 +163,14 @@ function textOf(value: unknown): string {
  * them.
  */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
-  const { cause, remedy: hint, pattern, protects, since, ...common } = violation;
+  const { cause, remedy: hint, pattern, protects, since, evidence, ...common } = violation;
   return {
     ...common,
     ...(cause === undefined || recorded?.cause === undefined ? {} : { cause }),
     ...(hint === undefined || recorded?.remedy === undefined ? {} : { remedy: hint }),
     ...(pattern === undefined || recorded?.pattern === undefined ? {} : { pattern }),
     ...(protects === undefined || recorded?.protects === undefined ? {} : { protects }),
+    ...(evidence === undefined || recorded?.evidence === undefined ? {} : { evidence }),
     ...(since === undefined || recorded?.since === undefined ? {} : { since }),
   };
 }

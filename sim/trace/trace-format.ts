@@ -73,7 +73,7 @@ export type TracedResult = Pick<RunResult, 'verdict' | 'events' | 'hash' | 'meas
 /** Builds the footer of a trace from a run's result. */
 export function footerOf(result: TracedResult, headerDigest: string): TraceFooter {
   const { verdict, events, hash, measures, violation } = result;
-  // Clues depend on who observes the run, so a replay does not compare them.
-  const withoutClues = ({ clues: _, ...found }: Violation): Violation => found;
+  // Clues depend on who observes the run, and the subject only serves reports, so a replay compares neither.
+  const withoutClues = ({ clues: _, subject: __, ...found }: Violation): Violation => found;
   return { verdict, events, hash, measures, violation: violation && withoutClues(violation), headerDigest };
 }

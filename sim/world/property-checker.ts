@@ -228,6 +228,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(detail.remedy === undefined ? {} : { remedy: detail.remedy }),
       ...(detail.pattern === undefined ? {} : { pattern: detail.pattern }),
       ...(detail.evidence === undefined ? {} : { evidence: detail.evidence }),
+      ...(detail.subject === undefined ? {} : { subject: detail.subject }),
       ...(detail.since === undefined ? {} : { since: detail.since }),
       ...(versions.length === 0 ? {} : { versions: Object.fromEntries(versions) }),
       ...(clues.length > 0 && { clues }),

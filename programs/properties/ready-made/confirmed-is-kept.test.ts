@@ -57,6 +57,7 @@ it.each(['fsync', 'fsync-done'])(
       message: 'An acknowledged write is lost.',
       expected: 'b-c, since set("k", "b-c--") was acknowledged',
       seen: 'get("k") returns "a"',
+      subject: ['k', 'b-c'],
       evidence: [2, 3, 4, 5, 9, 10, 7, 8],
       remedy: "If the program promises nothing about power loss, kill only its process: faults: ['kill'].",
     });

@@ -175,12 +175,14 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         const described = window.describe({ ...lost.operation, acknowledged: lost.acknowledged });
         const { when, cause, remedy: hint } = blamingFailedWrite(described, failedLater[0]);
         const remedy = timeoutHint(reading) ?? hint;
+        const value = lost.value.replace(/-+$/, '');
         const violation = {
           node: reading.node,
           others: lost.operation.node === reading.node ? [] : [lost.operation.node],
           message: isRead ? 'An acknowledged write is lost.' : 'An acknowledged write cannot be read.',
-          expected: `${lost.value.replace(/-+$/, '')}, since ${formatOperationRequest(lost.operation)} was acknowledged${when}`,
+          expected: `${value}, since ${formatOperationRequest(lost.operation)} was acknowledged${when}`,
           seen: formatOperation(reading),
+          subject: [write.fieldsOf(lost.operation.request)?.key ?? [], value].flat(),
           evidence: [
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),
             ...eventsOf(...failedLater),

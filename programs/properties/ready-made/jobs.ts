@@ -83,7 +83,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
           const open = [...submitted].filter(([each]) => !done.has(each));
           const [job, accepted] =
             unexplainedFirst(view, open, ([, { operation }]) => operation.node)[0] ?? [];
-          if (accepted === undefined) return null;
+          if (job === undefined || accepted === undefined) return null;
           const { operation, acknowledged } = accepted;
           const remedy =
             done.size === 0 && repeats.size === 0
@@ -94,6 +94,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
             message: 'A job that was accepted is not done.',
             expected: `${job} is done, since ${formatOperationRequest(operation)} was acknowledged`,
             seen: `not done after ${waited} without faults and new jobs`,
+            subject: [job],
             evidence: [...eventsOf(operation), ...interruptions.since(operation)],
             ...(remedy !== undefined && { remedy }),
           });
@@ -193,6 +194,7 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
             message: 'A job is done twice.',
             expected: `${note.job} is done once${allowed > 1 ? ` for each of its ${allowed} submissions` : ''}`,
             seen: `by ${view.name(first.node)}, and again by ${view.name(node)}`,
+            subject: [note.job],
             evidence: [first.event],
           });
         },

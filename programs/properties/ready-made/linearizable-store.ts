@@ -105,7 +105,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
       const foreign = new Set<string>();
       const written = new Set<string>();
 
-      const violationBy = (reading: Operation): ViolationDetail => {
+      const violationBy = (reading: Operation, subject: readonly string[]): ViolationDetail => {
         const others = (watch.window?.operations ?? [])
           .flatMap(({ invokedAt }) => operations.get(invokedAt) ?? [])
           .filter((each) => each !== reading && hasResponse(each))
@@ -121,6 +121,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           expected:
             earlier === undefined ? 'a value that a single copy could have' : `nothing older than ${earlier}`,
           seen: formatOperation(reading),
+          subject: [...subject, (last && write.fieldsOf(last.request)?.value) ?? []].flat(),
           evidence: [
             ...eventsOf(...others, reading),
             ...(last === undefined ? [] : interruptions.since(last)),
@@ -140,7 +141,8 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
         const isOpaque = values.length === 0 && key !== '' && !OWN_KEYS.has(key);
         if (!isAnswered || values.length > 1 || isForeign || isOpaque) return void watch.fail(id);
         if (values.length > 0) report.exercise(ID);
-        if (watch.ok(id, values[0] ?? null) === 'not-linearizable') report.violate(ID, violationBy(reading));
+        if (watch.ok(id, values[0] ?? null) === 'not-linearizable')
+          report.violate(ID, violationBy(reading, [key, ...values]));
       };
 
       return {

@@ -68,6 +68,7 @@ export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
             message: `Something has more than ${allowed}.`,
             expected: `at most ${allowed} of ${name}`,
             seen: `${nodes.length} owners, at ${[...new Set(nodes)].map((each) => view.name(each)).join(' and ')}`,
+            subject: [name],
             evidence: others.map(({ event }) => event),
           });
         },

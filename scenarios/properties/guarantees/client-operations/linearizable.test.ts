@@ -75,6 +75,7 @@ describe('the property linearizable', () => {
     c.read(BOB, null);
     expect(c.violated).toEqual(['linearizable']);
     expect(c.fixture.violations[0]?.detail.message).toContain('get: found nothing');
+    expect(c.fixture.violations[0]?.detail.evidence).toHaveLength(2);
   });
 
   it('does not count a request that a balancer forwards as a second operation, which could hide a stale read', () => {

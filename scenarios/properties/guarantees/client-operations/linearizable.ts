@@ -35,6 +35,8 @@ export class LinearizabilityCheck {
   private readonly tags: number[] = [];
   /** By client: its operation in progress, if that accesses the store. */
   private readonly open: (PendingOperation | undefined)[] = [];
+  /** By an operation's id: the number of the event of its response, or else of its request. */
+  private readonly events = new Map<number, number>();
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.view = view;
@@ -55,7 +57,9 @@ export class LinearizabilityCheck {
     const input = inputOf(payload);
     if (input === undefined || !('tag' in payload) || this.tags[client] === payload.tag) return;
     this.tags[client] = payload.tag;
-    this.open[client] = { id: this.watch.invoke(this.view.name(client), input), input };
+    const id = this.watch.invoke(this.view.name(client), input);
+    this.open[client] = { id, input };
+    this.events.set(id, this.view.events);
   }
 
   /** Records the outcome that a client reports for its operation, and checks the history. */
@@ -65,6 +69,7 @@ export class LinearizabilityCheck {
     // OVERLOADED refers to a new operation that the client did not start, not to the one in progress.
     if (body.status === 'failed' && body.reason === 'OVERLOADED') return;
     this.open[client] = undefined;
+    if (body.status === 'written' || body.status === 'read') this.events.set(open.id, this.view.events);
     switch (body.status) {
       case 'failed':
         this.reportVerdict(client, this.watch.fail(open.id));
@@ -107,6 +112,8 @@ export class LinearizabilityCheck {
       message: `No order of the clients' operations on key ${key} explains the response to ${culprit.process} (${formatOperation(culprit)}).${leaseHint(this.trust, this.byLease)}`,
       expected: 'an order in which each operation lies between its request and its response',
       seen: operations.map((each) => `${each.process} ${formatOperation(each)}`).join('; '),
+      subject: [],
+      evidence: operations.flatMap(({ invokedAt }) => this.events.get(invokedAt) ?? []),
     });
   }
 }

@@ -22,6 +22,7 @@ import { hasConnectedMajority } from '../single-leader/connected-majority.ts';
 import { Connectivity } from '../../tracking/connectivity.ts';
 import { UnservedOperations } from './unserved-operations.ts';
 import { LogGrowth, whyUnsettled } from './settled.ts';
+import type { Obstacle } from './settled.ts';
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
 import { isUp } from '../../../balancer/server-health.ts';
 import { BALANCER } from '../../../raft-cluster/system.ts';
@@ -107,7 +108,7 @@ class RecoveryMonitor implements ClusterMonitor {
    */
   private settledAt = -1;
   /** Why the cluster was not settled. It is null exactly while `settledAt` is not -1. */
-  private missing: string | null = 'not checked yet';
+  private missing: Obstacle | null = { nodes: [], what: 'not checked yet' };
   /** The true time of the next check. */
   private nextCheckAt: number;
 
@@ -201,11 +202,14 @@ class RecoveryMonitor implements ClusterMonitor {
     if (!hasConnectedMajority(view, this.connectivity, this.from)) return;
     this.checkSettled(true);
     this.report.exercise('recovers');
-    const reasons: string[] = [];
+    const reasons: Obstacle[] = [];
     if (this.settledAt < 0 && this.missing !== null) reasons.push(this.missing);
     const grown = this.highestTerm();
     if (this.expectsSteadyLeader && !this.handedOver && grown > this.term) {
-      reasons.push(`the term has grown from ${this.term} to ${grown} since a leader was due`);
+      reasons.push({
+        nodes: [],
+        what: `the term has grown from ${this.term} to ${grown} since a leader was due`,
+      });
     }
     reasons.push(...this.unserved.outstanding());
     if (reasons.length === 0) {
@@ -215,13 +219,14 @@ class RecoveryMonitor implements ClusterMonitor {
       return;
     }
     const balancer = describeIdleBalancer(view);
-    if (balancer !== null) reasons.unshift(balancer);
+    if (balancer !== null) reasons.unshift({ nodes: [], what: balancer });
     this.report.violate('recovers', {
       node: null,
       message: `The cluster has not recovered ${view.now - view.recoveryFrom} µs after the last fault.`,
       expected: 'a settled cluster, and clients that are served',
-      seen: reasons.join('; '),
-      ...(reasons[0] === undefined ? {} : { cause: reasons[0] }),
+      seen: reasons.map(({ what }) => what).join('; '),
+      subject: reasons.flatMap(({ nodes }) => nodes.map((node) => view.name(node))),
+      ...(reasons[0] === undefined ? {} : { cause: reasons[0].what }),
     });
   }
 

@@ -56,7 +56,10 @@ it.each<[string | null, Patch]>([
 ])('finds what keeps a cluster from being settled: %s (case %#)', (reason, patch) => {
   const world = new FakeWorld(3);
   patched(SETTLED, patch).forEach((state, node) => (world.node(node).state = state));
-  expect(whyUnsettled(world, connectivity as Connectivity, new LogGrowth(10))).toBe(reason);
+  const obstacle = whyUnsettled(world, connectivity as Connectivity, new LogGrowth(10));
+  expect(obstacle?.what ?? null).toBe(reason);
+  const named = Array.from(reason?.match(/ctrl\d/g) ?? []);
+  expect(obstacle?.nodes.map((node) => world.name(node)) ?? []).toEqual(expect.arrayContaining(named));
 });
 
 it('requires only the entries that have had time to travel, once a leader has been observed for that long', () => {

@@ -10,12 +10,19 @@ import {
 } from '../../lemmas/raft-safety/replicas/reference-state-machine.ts';
 import type { Connectivity } from '../../tracking/connectivity.ts';
 
+/** What keeps a cluster from having recovered, and the nodes that this concerns. */
+export interface Obstacle {
+  readonly nodes: readonly number[];
+  readonly what: string;
+}
+
 /**
- * Returns a description of what keeps the cluster from being settled, or null if it is settled. A settled
+ * Returns what keeps the cluster from being settled, or null if it is settled. A settled
  * cluster has one leader with a lease, no change in flight, and equal members, except for entries that may
  * still be in flight.
  */
-export function whyUnsettled(view: View, connectivity: Connectivity, growth: LogGrowth): string | null {
+export function whyUnsettled(view: View, connectivity: Connectivity, growth: LogGrowth): Obstacle | null {
+  const at = (nodes: readonly number[], what: string): Obstacle => ({ nodes, what });
   const leaders: number[] = [];
   for (let node = 0; node < view.nodeCount; node += 1) {
     // A leader that still waits for a save from the time of the faults counts as down; it learns of its
@@ -23,36 +30,43 @@ export function whyUnsettled(view: View, connectivity: Connectivity, growth: Log
     if (connectivity.keepsUp(node) && asMember(view.state(node))?.role.kind === 'leader') leaders.push(node);
   }
   const [leader] = leaders;
-  if (leader === undefined) return 'there is no leader';
+  if (leader === undefined) return at([], 'there is no leader');
   if (leaders.length > 1)
-    return `there are several leaders: ${leaders.map((node) => view.name(node)).join(', ')}`;
+    return at(leaders, `there are several leaders: ${leaders.map((node) => view.name(node)).join(', ')}`);
   const state = asMember(view.state(leader));
-  if (state === undefined || state.role.kind !== 'leader') return 'there is no leader';
-  if (view.localClock(leader) >= leaseUntil(state)) return `${view.name(leader)} leads without a lease`;
+  if (state === undefined || state.role.kind !== 'leader') return at([], 'there is no leader');
+  if (view.localClock(leader) >= leaseUntil(state))
+    return at([leader], `${view.name(leader)} leads without a lease`);
   const due = growth.sample(view.now, state.durable.term, lastIndexOf(state.durable.log));
-  if (state.configuration.index > state.commit) return 'a change of membership is still in flight';
-  if (state.role.transfer !== null) return 'a leadership transfer is still in progress';
-  if (state.commit < due) return `${view.name(leader)} has committed ${state.commit} of ${due}`;
+  if (state.configuration.index > state.commit)
+    return at([leader], 'a change of membership is still in flight');
+  if (state.role.transfer !== null) return at([leader], 'a leadership transfer is still in progress');
+  if (state.commit < due) return at([leader], `${view.name(leader)} has committed ${state.commit} of ${due}`);
   if (state.replica.applied < due)
-    return `${view.name(leader)} has applied ${state.replica.applied} of ${due}`;
+    return at([leader], `${view.name(leader)} has applied ${state.replica.applied} of ${due}`);
   const { reads } = state.role;
   const proposals = state.role.proposals.filter(({ index }) => index <= due);
-  if (proposals.length > 0) return `${view.name(leader)} has ${proposals.length} proposals left over`;
-  if (reads.length > 0) return `${view.name(leader)} has ${reads.length} reads left over`;
+  if (proposals.length > 0)
+    return at([leader], `${view.name(leader)} has ${proposals.length} proposals left over`);
+  if (reads.length > 0) return at([leader], `${view.name(leader)} has ${reads.length} reads left over`);
   for (const member of state.configuration.members) {
     if (member.id === leader || !connectivity.heldSince('works', leader, member.id, view.now)) continue;
     const peer = asMember(view.state(member.id));
     if (peer !== undefined && peer.durable.incarnation === member.incarnation && peer.durable.removed) {
-      return `${view.name(member.id)} is a member and believes that it was removed`;
+      return at([member.id, leader], `${view.name(member.id)} is a member and believes that it was removed`);
     }
     if (!isActiveAs(peer, member)) continue;
     const different = differenceOf(peer, state, due);
-    if (different !== null) return `${view.name(member.id)} ${different}`;
+    if (different !== null) return at([member.id, leader], `${view.name(member.id)} ${different}`);
     const progress = state.role.progress[member.id];
     if (progress === undefined || progress.match < due || (progress.inflight[0] ?? Infinity) <= due) {
-      return `${view.name(leader)} does not know that ${view.name(member.id)} is up to date`;
+      return at(
+        [member.id, leader],
+        `${view.name(leader)} does not know that ${view.name(member.id)} is up to date`,
+      );
     }
-    if (member.suffrage === 'staging') return `${view.name(member.id)} has not been promoted`;
+    if (member.suffrage === 'staging')
+      return at([member.id, leader], `${view.name(member.id)} has not been promoted`);
   }
   return null;
 }

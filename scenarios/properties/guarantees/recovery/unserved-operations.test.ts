@@ -67,7 +67,7 @@ class Books {
   }
 
   get owed(): readonly string[] {
-    return this.debts.outstanding();
+    return this.debts.outstanding().map(({ what }) => what);
   }
 }
 
@@ -197,7 +197,7 @@ testCases(
     unserved.onStop(s.stopped);
     world.now += s.took;
     unserved.onOutcome(3, s.answered, partial(s.outcome));
-    lines.push(...unserved.outstanding());
+    lines.push(...unserved.outstanding().map(({ what }) => what));
   },
   [
     [

@@ -1,3 +1,4 @@
+import type { Obstacle } from './settled.ts';
 import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import { isKeptFromLeader } from '../../tracking/balancer-of.ts';
@@ -170,13 +171,13 @@ export class UnservedOperations {
   }
 
   /** Returns a description of each operation that counts against the recovery. */
-  outstanding(): readonly string[] {
+  outstanding(): readonly Obstacle[] {
     const problems = this.failures
       .filter(({ node, write }) => !(write ? this.wrote : this.read).has(node))
-      .map(({ what }) => what);
+      .map(({ node, what }) => ({ nodes: [node], what }));
     for (const { node, op, at } of this.open.values()) {
       if (at + this.maxDuration <= this.view.now && !isKeptFromLeader(this.view, node))
-        problems.push(`${this.view.name(node)} never got a response to its ${op}`);
+        problems.push({ nodes: [node], what: `${this.view.name(node)} never got a response to its ${op}` });
     }
     return problems;
   }
