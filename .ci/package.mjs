@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { debugSession, documentIn } from '../dev/debugger/debug-session.mjs';
 import { BREAKS, DEBUGGED_FILES } from '../dev/debugger/debugged-systems.mjs';
-import { nodeOf } from './node-version.mjs';
+import { fastNode, nodeOf } from './node-version.mjs';
 
 /**
  * `node .ci/package.mjs tarball|git [NODE]` installs the package into an empty project as a user would, and
@@ -187,7 +187,8 @@ function pack() {
   assert.ok(unpackedSize <= MAX_UNPACKED_BYTES, `the unpacked package has ${unpackedSize} bytes`);
   const tarball = join(folder, filename);
   run('npx', ['publint', 'run', tarball, '--strict'], process.env, 0, ROOT);
-  run('npx', ['attw', tarball, '--profile', 'esm-only'], process.env, 0, ROOT);
+  // attw takes half a minute, and its result does not depend on the Node that runs it.
+  run(fastNode(), ['node_modules/.bin/attw', tarball, '--profile', 'esm-only'], process.env, 0, ROOT);
   return tarball;
 }
 
