@@ -158,7 +158,7 @@ export const GATE = [
  */
 export const LONG = [
   ...[0, 1, 2, 3, 4].map((part) => fresh(`fresh-swarm-${part + 1}`, 'swarm', 10_000, part * 10_000)),
-  fresh('fresh-chaos', 'chaos', 2_000, 0),
+  fresh('fresh-chaos', 'chaos', 5_000, 0),
   {
     name: 'fresh-scenarios',
     covers: '100 fresh seeds of each other scenario, 20 of the stress scenarios',
