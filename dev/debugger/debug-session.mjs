@@ -27,7 +27,8 @@ export async function debugSession(argv, cwd, expression, env) {
   const child = spawn(env === undefined ? process.execPath : 'node', ['--inspect-port=0', ...argv], {
     cwd,
     env,
-    timeout: 100_000,
+    timeout: 200_000,
+    killSignal: 'SIGKILL',
   });
   const output = { stdout: '', stderr: '' };
   /** @type {Promise<Stop[]> | undefined} */

@@ -36,6 +36,8 @@ export default defineSystem({
   'app.ts': `
 import { setTimeout as sleep } from 'node:timers/promises';
 export const state: { count: number } = { count: 0 };
+// These steps run none of this file's code.
+setInterval(Math.random, 700);
 async function run(): Promise<void> {
   for (;;) {
     await sleep(1000);

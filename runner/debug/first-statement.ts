@@ -62,7 +62,10 @@ class FirstStatementSearch {
   private readonly handlers: ReadonlyMap<number, HandledEvent>;
   private readonly session = new Session();
   private readonly urls = new Map<string, string>();
-  private readonly pause = compileFunction('debugger', [], { filename: PAUSE }) as () => void;
+  /** V8 mutes a `debugger` statement at which a step has ended, so another statement comes first. */
+  private readonly pause = compileFunction('let entered = true; debugger', [], {
+    filename: PAUSE,
+  }) as () => void;
   private skipped = '';
   private current: { readonly event: HandledEvent; readonly isInStep: () => boolean } | null = null;
 
@@ -77,10 +80,17 @@ class FirstStatementSearch {
 
   /** Call it before each event of the run. */
   beforeEvent(world: World<ProcessTypes>): void {
-    this.current = null;
+    // Stepping makes all code many times slower, so end it if the last event has not found a statement.
+    if (this.current !== null) {
+      this.current = null;
+      this.pause();
+    }
     const event = this.handlers.get(world.view.events + 1);
     if (event === undefined) return;
-    const isProgram = world.runsProgram(event.node);
+    const program = world.programOf(event.node);
+    const isProgram = program !== null;
+    // Servers, mocks and clients are not under test.
+    if (isProgram && program.instanceOf === undefined) return;
     const skipped = isProgram ? NO_PROGRAM : NO_STATE_MACHINE;
     if (skipped !== this.skipped) this.session.post('Debugger.setBlackboxPatterns', { patterns: [skipped] });
     this.skipped = skipped;
@@ -98,7 +108,8 @@ class FirstStatementSearch {
     if (current !== null && location !== undefined) {
       const { scriptId, lineNumber, columnNumber = 0 } = location;
       const url = this.urls.get(scriptId) ?? '';
-      if (url === PAUSE || new RegExp(this.skipped).test(url) || !current.isInStep()) {
+      // What the loader has added to a module, such as the getters of its exports, comes before its first line.
+      if (url === PAUSE || lineNumber < 0 || new RegExp(this.skipped).test(url) || !current.isInStep()) {
         this.session.post('Debugger.stepInto');
         return;
       }

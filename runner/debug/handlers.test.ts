@@ -12,26 +12,27 @@ const EVENTS = [
 const traceWith = (violation: unknown) => ({ events: EVENTS, footer: { events: EVENTS.length, violation } });
 
 it.each([
-  ['an input is its own step', 3, null, [1, 2, 3]],
-  ['the end of a save stands for the step that began it', 4, null, [1, 2]],
-  ['a fault stands for the step before it', 5, null, [1, 2, 3]],
+  ['a start counts only as the target', 1, null, [1]],
+  ['an input is its own step', 3, null, [2, 3]],
+  ['the end of a save stands for the step that began it', 4, null, [2]],
+  ['a fault stands for the step before it', 5, null, [2, 3]],
   [
     'a violation stands for its step, whichever node it names',
     'violation',
     { event: 3, atMicros: 2, node: 'a' },
-    [1, 2, 3],
+    [2, 3],
   ],
   [
     'a missed deadline stands for the last step of its node',
     'violation',
     { event: 5, atMicros: 9, node: 'a' },
-    [1, 2],
+    [2],
   ],
   [
     'a deadline of the whole system stands for the last step',
     'violation',
     { event: 5, atMicros: 9, node: null },
-    [1, 2, 3],
+    [2, 3],
   ],
 ])('%s', (_, target, violation, numbers) => {
   expect(handlersUpTo(traceWith(violation), target).map(({ n }) => n)).toEqual(numbers);

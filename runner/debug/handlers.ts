@@ -5,7 +5,7 @@ import { CommandError } from '../host/command-error.ts';
 const INPUTS: ReadonlySet<string> = new Set(['start', 'deliver', 'request', 'timer']);
 
 /** The maximum number of events that are tried, in case the last ones run only servers and packages. */
-const MAX_HANDLERS = 1_000;
+const MAX_HANDLERS = 200;
 
 /** An event for which a node's code is called. */
 export interface HandledEvent {
@@ -40,6 +40,8 @@ export function handlersUpTo(
   for (let at = n - 1; at >= 0 && handlers.length < MAX_HANDLERS; at -= 1) {
     const each = events.at(at);
     if (each === undefined || !INPUTS.has(each.e)) continue;
+    // A start loads all of a program's packages, which is slow to search, so it counts only if it is the target.
+    if (handlers.length > 0 && each.e === 'start') continue;
     if (handlers.length > 0 || node === null || each['node'] === node)
       handlers.push({ n: each.n, t: each.t, node: String(each['node']) });
   }

@@ -29,6 +29,7 @@ import { ReadyList } from './nodes/ready-list.ts';
 import { PropertyChecker } from './property-checker.ts';
 import { RunningWorldView } from './running-world-view.ts';
 import type { RunResult, RunSpec } from './spec/run-spec.ts';
+import type { SettlingProcess } from './spec/settling-process.ts';
 import { checkSpec } from './spec/spec-check.ts';
 import { EffectListPool, RecordingOutbox } from './state/effects.ts';
 import { EventRecorder } from './state/event-recorder.ts';
@@ -180,9 +181,9 @@ export class World<T extends ProcessTypes> {
     return this.world.machines.some(({ program }) => program !== null);
   }
 
-  /** Whether the node with this name runs a program. */
-  runsProgram(node: string): boolean {
-    return this.world.machines.some(({ name, program }) => name === node && program !== null);
+  /** The process of the node with this name, if it runs a program or a server. */
+  programOf(node: string): SettlingProcess<T> | null {
+    return this.world.machines.find(({ name }) => name === node)?.program ?? null;
   }
 
   /** Handles one event. Returns false, having done nothing, when the run is over. */
