@@ -21,6 +21,9 @@ interface Found {
   readonly divergesAt: number | null;
 }
 
+/** Searching one event can take as long as a short run. So a rerun searches the last one, and each further rerun more. */
+const GROWTH = 6;
+
 /**
  * Reruns a trace, and finds the last of some events that runs code under test, with the first statement that it runs.
  * It needs a thread of its own: once a thread has paused itself, Node's `waitForDebugger` never returns in it.
@@ -30,13 +33,16 @@ export const FIRST_STATEMENT_JOB: ThreadJob<TraceRequest, readonly HandledEvent[
   async start({ file, mutant }, { backend }) {
     const goOn = (): Promise<void> => Promise.resolve();
     const trace = await backend.openTrace(file, goOn, mutant);
-    return async (handlers) => {
-      const search = new FirstStatementSearch(handlers);
+    const searchIn = async (handlers: readonly HandledEvent[], count: number): Promise<Found> => {
+      const search = new FirstStatementSearch(handlers.slice(-count));
       const { divergence } = await trace
         .replay(goOn, (world) => search.beforeEvent(world))
         .finally(() => search.end());
-      return { statement: search.found, divergesAt: divergence?.event ?? null };
+      if (search.found !== null || handlers.length <= count)
+        return { statement: search.found, divergesAt: divergence?.event ?? null };
+      return searchIn(handlers.slice(0, -count), GROWTH * count);
     };
+    return (handlers) => searchIn(handlers, 1);
   },
 };
 
