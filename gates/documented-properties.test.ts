@@ -1,10 +1,15 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
+import { Sandbox } from '../cli/testing/sandbox.ts';
+import { createBackend } from '../runner/create-backend.ts';
 import { DEFAULT_SYSTEM, DOCUMENTED_SCENARIO, documentedRuns } from '../runner/built-in/default-system.ts';
 import { scenarioIn } from '../runner/files/scenario-loader.ts';
 import { PEER } from '../sim/index.ts';
 import type { TimedFault } from '../sim/index.ts';
 import { documentedProperties } from './documented-properties.ts';
+import { replayByCommand } from './run/command-report.ts';
 
 it('every generated input can be written as a scenario file with the same seed, requests and faults that can hit', () => {
   const { form } = DEFAULT_SYSTEM;
@@ -28,4 +33,28 @@ it('every generated input can be written as a scenario file with the same seed, 
       span: direct.span,
     });
   }
+});
+
+it('refuses the trace of another scenario, and has another name for each of its settings', async () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const config = join(sandbox.directory, 'ctrl.yaml');
+  writeFileSync(config, 'raft: { electionTimeout: 3s }');
+  writeFileSync(
+    join(sandbox.directory, 'calm.yaml'),
+    'name: calm\nsummary: calm\nduration: 1s\nrecovery: 0s',
+  );
+  await sandbox.run(createBackend(sandbox.host()), '--scenario', './calm.yaml', '--seed', '1', '--trace');
+  const trace = join(sandbox.directory, 'reports/out/calm-1/trace.jsonl');
+
+  const names = [{}, { runs: 1 }, { config }, { nodes: 5 }, { conformance: true }].map((options) => {
+    try {
+      return replayByCommand(documentedProperties(options), trace);
+    } catch (error) {
+      return /is a trace of "calm", and this is "(.*?)"/.exec(String(error))?.[1];
+    }
+  });
+
+  expect(names[0]).toMatch(/^documented-/);
+  expect(names.map((name) => names.indexOf(name))).toEqual([0, 0, 2, 3, 4]);
 });

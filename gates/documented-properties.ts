@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { vocabularyOf } from '../reports/index.ts';
 import {
   DEFAULT_SYSTEM,
@@ -61,7 +62,9 @@ export function documentedProperties(
       : configurationIn(config, form, testHost(), (configuration, ...file) =>
           configuration.applied(documented, ...file),
         );
-  const cluster = documentedRuns(scenario, nodes, conformance);
+  const settings = JSON.stringify([scenario, nodes, conformance]);
+  const name = `documented-${createHash('sha256').update(settings).digest('hex').slice(0, 8)}`;
+  const cluster = documentedRuns({ ...scenario, name }, nodes, conformance);
   const notes = [
     ...ignored.map(({ line, message }) => `${config}:${line}: ${message}`),
     ...cluster.exemptions,
@@ -69,10 +72,10 @@ export function documentedProperties(
   if (notes.length > 0) console.warn(notes.join('\n'));
   return {
     of: fc.record({ seed: seeds(), plan: plansOf(cluster) }),
-    spec: withScenarios(
-      ({ seed, plan }) => cluster.specOf(seed, plan),
-      ({ seed, plan }, property) => cluster.fileOf(seed, plan, property),
-    ),
+    spec: withScenarios(({ seed, plan }) => cluster.specOf(seed, plan), {
+      name,
+      fileOf: ({ seed, plan }, property) => cluster.fileOf(seed, plan, property),
+    }),
     runs,
     // The command continues, and can also remove nodes, clients and settings.
     shrinkRuns: 30,

@@ -25,7 +25,7 @@ afterEach(() => {
 const CRASH = { at: SECOND, fault: { kind: 'crash', node: 'a', for: 1 } } as const;
 
 /** Returns the message of a gate that fails, and whose scenario runs this system. Returns null if it passes. */
-function messageWith(system: string): string | null {
+function messageWith(system: string, name = 'race'): string | null {
   const module = join(sandbox.directory, 'race.ts');
   writeFileSync(module, system);
   const scenario = RACE_SCENARIO.replace('./race.ts', module).replace(
@@ -34,7 +34,7 @@ function messageWith(system: string): string | null {
   );
   const spec = withScenarios(
     (seed: number) => ({ ...ringSpec(seed), plan: { faults: [CRASH], requests: [] } }),
-    () => scenario,
+    { name, fileOf: () => scenario },
   );
   try {
     gate({ of: fc.integer({ min: 1, max: 99 }), spec, shrinkRuns: 0 });
@@ -53,6 +53,7 @@ it('a counterexample with a scenario is reported like a seed, and its trace chec
   expect(messageWith(raceSystem(1000, 1400))).toContain('Reproduced');
   expect(messageWith(raceSystem(700, 1000))).toContain('the bug is still there');
   expect(messageWith(raceSystem(1, 0))).toBeNull();
+  expect(messageWith(raceSystem(1, 0), 'other')).toContain('a trace of "race-shrunk", and this is "other"');
 });
 
 it('a counterexample that the command does not reproduce still fails its gate', () => {

@@ -14,8 +14,13 @@ import type { FoundCounterexample } from './counterexample-report.ts';
 import { gateInputOf } from './gate-trace.ts';
 import type { GateReplay } from './replay-counterexample.ts';
 
-/** Returns the text of a scenario file that has the run of an input, and checks one property. */
-type ScenarioWriter<D> = (input: D, property: string) => string;
+/** Writes the runs of a gate as scenario files. */
+interface ScenarioWriter<D> {
+  /** The name of the scenarios. It differs between gates with different settings, and so identifies a gate's traces. */
+  readonly name: string;
+  /** Returns the text of a scenario file that has the run of an input, and checks one property. */
+  readonly fileOf: (input: D, property: string) => string;
+}
 
 /** The writers by the `spec` that they belong to, so that a gate with another `spec` has none. */
 const WRITERS = new WeakMap<object, ScenarioWriter<never>>();
@@ -52,7 +57,7 @@ export function reportByCommand<D, T extends ProcessTypes>(
   if (writer === undefined || result.violation === null) return null;
   const out = directoryOf(location);
   const file = joinPath(out, `counterexample-${result.hash}.yaml`);
-  writeFileWhole(resolve(file), writer(input, result.violation.property));
+  writeFileWhole(resolve(file), writer.fileOf(input, result.violation.property));
   const limit =
     shrinkMs === Infinity ? [] : ['--shrink-for', `${Math.ceil(Math.max(MIN_SHRINK_MS, shrinkMs))}ms`];
   const { code, lines } = runCommand('--scenario', file, '--out', out, '--jobs', '1', ...limit);
@@ -62,14 +67,28 @@ export function reportByCommand<D, T extends ProcessTypes>(
   return null;
 }
 
-/** Replays a trace that the command has written for a gate. Returns null for any other gate or trace. */
+/**
+ * Replays a trace that the command has written for a gate. Returns null if the gate has no scenarios, or if the trace
+ * holds a generated input.
+ *
+ * @throws {Error} if the trace has another system or other settings than the gate, because the command would run those
+ */
 export function replayByCommand<D, T extends ProcessTypes>(
   gate: Gate<D, T>,
   file: string,
 ): GateReplay | null {
-  if (writerOf(gate) === undefined) return null;
+  const writer = writerOf(gate);
+  if (writer === undefined) return null;
   const trace = readTrace(file, process.cwd());
   if (gateInputOf(trace) !== null) return null;
+  const { scenario } = trace.header;
+  if (scenario !== writer.name && scenario !== `${writer.name}-shrunk`) {
+    throw new Error(
+      `LOCKSTEP_REPLAY: ${file} is a trace of "${scenario}", and this is "${writer.name}". Either it is not from ` +
+        "this gate, or the gate's options or configuration have changed. To check new settings, run the gate " +
+        'without LOCKSTEP_REPLAY.',
+    );
+  }
   const { code, lines } = runCommand(
     'replay',
     file,
