@@ -18,9 +18,11 @@ export interface RecordedFailure {
 export interface RecheckReport extends RecordedFailure {
   /** The number of nearby runs that were made. They stop at the first violation. */
   readonly runs: number;
-  /** Whether the last of them violated the property again. */
+  /** How many of them exercised and decided the property. The others are no evidence of a fix. */
+  readonly decided: number;
+  /** Whether the last nearby run violated the property again. */
   readonly reproduced: boolean;
-  /** The built-in property that the last of them violated instead, such as `no-crash`. */
+  /** The built-in property that the last nearby run violated instead, such as `no-crash`. */
   readonly otherProperty?: string;
 }
 

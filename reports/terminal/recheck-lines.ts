@@ -36,24 +36,32 @@ export function recheckLines(report: RecheckReport): string[] {
   ];
 }
 
-/** Returns a warning if nearby runs have passed, but failed too rarely before for that to confirm a fix. */
-export function recheckWarning({ runs, reproduced, otherProperty, before }: RecheckReport): string | null {
-  if (reproduced || otherProperty !== undefined || before === undefined) return null;
+/** Returns a warning if no nearby run has failed, but too few have decided the property to confirm a fix. */
+export function recheckWarning(report: RecheckReport): string | null {
+  const { property, runs, decided, reproduced, otherProperty, before } = report;
+  if (reproduced || otherProperty !== undefined) return null;
   const opening = 'warning: this does not confirm a fix';
+  if (decided === 0)
+    return `${opening}, because no nearby run exercised and decided ${property}: run new seeds`;
+  if (before === undefined) return null;
   if (before.failures === 0)
     return `${opening}, because no nearby run failed before it either: run new seeds`;
   const needed = seedsToConfirm(before.failures, before.runs);
-  if (runs >= needed) return null;
-  return `${opening}, because the failure was too rare: use --nearby ${needed}, or nearbyRuns in a gate`;
+  if (decided >= needed) return null;
+  const enough = Math.ceil((needed * runs) / decided);
+  return `${opening}, because the failure was too rare: use --nearby ${enough}, or nearbyRuns in a gate`;
 }
 
-function resultOf({ property, runs, reproduced, otherProperty, before }: RecheckReport): string {
+function resultOf({ property, runs, decided, reproduced, otherProperty, before }: RecheckReport): string {
   if (reproduced)
     return `The run passes, but the bug is still there: nearby run ${runs} violates ${property}.`;
   if (otherProperty !== undefined) return `The run passes, but nearby run ${runs} violates ${otherProperty}.`;
+  if (decided === 0)
+    return `The run passes, but ${formatCount(runs, 'nearby run')} did not decide ${property}.`;
+  const others = decided === runs ? '' : ` Another ${runs - decided} did not decide it.`;
   const rate =
     before === undefined
       ? 'It is not known how often they failed before.'
       : `Before, ${before.failures} of ${before.runs} failed.`;
-  return `The run passes, and ${property} also holds in ${formatCount(runs, 'nearby run')}, which have other seeds and timings. ${rate}`;
+  return `The run passes, and ${property} also holds in ${formatCount(decided, 'nearby run')}, which have other seeds and timings.${others} ${rate}`;
 }

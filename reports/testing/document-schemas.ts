@@ -214,6 +214,7 @@ export const runDocumentSchema = z.strictObject({
       simulator: z.string(),
       go: z.strictObject({ recorded: z.string(), current: z.string() }).optional(),
       runs: count,
+      decided: count,
       reproduced: z.boolean(),
       otherProperty: z.string().optional(),
       before: z.strictObject({ failures: count, runs: count }).optional(),

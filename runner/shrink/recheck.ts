@@ -53,17 +53,28 @@ export async function searchNearby(
 ): Promise<RecheckReport> {
   const maxEvents = nearbyRuns === undefined ? MAX_EVENTS : Infinity;
   let runs = 0;
+  let decided = 0;
   let events = 0;
   while (runs < (nearbyRuns ?? NEARBY_RUNS) && events < maxEvents) {
     runs += 1;
     const result = await resultOf(nearby, runs, yieldNow);
     const violated = result?.violation?.property;
-    if (violated === recorded.property) return { ...recorded, runs, reproduced: true };
-    if (violated !== undefined) return { ...recorded, runs, reproduced: false, otherProperty: violated };
+    if (result !== null && decides(result, recorded.property)) decided += 1;
+    if (violated === recorded.property) return { ...recorded, runs, decided, reproduced: true };
+    if (violated !== undefined)
+      return { ...recorded, runs, decided, reproduced: false, otherProperty: violated };
     events += result?.events ?? 0;
     await yieldNow({ now: 0, events });
   }
-  return { ...recorded, runs, reproduced: false };
+  return { ...recorded, runs, decided, reproduced: false };
+}
+
+/** Whether a run is evidence about a property. A node's start exercises `no-crash`, even if its program never comes up. */
+function decides({ properties, neverStarted }: RunResult, property: string): boolean {
+  return (
+    neverStarted === undefined &&
+    properties.some(({ id, status }) => id === property && status !== 'not-exercised')
+  );
 }
 
 /** Whether a search has ended at a run that fails. */

@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest';
+import { recheckResult, recheckWarning } from '../../reports/index.ts';
+import { SpecError } from '../../sim/index.ts';
+import { searchNearby } from './recheck.ts';
+
+const held = () => ({ violation: null, events: 1, properties: [{ id: 'p', status: 'held' }] });
+const notExercised = () => ({ ...held(), properties: [{ id: 'p', status: 'not-exercised' }] });
+const neverStarted = () => ({ ...held(), neverStarted: 'a' });
+function rejected(): never {
+  throw new SpecError('plan', 'the plan is invalid');
+}
+
+/** Returns what the user reads after six nearby runs. */
+async function textOf(resultOf: (number: number) => object, before?: object): Promise<string> {
+  const prepare = (number: number) => ({ run: () => Promise.resolve({ result: resultOf(number) }) });
+  const stored = { property: 'p', before, nearby: { prepare } };
+  const report = await searchNearby(stored, { nearbyRuns: 6 }, () => Promise.resolve());
+  return [...recheckResult(report), recheckWarning(report)].join(' ');
+}
+
+it.each(Object.entries({ rejected, notExercised, neverStarted }))(
+  'nearby runs of the kind %s do not confirm a fix',
+  async (_kind, resultOf) => {
+    const text = await textOf(resultOf);
+    expect(text).toContain('does not confirm a fix');
+    expect(text).not.toContain('holds');
+  },
+);
+
+it('only the nearby runs that decide the property count towards the number that confirms a fix', async () => {
+  const text = await textOf((number) => (number <= 2 ? held() : notExercised()), { failures: 20, runs: 20 });
+  expect(text).toMatch(/holds in 2 nearby runs.*Another 4 did not decide it.*--nearby 9,/);
+});
