@@ -279,6 +279,19 @@ describe('the replay of a counterexample', () => {
     expect(again).toMatch(/^Reproduced: every event matches the trace\.\n\nVIOLATED {2}one-holder/);
   });
 
+  it('prints the output of one execution', () => {
+    vi.stubEnv('LOCKSTEP_REPLAY', traceOf(failure(broken)));
+    const said = vi.spyOn(console, 'log').mockReturnValue();
+    let events = 0;
+    function event(): boolean {
+      events += 1;
+      if (events === 20) console.log('an event');
+      return true;
+    }
+    failure({ ...broken, spec: (input) => ({ ...broken.spec(input), trace: { event } }) });
+    expect(said.mock.calls.join('\n')).toMatch(/^\[.*\].*an event$/);
+  });
+
   it('passes once the code is fixed, and names the first event that differs', () => {
     const report = failure(broken);
     const corrected = {
@@ -297,6 +310,7 @@ describe('the replay of a counterexample', () => {
     const text = readFileSync(traceOf(report), 'utf8').split('\n')[Number(line) - 1] ?? '';
     expect(lines).toContain(`in the trace  ${text}`);
     expect(lines).toContain('Current verdict:\n\nPASSED');
+    expect(lines).toContain('this does not confirm a fix');
   });
 
   it('rejects a trace of another test, and a file that is not a trace', () => {

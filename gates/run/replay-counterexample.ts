@@ -1,3 +1,4 @@
+import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
@@ -8,6 +9,10 @@ import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
 import { printable } from '../../reports/index.ts';
 import { formatUndecided, resultOf, runVerdict } from '../../reports/index.ts';
+
+/** The gate's input is opaque, so no run near it can be generated. */
+const NO_NEARBY_RUNS =
+  'warning: this does not confirm a fix, because other timings can hide a bug: run the gate without LOCKSTEP_REPLAY';
 
 /** The verdict, hash and report of a replayed counterexample. */
 export interface GateReplay {
@@ -36,6 +41,7 @@ export function replayOf<D, T extends ProcessTypes>(
   if (found === null || scenario !== location.test) {
     throw new Error(`LOCKSTEP_REPLAY: ${file} is a trace of "${scenario}", and this is "${location.test}"`);
   }
+  showNextRun();
   const { divergence, result } = replayGateTrace(trace, spec);
   const replay = commandOf(location, { LOCKSTEP_REPLAY: file });
   const input = found.input as D;
@@ -63,7 +69,8 @@ export function replayOf<D, T extends ProcessTypes>(
   const heading = `${verdict.outcome.toUpperCase()}  ${scenario}, hash ${result.hash}`;
   const summary = again.summary.length > 0 ? again.summary : [heading, ...formatUndecided(verdict)];
   const passes = resultOf(verdict, requiresComplete) === 'passed';
-  return { passes, hash: result.hash, lines: [...preface, ...summary.map(printable)] };
+  const warning = result.violation === null ? [NO_NEARBY_RUNS] : [];
+  return { passes, hash: result.hash, lines: [...preface, ...summary.map(printable), ...warning] };
 }
 
 function expectSame(first: RunResult, second: RunResult, file: string): void {
