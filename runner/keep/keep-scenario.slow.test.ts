@@ -154,3 +154,12 @@ describe('a kept scenario', () => {
     expect(install).toBeUndefined();
   });
 });
+
+it.each([
+  ['0/20', 10],
+  ['2/20', 30],
+])('the test of a scenario whose nearby runs failed at the rate %s makes %i of them', (rate, runs) => {
+  const text = `name: a\nshrunkWith: { property: p, nearby: ${rate} }\n`;
+  const { test } = keepScenario({ scenario: 'a.yaml', text, property: 'p' }, sandbox.directory);
+  expect(read(test)).toContain(`nearbyRuns: ${runs} }`);
+});

@@ -123,6 +123,8 @@ function nearbyRunsFor(text: string): number {
   const rate = parseDocument(text).getIn(['shrunkWith', 'nearby']);
   if (typeof rate !== 'string') return FEW_NEARBY_RUNS;
   const [failures = 0, runs = 1] = rate.split('/').map(Number);
+  // If no nearby run has ever failed, more of them are no better evidence.
+  if (failures === 0) return FEW_NEARBY_RUNS;
   return Math.min(NEARBY_RUNS, Math.max(FEW_NEARBY_RUNS, seedsToConfirm(failures, runs)));
 }
 
