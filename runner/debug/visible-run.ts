@@ -9,6 +9,9 @@ import type { RunPosition } from '../host/slices.ts';
 /** The methods of `console` that write. The others, such as `table` and `trace`, call these. */
 const WRITERS = ['log', 'info', 'debug', 'warn', 'error', 'dir'] as const;
 
+const DETACHED_NOTE =
+  'Lockstep detaches the debugger for the reruns of programs, so no later breakpoint in this process stops.\n';
+
 type Writer = (...values: unknown[]) => void;
 
 /** A run, as far as its visibility depends on it. */
@@ -52,7 +55,10 @@ export function visibilityOf(run: DrivenRun): Visibility {
     return { skipsBreakpoints: false, takeConsole: () => replaceWriters(labelled) };
   }
   // V8 can skip breakpoints only during a synchronous call, which the step of a program is not.
-  if (run.hasPrograms === true && isMainThread && isInspectorOpen() && hasSeenAll()) closeInspector();
+  if (run.hasPrograms === true && isMainThread && isInspectorOpen() && hasSeenAll()) {
+    process.stderr.write(DETACHED_NOTE);
+    closeInspector();
+  }
   return { skipsBreakpoints: isInspectorOpen(), takeConsole: muteConsole };
 }
 

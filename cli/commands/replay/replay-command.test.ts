@@ -23,6 +23,11 @@ describe('replay (C5)', () => {
     expect(sandbox.stdout).toMatch(/^Reproduced: every event matches the trace\.\n\nPASSED/);
   });
 
+  it('says that the trace comes first, if --break has taken it as its event', async () => {
+    expect(await run('replay', '--break', 'a/trace.jsonl')).toBe(2);
+    expect(sandbox.stderr.replaceAll(/\s+/g, ' ')).toContain('The trace comes before --break');
+  });
+
   it('reproduces a violation: exit code 1 and the report of the failure', async () => {
     bench.outcome = (seed) => resultOf(seed, true);
     expect(await run('replay', 'a/trace.jsonl')).toBe(1);

@@ -16,7 +16,7 @@ export const REPLAY: Subcommand<Request & ReplayRequest & JunitOptions> = {
   about: 'replay a trace and compare event by event',
   positionals: [['<file>', 'the trace.jsonl of a run']],
   options: [['--break [EVENT]', "wait for a debugger, and stop at this event (default: the violation's)"]],
-  takes: 'the trace to replay: replay reports/out/…/trace.jsonl',
+  takes: 'the trace to replay: replay reports/out/…/trace.jsonl. The trace comes before --break',
   accepts: ['junit', 'mutant', 'nearby', 'out', 'requireComplete', ...OUTPUT_OPTIONS],
   describes: { mutant: 'the known bug that the trace was written with' },
   help: withActualCommand(`Example:
