@@ -23,7 +23,11 @@ import { simulatedMarks } from './testing/simulated-marks.ts';
 const SECONDS = 13.5;
 
 /** The HAProxy configuration of requirement S3.3. */
-const articles: BalancerSettings = { ...BALANCER_PROFILES.standard, mode: 'tcp', connectTimeout: 5 * SECOND };
+const published: BalancerSettings = {
+  ...BALANCER_PROFILES.standard,
+  mode: 'tcp',
+  connectTimeout: 5 * SECOND,
+};
 
 /** The additional backend settings, both for the real HAProxy and for the simulated one. */
 const CASES: readonly (readonly [
@@ -109,7 +113,7 @@ it.each<Partial<BalancerSettings>>([{}, { check: 'tcp', balance: 'source' }])(
   (more) => {
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-haproxy-'));
     const settings: BalancerSettings = {
-      ...articles,
+      ...published,
       fastinter: SECOND,
       downinter: SECOND,
       timeout: SECOND,
@@ -131,7 +135,7 @@ it.each<Partial<BalancerSettings>>([{}, { check: 'tcp', balance: 'source' }])(
 
 describe.concurrent('the real HAProxy with TCP-only health checks', () => {
   it('keeps every server up that accepts connections, whatever it responds, as the simulated balancer does', async () => {
-    const settings = { ...articles, check: 'tcp' } as const;
+    const settings = { ...published, check: 'tcp' } as const;
     const servers = failing(20);
     expect(simulatedMarks(settings, servers, SECONDS)).toEqual([]);
     const haproxy = await Haproxy.start(['default-server inter 300ms'], servers, true);
@@ -175,7 +179,7 @@ describe.concurrent('the real HAProxy with TCP-only health checks', () => {
       for (const client of clients) real.push(await chosen(client));
       expect(real).toEqual(
         simulatedChoices(
-          { ...articles, check: 'tcp', ...(balance === undefined ? {} : { balance }) },
+          { ...published, check: 'tcp', ...(balance === undefined ? {} : { balance }) },
           names,
           clients,
         ),
@@ -191,7 +195,7 @@ describe.concurrent('the real HAProxy with the published configuration for OpenZ
   it.each(CASES)(
     'marks servers up and down as the simulated balancer does, with these further settings: %s (S3.3)',
     async (_name, lines, more) => {
-      const settings = { ...articles, ...more };
+      const settings = { ...published, ...more };
       const servers = failing(settings.fall);
       const simulated = simulatedMarks(settings, servers, SECONDS);
       expect(await measureMarks(lines, servers, simulated)).toEqual(simulated);

@@ -55,7 +55,7 @@ it('shows the step that reset the leaderless timer in the report of a missed war
   ]);
   expect(report).toContain('✗ leaderless warning');
   expect(report).toMatch(/Code that ran .*core\/controller\/leaderless\/leaderless\.ts:\d+/);
-  const [, node] = /found (ctrl\d) does not log a leaderless warning/.exec(report) ?? [];
+  const [, node] = /found (ctrl\d) logs no leaderless WARNING/.exec(report) ?? [];
   expect(report).toMatch(/the deadline counts from here.*leaderless since: 0:00\.000 → 0:0\d/);
   expect(report).toMatch(
     new RegExp(`${node} misses its deadline, 11 s after the clock started at \\S+ State at`),
