@@ -23,16 +23,18 @@ export const RAFT_TIMER_RULES: readonly Rule<RaftStep>[] = [
     id: 'timers-as-configured',
     subject: 'single-leader',
     sentence:
-      "Raft's timers run for the times in its settings. A follower's election timer starts again only when it has fired or the follower grants a vote, and a transfer's never does.",
+      "Raft's timers run for the times in its settings. A follower's election timer starts again only when it has fired, or the follower hears from its leader or grants a vote, and a transfer's never does.",
     only: 'sets a timer',
     when: ({ set }) => (set & (BIT.election | BIT.heartbeat | BIT.transfer | BIT.apply)) !== 0,
     check(step) {
       const { cause, from, set, before, after } = step;
       const { heartbeatInterval, heartbeatTimeout, electionTimeout, applyDelay } = after.fixed.options;
       if ((set & BIT.election) !== 0 && before.role.kind === 'follower' && after.role.kind === 'follower') {
+        // Figure 2 of the Raft paper allows both: contact with the current leader, and a granted vote.
         const hasReason =
           cause === 'start' ||
           cause === 'election timer' ||
+          ((cause === 'append' || cause === 'snapshot') && after.heardAt === step.now) ||
           sentTo(step, from, 'vote-response')?.granted === true;
         if (!hasReason) return 'postpones its election without a reason';
       }
