@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { run } from '../../sim/index.ts';
+import type { Fault } from '../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { printScenario } from '../file/scenario-schema.ts';
 import { watchedScenario } from '../findings/testing/watched-scenario.ts';
@@ -77,7 +78,9 @@ it('a disk is expendable only while a majority of the voters would keep their da
     `{ at: ${at}, after: { state: disk-expendable, within: 1ms }, diskWipe: { node: ${node}, for: 30s } }`;
   const scenario = parse(fileWith([wipe('15s', 'ctrl1'), wipe('16s', 'ctrl2')]));
   const wiped = new Set<string>();
-  const watch = () => ({ onFault: (fault) => void (fault.kind === 'diskWipe' && wiped.add(fault.node)) });
+  const watch = () => ({
+    onFault: (fault: Fault) => void (fault.kind === 'diskWipe' && wiped.add(fault.node)),
+  });
   run({ ...prepare(generateRun(scenario, 1)), watch });
   expect([...wiped]).toEqual(['ctrl1']);
 });
