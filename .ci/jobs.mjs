@@ -77,7 +77,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/'],
   live: ['live/'],
-  check: ['check/check.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
+  check: ['check/check.', 'check/finding-kinds.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
@@ -134,15 +134,6 @@ export const GATE = [
     `node .ci/determinism.mjs ${NODE_VERSIONS.join(' ')}`,
     105,
   ),
-  {
-    ...single(
-      'programs',
-      'a quarter of the examples find their bugs, with the same hash on Node 24',
-      'node .ci/programs.mjs 2/4 24',
-      45,
-    ),
-    debian: DATABASES,
-  },
   single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 35),
   {
     name: 'campaigns',

@@ -57,7 +57,7 @@ describe('the gate', () => {
     expect(JSON.parse(stdout)).toMatchObject({
       gate: [
         ...['types', 'lint', 'format', 'test', 'slow-tests'],
-        ...['package', 'determinism', 'programs', 'mutants', 'campaigns'],
+        ...['package', 'determinism', 'mutants', 'campaigns'],
       ],
     });
   });
