@@ -51,10 +51,11 @@ describe('lone-request-succeeds', () => {
     expect(checksWith(faults)).toBe(0);
   });
 
-  it.each(['bindTimeout: 5ms', 'stepTimeout: 150ms'])(
-    'does not judge a join with %s, which is too short for the network',
-    (timeout) => {
-      expect(checksWith('{ at: 8s, start: ctrl4 }', `, controller: { join: { ${timeout} } }`)).toBe(0);
-    },
-  );
+  it('does not judge a join whose timeouts are too short for the network', () => {
+    expect(checksWith('{ at: 8s, start: ctrl4 }', ', controller: { join: { bindTimeout: 5ms } }')).toBe(0);
+  });
+
+  it('judges a join whose step timeout leaves no time to resend an entry', () => {
+    expect(checksWith('{ at: 8s, start: ctrl4 }', ', controller: { join: { stepTimeout: 150ms } }')).toBe(1);
+  });
 });

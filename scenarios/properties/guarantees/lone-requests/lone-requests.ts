@@ -37,12 +37,18 @@ const LONE_REQUESTS = declared({ tier: 'guarantee', subject: 'membership-changes
 const ENTRIES_FOR = { change: 10, none: 4 };
 
 /**
- * The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault: an entry
- * that overtakes its predecessor is refused, and is sent again only after a later heartbeat has been answered.
+ * The time to commit an entry that has overtaken its predecessor, in the same unit. It is refused, and is sent again only
+ * after a later heartbeat has been answered.
  */
+const ENTRIES_FOR_RESEND = 3;
+
+/** The reason of a join whose step has timed out while its entry was being committed. */
+const ENTRY_PENDING = 'the entry is not committed yet';
+
+/** The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault. */
 const ENTRIES_WITHIN = {
   timeout: ENTRIES_FOR.change,
-  stepTimeout: 3,
+  stepTimeout: 1,
   bindTimeout: 3,
   reservationTime: ENTRIES_FOR.change,
 };
@@ -97,6 +103,7 @@ class LoneRequestMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   private readonly connectivity: Connectivity;
   private readonly checksJoins: boolean;
+  private readonly hasTimeToResend: boolean;
   private isOnlyCluster: boolean;
   private readonly entryTime: Micros;
   private readonly retryInterval: Micros;
@@ -110,6 +117,7 @@ class LoneRequestMonitor implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     this.entryTime = entryWithin(context);
+    this.hasTimeToResend = (context.controller?.join.stepTimeout ?? 0) >= ENTRIES_FOR_RESEND * this.entryTime;
     this.retryInterval = context.controller?.operate.retryInterval ?? 0;
   }
 
@@ -177,6 +185,7 @@ class LoneRequestMonitor implements ClusterMonitor {
     const { view } = this;
     this.lone = null;
     if (!this.areConnected(lone.nodes, lone.since)) return;
+    if (reason === ENTRY_PENDING && !this.hasTimeToResend) return;
     this.report.exercise('lone-request-succeeds');
     // A retry can find its own change, and so can a node that has requested its own join meanwhile.
     const mayBeDone = lone.body.kind === 'join' || movesLeadership(lone);
