@@ -1,5 +1,5 @@
 import { totalmem } from 'node:os';
-import { setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 import { wordsWithin } from '../../sim/index.ts';
 import type { SearchSetup } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -25,16 +25,27 @@ const HEAP_PER_VALUE = 3;
 /** The maximum cache size of one thread, whose heap has its own limit. */
 const MAX_CACHE_BYTES = 512 * MB;
 
+/** The size at which the young generation stops growing. {@link PROCESS_BYTES} allows for one more doubling. */
+const YOUNG_BYTES = 32 * MB;
+const YOUNG_CHECK_MS = 100;
+
 /**
  * Runs `work` with V8's heap growth limited to 30 % in all threads. By default, a heap grows to four times
- * its live data before a collection.
+ * its live data before a collection, and Node 24 lets the young generation grow to 128 MB.
  */
 export async function withTightHeaps<R>(work: () => Promise<R>): Promise<R> {
   setFlagsFromString('--heap-growing-percent=30');
+  // The maximum of a running thread's young generation cannot be changed, but its growth can be stopped.
+  const youngCheck = setInterval(() => {
+    const young = getHeapSpaceStatistics().find((space) => space.space_name === 'new_space');
+    if ((young?.space_size ?? 0) >= YOUNG_BYTES) setFlagsFromString('--semi-space-growth-factor=1');
+  }, YOUNG_CHECK_MS);
   try {
     return await work();
   } finally {
+    clearInterval(youngCheck);
     setFlagsFromString('--heap-growing-percent=0');
+    setFlagsFromString('--semi-space-growth-factor=2');
   }
 }
 
