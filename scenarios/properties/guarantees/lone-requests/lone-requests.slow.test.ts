@@ -1,24 +1,57 @@
 import { describe, expect, it } from 'vitest';
 import { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';
+import { testExcuse } from '../../../../sim/testing/test-excuse.ts';
+import { parseScenario } from '../../../file/parse-scenario.ts';
+import { generateRun } from '../../../generate/generate-run.ts';
+import { VOCABULARY } from '../../../system/known-properties.ts';
+import { prepare } from '../../../system/prepare.ts';
+import { runWithSabotage } from '../../../testing/with-sabotage.ts';
+import { NO_TIME_TO_RESEND } from './lone-requests.ts';
 
-/** Runs three controllers, of which ctrl1 leads from 5 s on, and returns how many later requests were checked. */
-function checksWith(faults: string, cluster = ''): number {
-  const checksIn = (actions: string): number => {
-    const text = `
+const SHORT_STEPS = ', controller: { join: { stepTimeout: 150ms, bindTimeout: 1s } }';
+
+/** Returns a scenario of three controllers, of which ctrl1 leads from 5 s on. */
+function scenarioWith(actions: string, cluster: string): string {
+  return `
 name: lone
 summary: requests of an operator
 system: controllers
-cluster: { nodes: 3, spares: 1, config: { raft: { electionTimeout: 500ms, heartbeatTimeout: 500ms }${cluster} } }
+cluster: { nodes: 3, spares: 2, config: { raft: { electionTimeout: 500ms, heartbeatTimeout: 500ms }${cluster} } }
 workload: { clients: 0, attemptTimeout: 5s }
-duration: 14s
+duration: 16s
 recovery: 0s
 properties: [lone-request-succeeds]
 faults: [{ at: 4s, transfer: { to: ctrl1 } }, ${actions}]`;
-    const { violation, properties } = runScenarioText('lone.yaml', text, 1);
+}
+
+/** Returns how many of the requests after 5 s were checked. */
+function checksWith(faults: string, cluster = ''): number {
+  const checksIn = (actions: string): number => {
+    const { violation, properties } = runScenarioText('lone.yaml', scenarioWith(actions, cluster), 1);
     expect(violation).toBeNull();
     return properties.find(({ id }) => id === 'lone-request-succeeds')?.exercised ?? 0;
   };
   return checksIn(faults) - checksIn('');
+}
+
+/** ctrl4 joins while the leader's entries are held back, and ctrl5 joins later. */
+function withLateEntry({ bindsCtrl5 }: { bindsCtrl5: boolean }) {
+  const text = scenarioWith('{ at: 8s, start: ctrl4 }, { at: 12s, start: ctrl5 }', SHORT_STEPS);
+  const parsed = parseScenario('lone.yaml', text, VOCABULARY);
+  if (!parsed.ok) throw new Error('the scenario is invalid');
+  let entries: 'before' | 'held' | 'after' = 'before';
+  return runWithSabotage(prepare(generateRun(parsed.scenario, 1)), (_node, out) => ({
+    note(note) {
+      if (note.kind === 'join-reservation' && entries === 'before') entries = 'held';
+      if (note.kind === 'join-ended') entries = 'after';
+      out.note(note);
+    },
+    send(to, message) {
+      const isHeld = entries === 'held' && message.kind === 'append' && message.entries.length > 0;
+      const isUnsent = !bindsCtrl5 && message.kind === 'join-bind' && to === 4;
+      if (!isHeld && !isUnsent) out.send(to, message);
+    },
+  }));
 }
 
 describe('lone-request-succeeds', () => {
@@ -56,6 +89,11 @@ describe('lone-request-succeeds', () => {
   });
 
   it('judges a join whose step timeout leaves no time to resend an entry', () => {
-    expect(checksWith('{ at: 8s, start: ctrl4 }', ', controller: { join: { stepTimeout: 150ms } }')).toBe(1);
+    expect(checksWith('{ at: 8s, start: ctrl4 }', SHORT_STEPS)).toBe(1);
   });
+});
+
+testExcuse(NO_TIME_TO_RESEND, {
+  alone: () => withLateEntry({ bindsCtrl5: true }),
+  withBug: () => withLateEntry({ bindsCtrl5: false }),
 });

@@ -1,4 +1,5 @@
 import type { ControllerState, JoinRequest } from '../../../../core/controller/index.ts';
+import { defineExcuse } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { asController } from '../../../raft-cluster/types.ts';
@@ -42,8 +43,11 @@ const ENTRIES_FOR = { change: 10, none: 4 };
  */
 const ENTRIES_FOR_RESEND = 3;
 
-/** The reason of a join whose step has timed out while its entry was being committed. */
-const ENTRY_PENDING = 'the entry is not committed yet';
+/** The step timeout of a join has expired before its entry could be sent a second time. */
+export const NO_TIME_TO_RESEND = defineExcuse({
+  effect: 'exempt',
+  cause: "with a step timeout that is too short to resend a join's entry",
+});
 
 /** The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault. */
 const ENTRIES_WITHIN = {
@@ -108,6 +112,8 @@ class LoneRequestMonitor implements ClusterMonitor {
   private readonly entryTime: Micros;
   private readonly retryInterval: Micros;
   private lone: LoneRequest | null = null;
+  /** Whether the leader has ended the current join while the entry that adds the node was not committed. */
+  private endedWithPendingEntry = false;
 
   constructor(context: ClusterContext, checksJoins: boolean, view: View, report: Reporter) {
     this.view = view;
@@ -145,7 +151,13 @@ class LoneRequestMonitor implements ClusterMonitor {
   /** No operator gets a response to a node's own join, but the leader logs its outcome. */
   onNote(node: number, note: ClusterTypes['Note']): void {
     const { lone } = this;
-    if (note.kind !== 'join-ended' || lone?.id !== null || node !== lone.leader) return;
+    if (note.kind !== 'join-ended' || lone?.leader !== node) return;
+    const raft = asController(this.view.state(node))?.raft;
+    this.endedWithPendingEntry =
+      raft !== undefined &&
+      raft.configuration.index > raft.commit &&
+      raft.configuration.members.some(({ id }) => id === note.node);
+    if (lone.id !== null) return;
     const { outcome, found } = note;
     this.check(
       lone,
@@ -185,7 +197,10 @@ class LoneRequestMonitor implements ClusterMonitor {
     const { view } = this;
     this.lone = null;
     if (!this.areConnected(lone.nodes, lone.since)) return;
-    if (reason === ENTRY_PENDING && !this.hasTimeToResend) return;
+    if (seen === 'TIMEOUT' && !this.hasTimeToResend && this.endedWithPendingEntry) {
+      this.report.excuse?.('lone-request-succeeds', NO_TIME_TO_RESEND);
+      return;
+    }
     this.report.exercise('lone-request-succeeds');
     // A retry can find its own change, and so can a node that has requested its own join meanwhile.
     const mayBeDone = lone.body.kind === 'join' || movesLeadership(lone);
@@ -226,6 +241,7 @@ class LoneRequestMonitor implements ClusterMonitor {
     // A node's own request may be a late duplicate, which the leader answers from its cache without logging it.
     const deadline = id === null ? Infinity : view.now + time;
     if (id !== null) this.report.wakeAt(deadline);
+    this.endedWithPendingEntry = false;
     return { id, body, recipient, expected, leader, term: durable.term, nodes, since: view.now, deadline };
   }
 
