@@ -1,6 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { runScenarioText } from '../regressions/testing/run-scenario-text.ts';
+import { prepare } from '../system/prepare.ts';
 
 const FOLDER = new URL('.', import.meta.url);
 const files = readdirSync(FOLDER).filter((name) => name.endsWith('.yaml'));
@@ -18,6 +19,7 @@ describe('correct behaviour that once caused a false alarm', () => {
         name,
         text.replace(/^properties: .*$/m, 'properties: all'),
         Number(seed),
+        prepare,
       );
       expect(result.violation).toBeNull();
       expect(result.properties.find(({ id }) => id === property)?.status).toBe('held');

@@ -27,6 +27,7 @@ describe('OpenZiti #2682: a cluster "did not bootstrap in time"', () => {
       {
         nodes: 3,
         starts: '0s..0s',
+        conformance: true,
         discovery: '{ bootstrapExpect: 3, retry: { max: 20s } }',
         duration: '22m',
         more: 'recovery: 4m',

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { BUILT_IN } from '../../sim/index.ts';
 import { withBug } from '../mutants/testing/with-bug.ts';
+import { prepare } from '../system/prepare.ts';
 import { runScenarioText } from './testing/run-scenario-text.ts';
 
 const FOLDER = new URL('.', import.meta.url);
@@ -31,7 +32,7 @@ describe('the regression scenarios', () => {
   it.each(regressions)('$name passes with the current code, and exercises $property', (row) => {
     const { name, seed, property } = row;
     const everything = textOf(name).replace(/^properties: .*$/m, 'properties: all');
-    const result = runScenarioText(`${name}.yaml`, everything, seed);
+    const result = runScenarioText(`${name}.yaml`, everything, seed, prepare);
     expect(result.violation).toBeNull();
     expect(result.properties.find(({ id }) => id === property)?.status).toBe('held');
   });

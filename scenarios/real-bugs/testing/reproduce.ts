@@ -9,6 +9,7 @@ import { parseScenario } from '../../file/parse-scenario.ts';
 import type { Scenario } from '../../file/scenario.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { prepare } from '../../system/prepare.ts';
+import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
 import { memberName } from '../../raft-cluster/system.ts';
 import { asController } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
@@ -35,6 +36,8 @@ export interface Reproduction {
   readonly duration?: string;
   /** The properties to check, if not all apply. Raft's properties assume a single cluster. */
   readonly properties?: readonly string[];
+  /** Whether to check the conformance rules too, because one of them is the test's subject. */
+  readonly conformance?: boolean;
   /** The fixed plan, with one item per fault or action. */
   readonly faults: readonly string[];
 }
@@ -44,7 +47,7 @@ export interface Reproduction {
  * timeouts.
  */
 export function reproduce(reproduction: Reproduction, seed: number): ReproductionRun {
-  return new ReproductionRun(scenarioOf(reproduction), seed);
+  return new ReproductionRun(scenarioOf(reproduction), seed, reproduction.conformance ?? false);
 }
 
 function scenarioOf({ nodes = 5, spares = 0, raft = '{}', faults, ...rest }: Reproduction): Scenario {
@@ -81,9 +84,13 @@ class ReproductionRun {
   readonly notes: { readonly at: number; readonly node: string; readonly note: ControllerNote }[] = [];
   private readonly world: World<ClusterTypes>;
 
-  constructor(scenario: Scenario, seed: number) {
+  constructor(scenario: Scenario, seed: number, checksConformance: boolean) {
     const only = typeof __LOCKSTEP_CHECKED__ === 'undefined' ? undefined : __LOCKSTEP_CHECKED__;
-    const spec = prepare(generateRun(scenario, seed), only);
+    const generated = generateRun(scenario, seed);
+    const spec =
+      only === undefined && !checksConformance
+        ? prepareWithoutConformance(generated)
+        : prepare(generated, only);
     this.world = createWorld({
       ...spec,
       watch: (view) => ({

@@ -1,11 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, run } from '../../../../sim/index.ts';
-import type { PropertyFamily } from '../../../../sim/index.ts';
 import { parseScenario } from '../../../file/parse-scenario.ts';
 import { generateRun } from '../../../generate/generate-run.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import { VOCABULARY } from '../../../system/known-properties.ts';
-import { prepare } from '../../../system/prepare.ts';
+import { prepareWithoutConformance } from '../../../testing/without-conformance.ts';
 import { SILENT, partial, testCases } from '../../testing/checker-cases.ts';
 import { ApiOutages } from './api-outages.ts';
 
@@ -28,17 +26,15 @@ function generate(faults: readonly string[]): ReturnType<typeof generateRun> {
 /** Returns the outcomes of a run's joins, with their times in seconds. The run must pass. */
 function joins(...faults: readonly string[]): readonly { outcome: string; at: number }[] {
   const ended: { outcome: string; at: number }[] = [];
-  const recorder: PropertyFamily<ClusterTypes> = {
-    name: 'recorder',
-    properties: [{ id: 'recorded', sentence: 'Joins are recorded.', requirements: [], kind: 'always' }],
-    monitor: (view) => ({
+  const { violation } = run({
+    ...prepareWithoutConformance(generate(faults)),
+    watch: (view) => ({
       onNote(_node, note) {
         if (note.kind === 'join-ended') ended.push({ outcome: note.outcome, at: view.now / SECOND });
       },
     }),
-  };
-  const spec = prepare(generate(faults));
-  expect(run({ ...spec, families: [...(spec.families ?? []), recorder] }).violation).toBeNull();
+  });
+  expect(violation).toBeNull();
   return ended;
 }
 
