@@ -20,6 +20,7 @@ interface DrivenRun {
   readonly runningStep?: RunningStep;
   readonly hasPrograms?: boolean;
   result?(): RunResult;
+  hideInspections?(hide: typeof invisibly): void;
 }
 
 /** What the user sees of one execution of a run. */
@@ -48,6 +49,7 @@ export function visibilityOf(run: DrivenRun): Visibility {
   const shown = next;
   next = null;
   if (shown !== null) {
+    run.hideInspections?.(invisibly);
     if (isInspectorOpen()) hasSeenAll = () => shown.isOnly || Boolean(run.result?.().violation);
     // `dir` takes one value and its options, which leaves no place for a label.
     const labelled = (write: Writer, name: string): Writer =>

@@ -56,7 +56,15 @@ export interface WorldView<T extends ProcessTypes> {
   readonly latestEnd?: Micros;
   /** See {@link RunSpan.maxClockJump}. Absent without `latestEnd`. */
   readonly maxClockJump?: Micros;
+  /**
+   * Runs `work`, which calls a node's own code to see how it would respond. Such a call is no event of the run, so it
+   * prints nothing and stops at no breakpoint.
+   */
+  readonly inspect?: Inspect;
 }
+
+/** See {@link WorldView.inspect}. */
+export type Inspect = <R>(work: () => R) => R;
 
 /** The progress of a deployment at one node: the version that it runs, or the state of a migration. */
 export type VersionState = Version | 'unmigrated' | 'migrating' | 'migrated';

@@ -3,7 +3,7 @@ import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import { durableOf } from './state/simulated-node.ts';
 import type { Network } from './network/network.ts';
 import type { WorldState } from './state/world-state.ts';
-import type { LinkView, VersionState, WorldView } from '../property/world-view.ts';
+import type { Inspect, LinkView, VersionState, WorldView } from '../property/world-view.ts';
 import type { RunSpan } from './spec/system.ts';
 
 /** The {@link WorldView} of a running world. */
@@ -14,6 +14,7 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
   readonly plannedEnd?: Micros;
   readonly latestEnd?: Micros;
   readonly maxClockJump?: Micros;
+  inspect: Inspect = (work) => work();
 
   /** `span` is null for a run with a given order of events, which has no phases. */
   constructor(world: WorldState<T>, network: Network<T>, span: RunSpan | null) {

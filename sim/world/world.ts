@@ -3,7 +3,7 @@ import type { ReachedState } from '../plan/awaited-state.ts';
 import { incarnationInOrder } from '../plan/event-order.ts';
 import type { ArmableFault } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
-import type { WorldView } from '../property/world-view.ts';
+import type { Inspect, WorldView } from '../property/world-view.ts';
 import { streams } from '../random/streams.ts';
 import type { Streams } from '../random/streams.ts';
 import { Additions } from './events/additions.ts';
@@ -69,6 +69,8 @@ export class World<T extends ProcessTypes> {
   /** The read-only view of the whole simulation that monitors get. */
   readonly view: WorldView<T>;
   readonly additions: Additions<T>;
+  /** Replaces the view's {@link WorldView.inspect}, since only the host can hide code from the user. */
+  readonly hideInspections: (hide: Inspect) => void;
   private readonly spec: RunSpec<T>;
   /** The true time at which the run ends, which `prolong` may raise. It is Infinity for an explicit order. */
   private end: Micros;
@@ -148,6 +150,9 @@ export class World<T extends ProcessTypes> {
     this.additions = new Additions<T>({ world, machines, names, network, links, power, agenda });
     if (order !== undefined) hooks.attach(order.attach({ world, view, power, agenda }));
     this.view = view;
+    this.hideInspections = (hide) => {
+      view.inspect = hide;
+    };
     this.checker = checker;
     this.stallWatch = new StallWatch<T>(spec.system, spec.span, view);
     const limit = spec.span.eventsPerSecond ?? defaultEventsPerSecond(machines.length);

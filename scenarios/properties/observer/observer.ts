@@ -201,7 +201,12 @@ export class Observer implements Observation, ClusterMonitor {
   }
 
   private ask(node: number, at: Micros): void {
-    const [before, after] = [this.latest[node], responsesOf(this.view.state(node), this.clock(node))];
+    const { view } = this;
+    const respond = (): Responses | undefined => responsesOf(view.state(node), this.clock(node));
+    const [before, after] = [
+      this.latest[node],
+      view.inspect === undefined ? respond() : view.inspect(respond),
+    ];
     if (after === undefined || (before !== undefined && isSameResponses(before, after))) return;
     this.latest[node] = after;
     for (const listener of this.listeners) listener.onResponses?.(node, before, at);
