@@ -1,0 +1,31 @@
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { LAUNCHER } from '../../cli/process-host.ts';
+import { readme } from './testing/readme.ts';
+
+const [, commands = ''] = /<!-- commands: failure -->\n\n```sh\n([^]*?)\n```/.exec(readme) ?? [];
+
+it("the README's failure shrinks, replays and is fixed as described", () => {
+  const cwd = mkdtempSync(join(tmpdir(), 'lockstep-readme-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const sim = (command: string) =>
+    spawnSync(process.execPath, [LAUNCHER, 'sim', ...command.replace('npm run sim -- ', '').split(' ')], {
+      cwd,
+      encoding: 'utf8',
+    });
+  const [find = '', replay = ''] = commands.split('\n');
+  const [, faults] = /shrinks (\d+) faults to one/.exec(readme) ?? [];
+
+  const found = sim(find);
+  const replayed = sim(replay);
+  const fixed = sim(replay.replace(/ --mutant \S+/, ''));
+
+  expect(found.stdout).toContain(`Shrunk to 1 fault of ${faults} `);
+  expect(replayed.stdout).toContain('Reproduced: every event matches the trace.');
+  expect(replayed.stdout).toContain('isolate ctrl1');
+  expect(fixed.stdout).toMatch(/also holds in \d+ nearby runs/);
+  expect([found.status, replayed.status, fixed.status]).toEqual([1, 1, 0]);
+});
