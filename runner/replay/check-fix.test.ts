@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
@@ -9,6 +9,7 @@ import { RACE_SCENARIO, raceSystem } from '../shrink/testing/race.ts';
 const ORIGINAL = raceSystem(1000, 1400);
 const FIXED = raceSystem(1, 0);
 const TRACE = 'reports/out/race-shrunk-3/shrunk/trace.jsonl';
+const UNSHRUNK = 'reports/out/race-shrunk-3/trace.jsonl';
 
 const sandbox = new Sandbox();
 
@@ -24,7 +25,9 @@ async function replayed(system: string, ...argv: string[]) {
 }
 
 beforeAll(async () => {
-  writeFileSync(join(sandbox.directory, 'stored.yaml'), RACE_SCENARIO);
+  const third = '  - { at: 3s, node: server, body: go }\nproperties:';
+  const scenario = RACE_SCENARIO.replace('2.000001s', '4s').replace('properties:', third);
+  writeFileSync(join(sandbox.directory, 'stored.yaml'), scenario);
   await run(ORIGINAL, '--scenario', './stored.yaml', '--shrink-for', '1m');
 });
 afterAll(() => sandbox.remove());
@@ -78,7 +81,26 @@ describe('the replay of a shrunk failure', () => {
       recheck: { runs: 60, reproduced: false, before: { runs: 20 } },
     });
     expect(notes).toContain(`Before, ${recheck?.before?.failures} of 20 failed.`);
+    expect(notes).toContain('The run that it was shrunk from passes too.');
     expect(notes).not.toContain('warning');
+  });
+
+  it('fails if the fix holds only for the requests that shrinking has kept', async () => {
+    const halfFixed = FIXED.replace('second] =', 'second, third] =').replace(
+      'return !(',
+      'return !third && !(',
+    );
+    const { code, files, notes } = await replayed(halfFixed, TRACE);
+    expect({ code, trace: files.trace }).toEqual({ code: 1, trace: UNSHRUNK });
+    expect(notes).toContain('But the run that it was shrunk from still fails');
+  });
+
+  it('warns if the trace of the run that it was shrunk from is damaged', async () => {
+    cpSync(join(sandbox.directory, TRACE), join(sandbox.directory, 'damaged/shrunk/trace.jsonl'));
+    writeFileSync(join(sandbox.directory, 'damaged/trace.jsonl'), '{');
+    const { code, notes } = await replayed(FIXED, 'damaged/shrunk/trace.jsonl');
+    expect(code).toBe(0);
+    expect(notes).toContain('warning: the run that it was shrunk from cannot be replayed');
   });
 
   it('warns if the nearby runs are too few to confirm a fix', async () => {
@@ -89,7 +111,7 @@ describe('the replay of a shrunk failure', () => {
 });
 
 it('the replay of a run that was not shrunk says that its rate of failures is unknown', async () => {
-  const { code, notes } = await replayed(FIXED, 'reports/out/race-shrunk-3/trace.jsonl', '--nearby', '3');
+  const { code, notes } = await replayed(FIXED, UNSHRUNK, '--nearby', '3');
   expect(code).toBe(0);
   expect(notes).toContain('holds in 3 nearby runs');
   expect(notes).toContain('It is not known');

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { expectDebugger } from '../../programs/runtime/debugger.ts';
 import {
   COMMAND,
@@ -44,7 +46,8 @@ export interface ReplayResult extends Pick<ExecutedRun, 'report' | 'context'> {
 
 /**
  * Repeats the run of a trace, and compares each event with its line. If the trace has a failure and the run now passes,
- * it searches nearby runs, and reports the first that fails instead. `onOpened` is called when the trace has been read.
+ * it searches nearby runs, then the run that it was shrunk from, and reports the first that fails instead. `onOpened` is
+ * called when the trace has been read.
  *
  * @throws {CommandError} of kind `divergence` if the run differs although the code is the same, or `trace` if the file is invalid
  */
@@ -59,24 +62,60 @@ export async function replayTrace(
   const meter = host.progress.run('replaying');
   try {
     const yieldNow = metered(meter, interrupt.yieldNow);
-    const trace = await openTrace(request, () => yieldNow({ now: 0, events: 0 }), host, backend);
+    const open = (each: ReplayRequest): Promise<OpenTrace> =>
+      openTrace(each, () => yieldNow({ now: 0, events: 0 }), host, backend);
+    const trace = await open(request);
     onOpened(trace.prepared.scenario, trace.prepared.seed);
-    return await replayOpened(trace, request, host, yieldNow);
+    const visibly = (): Promise<ReplayOutcome> => visibleReplay(trace, request, host, yieldNow);
+    const replayed = await replayOpened(trace, visibly, request, host, yieldNow);
+    const file = originalOf(request.file, host);
+    if (file === null || replayed.report.recheck === undefined || replayed.report.result.violation !== null)
+      return replayed;
+    const original = { ...request, file, nearbyRuns: 0 };
+    return await withOriginal(replayed, async () => {
+      const opened = await open(original);
+      return replayOpened(opened, () => opened.replay(yieldNow), original, host, yieldNow);
+    });
   } finally {
     meter.end();
     interrupt.stopListening();
   }
 }
 
+/** Returns the trace of the run that this one was shrunk from, if its report's folder still has it. */
+function originalOf(file: string, { directory }: Host): string | null {
+  const original = file.replace(/(?<=^|[/\\])shrunk[/\\](?=trace\.jsonl$)/, '');
+  return original !== file && existsSync(resolve(directory, original)) ? original : null;
+}
+
+/** Checks a fix against the original run too, because shrinking keeps only what one symptom of a bug needs. */
+async function withOriginal(
+  shrunk: ReplayResult,
+  replay: () => Promise<ReplayResult>,
+): Promise<ReplayResult> {
+  const saying = (sentence: string): string => `${shrunk.comparison}\n${sentence}`;
+  try {
+    const original = await replay();
+    return original.report.result.violation === null
+      ? { ...shrunk, comparison: saying('The run that it was shrunk from passes too.') }
+      : { ...original, comparison: saying('But the run that it was shrunk from still fails:') };
+  } catch (error) {
+    if (!(error instanceof CommandError) || error.kind !== 'trace') throw error;
+    const warning = `warning: the run that it was shrunk from cannot be replayed: ${error.message}`;
+    return { ...shrunk, comparison: saying(warning) };
+  }
+}
+
 async function replayOpened(
   trace: OpenTrace,
+  replay: () => Promise<ReplayOutcome>,
   request: ReplayRequest,
   host: Host,
   yieldNow: YieldNow,
 ): Promise<ReplayResult> {
   const { file } = request;
   const start = host.clock();
-  const own = await guarded(file, () => visibleReplay(trace, request, host, yieldNow));
+  const own = await guarded(file, replay);
   const realMs = host.clock() - start;
   const { divergence } = own;
   const sameCode =
