@@ -131,9 +131,12 @@ export interface TraceRequest {
   readonly file: string;
   /** The known bug that the trace was written with, or null. */
   readonly mutant: string | null;
-  /** Where a replay stops in a debugger: at an event, or at the step of the violation. Default: nowhere. */
-  readonly breakAt?: number | 'violation';
+  /** Where a replay stops in a debugger. Default: nowhere. */
+  readonly breakAt?: BreakTarget;
 }
+
+/** The number of an event, its virtual time, or the step of the violation. */
+export type BreakTarget = number | { readonly at: Micros } | 'violation';
 
 /** A request to replay a trace. */
 export interface ReplayRequest extends TraceRequest, NearbyOption {

@@ -29,6 +29,13 @@ it.each([
     [2],
   ],
   [
+    "a deadline at the time of another node's step stands for the last step of its own",
+    'violation',
+    { event: 3, atMicros: 2, node: 'a', since: 0 },
+    [2],
+  ],
+  ['a time stands for its event', { at: 2 }, null, [2, 3]],
+  [
     'a deadline of the whole system stands for the last step',
     'violation',
     { event: 5, atMicros: 9, node: null },
@@ -43,4 +50,14 @@ it.each([
   ['violation', '--break: the trace has no violation, so name an event; its events are 1 to 5'],
 ])('refuses the target %s of a short passing trace', (target, message) => {
   expect(() => handlersUpTo(traceWith(null), target)).toThrow(message);
+});
+
+it("prefers the violation's node among the events at a time", () => {
+  const events = ['a', 'b', 'c'].map((node, index) => ({ n: index + 1, t: 7, e: 'timer', node }));
+  const trace = { events, footer: { events: events.length, violation: { node: 'b' } } };
+  expect(handlersUpTo(trace, { at: 7 }).at(-1)?.node).toBe('b');
+});
+
+it('refuses a time without an event', () => {
+  expect(() => handlersUpTo(traceWith(null), { at: 9 })).toThrow('the trace has no event at 0:00.000009');
 });

@@ -1,4 +1,6 @@
+import { moment } from '../../sim/index.ts';
 import type { Micros, Trace } from '../../sim/index.ts';
+import type { BreakTarget } from '../backend/run-request.ts';
 import { CommandError } from '../host/command-error.ts';
 
 /** The kinds of events for which a node's code is called. */
@@ -20,10 +22,9 @@ export interface HandledEvent {
  *
  * @throws {CommandError} of kind `usage` if the trace does not have the target
  */
-export function handlersUpTo(
-  { events, footer }: Trace,
-  target: number | 'violation',
-): readonly HandledEvent[] {
+export function handlersUpTo(trace: Trace, target: BreakTarget): readonly HandledEvent[] {
+  if (typeof target === 'object') return handlersUpTo(trace, eventAt(trace, target.at));
+  const { events, footer } = trace;
   const { violation } = footer;
   const n = target === 'violation' ? violation?.event : target;
   if (n === undefined || n > footer.events) {
@@ -34,7 +35,9 @@ export function handlersUpTo(
     );
   }
   const event = events.at(n - 1);
-  const isOverdue = target === 'violation' && violation?.atMicros !== event?.t;
+  // Another node's timer can fire at the very time of a deadline.
+  const isOverdue =
+    target === 'violation' && (violation?.since !== undefined || violation?.atMicros !== event?.t);
   const node = isOverdue ? violation?.node : event?.e === 'durable' ? event['node'] : null;
   const handlers: HandledEvent[] = [];
   for (let at = n - 1; at >= 0 && handlers.length < MAX_HANDLERS; at -= 1) {
@@ -46,4 +49,19 @@ export function handlersUpTo(
       handlers.push({ n: each.n, t: each.t, node: String(each['node']) });
   }
   return handlers.reverse();
+}
+
+/** Returns the first event at a time. Timers of several nodes can coincide, so the violation's node is preferred. */
+function eventAt({ events, footer }: Trace, at: Micros): number {
+  let first: number | undefined;
+  for (let index = 0; index < footer.events; index += 1) {
+    const event = events.at(index);
+    if (event === undefined || event.t > at) break;
+    if (event.t < at) continue;
+    if (event['node'] === footer.violation?.node) return event.n;
+    first ??= event.n;
+  }
+  if (first === undefined)
+    throw new CommandError('usage', `--break: the trace has no event at ${moment(at)}`);
+  return first;
 }

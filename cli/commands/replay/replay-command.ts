@@ -7,6 +7,7 @@ import type { JunitOptions } from '../../options/command-request.ts';
 import { junitOf, nearbyOf, outOf } from '../../options/raw-options.ts';
 import { integerValue, pathValue } from '../../options/values.ts';
 import { showRun } from '../run/show-run.ts';
+import { momentValue } from './shown-window.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 
@@ -15,7 +16,9 @@ export const REPLAY: Subcommand<Request & ReplayRequest & JunitOptions> = {
   name: 'replay',
   about: 'replay a trace and compare event by event',
   positionals: [['<file>', 'the trace.jsonl of a run']],
-  options: [['--break [EVENT]', "wait for a debugger, and stop at this event (default: the violation's)"]],
+  options: [
+    ['--break [EVENT]', "wait for a debugger at this event's number or time (default: the violation)"],
+  ],
   takes: 'the trace to replay: replay reports/out/…/trace.jsonl. The trace comes before --break',
   accepts: ['junit', 'mutant', 'nearby', 'out', 'requireComplete', ...OUTPUT_OPTIONS],
   describes: { mutant: 'the known bug that the trace was written with' },
@@ -26,7 +29,7 @@ Repeats the run in the trace's header and compares each event with the trace. If
 code is that of the run: 0, or 1 for a reproduced violation. At the first difference it is 3, and
 the line, the recorded event and the actual event are printed. If the code has changed since the
 trace was written, its plan is run again and the current verdict is reported. If a failure is gone,
-nearby runs must pass too.
+nearby runs must pass too, and the run that it was shrunk from.
 `),
   read: ({ positionals: [file = ''], own, raw }) => ({
     file: pathValue('replay', file),
@@ -52,5 +55,10 @@ nearby runs must pass too.
 
 function breakAtOf(given: string | true | undefined): Pick<ReplayRequest, 'breakAt'> {
   if (given === undefined) return {};
-  return { breakAt: given === true ? 'violation' : integerValue('--break', given, 1, 1e12) };
+  if (given === true) return { breakAt: 'violation' };
+  return {
+    breakAt: given.includes(':')
+      ? { at: momentValue('--break', given) }
+      : integerValue('--break', given, 1, 1e12),
+  };
 }

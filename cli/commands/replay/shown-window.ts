@@ -68,7 +68,7 @@ function formatOf(text: string): ExportFormat {
 }
 
 /** Parses a virtual time as reports write it, such as `0:57.415064`. Fewer decimals are allowed. */
-function momentValue(option: string, text: string): Micros {
+export function momentValue(option: string, text: string): Micros {
   const match = /^(\d{1,6}):([0-5]?\d)(?:\.(\d{1,6}))?$/.exec(text.trim());
   if (match === null) {
     const message = `${option} takes a virtual time in minutes and seconds, such as 0:57 or 0:57.415, not '${text}'`;
