@@ -49,7 +49,7 @@ test('each scenario has a campaign in the gate, and fresh seeds in a long job', 
 
 test.each([
   ['swarm', 50_000],
-  ['chaos', 2_000],
+  ['chaos', 5_000],
 ])('%s gets %i different fresh seeds', (name, count) => {
   const seeds = campaignsOf('LONG')
     .filter(({ scenario }) => scenario === name)

@@ -153,7 +153,7 @@ describe('the HTML report of a run in a browser', () => {
     writeFileSync(join(directory, 'faults.yaml'), FAULTS);
     const { page, errors } = await opened(['--scenario', 'faults.yaml', '--seed', '1', '--report']);
     expect(await page.locator('.checklist li').first().innerText()).toMatch(
-      /✓\s+single leader\s+\d+ election/,
+      /✓\s+single leader\s+\d+ leaders? elected/,
     );
     expect(await page.locator('.facts').innerText()).toContain('1 isolation, 1 crash');
     const top = async (selector: string): Promise<number> =>
@@ -180,7 +180,9 @@ describe('the HTML report of a run in a browser', () => {
     expect(await page.locator('.comparison').innerText()).toContain('when it sent this');
     // What the event changed, beside what it was before.
     expect(await page.locator('.comparison del').allInnerTexts()).toContain('candidate');
-    expect(await page.locator('.details .command').innerText()).toContain('/shrunk/trace.jsonl --break');
+    expect(await page.locator('.details .command').innerText()).toMatch(
+      /\/shrunk\/trace\.jsonl --mutant \S+ --break \d+/,
+    );
     expect(await steps.last().locator('.field-changes').innerText()).toMatch(/voted for: ctrl\d → ctrl\d/);
     expect(await page.locator('.choice [aria-pressed=true]').innerText()).toContain('Shrunk run');
     const last = await event(page);

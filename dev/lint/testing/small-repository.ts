@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -27,6 +27,8 @@ const TOOLING = [
     'dev/bundle/as-script.mjs',
     'dev/bundle/coverage.mjs',
     'dev/bundle/mutate.mjs',
+    'dev/debugger/debug-session.mjs',
+    'dev/debugger/debugged-systems.mjs',
     'dev/released/open-unions.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),
   ],
@@ -59,6 +61,10 @@ export function createSmallRepository(): SmallRepository {
     writeFileSync(join(path, file), content);
   };
   for (const file of TOOLING) cpSync(join(root, file), join(path, file), { recursive: true });
+  // Only tests import this file, and without them the linter has no types for it.
+  rmSync(join(path, 'dev/vitest/host.ts'));
+  // The gate asks git for the files of the checkout.
+  execFileSync('git', ['init', '--quiet'], { cwd: path });
   cpSync(join(root, 'dev/lint'), join(path, 'dev/lint'), {
     recursive: true,
     filter: (source) => !source.endsWith('.ts') && !source.endsWith('testing'),
