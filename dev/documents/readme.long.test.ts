@@ -27,5 +27,9 @@ it("the README's failure shrinks, replays and is fixed as described", () => {
   expect(replayed.stdout).toContain('Reproduced: every event matches the trace.');
   expect(replayed.stdout).toContain('isolate ctrl1');
   expect(fixed.stdout).toMatch(/also holds in \d+ nearby runs/);
-  expect([found.status, replayed.status, fixed.status]).toEqual([1, 1, 0]);
+  expect({ found: found.status, replayed: replayed.status, fixed: fixed.status }).toEqual({
+    found: 1,
+    replayed: 1,
+    fixed: 0,
+  });
 });

@@ -60,11 +60,11 @@ export interface WorldView<T extends ProcessTypes> {
    * Runs `work`, which calls a node's own code to see how it would respond. Such a call is no event of the run, so it
    * prints nothing and stops at no breakpoint.
    */
-  readonly inspect?: Inspect;
+  readonly inspect?: <R>(work: () => R) => R;
 }
 
 /** See {@link WorldView.inspect}. */
-export type Inspect = <R>(work: () => R) => R;
+export type Inspect = NonNullable<WorldView<ProcessTypes>['inspect']>;
 
 /** The progress of a deployment at one node: the version that it runs, or the state of a migration. */
 export type VersionState = Version | 'unmigrated' | 'migrating' | 'migrated';
