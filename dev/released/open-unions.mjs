@@ -18,6 +18,10 @@ const OPEN_UNIONS = {
 /** The open unions that the first releases do not have. */
 const LATER_UNIONS = { FaultEffect: join(HERE, '../../sim/index.ts') };
 
+/** The union of the cluster's messages is open too. It has no name, but is a field of `ClusterTypes`. */
+const CLUSTER_MESSAGES = /(?<=readonly Message: )MemberTypes\['Message'\][^;]*/;
+const CLUSTER_TYPES = join(HERE, '../../scenarios/raft-cluster/types.ts');
+
 /**
  * Returns declarations in which each of the unions is a `WithNewVariants` of its released form.
  *
@@ -29,12 +33,14 @@ export function withOpenUnions(declarations, folder, unions) {
   /** @param {string} file */
   const imported = (file) => `import('./${relative(folder, file).replaceAll('\\', '/')}')`;
   const open = `${imported(join(HERE, 'new-variants.ts'))}.WithNewVariants`;
+  const today = `${imported(CLUSTER_TYPES)}.ClusterTypes['Message']`;
+  const withMessages = declarations.replace(CLUSTER_MESSAGES, (released) => `${open}<${released}, ${today}>`);
   return Object.entries(unions).reduce((text, [name, module]) => {
     const definition = new RegExp(`^type ${name} =`, 'm');
     if (!definition.test(text)) throw new Error(`the declarations in ${folder} have no type ${name}`);
     const opened = `type ${name} = ${open}<Released${name}, ${imported(module)}.${name}>;`;
     return text.replace(definition, () => `${opened} type Released${name} =`);
-  }, declarations);
+  }, withMessages);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {

@@ -78,8 +78,12 @@ export class FaultSpans {
     }));
   }
 
-  private start(planned: PlannedFault, { n, t }: TraceEvent): void {
-    const span = { ...planned, event: n, from: t, until: t + durationOf(planned.fault) };
+  private start(planned: PlannedFault, event: TraceEvent): void {
+    const { fault } = planned;
+    // A signal takes a pure process down at once.
+    const isKilled = signalOf(fault) !== undefined && effectsOf(event).some(({ down }) => isAt(fault, down));
+    const until = isKilled ? Infinity : event.t + durationOf(fault);
+    const span = { ...planned, event: event.n, from: event.t, until };
     this.spans.push(span);
     if (signalOf(span.fault) !== undefined) this.undelivered.add(span);
   }

@@ -62,8 +62,8 @@ export interface BalancerRefusal {
   readonly reason: 'NO_SERVER' | 'CLOSED';
 }
 
-/** How a health check has ended: with an HTTP status, with the connection of a plain check, or with a timeout. */
-export type CheckResult = number | 'connected' | 'connect-timeout' | 'response-timeout';
+/** How a health check has ended: with an HTTP status, with the connection of a plain check, or with a refusal or a timeout. */
+export type CheckResult = number | 'connected' | 'refused' | 'connect-timeout' | 'response-timeout';
 
 /** A local action of the balancer. Only the trace has these. */
 export type BalancerAction =

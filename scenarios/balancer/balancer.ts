@@ -134,12 +134,15 @@ function closeConnections(
   server: number,
   out: Out,
 ): readonly Connection[] {
-  return connections.map((connection) => {
-    if (connection.server !== server) return connection;
-    const { client, clientTag, tag } = connection;
-    if (tag !== 0) out.send(client, { kind: 'balancer-refusal', tag: clientTag, reason: 'CLOSED' });
-    return { client, server: -1, clientTag, tag: 0, refused: false };
-  });
+  return connections.map((connection) =>
+    connection.server === server ? closed(connection, out) : connection,
+  );
+}
+
+/** Closes a connection, which fails the request that it carries. */
+function closed({ client, clientTag, tag }: Connection, out: Out): Connection {
+  if (tag !== 0) out.send(client, { kind: 'balancer-refusal', tag: clientTag, reason: 'CLOSED' });
+  return { client, server: -1, clientTag, tag: 0, refused: false };
 }
 
 function onMessage(state: BalancerState, from: NodeIndex, message: Message, out: Out): BalancerState {
@@ -151,9 +154,20 @@ function onMessage(state: BalancerState, from: NodeIndex, message: Message, out:
       ? endCheck(state, server, 'connected', out)
       : sendCheck(state, server, out);
   }
+  if (message.kind === 'connection-refused') return onRefused(state, message.tag, out);
   const response = asResponse(message);
   if (response !== undefined) return forwardResponse(state, response, out);
   return isForwardedRequest(message) ? forwardRequest(state, from, message, out) : state;
+}
+
+/** Fails the check or closes the connection that a killed server's host has refused. */
+function onRefused(state: BalancerState, refused: number, out: Out): BalancerState {
+  const server = state.backends.findIndex(({ check }) => check !== 0 && check === refused);
+  if (server >= 0) return endCheck(state, server, 'refused', out);
+  const connection = state.connections.find(({ tag }) => tag !== 0 && tag === refused);
+  return connection === undefined
+    ? state
+    : { ...state, connections: withConnection(state, closed(connection, out)) };
 }
 
 /** A controller's response to a client. */
@@ -182,8 +196,8 @@ function forwardRequest(
   const node = fixed.servers[server];
   if (node === undefined) {
     out.send(client, { kind: 'balancer-refusal', tag: request.tag, reason: 'NO_SERVER' });
-    const closed = { client, server: -1, clientTag: request.tag, tag: 0, refused: false };
-    return { fixed, backends, connections: withConnection(state, closed), turn, tag: state.tag };
+    const unrouted = { client, server: -1, clientTag: request.tag, tag: 0, refused: false };
+    return { fixed, backends, connections: withConnection(state, unrouted), turn, tag: state.tag };
   }
   const tag = state.tag + 1;
   out.send(node, { ...request, tag });

@@ -99,6 +99,8 @@ export class MessageFormatter {
         return 'connection to its web listener';
       case 'connected':
         return 'connection accepted';
+      case 'connection-refused':
+        return 'connection refused';
       case 'http':
         return `${payload.method} ${payload.target}`;
       case 'http-response':

@@ -180,8 +180,10 @@ function commandFor(
 }
 
 function receive(client: ClientState, received: ClusterTypes['Message'], now: Micros, out: Out): ClientState {
-  if (received.kind === 'balancer-refusal') {
-    return client.phase === 'idle' || received.tag !== client.tag ? client : backOff(client, out);
+  if (received.kind === 'balancer-refusal' || received.kind === 'connection-refused') {
+    if (client.phase === 'idle' || received.tag !== client.tag) return client;
+    if (received.kind === 'balancer-refusal') return backOff(client, out);
+    return backOff(withServer(client, (client.server + 1) % client.fixed.servers.length), out);
   }
   if (received.kind === 'joined' || received.kind === 'operated') {
     return client.phase === 'idle' || received.tag !== client.tag

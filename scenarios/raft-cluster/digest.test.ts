@@ -54,6 +54,7 @@ const PAYLOADS = [
   { kind: 'controllers', tag: 1, controllers: [{ id: 2, online: true }] },
   { kind: 'members', tag: 1, members: [{ id: 1, address: 'a', isVoter: true, version: null }] },
   { kind: 'balancer-refusal', tag: 1, reason: 'CLOSED' },
+  { kind: 'connection-refused', tag: 1 },
   { kind: 'api-outage', for: 1 },
   { kind: 'lie', nodes: [1, 2], for: 3 },
   { kind: 'operation', op: 'put', key: 1, value: 1 },

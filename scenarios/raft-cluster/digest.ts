@@ -43,6 +43,7 @@ export const payloadKinds = [
   'connect',
   'connected',
   'api-outage',
+  'connection-refused',
 ] as const satisfies readonly Payload['kind'][];
 
 const kindIndex: ReadonlyMap<string, number> = new Map(payloadKinds.map((kind, index) => [kind, index]));
@@ -134,6 +135,8 @@ export function digestOf(payload: Payload): number {
       return mix(34, payload.tag);
     case 'connected':
       return mix(35, payload.tag);
+    case 'connection-refused':
+      return mix(36, payload.tag);
     case 'list-controllers':
       return mix(27, payload.tag);
     case 'controllers': {

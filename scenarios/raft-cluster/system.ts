@@ -9,6 +9,7 @@ import { serviceProcess } from '../discovery/service.ts';
 import type { LieRequest, ServiceKind } from '../discovery/service-state.ts';
 import type { ClientFixed, ClientOperation } from './client-state.ts';
 import { clientProcess } from './client.ts';
+import { refusalOf } from './connection-refused.ts';
 import { digestOf, kindOf, payloadKinds, sizeOf } from './digest.ts';
 import { isDirectRequest, directRequest, operationOf, commandOf } from './operator-action.ts';
 import type { OperatorAction } from './operator-action.ts';
@@ -192,6 +193,7 @@ export function raftCluster(layout: ClusterLayout): System<ClusterTypes> {
     kindOf,
     digestOf,
     sizeOf,
+    refusalOf,
     stateParts,
     propertyServedBy,
     resolve: (symbol, view) => resolveSymbol(symbol, view, memberCount),

@@ -22,6 +22,7 @@ import type {
 import type { BalancerRefusal, BalancerState } from '../balancer/balancer-state.ts';
 import type { LieRequest, ServiceState } from '../discovery/service-state.ts';
 import type { ClientOperation, ClientOutcome, ClientState } from './client-state.ts';
+import type { ConnectionRefused } from './connection-refused.ts';
 import { isMembershipPayload } from './membership-kinds.ts';
 import type { MembershipPayload } from './membership-kinds.ts';
 
@@ -107,7 +108,8 @@ export interface ClusterTypes {
     | MemberTypes['Message']
     | ControllerTypes['Message']
     | ClientTypes['Message']
-    | BalancerTypes['Message'];
+    | BalancerTypes['Message']
+    | ConnectionRefused;
   readonly Request:
     | MemberTypes['Request']
     | ControllerTypes['Request']
@@ -234,6 +236,7 @@ export function asRaftResponse(
     case 'controllers':
     case 'members':
     case 'balancer-refusal':
+    case 'connection-refused':
       return undefined;
   }
 }

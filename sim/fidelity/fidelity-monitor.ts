@@ -65,7 +65,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   }
 
   onSend(from: NodeIndex, to: NodeIndex): void {
-    this.checkOutput(from, 'a message');
+    if (!this.node(from).isKilled || this.view.isMember(to)) this.checkOutput(from, 'a message');
     const link = this.links.between(from, to);
     this.losses.onSend(link);
     this.reportIfMismatch(from, this.duplicates.onSend(link, this.view.now, this.node(to).stoppedAt));
@@ -249,6 +249,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     const record = this.nodeByName(fault.node);
     if (record === undefined) return;
     const { node, up, disk, armed } = record;
+    if (fault.kind === 'crash') record.isKilled = !up && fault.signal !== undefined;
     if (fault.kind === 'crash') this.reportIfMismatch(node, armed.onInjected(fault));
     else this.reportIfMismatch(node, disk.onDestroyed(fault.kind === 'diskWipe' ? 'blank' : 'corrupt', up));
   }

@@ -15,6 +15,8 @@ const MILLION = 1_000_000;
 export class NodeRecord<T extends ProcessTypes> {
   readonly node: NodeIndex;
   up = false;
+  /** Whether a signal has killed the node's process, so that its host may still refuse requests. */
+  isKilled = false;
   stoppedAt: Micros = -1;
   readonly disk = new DiskTracker<T>();
   readonly timers = new TimerTracker();
@@ -57,6 +59,7 @@ export class NodeRecord<T extends ProcessTypes> {
 
   start(): void {
     this.up = true;
+    this.isKilled = false;
   }
 
   stop(now: Micros): void {

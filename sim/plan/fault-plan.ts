@@ -117,8 +117,8 @@ export type Fault =
   | { readonly kind: 'abandon'; readonly node: NodeRef }
   /**
    * A power loss: volatile state and unsynced saves are lost. The node restarts after `for`, or else with `restart` or
-   * `heal: all`. With `signal`, only the process of a program gets that signal. It restarts by itself whatever `for`
-   * says, unless it `stays` down as after a power loss.
+   * `heal: all`. With `signal`, only the process ends, and its host refuses connections. A program restarts by itself
+   * whatever `for` says, unless it `stays` down as after a power loss.
    */
   | {
       readonly kind: 'crash';

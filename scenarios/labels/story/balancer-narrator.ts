@@ -6,6 +6,7 @@ import type { NodeNames } from '../field-format.ts';
 const RESULT_LABELS: Readonly<Partial<Record<CheckResult, string>>> = {
   429: 'status 429 (not the leader)',
   connected: 'connected',
+  refused: 'connection refused',
   'connect-timeout': 'connect timeout',
   'response-timeout': 'response timeout',
 };

@@ -45,7 +45,15 @@ const ELECTION_KINDS: readonly Kind[] = [
 const RAFT_KINDS: readonly Kind[] = [
   ...ELECTION_KINDS,
   ...(['open-session', 'command', 'read', 'change', 'operation', 'outcome'] as const),
-  ...(['session', 'result', 'answer', 'changed', 'refused', 'balancer-refusal'] as const),
+  ...([
+    'session',
+    'result',
+    'answer',
+    'changed',
+    'refused',
+    'balancer-refusal',
+    'connection-refused',
+  ] as const),
   ...(['pre-candidate', 'candidate', 'leadership-gained', 'leader-known'] as const),
   ...(['configuration', 'truncated', 'compacted', 'snapshot-installed'] as const),
 ];

@@ -12,7 +12,7 @@ export const crash: FaultDescriptor<'crash'> = {
     signal: {
       type: 'choice',
       values: ['SIGTERM', 'SIGKILL'],
-      doc: 'Ends the process of a program, which may handle the signal, while its machine keeps running. The program restarts by itself after its `restart` delay, whatever `for` says.',
+      doc: 'Ends only the process, so its machine refuses connections. A program may handle the signal, and restarts by itself after its `restart` delay, whatever `for` says. A member of the cluster stays down for `for`.',
     },
     stays: {
       type: 'choice',
@@ -22,7 +22,7 @@ export const crash: FaultDescriptor<'crash'> = {
     when: TRIGGER,
     for: {
       type: 'duration',
-      doc: 'The node restarts after this time. Default: at a `restart` or `heal: all`. With `signal`, this needs `stays: down`.',
+      doc: 'The node restarts after this time. Default: at a `restart` or `heal: all`. With `signal`, a program needs `stays: down`.',
       optional: true,
     },
   },

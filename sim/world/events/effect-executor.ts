@@ -301,7 +301,7 @@ export class EffectExecutor<T extends ProcessTypes> {
 
   private respond(machine: SimulatedNode<T>, id: number, body: T['Response']): void {
     const { world } = this;
-    const origin = machine.requests.get(id) ?? this.takeOverRequest(machine, id);
+    const origin = machine.requests.get(id)?.origin ?? this.takeOverRequest(machine, id);
     if (origin === undefined) return;
     machine.requests.delete(id);
     world.counts.responses += 1;
@@ -318,7 +318,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   private takeOverRequest(machine: SimulatedNode<T>, id: number): NodeIndex | undefined {
     const { machines, orphans } = this.world;
     const receiver = machines.find(({ requests }) => requests.has(id));
-    const origin = receiver?.requests.get(id);
+    const origin = receiver?.requests.get(id)?.origin;
     if (receiver?.requests.delete(id) === true) return origin;
     const orphan = orphans.get(id);
     // A restarted node cannot respond to its own earlier requests, because it lost them in the crash.
@@ -364,7 +364,7 @@ export class EffectExecutor<T extends ProcessTypes> {
         world.hooks.fault(fault, false);
         continue;
       }
-      this.power.crash(machine, fault.for);
+      this.power.crash(machine, fault.for, fault.signal);
       world.hooks.fault(fault, false);
       // The node is down, so no other armed fault can affect it.
       return true;

@@ -153,6 +153,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     world.handle(START, machine.index, 0, machine.starts);
     if (machine.starts > 0) world.counts.restarts += 1;
     machine.up = true;
+    machine.isKilled = false;
     machine.run += 1;
     machine.starts += 1;
     machine.isDownForFullDisk = false;
@@ -217,7 +218,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       world.hooks.timer(node, timer);
       input = { kind: 'timer', timer, name };
     } else {
-      const { from, sentAt } = event;
+      const { from, sentAt, stamp } = event;
       const body = event.payload;
       world.pool.release(event);
       world.handle(CLIENT_REQUEST, node, from, world.system.digestOf(body));
@@ -225,7 +226,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       if (from >= 0) world.counts.delivered += 1;
       this.requestsSoFar += 1;
       const id = this.requestsSoFar;
-      machine.requests.set(id, from);
+      machine.requests.set(id, { origin: from, body, stamp });
       if (recorder !== null) {
         const origin = from < 0 ? null : recorder.name(from);
         recorder.begin('request', { node: machine.name, from: origin, id, body });
@@ -298,6 +299,17 @@ export class EventDispatcher<T extends ProcessTypes> {
       const from = event.from < 0 ? null : recorder.name(event.from);
       recorder.begin('drop', { node: recorder.name(event.node), from, why });
     }
+    if (world.machine(event.node).isKilled) this.refuse(event);
     world.pool.release(event);
+  }
+
+  /** Lets the host of a killed process refuse a client's request that has reached it. */
+  private refuse(event: WorldEvent<T>): void {
+    const { network, world } = this;
+    if (event.kind !== CLIENT_REQUEST || event.from < 0 || network.wasCutInFlight(event)) return;
+    const message = world.system.refusalOf?.(event.payload);
+    if (message === undefined) return;
+    network.transmit(event.node, event.from, message, world.system.kindOf(message));
+    world.recorder?.effect({ send: world.recorder.name(event.from), message, fate: network.fate });
   }
 }

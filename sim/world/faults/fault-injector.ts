@@ -226,7 +226,7 @@ export class FaultInjector<T extends ProcessTypes> {
       case 'crash':
         if (!machine.up) return false;
         if (sendSignal(world, machine, effect.signal)) holdDown(world, machine, fault);
-        else this.power.crash(machine, durationOf(fault));
+        else this.power.crash(machine, durationOf(fault), effect.signal);
         return true;
       case 'start':
         if (machine.up) return releaseHeld(world, machine);

@@ -1,9 +1,9 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { EffectListPool } from '../state/effects.ts';
-import type { SimulatedNode } from '../state/simulated-node.ts';
+import type { OpenRequest, SimulatedNode } from '../state/simulated-node.ts';
 import type { WorldState } from '../state/world-state.ts';
-import { START, STOP, TIMER } from '../state/world-event.ts';
+import { CLIENT_REQUEST, START, STOP, TIMER } from '../state/world-event.ts';
 
 /** Powers nodes off, and schedules their starts. */
 export class NodePower<T extends ProcessTypes> {
@@ -58,7 +58,7 @@ export class NodePower<T extends ProcessTypes> {
       if (event.kind !== TIMER) world.counts.dropped += 1;
       world.pool.release(event);
     }
-    for (const [id, origin] of machine.requests) world.orphans.set(id, { node: machine.index, origin });
+    for (const [id, { origin }] of machine.requests) world.orphans.set(id, { node: machine.index, origin });
     machine.requests.clear();
     world.mark(STOP, machine.index, 0, machine.run);
     if (world.recorder !== null) world.recorder.effect({ down: machine.name, reason });
@@ -66,11 +66,34 @@ export class NodePower<T extends ProcessTypes> {
     world.conditionsChanged();
   }
 
-  /** Crashes a node for a fault of the plan, and schedules its restart if a delay is given. */
-  crash(machine: SimulatedNode<T>, restartAfter: Micros | undefined): void {
+  /**
+   * Crashes a node for a fault of the plan, and schedules its restart if a delay is given. With a signal, its host
+   * refuses requests, if the system says how.
+   */
+  crash(machine: SimulatedNode<T>, restartAfter: Micros | undefined, signal?: string): void {
     this.world.counts.crashes += 1;
+    machine.isKilled = signal !== undefined && this.world.system.refusalOf !== undefined;
+    if (machine.isKilled) this.resetConnections(machine);
     this.off(machine, null);
     if (restartAfter !== undefined) this.scheduleStart(machine, this.world.now + restartAfter);
+  }
+
+  /** Makes the clients' requests that a killed process leaves behind arrive again, so that its host refuses them. */
+  private resetConnections(machine: SimulatedNode<T>): void {
+    const { world } = this;
+    const open: OpenRequest<T>[] = [...machine.requests.values()];
+    for (let event = machine.inboxHead; event !== null; event = event.next)
+      if (event.kind === CLIENT_REQUEST)
+        open.push({ origin: event.from, body: event.payload, stamp: event.stamp });
+    for (const { origin, body, stamp } of open) {
+      if (origin < 0) continue;
+      const event = world.pool.take(world.now, CLIENT_REQUEST, machine.index);
+      event.from = origin;
+      event.payload = body;
+      event.stamp = stamp;
+      event.sentAt = world.now;
+      world.queue.push(event);
+    }
   }
 
   /**

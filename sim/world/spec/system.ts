@@ -83,6 +83,11 @@ export interface System<T extends ProcessTypes> {
   digestOf(payload: T['Message'] | T['Request'] | T['Response']): number;
   /** Size in bytes, for links with limited bandwidth. */
   sizeOf?(payload: T['Message'] | T['Request'] | T['Response']): number;
+  /**
+   * Returns the message with which a host refuses a client's request, after a `crash` with a signal has killed its
+   * process. Default: none, so the host is as silent as after a power loss.
+   */
+  refusalOf?(request: T['Request']): T['Message'] | undefined;
   /** The state parts that monitors can name in {@link Monitor.stepsOf}. Default: none; monitors receive every step. */
   readonly stateParts?: StateParts<T>;
   /**

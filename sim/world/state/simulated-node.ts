@@ -45,6 +45,15 @@ export interface ArmedFault {
   isTaken?: boolean;
 }
 
+/** A request that a process has received. */
+export interface OpenRequest<T extends ProcessTypes> {
+  /** The client's node, or -1 for the plan. */
+  readonly origin: NodeIndex;
+  readonly body: T['Request'];
+  /** The `stamp` of the event that brought it. */
+  readonly stamp: number;
+}
+
 /**
  * The simulator's state of one node: its process, power, disk, timers and inbox, and the effects of its last
  * step that still wait for a save to become durable.
@@ -80,6 +89,8 @@ export class SimulatedNode<T extends ProcessTypes> {
   readonly diskStream: Stream;
 
   up = false;
+  /** Whether the node is down while its host runs, because a signal has killed its pure process. */
+  isKilled = false;
   paused = false;
   pausedUntil: Micros = 0;
   /**
@@ -151,11 +162,8 @@ export class SimulatedNode<T extends ProcessTypes> {
   inboxHead: WorldEvent<T> | null = null;
   inboxTail: WorldEvent<T> | null = null;
 
-  /**
-   * The requests that the process has received but not responded to. Maps each id to the client's node, or to
-   * -1 for the plan.
-   */
-  readonly requests = new Map<number, NodeIndex>();
+  /** The requests that the process has received but not responded to, by id. */
+  readonly requests = new Map<number, OpenRequest<T>>();
 
   /**
    * `cohosted` is an earlier node whose program names the same `machine`. The two share `host` and `clock`.

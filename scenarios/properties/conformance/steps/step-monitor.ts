@@ -207,7 +207,8 @@ export class StepMonitor implements ClusterMonitor {
   }
 
   onSend(from: number, to: number, message: Payload): void {
-    this.current(from)?.sent.push({ to, message });
+    // The host of a killed member refuses connections without a step.
+    if (message.kind !== 'connection-refused') this.current(from)?.sent.push({ to, message });
   }
 
   onNote(node: number, note: ControllerNote): void {

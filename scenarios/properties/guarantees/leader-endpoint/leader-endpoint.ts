@@ -108,7 +108,7 @@ class LeaderEndpointMonitor implements ClusterMonitor {
     const drift = Math.max(options.clockDriftPpm, profile.clocks.driftPpm);
     // A TCP check does not identify the leader.
     this.isTcpCheck = settings?.check === 'tcp';
-    this.deliversOf = [this.isTcpCheck ? 'connected' : 'http-response'];
+    this.deliversOf = [this.isTcpCheck ? 'connected' : 'http-response', 'connection-refused'];
     this.routing =
       settings === undefined || this.isTcpCheck
         ? null
@@ -142,6 +142,7 @@ class LeaderEndpointMonitor implements ClusterMonitor {
     if (to !== this.balancer) return;
     if (payload.kind === 'connected' && this.isTcpCheck)
       this.checkCounter?.onResponse(from, payload.tag, true);
+    if (payload.kind === 'connection-refused') this.checkCounter?.onResponse(from, payload.tag, false);
     if (payload.kind !== 'http-response') return;
     this.checkCounter?.onResponse(from, payload.tag, payload.status === 200);
     if (payload.status === 200) this.routing?.onSuccessResponse(from, sentAt);

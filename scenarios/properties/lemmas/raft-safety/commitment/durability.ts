@@ -153,6 +153,7 @@ export class Durability {
       case 'operation':
       case 'outcome':
       case 'balancer-refusal':
+      case 'connection-refused':
         return;
     }
   }
