@@ -36,6 +36,7 @@ export type {
   NetworkProfile,
   NodeSpec,
   RunSpan,
+  StatedNetwork,
   System,
   WorldProfile,
 } from '../sim/index.ts';

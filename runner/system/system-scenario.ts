@@ -342,12 +342,14 @@ export function inputOf(withSettings: SystemScenario, seed: Seed, system: Define
       ...timingOf(scenario),
       ...ifDefined('diskModel', diskModelOf(scenario, system)),
       network: {
-        latency: network.latency ?? SCENARIO_DEFAULTS.latency,
+        latency: network.latency ?? system.network?.latency ?? SCENARIO_DEFAULTS.latency,
         ...(clientLatency === undefined ? {} : { clientLatency }),
         loss: drawn('loss', network.loss, 'share'),
         duplicate: drawn('duplicate', network.duplicate, 'share'),
         order: network.order ?? 'any',
-        ...(scenario.network === undefined && from('network', ({ profile }) => profile.network)),
+        // A shrunk file omits a loss of 0 %, so beside this key only the system's latency applies.
+        ...(scenario.network === undefined &&
+          (from('network', ({ profile }) => profile.network) ?? system.network)),
       },
       disk: {
         latency: disk.latency ?? SCENARIO_DEFAULTS.diskLatency,

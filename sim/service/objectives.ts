@@ -205,7 +205,8 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function shareOf(value: unknown): number | null {
+/** Parses a percentage, or a number from 0 to 1. Returns null for any other value. */
+export function shareOf(value: unknown): number | null {
   if (typeof value === 'string') return parseShare(value.trim());
   return typeof value === 'number' && value >= 0 && value <= 1 ? value : null;
 }
@@ -214,7 +215,7 @@ function shareOf(value: unknown): number | null {
  * Parses a duration of at least `min`, or returns null. It accepts minutes both as `min`, as in programs, and as `m`,
  * as in scenario files.
  */
-function durationOf(value: unknown, min: Micros = 1): Micros | null {
+export function durationOf(value: unknown, min: Micros = 1): Micros | null {
   const micros =
     typeof value === 'string' ? parseDuration(value.replace(/\s+/g, '').replace('min', 'm')) : value;
   return typeof micros === 'number' &&

@@ -14,6 +14,7 @@ import {
 } from '../input/drawn-faults.ts';
 import { differingDefaults, settingsOf, smallerSettings } from '../input/settings.ts';
 import type { Settings, StatedSettings } from '../input/settings.ts';
+import { readNetwork, withNetwork } from '../input/stated-network.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import { isIntenseSeed, recoveryNeededBy, withWorkloads } from '../input/workload.ts';
 import { deliveryOfRequests } from '../invariants/delivery.ts';
@@ -88,6 +89,7 @@ export function defineSystem(
   const read = readObjectives(definition.objectives ?? {});
   if (typeof read === 'string') throw new TypeError(`defineSystem: ${read}`);
   const objectives = objectivesOf(read);
+  const network = readNetwork(definition.network);
   const configured = createConfigurer(definition);
   // The system when no setting is stated. A run gets its own from `configured(input.settings)`.
   const standard = configured(settingsOf(settings, {}, () => streams(0).stream('generate/settings')));
@@ -174,7 +176,7 @@ export function defineSystem(
     const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
     return {
       ...whole,
-      ...(programs.length > 0 && { profile: { ...whole.profile, diskModel } }),
+      profile: { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) },
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };
@@ -261,7 +263,10 @@ export function defineSystem(
     ...(isService && {
       service: {
         sample: () =>
-          own.applyGenerator({ ...draw(FOR_FILE, 'calibration', MINUTE), profile: SLOWEST_DATA_CENTER }),
+          own.applyGenerator({
+            ...draw(FOR_FILE, 'calibration', MINUTE),
+            profile: withNetwork(SLOWEST_DATA_CENTER, network),
+          }),
         calibrate: (calibration) => {
           currentCalibration = calibration;
         },
@@ -282,6 +287,7 @@ export function defineSystem(
         isDefault: true,
         input: { ...input, settings: { ...input.settings, [values.setting]: values.value } },
       })),
+    ...(definition.network !== undefined && { network }),
     ...(clientTerms !== undefined && { clientTerms }),
     ...(objectives !== undefined && { objectives }),
     ...(scenarios !== undefined && { scenarios }),

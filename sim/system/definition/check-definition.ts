@@ -30,6 +30,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   headlines: true,
   requests: true,
   faults: true,
+  network: true,
   diskModel: true,
   atMost: true,
   isRecovering: true,

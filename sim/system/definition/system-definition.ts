@@ -4,6 +4,7 @@ import type { FaultName } from '../../faults/released-names.ts';
 import type { Calibration } from '../../input/calibration.ts';
 import type { InputParts } from '../../input/input-parts.ts';
 import type { SettingValues, Settings, StatedSettings } from '../../input/settings.ts';
+import type { StatedNetwork } from '../../input/stated-network.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { DeploymentSteps } from '../../invariants/deployment-steps.ts';
 import type { DiskModel } from '../../process/disk-model.ts';
@@ -20,7 +21,7 @@ import type { ClientTerms } from '../../service/client-waits.ts';
 import type { Objectives, StatedObjectives } from '../../service/objectives.ts';
 import type { RunSpec } from '../../world/spec/run-spec.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
-import type { NodeSpec } from '../../world/spec/system.ts';
+import type { NetworkProfile, NodeSpec } from '../../world/spec/system.ts';
 import type { StatedFaults } from '../../input/drawn-faults.ts';
 import type { AnyForm } from './scenario-form.ts';
 import type { KnownBugs } from './system-module.ts';
@@ -82,6 +83,8 @@ export interface SystemTemplate<S extends Settings = Settings> {
    * lists.
    */
   readonly faults?: StatedFaults;
+  /** The network in the absence of faults, such as `{ latency: '50ms..200ms' }`. Default: each seed chooses one. */
+  readonly network?: StatedNetwork;
   /** What a power loss can take from the files of programs. Default: `linux`. */
   readonly diskModel?: DiskModel;
   /** The fault model: a fault that would exceed these limits is skipped. Default: no limits. */
@@ -181,6 +184,8 @@ export interface DefinedSystem {
   readonly requests?: Readonly<Record<string, readonly unknown[]>>;
   /** See {@link SystemTemplate.diskModel}. Absent for a system without programs. */
   readonly diskModel?: DiskModel;
+  /** The fields that {@link SystemTemplate.network} states. */
+  readonly network?: Partial<NetworkProfile>;
   /** Adapts generated faults to the programs' behaviour. Called after they are loaded, before any run. */
   learn?(habits: ProgramProfile): void;
   /** Present for a service: a system with a database or an HTTP client. */

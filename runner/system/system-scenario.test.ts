@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { always, defineSystem } from '../../sim/index.ts';
+import { scriptedProcess } from '../../sim/testing/scripted-process.ts';
+import { inputOf, scenarioOf } from './system-scenario.ts';
+
+const system = defineSystem({
+  nodes: { a: scriptedProcess({}) },
+  properties: [always('fine', () => true)],
+  network: { latency: '50ms..200ms', loss: '1%' },
+});
+const title = { name: 'some', summary: 'some', system: './system.ts' };
+
+it.each([
+  [{}, { latency: [50_000, 200_000], loss: 0.01 }],
+  [{ generate: ['network'] }, { latency: [50_000, 200_000], loss: 0.01 }],
+  [{ network: { order: 'fifo' } }, { latency: [50_000, 200_000], loss: 0, order: 'fifo' }],
+  [{ network: { latency: [1, 2] } }, { latency: [1, 2], loss: 0 }],
+])("combines the system's network with a file that has %j", (keys, expected) => {
+  expect(inputOf({ ...title, ...keys }, 1, system).profile.network).toMatchObject(expected);
+});
+
+it("keeps a network that shrinking has made calmer than the system's", () => {
+  const input = inputOf({ ...title, network: { latency: [1, 2] } }, 1, system);
+
+  expect(inputOf(scenarioOf(title, input), 1, system)).toEqual(input);
+});
