@@ -138,7 +138,7 @@ const SIM_LAYERS = [
   ...['linearizability/spec', 'linearizability/models', 'linearizability/search', 'linearizability'],
   ...['property', 'world/spec', 'world/state', 'world/network', 'world/nodes', 'world/limits'],
   ...['world/faults', 'world/events', 'world', 'fidelity', 'trace', 'branch', 'witness'],
-  ...['results', 'released', 'service', 'input', 'invariants', 'shrink', 'search', 'explain'],
+  ...['results', 'released', 'service', 'input', 'invariants', 'shrink', 'search', 'explain', 'consensus'],
   ...['system/definition', 'system/generate', 'system'],
 ].map((folder) => `sim/${folder}`);
 
@@ -323,7 +323,8 @@ export default defineConfig({
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
     {
       files: ['sim/**/*.ts'],
-      excludeFiles: TESTS,
+      // The terms of consensus are the subject of that folder.
+      excludeFiles: [...TESTS, 'sim/consensus/**'],
       rules: determinismRules([...SYNTAX, ...NO_SYSTEM]),
     },
     {

@@ -1,3 +1,4 @@
+import { TermLeaders } from '../../../sim/index.ts';
 import type { Observation, Verdict } from './observation.ts';
 import type { DeclaredProperty } from '../declaration.ts';
 
@@ -26,8 +27,7 @@ export const ONE_LEADER_PER_TERM: DeclaredProperty = {
  * second one violates the rule.
  */
 export function oneLeaderPerTerm(world: Observation, verdict: Verdict): void {
-  /** By `cluster/term`, with 0 for all clusters that share their terms. */
-  const leaders = new Map<string, number>();
+  const leaders = new TermLeaders((node) => world.name(node));
   /** By cluster: whether it counts its own terms. */
   const isSeparate = new Map<number, boolean>();
   const askedToBootstrap = new Set<number>();
@@ -36,19 +36,13 @@ export function oneLeaderPerTerm(world: Observation, verdict: Verdict): void {
 
   function checkTerm(node: number, leader: number, term: number): void {
     const cluster = world.disk(node)?.cluster ?? 0;
-    const key = `${isSeparate.get(cluster) === true ? cluster : 0}/${term}`;
-    const first = leaders.get(key) ?? leader;
-    leaders.set(key, first);
-    if (first === leader) return;
-    const [earlier, later] = [world.name(first), world.name(leader)];
-    const claim = node === leader ? `${later} leads` : `${world.name(node)} logs that ${later} leads`;
-    verdict.violate({
+    const violation = leaders.add({
       node,
-      others: [first, leader].filter((other) => other !== node),
-      message: `${claim} term ${term}, which ${earlier} has already led.`,
-      expected: `${earlier} as the only leader of term ${term}`,
-      seen: `${earlier} and ${later}`,
+      leader,
+      term,
+      cluster: isSeparate.get(cluster) === true ? cluster : 0,
     });
+    if (violation !== null) verdict.violate(violation);
   }
 
   function checkResponses(node: number): void {
