@@ -16,7 +16,7 @@ import { changesKey } from './system/set-keys.ts';
 import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
-import { configurationIn, notesOf, loadScenario } from './files/scenario-loader.ts';
+import { configurationIn, configuredScenario, loadScenario } from './files/scenario-loader.ts';
 import { backendFor, openSystem, openSystemTrace } from './system/system-backend.ts';
 
 /** Creates the backend that runs both the built-in system and users' systems. */
@@ -41,13 +41,8 @@ export function createBackend(host: Host): SimulationBackend {
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
       const { config, keys = [] } = changes;
-      const { value, ignored = [] } =
-        config === null
-          ? { value: scenario }
-          : configurationIn(config, form, host, (configuration, ...file) =>
-              configuration.applied(scenario, ...file),
-            );
-      const opened = openSystem({ loaded, scenario: value, ...named }, changes, host);
+      const configured = configuredScenario(scenario, config ?? [], form, host);
+      const opened = openSystem({ loaded, scenario: configured.scenario, ...named }, changes, host);
       // A scenario's required properties apply only to its own configuration. Another may, for example, promise no bound.
       const isReconfigured =
         changesKey(keys, form.editing?.optionKeys?.config, form) || (isDefault && config !== null);
@@ -61,7 +56,7 @@ export function createBackend(host: Host): SimulationBackend {
               ]),
             ]
           : opened.required;
-      return { ...opened, required, notes: [...notes, ...notesOf(config ?? '', ignored)] };
+      return { ...opened, required, notes: [...notes, ...configured.notes] };
     },
     checkConfiguration(path) {
       const { value, ignored = [] } = configurationIn(path, form, host, (configuration, ...file) =>

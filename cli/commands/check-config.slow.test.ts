@@ -160,7 +160,7 @@ describe("--config runs a scenario with a controller's file", () => {
   async function drawnWith(scenario: string, text: string): Promise<Record<string, unknown>> {
     writeFileSync(join(sandbox.directory, 'ctrl1.yaml'), text);
     const bench = createBackend(sandbox.host());
-    const prepared = bench.open(scenario, { ...changes, config: 'ctrl1.yaml' }).prepare(7);
+    const prepared = bench.open(scenario, { ...changes, config: ['ctrl1.yaml'] }).prepare(7);
     const lines: string[] = [];
     const turn = (): Promise<void> => Promise.resolve();
     const stopAfterHeader = (line: string): never => {
@@ -196,7 +196,7 @@ describe("--config runs a scenario with a controller's file", () => {
 
   it('names what is ignored before the run', () => {
     writeFileSync(join(sandbox.directory, 'ctrl1.yaml'), 'raft: {}\nmgmt: {}\n');
-    const opened = createBackend(sandbox.host()).open('swarm', { ...changes, config: 'ctrl1.yaml' });
+    const opened = createBackend(sandbox.host()).open('swarm', { ...changes, config: ['ctrl1.yaml'] });
     expect(opened.notes).toEqual(['ctrl1.yaml:2:1: the unknown key mgmt is ignored']);
   });
 
@@ -222,7 +222,7 @@ describe("--config runs a scenario with a controller's file", () => {
     const bench = new FakeBackend();
     bench.outcome = (seed) => resultOf(seed, true);
     expect(await sandbox.run(bench, '--seed', '1', '--config', 'ctrl1.yaml')).toBe(1);
-    expect(bench.opened?.changes).toMatchObject({ config: 'ctrl1.yaml' });
+    expect(bench.opened?.changes).toMatchObject({ config: ['ctrl1.yaml'] });
     expect(sandbox.stdout).toContain('--config ctrl1.yaml');
   });
 
@@ -233,5 +233,66 @@ describe("--config runs a scenario with a controller's file", () => {
     expect(sandbox.stderr).toMatch(
       /^error: ctrl1\.yaml:1:27: raft\.heartbeatTimeout: found 1s, expected at least/,
     );
+  });
+});
+
+describe('an haproxy.cfg (S3.3)', () => {
+  const published = readFileSync('scenarios/balancer/testing/haproxy.cfg', 'utf8');
+  const tuned = published.replace('backend ctrl\n    mode', 'backend ctrl\n default-server inter 500\n mode');
+
+  function run(text: string, ...argv: string[]): Promise<number> {
+    writeFileSync(join(sandbox.directory, 'haproxy.cfg'), text);
+    return sandbox.run(createBackend(sandbox.host()), ...argv);
+  }
+
+  it('is sound if its check finds the leader, and shows its settings', async () => {
+    expect(await run(tuned, 'check-config', 'haproxy.cfg')).toBe(0);
+    expect(sandbox.stdout).toMatch(
+      /^SOUND {2}haproxy\.cfg: with the backend `ctrl`, HAProxy finds the leader$/m,
+    );
+    expect(sandbox.stdout).toMatch(/^ {2}balancer\.inter +500ms$/m);
+    expect(sandbox.stdout).toMatch(/^ {2}balancer\.fall +3 +default$/m);
+  });
+
+  it('is incomplete if followers pass its check too', async () => {
+    expect(await run(published.replace('/controller/raft', ''), 'check-config', 'haproxy.cfg')).toBe(0);
+    expect(sandbox.stdout).toMatch(/^INCOMPLETE .* sends clients to followers, too$/m);
+  });
+
+  it("sets the balancer of every seed, beside a controller's file", () => {
+    writeFileSync(join(sandbox.directory, 'haproxy.cfg'), tuned);
+    writeFileSync(join(sandbox.directory, 'ctrl1.yaml'), 'cluster: { electionTimeout: 7s }');
+    const changes = {
+      nodes: null,
+      durationMicros: null,
+      properties: null,
+      config: ['haproxy.cfg', 'ctrl1.yaml'],
+    };
+    const opened = createBackend(sandbox.host()).open('chaos', changes);
+    expect(opened.notes).toContainEqual(expect.stringMatching(/^haproxy\.cfg:6:5: `timeout server`/));
+    for (let seed = 1; seed <= 20; seed += 1) {
+      expect(opened.prepare(seed).experiments?.input).toMatchObject({
+        balancer: {
+          inter: 500_000,
+          fall: 3,
+          rise: 2,
+          connectTimeout: 5_000_000,
+          mode: 'tcp',
+          retries: 3,
+          redispatch: 0,
+        },
+        through: 'balancer',
+        options: { electionTimeout: 7_000_000 },
+      });
+      expect(opened.prepare(seed).experiments?.input).not.toHaveProperty('balancer.shutdownSessions');
+    }
+  });
+
+  it.each([
+    [['--config', 'haproxy.cfg'], '--config is given twice for the load balancer'],
+    [['--scenario', 'swarm'], 'the scenario swarm has plain Raft members'],
+  ])('is refused with %j', async (options, message) => {
+    expect(await run(published, '--seed', '1', '--config', 'haproxy.cfg', ...options)).toBe(2);
+    expect(sandbox.stderr).toContain(message);
   });
 });

@@ -24,7 +24,7 @@ export function checkConfig(
   show: Printer,
   backend: SimulationBackend,
 ): ExitCode {
-  const { settings, lines, start, ignored = [] } = backend.checkConfiguration(file);
+  const { settings, lines, start, purpose, ignored = [] } = backend.checkConfiguration(file);
   if (show.json) {
     const started = start === undefined ? {} : { start: { outcome: start.outcome, reasons: start.reasons } };
     const warnings = ignored.length === 0 ? {} : { warnings: ignored };
@@ -32,8 +32,10 @@ export function checkConfig(
     return EXIT.passed;
   }
   const { green, yellow } = show.paint;
-  const verdict = start?.outcome === 'refused' ? yellow('INCOMPLETE') : green('SOUND');
-  const head = `${verdict}  ${file}${start === undefined ? '' : `: ${start.summary}`}`;
+  const verdict =
+    start?.outcome === 'refused' || purpose?.isMet === false ? yellow('INCOMPLETE') : green('SOUND');
+  const summary = (start ?? purpose)?.summary;
+  const head = `${verdict}  ${file}${summary === undefined ? '' : `: ${summary}`}`;
   if (show.quiet) {
     show.lines([head]);
     return EXIT.passed;
@@ -60,13 +62,13 @@ function table(lines: readonly SettingLine[], show: Printer): string[] {
 export const CHECK_CONFIG: Subcommand<CheckConfigRequest> = {
   name: 'check-config',
   about: "validate a controller's configuration and print its effective settings",
-  positionals: [['<file>', "a controller's YAML"]],
+  positionals: [['<file>', "a controller's YAML, or an haproxy.cfg"]],
   takes: "the controller's configuration: check-config ctrl1.yaml",
   accepts: OUTPUT_OPTIONS,
   help: withActualCommand(`Example:
   npm run sim -- check-config /etc/ziti/ctrl1.yaml
 
-Reads an unmodified OpenZiti file. If it is valid, the exit code is 0, and the effective settings are
+Reads an unmodified OpenZiti or HAProxy file. If it is valid, the exit code is 0, and its settings are
 printed: those of the file, and the defaults for the rest. Otherwise the exit code is 2, and each
 error is reported with its line and column, the value found, the value expected, and a suggestion.
 docs/configuration-reference.md lists every key. To see their effect, run a scenario with them:

@@ -28,7 +28,7 @@ export interface RawOptions {
   readonly nodes?: string;
   readonly duration?: string;
   readonly properties?: string;
-  readonly config?: string;
+  readonly config?: readonly string[];
   readonly set?: readonly string[];
   readonly objective?: readonly string[];
   readonly vary?: readonly string[];

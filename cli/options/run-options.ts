@@ -45,7 +45,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         '--duration <TIME>',
         'virtual time before the recovery phase, such as 5m (overrides the scenario)',
       ),
-      new Option('--config <FILE>', 'controller configuration (YAML) for all nodes (overrides the scenario)'),
+      repeatableOption(
+        '--config <FILE>',
+        "the controllers' YAML or an haproxy.cfg; repeat it for both (overrides the scenario)",
+      ),
       repeatableOption(
         '--set <KEY=VALUE>',
         'a value for a key of the scenario or the configuration, such as base_timeout=3s',

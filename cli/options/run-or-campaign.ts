@@ -107,7 +107,7 @@ export function sharedOptionsOf(raw: RawOptions): RunOptions & ShowOptions & Jun
     scenario: scenarioOf(raw),
     nodes: raw.nodes === undefined ? null : integerValue('--nodes', raw.nodes, 1, MAX_NODES),
     durationMicros: raw.duration === undefined ? null : durationValue('--duration', raw.duration),
-    config: raw.config === undefined ? null : pathValue('--config', raw.config),
+    config: raw.config?.map((path) => pathValue('--config', path)) ?? null,
     properties: raw.properties === undefined ? null : nameListValue('--properties', raw.properties),
     ...keysOf(raw),
     mutant: raw.mutant ?? null,

@@ -62,6 +62,12 @@ export function pathValue(option: string, text: string): string {
   return text;
 }
 
+/** Validates a repeatable option of which a command takes only one path. */
+export function onlyPathValue(option: string, [text = '', ...others]: readonly string[]): string {
+  if (others.length > 0) throw new CommandError('usage', `${option} is given twice`);
+  return pathValue(option, text);
+}
+
 /** Parses the value of `--system`, the path of a module. */
 export function systemValue(text: string): string {
   const path = pathValue('--system', text);

@@ -78,8 +78,10 @@ async function provide(sandbox: Sandbox, argv: readonly string[], page: string):
   };
   for (const word of argv) {
     const name = word.replace(/^\.\//, '');
-    if (existsSync(join(sandbox.directory, name)) || !/\.(?:ts|yaml|jsonl)$/.test(name)) continue;
-    if (name.endsWith('/trace.jsonl')) {
+    if (existsSync(join(sandbox.directory, name)) || !/\.(?:ts|yaml|jsonl|cfg)$/.test(name)) continue;
+    if (name === 'haproxy.cfg') {
+      write(name, readFileSync(join(ROOT, 'scenarios/balancer/testing/haproxy.cfg'), 'utf8'));
+    } else if (name.endsWith('/trace.jsonl')) {
       await sandbox.run(
         createBackend(sandbox.host()),
         ...['--scenario', 'calm', '--seed', '1', '--duration', '1s', '--trace'],

@@ -13,8 +13,8 @@ export interface RunOptions {
   readonly nodes: number | null;
   /** The length of the fault phase that overrides the scenario's, or null. */
   readonly durationMicros: Micros | null;
-  /** The path of a controller configuration for all nodes that overrides the scenario's, or null. */
-  readonly config: string | null;
+  /** The paths of the configuration files that override the scenario's settings, or null. */
+  readonly config: readonly string[] | null;
   /** Values that override keys of the scenario and of the configuration. Absent if there are none. */
   readonly keys?: readonly KeyValue[];
   /** The ids of the properties to check instead of the scenario's, or null. */

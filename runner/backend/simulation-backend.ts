@@ -101,8 +101,8 @@ export interface CheckedConfiguration extends NodeSettings {
  * The overrides that command-line options apply to a scenario, such as its number of nodes or its duration.
  */
 export interface ScenarioChanges extends ScenarioChoices {
-  /** Path of a configuration for the nodes. */
-  readonly config: string | null;
+  /** The paths of the nodes' configuration files, or null if there are none. */
+  readonly config: readonly string[] | null;
   /** Values for keys of the scenario, which override the configuration too. Absent if there are none. */
   readonly keys?: readonly KeyValue[];
   /** Set if a run continues after it has missed an objective on a measure, so that its measures are complete. */

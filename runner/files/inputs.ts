@@ -8,8 +8,8 @@ import { isSystemPath } from './system-path.ts';
 interface RunInputs {
   /** The scenario's name or path. */
   readonly scenario: string;
-  /** Path of a controller's configuration. */
-  readonly config: string | null;
+  /** The paths of the configuration files. */
+  readonly config: readonly string[] | null;
 }
 
 /** Whether a scenario, or a system, is named by the path of its file, and not by its name in the catalogue. */
@@ -20,7 +20,7 @@ export function isScenarioPath(nameOrPath: string): boolean {
 /** The files that a run is made from, as paths from the current directory. */
 export function inputsOfRun({ scenario, config }: RunInputs): readonly string[] {
   const file = isScenarioPath(scenario) ? scenario : DEFAULT_SYSTEM.catalogue.pathOf(scenario);
-  return config === null ? [file] : [file, config];
+  return [file, ...(config ?? [])];
 }
 
 /** A set of input files that no output may replace, under any path that leads to them. */

@@ -84,6 +84,39 @@ export function configurationIn<V>(
   throw invalidFileError('configuration', path, reading.mistakes);
 }
 
+/**
+ * Applies configuration files to a scenario, and returns it with their warnings.
+ *
+ * @throws {CommandError} if a file is invalid, or if two configure the same thing
+ */
+export function configuredScenario(
+  original: CommonScenario,
+  paths: readonly string[],
+  form: AnyForm,
+  host: Pick<Host, 'directory' | 'environment'>,
+): { readonly scenario: CommonScenario; readonly notes: readonly string[] } {
+  let scenario = original;
+  const notes: string[] = [];
+  const targets = new Set<string>();
+  for (const path of paths) {
+    const before = scenario;
+    const { value, ignored = [] } = configurationIn(
+      path,
+      form,
+      host,
+      (configuration, file, text, environment) => {
+        const target = configuration.targetOf?.(file, text) ?? 'the nodes';
+        if (targets.has(target)) throw new CommandError('usage', `--config is given twice for ${target}`);
+        targets.add(target);
+        return configuration.applied(before, file, text, environment);
+      },
+    );
+    scenario = value;
+    notes.push(...notesOf(path, ignored));
+  }
+  return { scenario, notes };
+}
+
 /** Returns the error for an invalid file: its first problem, with the others as notes. */
 export function invalidFileError(
   kind: 'scenario' | 'configuration',

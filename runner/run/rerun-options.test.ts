@@ -15,7 +15,7 @@ it.each([
   ['', {}],
   ['--system ./ring.ts --upgrade-from v1', { scenario: './ring.ts', upgradeFrom: 'v1' }],
   ['--scenario calm --nodes 3', { scenario: 'calm', nodes: 3 }],
-  ['--duration 2s --config a.yaml', { durationMicros: 2e6, config: 'a.yaml' }],
+  ['--duration 2s --config a.yaml --config b.cfg', { durationMicros: 2e6, config: ['a.yaml', 'b.cfg'] }],
   ['--duration 2001ms --mutant a', { durationMicros: 2_001_000, mutant: 'a' }],
   ['--duration 2001us --properties a,b', { durationMicros: 2_001, properties: ['a', 'b'] }],
 ])('repeats a run with the options "%s"', (options, request) => {

@@ -13,7 +13,7 @@ export function rerunOptions(request: RunOptions): string[] {
   if (request.upgradeFrom !== undefined) options.push('--upgrade-from', request.upgradeFrom);
   if (request.nodes !== null) options.push('--nodes', String(request.nodes));
   if (request.durationMicros !== null) options.push('--duration', durationOption(request.durationMicros));
-  if (request.config !== null) options.push('--config', request.config);
+  for (const path of request.config ?? []) options.push('--config', path);
   for (const each of request.keys ?? []) options.push(...optionOf(each));
   if (request.mutant !== null) options.push('--mutant', request.mutant);
   if (request.properties !== null) options.push('--properties', request.properties.join(','));

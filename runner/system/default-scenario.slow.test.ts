@@ -90,8 +90,8 @@ describe('the default scenario', () => {
   it("requires only the properties that the user names, with a user's configuration", () => {
     writeFileSync(join(sandbox.directory, 'ctrl.yaml'), 'controller: { heartbeat: { base_timeout: 4s } }\n');
     expect(open('chaos').required).toContain('converges-in-3s');
-    expect(open('chaos', { config: 'ctrl.yaml' }).required).toEqual([]);
-    expect(open('chaos', { config: 'ctrl.yaml', properties: ['converges-in-3s'] }).required).toEqual([
+    expect(open('chaos', { config: ['ctrl.yaml'] }).required).toEqual([]);
+    expect(open('chaos', { config: ['ctrl.yaml'], properties: ['converges-in-3s'] }).required).toEqual([
       'converges-in-3s',
     ]);
   });

@@ -5,11 +5,12 @@ import { isUp } from './server-health.ts';
 
 /**
  * Returns the index of the server for a client's new connection, according to HAProxy's `balance`, or -1 if
- * no server is up.
+ * no server is up. It chooses `avoided` only if no other is up.
  */
-export function serverFor(state: BalancerState, client: NodeIndex): number {
+export function serverFor(state: BalancerState, client: NodeIndex, avoided = -1): number {
   const { fixed, backends, turn } = state;
-  const up = backends.flatMap(({ health }, server) => (isUp(health, fixed.settings) ? [server] : []));
+  const all = backends.flatMap(({ health }, server) => (isUp(health, fixed.settings) ? [server] : []));
+  const up = all.length > 1 ? all.filter((server) => server !== avoided) : all;
   const inTurn = [...up.filter((server) => server >= turn % backends.length), ...up];
   switch (fixed.settings.balance) {
     case 'first':

@@ -38,6 +38,9 @@ export type BalanceAlgorithm = (typeof BALANCE_ALGORITHMS)[number] | `random(${n
 /** The number of servers that HAProxy's `random` draws by default. */
 export const RANDOM_DRAWS = 2;
 
+/** HAProxy's default for `retries`. */
+export const DEFAULT_RETRIES = 3;
+
 /** Returns the `N` of `random(N)`, or null for any other algorithm. */
 export function drawsOf(algorithm: string): number | null {
   const [, draws] = /^random\(([1-9]\d?)\)$/.exec(algorithm) ?? [];
@@ -66,7 +69,7 @@ export interface BalancerSettings {
   readonly timeout?: Micros;
   /**
    * HAProxy's `timeout connect`. It applies to checks only if `timeout` is set, and is then capped at
-   * `inter`.
+   * `inter`. It also limits the delay of a retry.
    */
   readonly connectTimeout?: Micros;
   readonly mode: BalancerMode;
@@ -86,6 +89,13 @@ export interface BalancerSettings {
    * marked down.
    */
   readonly shutdownSessions?: true;
+  /** The number of further attempts after a server has refused a client's connection. Default: {@link DEFAULT_RETRIES}. */
+  readonly retries?: number;
+  /**
+   * HAProxy's `option redispatch`: every so many retries choose the server again. A negative number counts from the last
+   * retry. Default: 0, none does.
+   */
+  readonly redispatch?: number;
 }
 
 /** The health check settings that a named profile in {@link BALANCER_PROFILES} defines. */

@@ -1,4 +1,6 @@
-import type { NodeIndex } from '../../sim/index.ts';
+import type { JoinRequest, OperateRequest, Replicated } from '../../core/controller/index.ts';
+import type { RaftRequest } from '../../core/raft/index.ts';
+import type { Micros, NodeIndex } from '../../sim/index.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
 import type { ServerHealth } from './server-health.ts';
 
@@ -38,7 +40,7 @@ export interface Backend {
 /** A client's connection to the balancer. It carries one request at a time. */
 export interface Connection {
   readonly client: NodeIndex;
-  /** The index of the connection's server, or -1 while it is closed. */
+  /** The index of the connection's server, or -1 while it is closed or waits to be redispatched. */
   readonly server: number;
   /**
    * The number (tag) with which the client identified its latest request. The balancer restores it in the
@@ -52,6 +54,22 @@ export interface Connection {
   readonly tag: number;
   /** Whether the last response was a refusal. */
   readonly refused: boolean;
+  /** The request without a response, if there is one. */
+  readonly pending?: PendingRequest;
+}
+
+/** A client's request, which the load balancer forwards. */
+export type ForwardedRequest = RaftRequest<Replicated> | JoinRequest | OperateRequest;
+
+/** A request that the balancer keeps in case the server refuses the connection. */
+export interface PendingRequest {
+  readonly request: ForwardedRequest;
+  /** The number of retries, including one that waits. */
+  readonly retries: number;
+  /** The local time of the retry that waits, or null. */
+  readonly retryAt: Micros | null;
+  /** The index of the server that has last refused it, or -1. */
+  readonly refusedBy: number;
 }
 
 /** An error from the balancer itself: no server is up, or the client's connection was closed. */

@@ -1,21 +1,10 @@
-import type { Replicated } from '../../core/controller/index.ts';
-import type { RaftResponse } from '../../core/raft/index.ts';
 import type { Disk, HostOutbox, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/index.ts';
-import { asBalancer, asRaftResponse } from '../raft-cluster/types.ts';
+import { asBalancer } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { serverFor } from './balance.ts';
 import { CHECK_TARGET } from './balancer-settings.ts';
-import type {
-  Backend,
-  BalancerAction,
-  BalancerFixed,
-  BalancerState,
-  CheckResult,
-  Connection,
-} from './balancer-state.ts';
-import { isReused, FORWARDED_KINDS } from './connections.ts';
-import type { ForwardedRequest } from './connections.ts';
+import type { Backend, BalancerAction, BalancerFixed, BalancerState, CheckResult } from './balancer-state.ts';
 import { connectLimit, intervalAfter } from './check-times.ts';
+import { closeConnections, onRefused, retry, route, withoutIdle } from './routing.ts';
 import { healthAfterCheck, isUp, initialHealth } from './server-health.ts';
 
 type Out = Outbox<ClusterTypes> & Pick<HostOutbox<ClusterTypes>, 'tell'>;
@@ -28,7 +17,11 @@ type Message = ClusterTypes['Message'];
  */
 export function balancerProcess(fixed: BalancerFixed, names: readonly string[]): Process<ClusterTypes> {
   const { servers, settings } = fixed;
-  const timers = [...names.map((name) => `check ${name}`), ...names.map((name) => `timeout ${name}`)];
+  const timers = [
+    ...names.map((name) => `check ${name}`),
+    ...names.map((name) => `timeout ${name}`),
+    'retry',
+  ];
   return {
     timers,
     start(_self: NodeIndex, _disk: Disk<ClusterTypes>, incarnation: number, _now: Micros, out: Out) {
@@ -44,15 +37,16 @@ export function balancerProcess(fixed: BalancerFixed, names: readonly string[]):
       const own = settings.balance === 'random' ? { ...fixed, incarnation } : fixed;
       return { fixed: own, backends, connections: [], turn: 0, tag: 0 };
     },
-    step(state: ClusterTypes['State'], input: Input<ClusterTypes>, _now: Micros, out: Out) {
+    step(state: ClusterTypes['State'], input: Input<ClusterTypes>, now: Micros, out: Out) {
       const balancer = asBalancer(state);
       if (balancer === undefined) return state;
       switch (input.kind) {
         case 'request':
           return balancer;
         case 'receive':
-          return onMessage(balancer, input.from, input.message, out);
+          return onMessage(balancer, input.from, input.message, now, out);
         case 'timer':
+          if (input.timer === 2 * servers.length) return retry(balancer, now, out);
           return input.timer < servers.length
             ? beginCheck(balancer, input.timer, out)
             : timeOutCheck(balancer, input.timer - servers.length, out);
@@ -125,102 +119,22 @@ function endCheck(state: BalancerState, server: number, result: CheckResult, out
   return { fixed, backends: after, connections: open, turn, tag };
 }
 
-/**
- * Closes all client connections to a server that has been marked down, as HAProxy's `on-marked-down
- * shutdown-sessions` does.
- */
-function closeConnections(
-  connections: readonly Connection[],
-  server: number,
+function onMessage(
+  state: BalancerState,
+  from: NodeIndex,
+  message: Message,
+  now: Micros,
   out: Out,
-): readonly Connection[] {
-  return connections.map((connection) =>
-    connection.server === server ? closed(connection, out) : connection,
-  );
-}
-
-/** Closes a connection, which fails the request that it carries. */
-function closed({ client, clientTag, tag }: Connection, out: Out): Connection {
-  if (tag !== 0) out.send(client, { kind: 'balancer-refusal', tag: clientTag, reason: 'CLOSED' });
-  return { client, server: -1, clientTag, tag: 0, refused: false };
-}
-
-function onMessage(state: BalancerState, from: NodeIndex, message: Message, out: Out): BalancerState {
-  if (message.kind === 'connected' || message.kind === 'http-response') {
+): BalancerState {
+  const { kind } = message;
+  if (kind === 'connected' || kind === 'http-response' || kind === 'connection-refused') {
     const server = state.backends.findIndex(({ check }) => check !== 0 && check === message.tag);
-    if (server < 0) return state;
-    if (message.kind === 'http-response') return endCheck(state, server, message.status, out);
+    if (server < 0) return kind === 'connection-refused' ? onRefused(state, message.tag, now, out) : state;
+    if (kind === 'http-response') return endCheck(state, server, message.status, out);
+    if (kind === 'connection-refused') return endCheck(withoutIdle(state, server), server, 'refused', out);
     return state.fixed.settings.check === 'tcp'
       ? endCheck(state, server, 'connected', out)
       : sendCheck(state, server, out);
   }
-  if (message.kind === 'connection-refused') return onRefused(state, message.tag, out);
-  const response = asResponse(message);
-  if (response !== undefined) return forwardResponse(state, response, out);
-  return isForwardedRequest(message) ? forwardRequest(state, from, message, out) : state;
-}
-
-/** Fails the check or closes the connection that a killed server's host has refused. */
-function onRefused(state: BalancerState, refused: number, out: Out): BalancerState {
-  const server = state.backends.findIndex(({ check }) => check !== 0 && check === refused);
-  if (server >= 0) return endCheck(state, server, 'refused', out);
-  const connection = state.connections.find(({ tag }) => tag !== 0 && tag === refused);
-  return connection === undefined
-    ? state
-    : { ...state, connections: withConnection(state, closed(connection, out)) };
-}
-
-/** A controller's response to a client. */
-type Response = RaftResponse<Replicated> | Extract<Message, { kind: 'joined' | 'operated' }>;
-
-function asResponse(message: Message): Response | undefined {
-  return message.kind === 'joined' || message.kind === 'operated' ? message : asRaftResponse(message);
-}
-
-function isForwardedRequest(message: Message): message is ForwardedRequest {
-  return FORWARDED_KINDS.includes(message.kind);
-}
-
-/** Forwards a client's request over its existing connection, or to a newly chosen server that is up. */
-function forwardRequest(
-  state: BalancerState,
-  client: NodeIndex,
-  request: ForwardedRequest,
-  out: Out,
-): BalancerState {
-  const { fixed, backends, turn } = state;
-  const known = state.connections.find((each) => each.client === client);
-  const { mode } = fixed.settings;
-  const kept = mode === 'tcp' && known !== undefined && isReused(known, request.tag) ? known.server : -1;
-  const server = kept >= 0 ? kept : serverFor(state, client);
-  const node = fixed.servers[server];
-  if (node === undefined) {
-    out.send(client, { kind: 'balancer-refusal', tag: request.tag, reason: 'NO_SERVER' });
-    const unrouted = { client, server: -1, clientTag: request.tag, tag: 0, refused: false };
-    return { fixed, backends, connections: withConnection(state, unrouted), turn, tag: state.tag };
-  }
-  const tag = state.tag + 1;
-  out.send(node, { ...request, tag });
-  const connections = withConnection(state, { client, server, clientTag: request.tag, tag, refused: false });
-  return { fixed, backends, connections, turn: kept >= 0 ? turn : server + 1, tag };
-}
-
-/** Returns a server's response to its client, if the client is still waiting for it. */
-function forwardResponse(state: BalancerState, response: Response, out: Out): BalancerState {
-  const connection = state.connections.find(({ tag }) => tag !== 0 && tag === response.tag);
-  if (connection === undefined) return state;
-  const { client, server, clientTag } = connection;
-  out.send(client, { ...response, tag: clientTag });
-  const { fixed, backends, turn, tag } = state;
-  const refused =
-    response.kind === 'refused' || ('outcome' in response && response.outcome.kind === 'refused');
-  const connections = withConnection(state, { client, server, clientTag, tag: 0, refused });
-  return { fixed, backends, connections, turn, tag };
-}
-
-function withConnection(state: BalancerState, connection: Connection): readonly Connection[] {
-  const { connections } = state;
-  const at = connections.findIndex(({ client }) => client === connection.client);
-  if (at < 0) return [...connections, connection];
-  return connections.map((each, i) => (i === at ? connection : each));
+  return route(state, from, message, out);
 }

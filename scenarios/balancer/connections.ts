@@ -1,7 +1,5 @@
-import type { JoinRequest, OperateRequest, Replicated } from '../../core/controller/index.ts';
-import type { RaftRequest } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
-import type { BalancerState, Connection } from './balancer-state.ts';
+import type { BalancerState, Connection, ForwardedRequest } from './balancer-state.ts';
 import { isUp } from './server-health.ts';
 
 /** The kinds of request that the load balancer forwards, which are all kinds that clients send. */
@@ -14,9 +12,6 @@ export const FORWARDED_KINDS: readonly string[] = [
   'join',
   'operate',
 ] satisfies readonly ForwardedRequest['kind'][];
-
-/** A client's request, which the load balancer forwards. */
-export type ForwardedRequest = RaftRequest<Replicated> | JoinRequest | OperateRequest;
 
 /** A client whose connection goes to a server that is down. */
 export interface HeldClient {

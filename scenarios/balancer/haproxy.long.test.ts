@@ -16,6 +16,7 @@ import type { BalancerSettings } from './balancer-settings.ts';
 import { haproxyConfiguration } from './testing/haproxy-configuration.ts';
 import type { CheckResponse, CheckedServer, ServerMark } from './testing/checked-server.ts';
 import { Haproxy, HAPROXY } from './testing/haproxy.ts';
+import { REFUSAL_CASES } from './testing/refusal-cases.ts';
 import { simulatedChoices } from './testing/simulated-choices.ts';
 import { simulatedMarks } from './testing/simulated-marks.ts';
 
@@ -226,3 +227,28 @@ describe.concurrent('the real HAProxy with the published configuration for OpenZ
     }
   });
 });
+
+it.concurrent.each(REFUSAL_CASES)(
+  'the real HAProxy retries a refused connection as the simulated balancer does: $lines, $up up, $killed killed',
+  async ({ lines, up, killed, outcome }) => {
+    const servers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name, at) => {
+      return { name, responses: Array.from({ length: at < up ? 0 : 100 }, (): CheckResponse => 429) };
+    });
+    const haproxy = await Haproxy.start(['balance first', 'default-server fall 100', ...lines], servers);
+    try {
+      // Let each server have its first checks, after which one failure no longer marks it down.
+      await haproxy.marks(Infinity, 5);
+      for (const controller of haproxy.controllers.slice(0, killed)) controller.stop();
+      const client = await connected(haproxy.address);
+      const start = performance.now();
+      const server = (): string | null =>
+        haproxy.controllers.find(({ greetings }) => greetings.length > 0)?.name ?? null;
+      while (!client.destroyed && server() === null) await sleep(10);
+      client.destroy();
+      expect(server()).toBe(outcome.server);
+      expect(Math.abs(performance.now() - start - outcome.afterMs)).toBeLessThan(400);
+    } finally {
+      haproxy.stop();
+    }
+  },
+);

@@ -1,6 +1,6 @@
 import { BALANCER_MODES } from '../balancer/balancer-settings.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
-import { countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
+import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
 import { BALANCER_PROFILE_NAMES } from './scenario-keywords.ts';
 import type { ValueOf } from '../../sim/format/yaml/schema.ts';
 import { balanceSchema, checkKindSchema, haproxyTime } from './haproxy-schemas.ts';
@@ -64,6 +64,16 @@ export const balancerSchema = record(
       'shutdownSessions',
       booleanSchema,
       "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report lists this under `warnings`. Default false.",
+    ),
+    optional(
+      'retries',
+      count(0, 100),
+      "The number of further attempts after a killed server has refused a client's connection. They are 1s apart, or `connectTimeout` if that is shorter. Default 3.",
+    ),
+    optional(
+      'redispatch',
+      count(-100, 100),
+      "HAProxy's `option redispatch N`: every Nth retry chooses the server again, and so does any retry after it is marked down. -1 is the last retry. Default 0: none.",
     ),
   ],
 );

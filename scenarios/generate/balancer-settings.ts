@@ -1,3 +1,4 @@
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import type { Streams } from '../../sim/index.ts';
 import {
   BALANCE_ALGORITHMS,
@@ -31,6 +32,8 @@ export function generateBalancer({ balancer }: Scenario, streams: Streams): Bala
     ...balanceSettingsOf(balance),
     mode,
     ...(balancer.shutdownSessions === true ? { shutdownSessions: true } : {}),
+    ...ifDefined('retries', balancer.retries),
+    ...ifDefined('redispatch', balancer.redispatch),
   };
 }
 

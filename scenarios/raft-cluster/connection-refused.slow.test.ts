@@ -88,8 +88,11 @@ describe('the host of a killed member', () => {
   });
 });
 
-it.each([1, 2, 3])('all properties hold in default seed %i if each crash is a kill', (seed) => {
-  const generated = generate(scenarioText('chaos'), seed);
+it.each([
+  ['chaos', 1],
+  ['leader-failover', 1],
+])('all properties hold in %s, seed %i, if each crash is a kill', (name, seed) => {
+  const generated = generate(scenarioText(name), seed);
   const faults = generated.plan.faults.map((timed) =>
     timed.fault.kind === 'crash' ? { ...timed, fault: { ...timed.fault, signal: 'SIGKILL' } } : timed,
   );

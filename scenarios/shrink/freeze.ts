@@ -62,6 +62,8 @@ export function freezeScenario(file: Scenario, generated: GeneratedRun, property
             balance: balancer.draws === undefined ? balancer.balance : (`random(${balancer.draws})` as const),
             mode: balancer.mode,
             shutdownSessions: balancer.shutdownSessions,
+            retries: balancer.retries,
+            redispatch: balancer.redispatch,
           }),
     discovery: scenario.discovery,
     duration: exactRange(generated.span.chaos),

@@ -6,14 +6,17 @@ import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { SETTING_FEATURE_NAMES } from '../file/scenario-keywords.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { haproxyFiles, isHaproxyFile } from '../haproxy/haproxy-files.ts';
 import { withSetting } from '../shrink/settings.ts';
 
 /**
- * Reads a controller's configuration file: `settingsOf` for `check-config`, and `applied` for `--config`. The
+ * Reads a controller's or HAProxy's configuration file: `settingsOf` for `check-config`, and `applied` for `--config`. The
  * parser's `faults` fail the former, but are only notes for the latter, which can simulate the file anyway.
  */
 export const configurationFiles: NodeConfiguration<Scenario> = {
+  targetOf: (file, text) => (isHaproxyFile(file, text) ? 'the load balancer' : 'the controllers'),
   settingsOf(file, text, environment) {
+    if (isHaproxyFile(file, text)) return haproxyFiles.settingsOf(file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
     const { start, ignored, differences, faults } = parsed;
@@ -21,6 +24,7 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
     return { value: { ...settingsOf(parsed.configuration), start }, ignored: [...ignored, ...differences] };
   },
   applied(scenario, file, text, environment) {
+    if (isHaproxyFile(file, text)) return haproxyFiles.applied(scenario, file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
     const ignored = [...parsed.ignored, ...mistakesOf(parsed.faults), ...parsed.differences];

@@ -180,7 +180,7 @@ describe('--vary', () => {
 
 describe('a key that an option sets in the cluster', () => {
   /** Returns the settings that the seeds give the controllers. */
-  function generated(scenario: string, key: string, value: string, config: string | null = null) {
+  function generated(scenario: string, key: string, value: string, config: string[] | null = null) {
     const changes = { nodes: null, durationMicros: null, config, properties: null, keys: [{ key, value }] };
     const opened = createBackend(sandbox.host()).open(scenario, changes);
     return Array.from({ length: 20 }, (_, seed) => opened.prepare(seed).experiments?.input);
@@ -223,7 +223,7 @@ describe('a key that an option sets in the cluster', () => {
       join(sandbox.directory, 'ctrl.yaml'),
       'controller: { heartbeat: { base_timeout: 9s, interval: 1s } }',
     );
-    const [input] = generated('status-convergence', 'base_timeout', '4s', 'ctrl.yaml');
+    const [input] = generated('status-convergence', 'base_timeout', '4s', ['ctrl.yaml']);
     expect(input).toMatchObject({
       controller: { heartbeat: { baseTimeout: 4_000_000, interval: 1_000_000 } },
     });

@@ -6,7 +6,7 @@ import { closestMatch } from '../../../sim/format/yaml/closest-match.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
-import { pathValue } from '../../options/values.ts';
+import { onlyPathValue, pathValue } from '../../options/values.ts';
 import type { Printer } from '../../output/printer.ts';
 import { OUTPUT_OPTIONS } from '../../subcommand.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
@@ -181,7 +181,7 @@ data, or with a backup's. They show what may be lost, and ask for confirmation. 
     if (yes === true && verb !== 'recover' && verb !== 'restore')
       throw new CommandError('usage', '--yes is only valid with recover and restore');
     return {
-      config: pathValue('--config', config),
+      config: onlyPathValue('--config', config),
       verb,
       controller: wanted === 'file' ? null : (controller ?? null),
       backup: wanted === 'file' ? pathValue(`ctl ${verb}`, controller ?? '') : null,

@@ -6,7 +6,7 @@ import { interruptible } from '../../../runner/host/interrupt.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
-import { pathValue } from '../../options/values.ts';
+import { onlyPathValue, pathValue } from '../../options/values.ts';
 import type { Request, Subcommand } from '../../subcommand.ts';
 import { readLiveConfig } from './read-live-config.ts';
 
@@ -81,7 +81,7 @@ The controller is the one that is simulated, on real sockets, clocks and disks. 
     if (config === undefined)
       throw new CommandError('usage', 'controller needs its configuration: controller --config ctrl1.yml');
     return {
-      config: pathValue('--config', config),
+      config: onlyPathValue('--config', config),
       record: typeof record === 'string' ? pathValue('--record', record) : null,
     };
   },

@@ -73,6 +73,8 @@ export interface NodeConfiguration<S> {
   settingsOf(file: string, text: string, environment?: Variables): Reading<NodeSettings>;
   /** Returns the scenario with all its nodes configured by the given file. */
   applied(scenario: S, file: string, text: string, environment?: Variables): Reading<S>;
+  /** Returns what a file configures, such as `the controllers`. A run takes one file for each. Default: the nodes. */
+  targetOf?(file: string, text: string): string;
 }
 
 /** Environment variables by name. */
@@ -86,6 +88,8 @@ export interface NodeSettings {
   readonly lines: readonly SettingLine[];
   /** The predicted behaviour of the real server with this file, if it is known. */
   readonly start?: ServerStart;
+  /** Whether the settings do their job, if that is known, and a sentence about it without a final period. */
+  readonly purpose?: { readonly isMet: boolean; readonly summary: string };
 }
 
 /** The predicted result of starting the real server with a configuration file. */

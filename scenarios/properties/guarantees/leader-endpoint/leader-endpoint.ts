@@ -87,7 +87,7 @@ class LeaderEndpointMonitor implements ClusterMonitor {
   private readonly isTcpCheck: boolean;
   /**
    * Whether the request that the balancer forwards in this step uses an existing connection that it must keep
-   * open. Each step of the balancer sets it, and `onSend` then reads it for that step's messages.
+   * open, or is a retry that must go to the same server. Each step of the balancer sets it, and `onSend` then reads it for that step's messages.
    */
   private usesKeptConnection = false;
 
@@ -198,7 +198,8 @@ class LeaderEndpointMonitor implements ClusterMonitor {
   private onBalancerStep(before: State | undefined, after: State): void {
     const state = asBalancer(after);
     if (state === undefined) return;
-    this.usesKeptConnection = forwardsOverKeptConnection(asBalancer(before), state);
+    this.usesKeptConnection =
+      forwardsOverKeptConnection(asBalancer(before), state) || retriesSameServer(asBalancer(before), state);
     const fallen = this.checkCounter?.onStep(state) ?? [];
     for (const node of fallen) this.routing?.onMarkedDown(node);
     this.failover.checkBalancer();
@@ -236,6 +237,12 @@ function forwardsOverKeptConnection(
     const was = before?.connections.find((each) => each.client === client);
     return tag !== 0 && was?.server === server && isReused(was, clientTag);
   });
+}
+
+/** Returns whether a step repeats a refused request without choosing a server again. */
+function retriesSameServer(before: BalancerState | undefined, { connections, tag }: BalancerState): boolean {
+  const sent = connections.find((each) => each.tag === tag && (each.pending?.retries ?? 0) > 0);
+  return before?.connections.some(({ client, server }) => client === sent?.client && server >= 0) === true;
 }
 
 /**
