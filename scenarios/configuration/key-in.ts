@@ -19,6 +19,11 @@ export function valueIn(root: Node | undefined, ...path: readonly string[]): Nod
   return path.reduce((node, key) => keyIn(node, key)?.value, root);
 }
 
+/** Returns the items of a list, or none if the node is no list. */
+export function itemsOf(node: Node | undefined): readonly Node[] {
+  return isSeq<Node>(node) ? node.items : [];
+}
+
 /** Returns the values of a mapping or the items of a list, each with its location. */
 export function childrenOf(
   node: unknown,

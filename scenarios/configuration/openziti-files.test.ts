@@ -214,7 +214,7 @@ describe('a setting that OpenZiti reads and Lockstep does not use', () => {
   });
 
   it.each([
-    'cluster: { logLevel: " WARN", snapshotInterval: 72h, commitTimeout: 1ms, commandHandler: 7, bindAddress: 1 }',
+    'cluster: { logLevel: " WARN", snapshotInterval: 72h, commitTimeout: 1ms, dialer: 7, bindAddress: 1 }',
     'network: 7',
     'network: { hostMetrics: , minRouterCost: 0x10, cycleSeconds: -1, routerConnectChurnLimit: "0" }',
     'ctrl: { options: { connectTimeoutMs: 1s, outQueueSize: 0, maxQueuedConnects: many } }',

@@ -5,7 +5,7 @@ import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { nearestAddress, SCHEMES } from './address-schema.ts';
 import { goDuration, goValueOf } from './go-value.ts';
 import type { GoValue } from './go-value.ts';
-import { keyIn } from './key-in.ts';
+import { keyIn, valueIn } from './key-in.ts';
 
 /** Matches the host names that Go's `url.Parse` accepts unchanged. */
 const HOST = /^[\w.~!$&'()*+,;=<>"\-\u0080-\uffff]*$/;
@@ -21,9 +21,19 @@ export type ValueRule =
       readonly elseDefault?: true;
       readonly orFloat?: true;
     }
-  | { readonly is: 'decimal' }
-  /** A duration, with bounds in nanoseconds. With `text`, it must be a string, so even 0 needs a unit. */
-  | { readonly is: 'duration'; readonly from?: number; readonly to?: number; readonly text?: true }
+  /** A float. `range` describes the values for which `accepts` is true. */
+  | { readonly is: 'decimal'; readonly accepts?: (value: number) => boolean; readonly range?: string }
+  /**
+   * A duration, with bounds in nanoseconds. With `text`, it must be a string, so even 0 needs a unit. With
+   * `elseDefault`, a value that is no string is ignored.
+   */
+  | {
+      readonly is: 'duration';
+      readonly from?: number;
+      readonly to?: number;
+      readonly text?: true;
+      readonly elseDefault?: true;
+    }
   | { readonly is: 'word'; readonly choices: readonly string[]; readonly anyCase?: true }
   /**
    * A mapping. With `orNothing`, the key may have no value. With `elseIgnored`, any other kind of value is
@@ -39,7 +49,7 @@ export type ValueRule =
 
 /**
  * The rule for one key of a section. `needed` describes a required key, which is optional only if its sibling
- * `unless` is present. The key is not read if its sibling `overriddenBy` is present.
+ * `unless` is present. The key is not read if `overriddenBy`, a path with dots from its section, is present.
  */
 export type KeyRule = ValueRule & {
   readonly needed?: string;
@@ -98,7 +108,8 @@ function validateKeys(
   context: ValidationContext,
 ): void {
   for (const [name, key] of keys) {
-    if (key.overriddenBy !== undefined && keyIn(node, key.overriddenBy) !== undefined) continue;
+    if (key.overriddenBy !== undefined && valueIn(node, ...key.overriddenBy.split('.')) !== undefined)
+      continue;
     const found = keyIn(node, name);
     const at = location.key(name);
     if (found !== undefined) validateValue(key, found.value, at, context);
@@ -152,7 +163,8 @@ function validateScalar(rule: ScalarRule, { type, text }: GoValue): Problem | nu
     case 'truth':
       return type === 'bool' ? null : { expected: 'true or false, without quotation marks' };
     case 'decimal':
-      if (type === 'float') return null;
+      if (type === 'float')
+        return rule.accepts?.(Number(text)) === false ? { expected: rule.range ?? '' } : null;
       return {
         expected: 'a number with a decimal point',
         ...(type === 'int' ? { nearest: `${text}.0` } : {}),
@@ -174,9 +186,12 @@ function validateScalar(rule: ScalarRule, { type, text }: GoValue): Problem | nu
     }
     case 'duration': {
       const { from = -Infinity, to = Infinity } = rule;
+      if (rule.elseDefault === true && type !== 'string') return null;
       const length = rule.text === true && type !== 'string' ? null : goDuration(text);
-      if (length === null)
-        return { expected: 'a duration with its unit', ...(type === 'int' ? { nearest: `${text}s` } : {}) };
+      if (length === null) {
+        const nearest = type === 'int' ? `${text}s` : text.replace(/\s/g, '');
+        return { expected: 'a duration with its unit', ...(goDuration(nearest) === null ? {} : { nearest }) };
+      }
       if (length < from) return { expected: from < 1e6 ? 'more than zero' : `at least ${from / 1e6}ms` };
       return length > to ? { expected: `at most ${to / 60e9}m` } : null;
     }

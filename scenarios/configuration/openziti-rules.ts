@@ -14,6 +14,8 @@ const number: ValueRule = { is: 'number' };
 const duration: ValueRule = { is: 'duration' };
 /** A duration that must be a string. */
 const durationString: ValueRule = { is: 'duration', text: true };
+/** A duration for which OpenZiti uses the default if the value is no string. */
+const durationIfString: ValueRule = { is: 'duration', elseDefault: true };
 const section = (...keys: readonly NamedKey[]): ValueRule => ({ is: 'section', keys });
 const optional = (...keys: readonly NamedKey[]): ValueRule => ({ is: 'section', keys, elseIgnored: true });
 /** Defines a key without which OpenZiti does not start, except if its sibling `unless` is present. */
@@ -25,8 +27,45 @@ const numberFrom = (from: number, to?: number): ValueRule => ({ is: 'number', fr
 /** Defines a bounded integer for which OpenZiti uses the default if the value has another type. */
 const bounded = (from: number, to: number): ValueRule => ({ is: 'number', from, to, elseDefault: true });
 const hostAndPort: ValueRule = { is: 'host and port' };
-const limiter = (from: number, to: number): ValueRule =>
-  section(['minSize', numberFrom(from, to)], ['maxSize', numberFrom(from, to)]);
+
+/** The keys of a rate limiter whose window has these bounds. */
+const limiter = (from: number, to?: number): readonly NamedKey[] => [
+  ['minSize', numberFrom(from, to)],
+  ['maxSize', numberFrom(from, to)],
+  ['timeout', duration],
+];
+
+/** The further keys of a rate limiter that adapts its window to the share of successes. */
+const adaptation: readonly NamedKey[] = [
+  ['successThreshold', { is: 'decimal', accepts: (share) => share >= 0 && share <= 1, range: '0.0 to 1.0' }],
+  ['increaseFactor', { is: 'decimal', accepts: (factor) => factor >= 1, range: 'at least 1.0' }],
+  [
+    'decreaseFactor',
+    {
+      is: 'decimal',
+      accepts: (factor) => factor > 0 && factor < 1,
+      range: 'more than 0.0 and less than 1.0',
+    },
+  ],
+  ['increaseCheckInterval', numberFrom(1)],
+  ['decreaseCheckInterval', numberFrom(1)],
+];
+
+const commandLimiter = section(['maxQueued', numberFrom(10, 2 ** 32 - 1)]);
+
+/** The keys that the dialers of peers and of routers share. */
+const retries: readonly NamedKey[] = [
+  ['minRetryInterval', durationIfString],
+  ['maxRetryInterval', durationIfString],
+  ['fastFailureWindow', durationIfString],
+];
+
+const routerDialer = optional(
+  ['dialDelay', durationIfString],
+  ...retries,
+  ['queueSize', numberFrom(1, 2 ** 32 - 1)],
+  ['maxWorkers', numberFrom(1, 2 ** 32 - 1)],
+);
 
 const identity = section(
   requiredKey('cert', text, "the path of the controller's certificate"),
@@ -78,8 +117,19 @@ const cluster = section(
   ['snapshotInterval', { is: 'duration', from: 5 * MILLISECOND }],
   ['commitTimeout', { is: 'duration', from: MILLISECOND }],
   ['logLevel', { is: 'word', choices: ['trace', 'debug', 'info', 'warn', 'error', 'off'], anyCase: true }],
+  ['commandHandler', section(['maxQueueSize', number])],
   ['applyTimeout', duration],
-  ['nonMemberGrace', duration],
+  ['rateLimiter', optional(...limiter(1), ...adaptation)],
+  [
+    'dialer',
+    optional(
+      ...retries,
+      ['dialTimeout', durationIfString],
+      ['scanInterval', durationIfString],
+      ['queueCheckInterval', durationIfString],
+    ),
+  ],
+  ['nonMemberGrace', durationIfString],
 );
 
 const heartbeats = optional(
@@ -143,7 +193,7 @@ const edge: readonly NamedKey[] = [
   ],
   ['totp', { is: 'section', keys: [['hostname', { is: 'host' }]], orNothing: true }],
   requiredKey('enrollment', enrollment, 'write enrollment: { signingCert, edgeIdentity, edgeRouter }'),
-  ['authRateLimiter', limiter(5, 1_000)],
+  ['authRateLimiter', section(...limiter(5, 1_000))],
   ['identityStatusConfig', section()],
 ];
 
@@ -202,7 +252,7 @@ export const OPENZITI: ValueRule = section(
     'profile',
     optional(['memory', optional(['path', text], ['intervalMs', number])], ['cpu', optional(['path', text])]),
   ],
-  ['ctrl', section(['listener', { is: 'address' }], ['options', channel])],
+  ['ctrl', section(['listener', { is: 'address' }], ['options', channel], ['dialer', routerDialer])],
   [
     'healthChecks',
     optional([
@@ -210,8 +260,18 @@ export const OPENZITI: ValueRule = section(
       optional(['interval', duration], ['timeout', duration], ['initialDelay', duration]),
     ]),
   ],
-  ['commandRateLimiter', optional(['maxQueued', numberFrom(10, 2 ** 32 - 1)])],
-  ['tls', optional(['handshakeTimeout', duration], ['rateLimiter', limiter(5, 10_000)])],
+  [
+    'command',
+    section(
+      ['background', section(['queueSize', numberFrom(10, 2 ** 30 - 1)], ['delayThreshold', duration])],
+      ['rateLimiter', commandLimiter],
+    ),
+  ],
+  ['commandRateLimiter', { ...commandLimiter, overriddenBy: 'command.rateLimiter' }],
+  [
+    'tls',
+    optional(['handshakeTimeout', duration], ['rateLimiter', section(...limiter(5, 10_000), ...adaptation)]),
+  ],
   ['routerDataModel', section(['logSize', numberFrom(0)], ['listenerBufferSize', numberFrom(0)])],
   ['edge', { is: 'section', keys: edge, orNothing: true }],
   ['web', { is: 'list', of: listener }],

@@ -5,6 +5,7 @@ import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import type { YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import type { FileDiagnostic, ServerStart, Variables } from '../../sim/index.ts';
+import { checkApiAddress } from './api-address.ts';
 import { checkConfiguration } from './check-configuration.ts';
 import { CONFIGURATION_DESCRIPTION, plainConfiguration } from './configuration-schema.ts';
 import type { ControllerConfiguration } from './configuration-schema.ts';
@@ -14,6 +15,7 @@ import { normalizeIntegers } from './go-value.ts';
 import { noteIgnoredKeys } from './ignored-keys.ts';
 import { keyIn } from './key-in.ts';
 import { rejectMemberLists } from './member-lists.ts';
+import { whyNoKeyApplies } from './no-effect.ts';
 import { noteDifferences } from './note-differences.ts';
 import { validateValue } from './openziti-rule.ts';
 import { OPENZITI } from './openziti-rules.ts';
@@ -43,6 +45,8 @@ type ParsedConfiguration =
       readonly ignored: readonly FileDiagnostic[];
       /** Warnings about settings with which OpenZiti behaves differently. They do not concern a live controller. */
       readonly differences: readonly FileDiagnostic[];
+      /** The cause, if keys of the file are ignored and none applies. */
+      readonly noEffect: FileDiagnostic | null;
       /**
        * Whether OpenZiti would start with this file, and if not, which required keys are missing. It does not
        * take invalid values into account; those are in `faults`.
@@ -104,7 +108,10 @@ export function parseConfiguration(
   // Pass 2: apply OpenZiti's rules. Invalid values go to `faults`, and absent required keys to `missing`.
   const faults: Problem[] = [];
   const missing: string[] = [];
-  validateValue(OPENZITI, root, new YamlLocation(source, '', faults, []), { missing, unknown: incomplete });
+  const faulty = new YamlLocation(source, '', faults, []);
+  validateValue(OPENZITI, root, faulty, { missing, unknown: incomplete });
+  // An address that is malformed already has its message.
+  if (!faults.some(({ path }) => path.endsWith('.address'))) checkApiAddress(root, faulty, incomplete);
   const starts = { start: serverStart(root, missing), controllerStart: controllerStart(root) };
   // Pass 3: from here on, a setting whose variable is unset counts as omitted.
   removeNodes(incomplete, root);
@@ -130,6 +137,7 @@ export function parseConfiguration(
       configuration,
       ignored: notes,
       differences: sortByPosition(differences),
+      noEffect: whyNoKeyApplies(configuration, root, notes),
       server,
       ...starts,
       faults: sortByPosition(faults),

@@ -1,6 +1,6 @@
-import { isScalar, isSeq } from 'yaml';
+import { isScalar } from 'yaml';
 import type { Node } from 'yaml';
-import { valueIn } from './key-in.ts';
+import { itemsOf, valueIn } from './key-in.ts';
 
 /**
  * The machine-specific settings of a controller's file, which the simulation does not use. Each is null if
@@ -48,10 +48,6 @@ export function serverKeys(root: Node): ServerKeys {
       });
     }),
   };
-}
-
-function itemsOf(node: Node | undefined): readonly Node[] {
-  return isSeq<Node>(node) ? node.items : [];
 }
 
 function textAt(root: Node, ...path: readonly string[]): string | null {

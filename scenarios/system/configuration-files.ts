@@ -19,8 +19,11 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
     if (isHaproxyFile(file, text)) return haproxyFiles.settingsOf(file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
-    const { start, ignored, differences, faults } = parsed;
-    if (faults.length > 0) return { mistakes: mistakesOf(faults) };
+    const { ignored, differences, faults, noEffect } = parsed;
+    const causes = noEffect === null ? [] : [noEffect];
+    if (faults.length > 0) return { mistakes: [...causes, ...mistakesOf(faults)] };
+    const reasons = [...causes.map(({ message }) => message), ...parsed.start.reasons];
+    const start = { ...parsed.start, reasons };
     return { value: { ...settingsOf(parsed.configuration), start }, ignored: [...ignored, ...differences] };
   },
   applied(scenario, file, text, environment) {
@@ -28,7 +31,8 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
     const ignored = [...parsed.ignored, ...mistakesOf(parsed.faults), ...parsed.differences];
-    return { value: withConfiguration(scenario, parsed.configuration), ignored };
+    const value = withConfiguration(scenario, parsed.configuration);
+    return { value, ignored, ...(parsed.noEffect && { noEffect: parsed.noEffect.message }) };
   },
 };
 

@@ -118,6 +118,8 @@ export interface ReadFile<V> {
   readonly value: V;
   /** Warnings about the parts of the file that have no effect, in file order. Absent if there are none. */
   readonly ignored?: readonly FileDiagnostic[];
+  /** The cause, if nothing in the file has an effect. Runs with such a file are incomplete. */
+  readonly noEffect?: string;
 }
 
 /** An error or a warning in a file. Lines and columns count from 1. */
