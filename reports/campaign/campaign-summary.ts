@@ -7,6 +7,7 @@ import type { Evidence } from './evidence.ts';
 import type { FailureKind, CampaignFailure } from './failure-list.ts';
 import type { Histogram } from './histogram.ts';
 import type { RunTotals } from './run-totals.ts';
+import type { Seed } from '../seed.ts';
 import type { Outcome } from '../verdict/verdict.ts';
 
 /** How a campaign stopped. Only a campaign that `ended` has completed all requested runs. */
@@ -58,6 +59,8 @@ export interface CampaignSummary {
   /** The failures grouped by kind, in order of first occurrence. */
   readonly kinds: readonly FailureKind[];
   readonly measures: Readonly<Record<string, Measure>>;
+  /** By measure: the first run that had its maximum. It is unknown for the runs of an older release. */
+  readonly seedsOfMax: Readonly<Record<string, Seed>>;
   /**
    * The distribution of each measure that a property in the summary bounds, such as the failover time, keyed
    * by the measure's name.

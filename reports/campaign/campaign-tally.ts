@@ -251,7 +251,7 @@ export class CampaignTally {
     this.virtualMicros += result.virtualMicros;
     this.link(result.hash);
     this.byProperty.add(result.properties, seed);
-    for (const [name, values] of observations) this.pooledMeasureOf(name).add(values);
+    for (const [name, values] of observations) this.pooledMeasureOf(name).add(values, seed);
     for (const [name, measure] of Object.entries(result.measures)) {
       if (isShare(measure)) this.addShare(name, measure.right, measure.n);
     }
@@ -270,12 +270,14 @@ export class CampaignTally {
     const seconds = Math.max(realMs, 0.001) / 1000;
     const { scenario, from, to } = this.frame;
     const measures = this.measures();
+    const seedsOfMax = this.seedsOfMax();
     const failures = this.failed.all();
     const violations = failures.map(({ violation }) => violation);
     const checklist = checklistOf({
       infos: this.frame.properties,
       results: properties,
       measures,
+      seedsOfMax,
       violations,
     });
     const judged = {
@@ -307,6 +309,7 @@ export class CampaignTally {
       failures,
       failed: this.failed.count,
       measures,
+      seedsOfMax,
       histograms: this.histograms(checklist),
       skipped: { items: this.skippedItems, runs: this.skippedRuns },
       isRoutine: this.routineRuns === this.done,
@@ -326,6 +329,15 @@ export class CampaignTally {
             ? (this.observations.get(name)?.summary() ?? null)
             : shareOf(counted.right, counted.n);
         return measure === null ? [] : [[name, measure] as const];
+      }),
+    );
+  }
+
+  private seedsOfMax(): Record<string, Seed> {
+    return Object.fromEntries(
+      [...this.observations.keys()].sort().flatMap((name) => {
+        const seed = this.observations.get(name)?.seedOfMax;
+        return seed === undefined ? [] : [[name, seed] as const];
       }),
     );
   }

@@ -1,4 +1,5 @@
 import type { Summary } from '../../sim/index.ts';
+import type { Seed } from '../seed.ts';
 import { histogramOf } from './histogram.ts';
 import type { Histogram } from './histogram.ts';
 
@@ -19,6 +20,8 @@ export interface PooledState {
   readonly sumParts?: readonly number[];
   readonly min: number;
   readonly max: number;
+  /** The first run that had the maximum. Records of older releases lack this field. */
+  readonly seedOfMax?: Seed;
   /**
    * The width of the intervals ("cells") into which values are rounded down for counting, or 0 if each
    * distinct value is counted exactly.
@@ -40,6 +43,8 @@ export interface PooledState {
  * range. The result does not depend on the order of the observations, so shards can be merged.
  */
 export class PooledMeasure {
+  /** The first run that had the maximum, if that is known. */
+  seedOfMax: Seed | undefined;
   private n = 0;
   private readonly sum = new ExactSum();
   private min = Infinity;
@@ -48,19 +53,20 @@ export class PooledMeasure {
   private counts = new Map<number, number>();
 
   /** Restores a measure from its saved state. */
-  static from({ n, sum, sumParts = [sum], min, max, grid, counts }: PooledState): PooledMeasure {
+  static from({ n, sum, sumParts = [sum], min, max, seedOfMax, grid, counts }: PooledState): PooledMeasure {
     const pooled = new PooledMeasure();
-    Object.assign(pooled, { n, min, max, grid, counts: new Map(counts) });
+    Object.assign(pooled, { n, min, max, seedOfMax, grid, counts: new Map(counts) });
     for (const part of sumParts) pooled.sum.add(part);
     return pooled;
   }
 
-  /** Adds observations. */
-  add(values: readonly number[]): void {
+  /** Adds the observations of a run. */
+  add(values: readonly number[], seed?: Seed): void {
     for (const value of values) {
       this.n += 1;
       this.sum.add(value);
       this.min = Math.min(this.min, value);
+      if (value > this.max) this.seedOfMax = seed;
       this.max = Math.max(this.max, value);
       this.count(value, 1);
       if (this.counts.size > MAX_VALUES) this.coarsen();
@@ -68,10 +74,11 @@ export class PooledMeasure {
   }
 
   /** Merges the observations from another measure's state. */
-  append({ n, sum, sumParts = [sum], min, max, grid, counts }: PooledState): void {
+  append({ n, sum, sumParts = [sum], min, max, seedOfMax, grid, counts }: PooledState): void {
     this.n += n;
     for (const part of sumParts) this.sum.add(part);
     this.min = Math.min(this.min, min);
+    if (max > this.max) this.seedOfMax = seedOfMax;
     this.max = Math.max(this.max, max);
     this.coarsen(grid);
     for (const [value, times] of counts) this.count(value, times);
@@ -100,8 +107,17 @@ export class PooledMeasure {
 
   /** Returns the state from which {@link PooledMeasure.from} restores the measure. */
   state(): PooledState {
-    const { n, sum, min, max, grid } = this;
-    return { n, sum: sum.value(), sumParts: sum.parts(), min, max, grid, counts: [...this.counts] };
+    const { n, sum, min, max, seedOfMax, grid } = this;
+    return {
+      n,
+      sum: sum.value(),
+      sumParts: sum.parts(),
+      min,
+      max,
+      ...(seedOfMax !== undefined && { seedOfMax }),
+      grid,
+      counts: [...this.counts],
+    };
   }
 
   /** Returns a percentile by the nearest-rank method, which single runs also use. */

@@ -15,7 +15,10 @@ const all = ['eviction', 'bootstrap', 'balancer'];
 const runOf = (seed: number, drawn: readonly string[]): TalliedRun => ({
   seed,
   result: passedResult,
-  observations: new Map(),
+  observations: new Map([
+    ['outageMs', [1_000, 4_000 * seed]],
+    ['restartMs', [500]],
+  ]),
   faults: 0,
   skipped: 0,
   files: {},
@@ -26,10 +29,11 @@ const runOf = (seed: number, drawn: readonly string[]): TalliedRun => ({
       { name: 'join', times: 2, failed: seed - 1 },
       { name: 'snapshot', times: 0 },
       { name: 'failover', times: 1, maxMs: 3_000 / seed },
+      { name: 'outage', times: 2, measure: 'outageMs' },
     ],
     expectedService: {
       condition: 'a quorum',
-      expected: { asked: 5, served: 5 },
+      expected: { asked: 5 + seed, served: 5, excluded: { pending: seed } },
       inOutages: { asked: 3, served: 1 },
     },
   },
@@ -49,8 +53,10 @@ describe('the totals of a campaign', () => {
 
   it.each([
     '  happened   4 joins (3 accepted), 2 failovers in ≤ 3 s',
+    '  durations  4 outages: median 1 s, max 8 s (seed 2)',
     '  clients    10 of 10 requests served with a quorum',
     '             2 of 6 requests served despite an injected outage',
+    '             not counted: 3 still pending at the end',
   ])('give the summary the line %s', (line) => {
     expect(campaignSummary(summary, [], plainPaint)).toContain(line);
   });
@@ -69,16 +75,20 @@ describe('the totals of a campaign', () => {
     ]);
   });
 
+  it('name the first seed with each maximum in JSON', () => {
+    expect(campaignDocument(summary).seedsOfMax).toEqual({ outageMs: 2, restartMs: 1 });
+  });
+
   it('are the same after resuming', () => {
     const resumed = CampaignTally.from(FRAME, stored(tallyOf(FIRST)));
     resumed.add(SECOND);
-    expect(resumed.summary(1).totals).toEqual(summary.totals);
+    expect(resumed.summary(1)).toMatchObject({ totals: summary.totals, seedsOfMax: summary.seedsOfMax });
   });
 
   it('are the same after merging shards', () => {
     const merged = tallyOf();
     for (const run of [FIRST, SECOND]) merged.append(stored(tallyOf(run)), [run.result.hash], (each) => each);
-    expect(merged.summary(1).totals).toEqual(summary.totals);
+    expect(merged.summary(1)).toMatchObject({ totals: summary.totals, seedsOfMax: summary.seedsOfMax });
   });
 
   it('are omitted if the record of an older release lacks some runs', () => {

@@ -1,4 +1,5 @@
 import type { Activity, ExpectedService, ServedCount } from '../../sim/index.ts';
+import type { ExclusionCause } from '../../sim/results/activity.ts';
 import type { RunEvidence } from './evidence.ts';
 
 /** A feature that a seed can draw, and the number of runs that had it. */
@@ -44,7 +45,9 @@ export function addTotals(before: RunTotals, next: RunTotals): RunTotals {
 
 /** Returns the totals as fields of a JSON document, without what is empty or has not happened. */
 export function totalsFields({ features, activity, expectedService }: RunTotals): Partial<RunTotals> {
-  const happened = activity.filter(({ times }) => times > 0).map(({ plural: _plural, ...each }) => each);
+  const happened = activity
+    .filter(({ times }) => times > 0)
+    .map(({ plural: _plural, remark: _remark, ...each }) => each);
   return {
     ...(features.length > 0 && { features }),
     ...(happened.length > 0 && { activity: happened }),
@@ -53,11 +56,19 @@ export function totalsFields({ features, activity, expectedService }: RunTotals)
 }
 
 function addServed(a: ServedCount, b: ServedCount): ServedCount {
-  return { asked: a.asked + b.asked, served: a.served + b.served };
+  const excluded = { ...a.excluded };
+  for (const [cause, times] of Object.entries(b.excluded ?? {}) as [ExclusionCause, number][])
+    excluded[cause] = (excluded[cause] ?? 0) + times;
+  return {
+    asked: a.asked + b.asked,
+    served: a.served + b.served,
+    ...((a.excluded ?? b.excluded) && { excluded }),
+  };
 }
 
 function addActivity(a: Activity, b: Activity): Activity {
   return {
+    ...b,
     ...a,
     times: a.times + b.times,
     ...((a.failed ?? b.failed) !== undefined && { failed: (a.failed ?? 0) + (b.failed ?? 0) }),

@@ -2,7 +2,14 @@ import { BUILT_IN, isObjective, sumOfExcused } from '../../sim/index.ts';
 import type { ExcusedChecks, Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
 import { propertyIdOf } from '../../sim/invariants/always.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
-import { formatExcess, formatExemption, formatFigure, formatLimits } from './format-figure.ts';
+import type { Seed } from '../seed.ts';
+import {
+  formatExcess,
+  formatExemption,
+  formatFigure,
+  formatLimits,
+  formatMedianAndSeed,
+} from './format-figure.ts';
 
 /** The properties of a run or a campaign as a test runner lists tests: the important ones by name, the others as a count. */
 export interface Checklist {
@@ -38,6 +45,8 @@ export interface CheckedResults {
     'id' | 'kind' | 'status' | 'exercised' | 'exemption' | 'undecided' | 'excused'
   > & { readonly undecidedRuns?: number })[];
   readonly measures: Readonly<Record<string, Measure>>;
+  /** For a campaign, by measure: the first run that had its maximum. */
+  readonly seedsOfMax?: Readonly<Record<string, Seed>>;
   /** The violation of each failed run. */
   readonly violations: readonly Pick<Violation, 'property' | 'protects'>[];
 }
@@ -134,7 +143,13 @@ export function headlineOf(
   );
 }
 
-function headlineRows({ infos, results, measures, violations }: CheckedResults): readonly ChecklistRow[] {
+function headlineRows({
+  infos,
+  results,
+  measures,
+  seedsOfMax = {},
+  violations,
+}: CheckedResults): readonly ChecklistRow[] {
   const resultOf = new Map(results.map((result) => [result.id, result]));
   const members = infos.flatMap((info) => {
     const { id, headline, bounds } = info;
@@ -173,7 +188,11 @@ function headlineRows({ infos, results, measures, violations }: CheckedResults):
           : [],
       );
       const main = formatFigure(figure, { ...row, checks: result.exercised, measures });
-      return { ...row, status: 'held', figure: [main, ...related].join(', ') };
+      return {
+        ...row,
+        status: 'held',
+        figure: [main, ...formatMedianAndSeed(figure, measures, seedsOfMax), ...related].join(', '),
+      };
     });
 }
 

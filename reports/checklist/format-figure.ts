@@ -2,6 +2,8 @@ import { isShare, limitsOf, parseFigure, statisticOf } from '../../sim/index.ts'
 import type { Measure, PropertyInfo, Summary } from '../../sim/index.ts';
 import { formatStatistic, measureFormatOf } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
+import { seedText } from '../seed.ts';
+import type { Seed } from '../seed.ts';
 import { joinRange } from '../text/range.ts';
 
 /** The values for the placeholders in the text beside a headline, such as `{checks}` and `{limit}`. */
@@ -35,6 +37,23 @@ export function formatFigure(
     else if (!/(?<![\d,.])1\D*$/.test(text)) text += 's';
   }
   return text;
+}
+
+/** Returns the phrases that a campaign adds to a headline's text, if that cites the maximum of one measure. */
+export function formatMedianAndSeed(
+  figure: string,
+  measures: FigureValues['measures'],
+  seedsOfMax: Readonly<Record<string, Seed>>,
+): string[] {
+  const cited = parseFigure(figure).flatMap((part) => (part.kind === 'statistic' ? [part] : []));
+  const [{ measure } = { measure: '' }, ...others] = cited.filter(({ statistic }) => statistic === 'max');
+  const seed = Object.hasOwn(seedsOfMax, measure) ? seedsOfMax[measure] : undefined;
+  if (seed === undefined || others.length > 0) return [];
+  const hasMedian = cited.some((each) => each.measure === measure && each.statistic === 'p50');
+  return [
+    ...(hasMedian ? [] : [`median ${summaryText(measure, 'p50', measures)}`]),
+    `max in seed ${seedText(seed)}`,
+  ];
 }
 
 /**

@@ -50,6 +50,8 @@ export interface CampaignDocument extends Partial<RunTotals> {
    */
   readonly distinct?: readonly DistinctDocument[];
   readonly measures: Readonly<Record<string, Measure>>;
+  /** By measure: the seed of the first run that had its maximum. */
+  readonly seedsOfMax?: Readonly<Record<string, Seed>>;
   /** The path of the campaign's HTML report, if one was requested. */
   readonly page?: string;
   /**
@@ -194,6 +196,7 @@ export function campaignDocument(summary: CampaignSummary, requiresComplete = fa
       ? {}
       : { distinct: summary.kinds.map((kind) => distinctDocument(kind, summary.seeds.done)) }),
     measures: summary.measures,
+    ...(Object.keys(summary.seedsOfMax).length > 0 && { seedsOfMax: summary.seedsOfMax }),
     ...(summary.page === undefined ? {} : { page: summary.page }),
     ...(summary.skipped.items === 0 ? {} : { skipped: summary.skipped }),
     ...totalsFields(summary.totals),
@@ -203,12 +206,16 @@ export function campaignDocument(summary: CampaignSummary, requiresComplete = fa
   };
 }
 
-function attentionFields({
-  attention: { refused, nonMembers, unserved, outages, recovery, remarks },
-}: CampaignSummary): Pick<
+/** The fields with the warnings of a campaign's runs. */
+export type AttentionFields = Pick<
   CampaignDocument,
   'refusedRequests' | 'nonMembers' | 'unservedOperations' | 'outages' | 'recovery' | 'remarks'
-> {
+>;
+
+/** Converts the warnings of a campaign's runs to fields of a JSON document. */
+export function attentionFields({
+  attention: { refused, nonMembers, unserved, outages, recovery, remarks },
+}: Pick<CampaignSummary, 'attention'>): AttentionFields {
   return {
     ...(refused.length === 0 ? {} : { refusedRequests: refused.map(refusalDocument) }),
     ...(nonMembers.length === 0 ? {} : { nonMembers }),

@@ -4,7 +4,7 @@ import type { ChainStep } from '../failure/chain-steps.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
-import { formatActivity, formatDrawnFeatures } from '../text/totals.ts';
+import { formatActivity, formatDrawnFeatures, formatDurations } from '../text/totals.ts';
 import { checklistEntries } from '../checklist/checklist-entries.ts';
 import { headlineOf } from '../checklist/checklist.ts';
 import { formatInjected } from '../checklist/injected.ts';
@@ -17,7 +17,7 @@ import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageStep, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
-import { UNDECIDED } from '../../sim/index.ts';
+import { UNDECIDED, UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import { formatUndecided } from '../verdict/verdict-texts.ts';
 
 /** The parts of a run's report that its HTML report needs. A replay can supply them without a full report. */
@@ -63,7 +63,9 @@ export function pageRunOf(
   const clients = runClientLines(report).map((parts) => parts.join('; '));
   const totals = totalsOf(report);
   const features = formatDrawnFeatures(totals.features);
-  const happened = formatActivity(totals.activity);
+  const happened = [formatActivity(totals.activity) ?? [], formatDurations(totals.activity, result.measures)]
+    .flat()
+    .join('; ');
   const summary = report.account?.().summary ?? [];
   // The page also has room for the kinds of finding that a system leaves out of its summary.
   const others = (report.findings ?? []).filter(({ kind }) => !summary.some((each) => each.kind === kind));
@@ -71,7 +73,7 @@ export function pageRunOf(
   const findings: readonly NonNullable<PageRun['findings']>[number][] = [
     ...formatUndecided(verdict).map((text, at) => ({ text: at === 0 ? `undecided: ${text}` : text })),
     ...summary,
-    ...mostUsefulFirst(others.filter(({ kind }) => kind !== UNDECIDED)),
+    ...mostUsefulFirst(others.filter(({ kind }) => kind !== UNDECIDED && kind !== UNUSED_CONFIGURATION)),
   ];
   return {
     role,
@@ -89,7 +91,7 @@ export function pageRunOf(
       injected: formatInjected(runInjected({ ...report, result: { ...result, counts } }), Infinity),
     }),
     ...(features !== null && { features }),
-    ...(happened !== null && { happened }),
+    ...(happened !== '' && { happened }),
     ...(clients.length > 0 && { clients }),
     ...(findings.length > 0 && {
       findings: findings.map(({ text, remedy: hint }) => ({

@@ -42,7 +42,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...undecidedTable(summary),
     ...failureLists(summary, rerun, paint),
     ...requestTable(summary.evidence, paint),
-    ...measureTable(summary.measures, paint),
+    ...measureTable(summary.measures, paint, summary.seedsOfMax),
     ...attentionTable(summary.attention, paint),
     ...remarkList(summary.attention, paint),
     ...skippedLines(summary),

@@ -35,7 +35,8 @@ import {
 import { violationTexts } from '../text/violation-texts.ts';
 import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { withExpectedService } from './client-lines.ts';
-import { formatActivity, formatExpectedService } from '../text/totals.ts';
+import { formatExpectedService } from '../text/expected-service.ts';
+import { formatActivity, formatDurations } from '../text/totals.ts';
 import { isUndecided } from '../checklist/checklist.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
 
@@ -58,7 +59,9 @@ export function campaignSummary(
 ): string[] {
   const { events, realMs, hash, injected, checklist, totals, isRoutine } = summary;
   const general = campaignClientLines(summary.attention);
-  const clients = withExpectedService(general, totals.expectedService, isRoutine, formatExpectedService);
+  const clients = withExpectedService(general, totals.expectedService, isRoutine, (service) =>
+    formatExpectedService(service).flatMap(listLines),
+  );
   const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
@@ -83,6 +86,10 @@ export function campaignSummary(
         ['time', timeLines(injected)],
         ['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)],
         ['happened', listLines(formatActivity(totals.activity))],
+        [
+          'durations',
+          formatDurations(totals.activity, summary.measures, summary.seedsOfMax).flatMap(listLines),
+        ],
         ['responses', responseLines(summary.measures, summary.evidence)],
         ['clients', clients],
         ['warnings', campaignAttentionLines({ ...warnings, remarks: others })],

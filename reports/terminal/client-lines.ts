@@ -20,7 +20,7 @@ import type { Evidence, RunEvidence } from '../campaign/evidence.ts';
 import { columns } from './columns.ts';
 import type { Cell } from './columns.ts';
 import type { Paint } from './paint.ts';
-import { formatExpectedService } from '../text/totals.ts';
+import { formatExpectedService } from '../text/expected-service.ts';
 
 /** The maximum number of clients in the table, which lists those with the lowest share of served requests. */
 const MAX_CLIENTS = 10;
@@ -28,7 +28,7 @@ const MAX_CLIENTS = 10;
 /**
  * Returns the lines on clients in the summary of a run or a campaign. Where the seed has generated all faults, the
  * expected service replaces the `general` figures, which mostly count deliberate outages. Otherwise it follows them, if
- * there was such an outage.
+ * there was such an outage, or an unserved request that the system has not failed.
  */
 export function withExpectedService<Line>(
   general: readonly Line[],
@@ -38,7 +38,8 @@ export function withExpectedService<Line>(
 ): readonly Line[] {
   if (service === undefined) return general;
   if (isRoutine) return format(service);
-  return service.inOutages.asked === 0 ? general : [...general, ...format(service)];
+  const addsNothing = service.inOutages.asked === 0 && service.expected.excluded === undefined;
+  return addsNothing ? general : [...general, ...format(service)];
 }
 
 /** Returns the lines on clients in the summary of a run, each as a list of phrases. */
@@ -49,9 +50,9 @@ export function runClientLines(
   const own = run.account?.().clients;
   if (own !== undefined) return [own];
   const general = clientLines(run.service, evidenceOf(run));
-  return withExpectedService(general, run.counts?.expectedService, run.isRoutine === true, (service) => [
-    format(service),
-  ]);
+  return withExpectedService(general, run.counts?.expectedService, run.isRoutine === true, (service) =>
+    format(service).map((phrase) => [phrase]),
+  );
 }
 
 /**

@@ -1,6 +1,8 @@
 import { isShare } from '../../sim/index.ts';
 import type { Measure, Share, Summary } from '../../sim/index.ts';
 import { RESPONSE_MEASURE_PREFIX, measureFormatOf } from '../../sim/format/text/measure-name.ts';
+import { seedText } from '../seed.ts';
+import type { Seed } from '../seed.ts';
 import type { Cell } from './columns.ts';
 import { columns } from './columns.ts';
 import type { Paint } from './paint.ts';
@@ -8,9 +10,14 @@ import { count, exactPercentage } from '../../sim/format/text/number-format.ts';
 
 /**
  * Formats the measures of a run or a campaign as tables, with the ratios last. Returns no lines if there are
- * no measures.
+ * no measures. A campaign has `seedsOfMax`, by measure.
  */
-export function measureTable(measures: Readonly<Record<string, Measure>>, paint: Paint): string[] {
+export function measureTable(
+  measures: Readonly<Record<string, Measure>>,
+  paint: Paint,
+  seedsOfMax: Readonly<Record<string, Seed>> = {},
+): string[] {
+  const seeds = new Map(Object.entries(seedsOfMax).map(([name, seed]) => [name, seedText(seed)]));
   const summaries: Cell[][] = [];
   const shares: Cell[][] = [];
   for (const name of Object.keys(measures).sort()) {
@@ -18,10 +25,14 @@ export function measureTable(measures: Readonly<Record<string, Measure>>, paint:
     // The summary already shows the counts of responses.
     if (measure === undefined || name.startsWith(RESPONSE_MEASURE_PREFIX)) continue;
     if (isShare(measure)) shares.push(shareRow(name, measure));
-    else summaries.push(summaryRow(name, measure));
+    else summaries.push([...summaryRow(name, measure), ...(seeds.size === 0 ? [] : [seeds.get(name) ?? ''])]);
   }
   return [
-    ...table(['Measure', 'n', 'min', 'p50', 'p99', 'max', 'mean'], summaries, paint),
+    ...table(
+      ['Measure', 'n', 'min', 'p50', 'p99', 'max', 'mean', ...(seeds.size === 0 ? [] : ['seed of max'])],
+      summaries,
+      paint,
+    ),
     ...table(['Share', 'n', 'wrong', 'right'], shares, paint),
   ];
 }

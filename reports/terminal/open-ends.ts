@@ -1,5 +1,6 @@
 import { UNDECIDED, UNENDED_OUTAGE } from '../../sim/index.ts';
 import type { Finding } from '../../sim/index.ts';
+import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import { inlineText } from '../text/inline-text.ts';
 import { formatUndecided } from '../verdict/verdict-texts.ts';
 import type { Verdict } from '../verdict/verdict.ts';
@@ -20,6 +21,6 @@ export function splitOpenEnds<F extends Pick<Finding, 'kind'>>(
 ): { readonly openEnds: readonly F[]; readonly others: readonly F[] } {
   return {
     openEnds: findings.filter(({ kind }) => kind === UNENDED_OUTAGE),
-    others: findings.filter(({ kind }) => kind !== UNENDED_OUTAGE && kind !== UNDECIDED),
+    others: findings.filter(({ kind }) => ![UNENDED_OUTAGE, UNDECIDED, UNUSED_CONFIGURATION].includes(kind)),
   };
 }

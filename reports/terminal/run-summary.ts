@@ -21,12 +21,8 @@ import {
 } from './summary-facts.ts';
 import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
-import {
-  formatActivity,
-  formatExpectedService,
-  formatExpectedServiceBriefly,
-  withRequestsCombined,
-} from '../text/totals.ts';
+import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
+import { formatActivity, formatDurations, withRequestsCombined } from '../text/totals.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
@@ -39,7 +35,7 @@ const MIN_FINDING_LINES = 4;
 const MAX_ROUTINE_LINES = 14;
 
 /** The details that such a summary gives up, in this order, until it fits. `--verbose` and `--json` have them all. */
-const DETAILS = ['time', 'explain', 'service', 'request kinds', 'activity', 'next'] as const;
+const DETAILS = ['time', 'explain', 'durations', 'service', 'request kinds', 'activity', 'next'] as const;
 
 type Detail = (typeof DETAILS)[number];
 
@@ -83,6 +79,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
       ['time', has('time') ? timeLines(injected) : []],
       ['injected', injectedLines(injected)],
       ['happened', has('activity') ? listLines(happened) : []],
+      ['durations', has('durations') ? formatDurations(activity, result.measures).flatMap(listLines) : []],
       ['clients', clients.flatMap(onOneLineOrMore)],
       ...Object.entries(account?.facts ?? {}).map(
         ([title, lines]) => [title, lines.flatMap(onOneLineOrMore)] as const,

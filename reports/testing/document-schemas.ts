@@ -138,7 +138,11 @@ const outcomes = {
   failures: z.array(z.strictObject({ reason: z.string().min(1), first: z.string(), times: z.int().min(1) })),
 };
 
-const servedCount = z.strictObject({ asked: count, served: count });
+const servedCount = z.strictObject({
+  asked: count,
+  served: count,
+  excluded: z.record(z.string(), z.int().min(1)).optional(),
+});
 
 const evidence = {
   features: z
@@ -152,6 +156,7 @@ const evidence = {
         times: z.int().min(1),
         failed: count.optional(),
         maxMs: z.number().optional(),
+        measure: z.string().min(1).optional(),
       }),
     )
     .min(1)
@@ -316,6 +321,7 @@ export const campaignDocumentSchema = z.strictObject({
     )
     .optional(),
   measures,
+  seedsOfMax: z.record(z.string(), seed).optional(),
   page: z.string().optional(),
   skipped: z.strictObject({ items: count, runs: count }).optional(),
   refusedRequests: z

@@ -1,6 +1,9 @@
 import { count, duration, formatCount } from '../../sim/format/text/number-format.ts';
-import type { Activity, ExpectedService } from '../../sim/index.ts';
+import { isShare } from '../../sim/index.ts';
+import type { Activity, Measure } from '../../sim/index.ts';
 import type { FeatureRuns } from '../campaign/run-totals.ts';
+import { seedText } from '../seed.ts';
+import type { Seed } from '../seed.ts';
 
 /** Names the features that a run has drawn. Returns null if its scenario has none. */
 export function formatDrawnFeatures(features: readonly FeatureRuns[]): string | null {
@@ -16,10 +19,10 @@ export function formatMissedFeatures(features: readonly FeatureRuns[]): string |
   return `${count(features.length - missed.length)} of ${all} exercised; in no run: ${missed.join(', ')}`;
 }
 
-/** Counts what has happened: `3 joins (2 accepted), 2 snapshots installed`. Returns null if nothing has. */
+/** Counts what has happened, unless a measure times it: `3 joins (2 accepted), 2 snapshots installed`. Returns null if nothing has. */
 export function formatActivity(activity: readonly Activity[]): string | null {
   const phrases = activity
-    .filter(({ times }) => times > 0)
+    .filter(({ times, measure }) => times > 0 && measure === undefined)
     .map(({ name, plural, times, failed = 0, maxMs }) => {
       // A correct system rejects many of these requests, so the others are not called failures.
       const accepted = failed === 0 ? '' : ` (${count(times - failed)} accepted)`;
@@ -29,26 +32,25 @@ export function formatActivity(activity: readonly Activity[]): string | null {
   return phrases.length === 0 ? null : phrases.join(', ');
 }
 
+/** Describes what a measure times: `9 failovers: median 6 s, max 12 s (seed 2)`. `seedsOfMax` is by measure. */
+export function formatDurations(
+  activity: readonly Activity[],
+  measures: Readonly<Record<string, Measure>>,
+  seedsOfMax: Readonly<Record<string, Seed>> = {},
+): string[] {
+  return activity.flatMap(({ name, plural, measure = '', remark }) => {
+    const summary = measures[measure];
+    if (summary === undefined || isShare(summary)) return [];
+    const { n, p50, max } = summary;
+    const seed = seedsOfMax[measure];
+    const times = n === 1 ? duration(max) : `median ${duration(p50)}, max ${duration(max)}`;
+    const source = seed === undefined ? '' : ` (seed ${seedText(seed)})`;
+    return [`${formatCount(n, name, plural)}: ${times}${source}${remark === undefined ? '' : `, ${remark}`}`];
+  });
+}
+
 /** Returns the activity with all of an operator's requests as one entry. */
 export function withRequestsCombined(activity: readonly Activity[]): readonly Activity[] {
   const times = activity.reduce((sum, each) => sum + (each.failed === undefined ? 0 : each.times), 0);
   return [{ name: 'operator request', times }, ...activity.filter(({ failed }) => failed === undefined)];
-}
-
-/** Says how many requests were served when they should have been, and how many during injected outages. */
-export function formatExpectedService({ condition, expected, inOutages }: ExpectedService): string[] {
-  const format = ({ served, asked }: ExpectedService['expected'], when: string): string[] =>
-    asked === 0 ? [] : [`${count(served)} of ${formatCount(asked, 'request')} served ${when}`];
-  return [...format(expected, `with ${condition}`), ...format(inOutages, 'despite an injected outage')];
-}
-
-/** Like {@link formatExpectedService}, in one phrase if only injected outages have left requests unserved. */
-export function formatExpectedServiceBriefly(service: ExpectedService): string[] {
-  const { expected, inOutages } = service;
-  if (expected.served < expected.asked || inOutages.asked === 0) return formatExpectedService(service);
-  const total = formatCount(expected.asked + inOutages.asked, 'request');
-  const unserved = inOutages.asked - inOutages.served;
-  return unserved === 0
-    ? [`all ${total} served, although ${count(inOutages.asked)} met an injected outage`]
-    : [`${count(expected.served + inOutages.served)} of ${total} served; the rest met an injected outage`];
 }

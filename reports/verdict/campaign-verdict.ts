@@ -1,6 +1,6 @@
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
-import { violatedClaim } from './run-verdict.ts';
+import { configurationClaims, violatedClaim } from './run-verdict.ts';
 import { resultOf, verdictOf } from './verdict.ts';
 import type { Claim, Outcome, Verdict, VerdictEvidence } from './verdict.ts';
 import { NOTHING_TESTED, neverRuns } from '../campaign/nothing-tested.ts';
@@ -21,6 +21,7 @@ export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
   return {
     claims: [
       ...kinds.map(({ property, failures }) => violatedClaim(property, failures)),
+      ...configurationClaims(campaign.attention?.remarks ?? []),
       ...properties.map(claimOf),
       ...failedStartClaims(campaign),
     ],

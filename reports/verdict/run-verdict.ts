@@ -1,4 +1,5 @@
-import type { PropertyResult, RunResult } from '../../sim/index.ts';
+import type { Finding, PropertyResult, RunResult } from '../../sim/index.ts';
+import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import type { RunEvidence } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
@@ -13,7 +14,10 @@ export interface JudgedRun extends RunEvidence {
 /** The verdict of a single run or a replay. */
 export function runVerdict(run: JudgedRun): Verdict {
   const { properties, violation, neverStarted } = run.result;
-  const others = properties.filter(({ id }) => id !== violation?.property).map(claimOf);
+  const others = [
+    ...configurationClaims(run.findings ?? []),
+    ...properties.filter(({ id }) => id !== violation?.property).map(claimOf),
+  ];
   return verdictOf({
     claims: violation === null ? others : [violatedClaim(violation.property, 1), ...others],
     untested: [
@@ -29,6 +33,22 @@ export function runVerdict(run: JudgedRun): Verdict {
 /** The claim of a property that some runs have violated. */
 export function violatedClaim(id: string, runs: number): Claim {
   return { id, held: 0, violated: runs, undecided: 0, isRequired: false };
+}
+
+/** Returns the undecided claim of a configuration file that some runs have not used, if their findings say so. */
+export function configurationClaims(
+  findings: readonly (Pick<Finding, 'kind' | 'text'> & { readonly runs?: number })[],
+): readonly Claim[] {
+  return findings
+    .filter(({ kind }) => kind === UNUSED_CONFIGURATION)
+    .map(({ text, runs = 1 }) => ({
+      id: 'your configuration',
+      held: 0,
+      violated: 0,
+      undecided: runs,
+      isRequired: false,
+      example: { reason: `because ${text}` },
+    }));
 }
 
 function claimOf({ id, status, undecided, remedy }: PropertyResult): Claim {

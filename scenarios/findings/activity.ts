@@ -31,20 +31,32 @@ interface Counted {
   readonly snapshots: SnapshotCounter;
 }
 
-/** Returns the operator's requests, the installed snapshots and the balancer's failovers of a run. */
+/** Returns the operator's requests, the installed snapshots, the failovers and the outages without a majority of a run. */
 export function activityOf(
   { succeeded, refused, snapshots }: Counted,
   { measures }: RunResult,
 ): readonly Activity[] {
   const failovers = measures['loadBalancerFailoverMs'];
+  const timed = (name: string, measure: string): Activity => ({
+    name,
+    times: measures[measure]?.n ?? 0,
+    measure,
+  });
   return [
     ...REQUESTS.map(([verb, name]) => {
       const failed = refused.reduce((sum, each) => sum + (each.verb === verb ? each.times : 0), 0);
       return { name, times: succeeded(verb) + failed, failed };
     }),
     { name: 'snapshot installed', plural: 'snapshots installed', times: snapshots.installed },
-    ...(failovers === undefined || isShare(failovers)
-      ? []
-      : [{ name: 'balancer failover', times: failovers.n, maxMs: failovers.max }]),
+    timed('failover', 'failoverWithMajorityMs'),
+    {
+      ...timed('balancer failover', 'balancerFailoverWithMajorityMs'),
+      ...(failovers !== undefined && !isShare(failovers) && { maxMs: failovers.max }),
+    },
+    {
+      ...timed('outage without a majority', 'majorityLostMs'),
+      plural: 'outages without a majority',
+      ...(measures['failoverMs'] !== undefined && { remark: 'not counted in the failover times' }),
+    },
   ];
 }

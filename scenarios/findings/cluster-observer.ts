@@ -19,6 +19,7 @@ import { MajorityService } from './majority-service.ts';
 import { severalClusters, watchFullDisks, watchReturns } from './members.ts';
 import { NonMembers } from './non-members.ts';
 import { RefusedRequests } from './refused-requests.ts';
+import { watchSnapshotLoops } from './snapshot-loops.ts';
 
 /**
  * Returns the observer that collects a cluster run's findings. If `whole` is true and the members are
@@ -95,6 +96,7 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
         watchLeaderlessReports(facts),
         watchClocks(facts),
         watchReturns(facts),
+        watchSnapshotLoops(facts),
         balancer,
         watchDifferences(facts),
       ];

@@ -1,15 +1,30 @@
-import type { ExpectedService, Micros, NodeIndex } from '../../sim/index.ts';
+import type { ExpectedService, Micros, NodeIndex, ServedCount } from '../../sim/index.ts';
+import type { ExclusionCause } from '../../sim/results/activity.ts';
 import { isLivenessChecked, isWithinVoterLimit } from '../properties/bounds.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../properties/cluster.ts';
 import { Connectivity } from '../properties/tracking/connectivity.ts';
 import { hasConnectedMajority } from '../properties/guarantees/single-leader/connected-majority.ts';
 import { memberNodes } from '../facts/members.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
+import { asClient } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+
+/** A read or write that has no outcome yet. */
+interface OpenRequest {
+  readonly client: NodeIndex;
+  /** The true time at which it began. */
+  readonly from: Micros;
+  /** Whether one of its attempts has reached a member or the load balancer. */
+  hasArrived: boolean;
+}
+
+/** What became of a request. `failed` is the only outcome that counts against the cluster. */
+type Outcome = 'served' | 'failed' | ExclusionCause;
 
 /**
  * Counts the reads and writes that a cluster could be expected to serve: those during which one majority of the voters
- * stayed connected. The faults take the majority away on purpose, so the share of all requests says little.
+ * stayed connected. The faults take the majority away on purpose, so the share of all requests says little. Unserved
+ * requests are counted by cause.
  */
 export class MajorityService implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
@@ -17,10 +32,9 @@ export class MajorityService implements ClusterMonitor {
   private readonly connectivity: Connectivity;
   /** Whether a connected majority can be recognized. With heavy loss or many members, it never is. */
   private readonly applies: boolean;
-  /** By request id: the true time at which a pending request began. */
-  private readonly open = new Map<number, Micros>();
-  private readonly withMajority = { asked: 0, served: 0 };
-  private readonly inOutages = { asked: 0, served: 0 };
+  private readonly open = new Map<number, OpenRequest>();
+  private withMajority: ServedCount = { asked: 0, served: 0 };
+  private inOutages: ServedCount = { asked: 0, served: 0 };
 
   constructor(context: ClusterContext, view: View) {
     this.view = view;
@@ -29,19 +43,24 @@ export class MajorityService implements ClusterMonitor {
     this.applies = isLivenessChecked(context) && isWithinVoterLimit(memberNodes(view).length);
   }
 
-  onRequest(_node: NodeIndex, id: number, body: ClusterTypes['Request'], origin: NodeIndex): void {
-    if (this.applies && origin < 0 && clientTerms.asks(body) !== null) this.open.set(id, this.view.now);
+  onRequest(node: NodeIndex, id: number, body: ClusterTypes['Request'], origin: NodeIndex): void {
+    if (origin >= 0) this.onAttempt(origin, body);
+    else if (this.applies && clientTerms.asks(body) !== null)
+      this.open.set(id, { client: node, from: this.view.now, hasArrived: false });
   }
 
   onRespond(_node: NodeIndex, id: number, body: ClusterTypes['Response']): void {
-    const from = this.open.get(id);
-    if (from === undefined) return;
+    const request = this.open.get(id);
+    if (request === undefined) return;
     this.open.delete(id);
-    this.record(from, !('reason' in body));
+    if (!('reason' in body)) this.record(request, 'served');
+    // Only clients give these two reasons. Any other is a member's response.
+    else if (body.reason === 'OVERLOADED') this.record(request, 'queueFull');
+    else this.record(request, body.reason === 'TIMEOUT' && !request.hasArrived ? 'neverArrived' : 'failed');
   }
 
   onEnd(): void {
-    for (const from of this.open.values()) this.record(from, false);
+    for (const request of this.open.values()) this.record(request, this.outcomeAtEnd(request));
   }
 
   /** Returns the counts, or null if there was no request, or if a majority cannot be recognized. */
@@ -52,11 +71,32 @@ export class MajorityService implements ClusterMonitor {
       : { condition: 'a connected majority', expected, inOutages };
   }
 
-  private record(from: Micros, isServed: boolean): void {
-    const tally = hasConnectedMajority(this.view, this.connectivity, from)
-      ? this.withMajority
-      : this.inOutages;
-    tally.asked += 1;
-    if (isServed) tally.served += 1;
+  /** A client has one request in progress, whose attempts all carry its current tag. */
+  private onAttempt(origin: NodeIndex, body: ClusterTypes['Request']): void {
+    const client = asClient(this.view.state(origin));
+    if (client === undefined || !('tag' in body) || body.tag !== client.tag) return;
+    const request = this.open.get(client.operations[0]?.request ?? -1);
+    if (request !== undefined) request.hasArrived = true;
   }
+
+  /** A client notices a timeout only before its next attempt, so an open request may already be overdue. */
+  private outcomeAtEnd({ client, from, hasArrived }: OpenRequest): Outcome {
+    const timeout = asClient(this.view.state(client))?.fixed.patience ?? 0;
+    if (this.view.now - from < timeout) return 'pending';
+    return hasArrived ? 'failed' : 'neverArrived';
+  }
+
+  private record({ from }: OpenRequest, outcome: Outcome): void {
+    if (hasConnectedMajority(this.view, this.connectivity, from))
+      this.withMajority = counting(this.withMajority, outcome);
+    else this.inOutages = counting(this.inOutages, outcome);
+  }
+}
+
+/** Returns the counts with one more request. */
+function counting(before: ServedCount, outcome: Outcome): ServedCount {
+  const { asked, served, excluded } = before;
+  if (outcome === 'served') return { ...before, asked: asked + 1, served: served + 1 };
+  if (outcome === 'failed') return { ...before, asked: asked + 1 };
+  return { asked: asked + 1, served, excluded: { ...excluded, [outcome]: (excluded?.[outcome] ?? 0) + 1 } };
 }

@@ -15,15 +15,30 @@ export interface Activity {
   readonly times: number;
   /** How many of them failed. It is present exactly for the requests of an operator. */
   readonly failed?: number;
-  /** The longest time that one of them took, in milliseconds, if they are timed. */
+  /** The longest time that one of them took, in milliseconds, from its start to its end. */
   readonly maxMs?: number;
+  /** The measure that times them. A summary shows its median and its maximum, instead of `maxMs`. */
+  readonly measure?: string;
+  /** A phrase that follows those times. */
+  readonly remark?: string;
 }
 
 /** A number of requests, and how many of them were served. */
 export interface ServedCount {
   readonly asked: number;
   readonly served: number;
+  /** Those of the unserved requests that the system has not failed, by cause. Absent if there are none. */
+  readonly excluded?: Readonly<Partial<Record<ExclusionCause, number>>>;
 }
+
+/**
+ * Why an unserved request is no failure of the system:
+ *
+ * - `pending`: the run ended before the request's timeout.
+ * - `queueFull`: the client's own queue refused it.
+ * - `neverArrived`: it timed out before any attempt had reached a server or a load balancer.
+ */
+export type ExclusionCause = 'pending' | 'queueFull' | 'neverArrived';
 
 /** The clients' requests, divided by whether the faults left the system able to serve them. */
 export interface ExpectedService {

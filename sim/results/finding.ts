@@ -27,6 +27,9 @@ export const PROGRAM_ENDED = 'program-ended';
 /** The kind of the finding that a property is undecided. */
 export const UNDECIDED = 'undecided';
 
+/** The kind of the finding that a run has used no setting of the user's configuration file, which it leaves untested. */
+export const UNUSED_CONFIGURATION = 'unused-configuration';
+
 /** The kind of the finding that an outage lasted to the end of a run, which no property forbids. */
 export const UNENDED_OUTAGE = 'unended-outage';
 

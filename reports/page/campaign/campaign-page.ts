@@ -13,7 +13,8 @@ import { CAMPAIGN_STYLE } from './campaign-style.ts';
 import { failureCards, seedGrid } from './failure-sections.ts';
 import { limitCharts } from './limit-charts.ts';
 import { coverageTable, measureTables, propertyTable, table } from './tables.ts';
-import { formatActivity, formatExpectedService, formatMissedFeatures } from '../../text/totals.ts';
+import { formatExpectedService } from '../../text/expected-service.ts';
+import { formatActivity, formatDurations, formatMissedFeatures } from '../../text/totals.ts';
 import { campaignVerdict } from '../../verdict/campaign-verdict.ts';
 import { OUTCOME_STATUS } from '../../verdict/outcome-status.ts';
 import { formatUndecided } from '../../verdict/verdict-texts.ts';
@@ -63,10 +64,12 @@ function section(title: string, lines: readonly string[]): string[] {
 
 function header(summary: CampaignSummary): string[] {
   const { hash, events, realMs, injected, seeds, totals } = summary;
+  const durations = formatDurations(totals.activity, summary.measures, summary.seedsOfMax);
   const facts = {
     Features: formatMissedFeatures(totals.features),
     Injected: injected === null || seeds.done === 0 ? null : formatInjected(injected, Infinity),
     Happened: formatActivity(totals.activity),
+    Durations: durations.length === 0 ? null : durations.join('; '),
     Clients:
       totals.expectedService === undefined ? null : formatExpectedService(totals.expectedService).join('; '),
   };

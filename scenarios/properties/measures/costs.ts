@@ -4,10 +4,12 @@ import { clientTerms } from '../../raft-cluster/client-terms.ts';
 import { asMember, isBlank } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
+import { measureFollowerLag } from './follower-lag.ts';
+import { MajorityOutages } from './majority-outages.ts';
 
 /**
- * Returns the family that measures what a choice of timeouts costs: `leaderlessMs`, `leaderlessWarnings` and
- * `electionsWithoutFault` (see measures.ts). It has no properties, because no value is wrong by itself.
+ * Returns the family that measures what faults and settings cost, such as `leaderlessMs` and `followerLag` (see
+ * descriptions.ts). It has no properties, because no value is wrong by itself.
  */
 export function costs(context: ClusterContext): ClusterFamily {
   return {
@@ -18,6 +20,8 @@ export function costs(context: ClusterContext): ClusterFamily {
       parts: [
         new LeaderlessTimes(view, report),
         new NeedlessElections(context, view, report),
+        new MajorityOutages(view, report),
+        measureFollowerLag(view, report),
         ...(context.controller === undefined ? [] : [warningCounter(report)]),
       ],
     }),

@@ -15,6 +15,12 @@ export const MEASURES: Readonly<Record<string, string>> = {
   failoverMs: "Time from the old leader's last chance to commit until the next leader's first commit",
   loadBalancerFailoverMs: 'Time from the same moment until the balancer has marked the next leader up',
   balancerSwitchMs: 'Time from the same moment until the balancer has also marked all other servers down',
+  majorityLostMs: 'Time for which no running voter is connected to a majority, after the first election',
+  failoverWithMajorityMs: 'The part of failoverMs in which there was a majority',
+  balancerFailoverWithMajorityMs: 'The part of loadBalancerFailoverMs in which there was a majority',
+  followerLag: "The most committed entries in a run that a running follower's log lacked",
+  repeatedSnapshots:
+    'Snapshots in a run that a follower installed without having caught up since its last one',
   leaderReturnsMs: 'Time until a connected majority has a leader',
   leadershipShare: 'Share of the time in which a leader holds a lease',
   longestClientWaitMs: 'The longest time in a run that a client waited',
@@ -24,4 +30,12 @@ export const MEASURES: Readonly<Record<string, string>> = {
   joinRejectionMs: 'Time until a join of a node with cluster data is rejected',
   evictionMs: 'Time until a silent member is evicted',
   foundedMs: 'Time until a cluster has bootstrapped',
+};
+
+const CATCHING_UP = ['followerLag', 'repeatedSnapshots'];
+
+/** By the path of a scenario's key: the measures that show its effect, apart from those that `--vary` always compares. */
+export const EFFECTS: Readonly<Record<string, readonly string[]>> = {
+  'cluster.config.raft.trailingLogs': CATCHING_UP,
+  'cluster.config.raft.snapshotThreshold': CATCHING_UP,
 };
