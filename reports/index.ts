@@ -133,7 +133,7 @@ export { lcovOf } from './coverage/lcov.ts';
 
 // Comparisons of settings.
 export { compareRows } from './comparison/compare-rows.ts';
-export type { Comparison } from './comparison/comparison.ts';
+export type { Comparison, KeyAdvice } from './comparison/comparison.ts';
 export { RowTally } from './comparison/row-tally.ts';
 export { comparedResult, comparisonDocument } from './json/comparison-document.ts';
 export { comparisonPage } from './page/comparison/comparison-page.ts';

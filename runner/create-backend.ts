@@ -41,8 +41,8 @@ export function createBackend(host: Host): SimulationBackend {
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
       const { config, keys = [] } = changes;
-      const configured = configuredScenario(scenario, config ?? [], form, host);
-      const opened = openSystem({ loaded, scenario: configured.scenario, ...named }, changes, host);
+      const { notes: configNotes, ...configured } = configuredScenario(scenario, config ?? [], form, host);
+      const opened = openSystem({ loaded, ...configured, ...named }, changes, host);
       // A scenario's required properties apply only to its own configuration. Another may, for example, promise no bound.
       const isReconfigured =
         changesKey(keys, form.editing?.optionKeys?.config, form) || (isDefault && config !== null);
@@ -56,7 +56,7 @@ export function createBackend(host: Host): SimulationBackend {
               ]),
             ]
           : opened.required;
-      return { ...opened, required, notes: [...notes, ...configured.notes] };
+      return { ...opened, required, notes: [...notes, ...configNotes] };
     },
     checkConfiguration(path) {
       const { value, ignored = [] } = configurationIn(path, form, host, (configuration, ...file) =>

@@ -1,6 +1,7 @@
 import { RESPONSE_MEASURE_PREFIX } from '../../sim/format/text/measure-name.ts';
 import { objectiveId } from '../../sim/index.ts';
 import type { ComparedMeasure, Comparison, ComparisonRow } from './comparison.ts';
+import { isInvalid } from './recommended-rows.ts';
 import { OUTAGE } from './row-tally.ts';
 import type { RowTally } from './row-tally.ts';
 import { verdictOf } from '../verdict/verdict.ts';
@@ -18,7 +19,7 @@ export function compareRows(
   const columns = columnsOf(tallies, objectives);
   const rows = tallies.map((tally) => tally.row(columns));
   const keysWithoutEffect = isCutShort ? [] : known.keys.filter((_, at) => hasNoEffect(rows, at));
-  const verdict = overallVerdict(rows, isCutShort);
+  const verdict = overallVerdict(rows, objectives.length > 0, isCutShort);
   return { ...known, keysWithoutEffect, verdict, objectives, columns, rows };
 }
 
@@ -33,9 +34,18 @@ function hasNoEffect(rows: readonly ComparisonRow[], key: number): boolean {
   );
 }
 
-/** The question is which values pass, so a row that misses an objective is an answer too. A row without a verdict is none. */
-function overallVerdict(rows: readonly ComparisonRow[], isCutShort: boolean): Comparison['verdict'] {
+/** The question is which values pass, so a row that misses an objective is an answer too. A row without a verdict is none. Values that a real node refuses cannot meet an objective. */
+function overallVerdict(
+  all: readonly ComparisonRow[],
+  hasObjectives: boolean,
+  isCutShort: boolean,
+): Comparison['verdict'] {
   if (isCutShort) return 'interrupted';
+  const rows = all.map((row): ComparisonRow =>
+    hasObjectives && isInvalid(row) && ['passed', 'incomplete'].includes(row.verdict)
+      ? { ...row, verdict: 'missed' }
+      : row,
+  );
   const has = (wanted: ComparisonRow['verdict']): boolean => rows.some(({ verdict }) => verdict === wanted);
   const isAnswered = has('passed') || has('incomplete');
   const { outcome } = verdictOf({
@@ -53,7 +63,7 @@ function overallVerdict(rows: readonly ComparisonRow[], isCutShort: boolean): Co
   return outcome === 'vacuous' && has('missed') ? 'missed' : outcome;
 }
 
-/** Returns what the objectives limit, followed by the measures that the system's headlines name, as far as measured. */
+/** Returns what the objectives limit, followed by the measures that the system names for the keys and in its headlines, as far as measured. */
 function columnsOf(tallies: readonly RowTally[], objectives: readonly string[]): readonly ComparedMeasure[] {
   const limited = tallies.flatMap(({ limits }) =>
     limits.map(({ measure, statistic }) => ({ measure, statistic })),
@@ -63,9 +73,10 @@ function columnsOf(tallies: readonly RowTally[], objectives: readonly string[]):
     .flatMap(({ headline }) => (headline?.kind === 'main' ? [headline] : []))
     .sort((a, b) => a.position - b.position)
     .flatMap(({ compared, measure }) => compared ?? measure ?? []);
+  const effects = tallies[0]?.known.advice.measures ?? [];
   const others =
     named.length > 0
-      ? [...(objectives.includes(objectiveId('outage')) ? [OUTAGE] : []), ...named]
+      ? [...(objectives.includes(objectiveId('outage')) ? [OUTAGE] : []), ...effects, ...named]
       : measured.filter((name) => !name.startsWith(RESPONSE_MEASURE_PREFIX)).slice(0, MAX_UNNAMED);
   const unlimited = others
     .filter((name) => measured.includes(name) && !limited.some(({ measure }) => measure === name))

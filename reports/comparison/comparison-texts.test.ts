@@ -1,9 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { formatAdjustments, formatAnswer, formatCaveats } from './comparison-texts.ts';
 import type { Comparison, ComparisonRow } from './comparison.ts';
+import { formatRowWarnings } from './row-warnings.ts';
 
 const ROW = {
   adjusted: [],
+  advice: { errors: [], warnings: [], measures: [] },
+  attention: { refused: [], nonMembers: [] },
+  isRoutine: false,
   runs: 10,
   missed: 0,
   violated: 0,
@@ -38,6 +42,16 @@ function comparisonOf(
 }
 
 describe('the answer', () => {
+  const invalid = ([value]: string[]) =>
+    value === '1s' ? { advice: { ...ROW.advice, errors: ['too short'] } } : {};
+
+  it('omits a value that meets the objective, but that a real node refuses', () => {
+    expect(formatAnswer(comparisonOf(['1s', '2s'], invalid)).at(-1)).toBe('a 2s');
+    expect(formatAnswer(comparisonOf(['1s', '!2s'], invalid))).toEqual([
+      'no valid value meets the objective',
+    ]);
+  });
+
   it('says that no value meets the objective if each has missed it', () => {
     expect(formatAnswer(comparisonOf(['!1s', '!2s']))).toEqual(['no value meets the objective']);
   });
@@ -82,4 +96,24 @@ it('names an adjusted setting once, with the values that have caused it', () => 
     adjusted: [{ key: 'all', value: null }, ...(a === '1' ? [{ key: 'lease', value: '1s' }] : [])],
   }));
   expect(formatAdjustments(comparison).slice(0, -1)).toEqual(['all (by seed)', 'lease=1s with a=1']);
+});
+
+describe('the warnings of the runs', () => {
+  const remark = (kind: string) => ({ kind, text: `a ${kind}`, runs: 2, firstSeed: 7 });
+  const warned = ([value]: string[]) => ({
+    attention: { ...ROW.attention, remarks: [remark('drift'), ...(value === '1' ? [remark('loop')] : [])] },
+  });
+
+  it('are listed once, and first those that depend on the value', () => {
+    expect(formatRowWarnings(comparisonOf(['1', '2'], warned))).toEqual([
+      'a 1: a loop (2 runs, e.g. seed 7)',
+      'all values: a drift (a=1: 2 runs, e.g. seed 7)',
+    ]);
+  });
+
+  it('are not listed if they are expected effects of generated faults', () => {
+    expect(
+      formatRowWarnings(comparisonOf(['1'], (values) => ({ ...warned(values), isRoutine: true }))),
+    ).toEqual([]);
+  });
 });

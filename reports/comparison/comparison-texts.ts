@@ -5,6 +5,7 @@ import { maxFailingShare, seedsToConfirm } from '../campaign/confirming-seeds.ts
 import { ADJUSTED_ADVICE, formatAdjusted } from '../text/adjusted-settings.ts';
 import { passesBetweenMisses } from './between-misses.ts';
 import type { ComparedMeasure, Comparison, ComparisonCell, ComparisonRow } from './comparison.ts';
+import { isInvalid, isRecommended } from './recommended-rows.ts';
 import { OUTCOME_STATUS } from '../verdict/outcome-status.ts';
 
 /** The word for each verdict of a comparison. */
@@ -31,8 +32,17 @@ export function formatValues({ keys }: Pick<Comparison, 'keys'>, { values }: Com
   return keys.map((key, at) => `${key}=${values[at]}`).join(' ');
 }
 
+/** Returns the status whose mark and colour a row gets. */
+export function statusOfRow(row: ComparisonRow): (typeof STATUS_OF)[ComparisonRow['verdict']] {
+  return STATUS_OF[isInvalid(row) ? 'missed' : row.verdict];
+}
+
 /** Returns the verdict of a row in a few words. */
-export function formatRowVerdict(
+export function formatRowVerdict(comparison: Comparison, row: ComparisonRow): string {
+  return `${isInvalid(row) ? 'invalid, ' : ''}${formatResult(comparison, row)}`;
+}
+
+function formatResult(
   { objectives }: Comparison,
   { verdict, runs, missed, violated }: ComparisonRow,
 ): string {
@@ -80,10 +90,10 @@ export function formatAnswer(comparison: Comparison): readonly string[] {
   const { objectives, keys, rows } = comparison;
   if (objectives.length === 0) return [];
   const what = objectives.length === 1 ? 'the objective' : 'all objectives';
-  const meeting = rows.filter(({ verdict }) => verdict === 'passed');
+  const meeting = rows.filter(isRecommended);
   if (meeting.length === 0) {
-    const none = `no ${keys.length === 1 ? 'value' : 'combination'}`;
-    const open = rows.filter(({ verdict }) => verdict !== 'missed');
+    const none = `no ${rows.some(isInvalid) ? 'valid ' : ''}${keys.length === 1 ? 'value' : 'combination'}`;
+    const open = rows.filter((row) => row.verdict !== 'missed' && !isInvalid(row));
     if (open.length === 0) return [`${none} meets ${what}`];
     return [
       `${none} has passed; for the reasons below, the question is open for`,
@@ -102,14 +112,14 @@ export function formatAnswer(comparison: Comparison): readonly string[] {
 /** Returns sentences on what the answer does not prove: how often its values may still miss, and which may be luck. */
 export function formatCaveats(comparison: Comparison): readonly string[] {
   const { objectives, rows } = comparison;
-  const meeting = rows.filter(({ verdict }) => verdict === 'passed');
+  const meeting = rows.filter(isRecommended);
   if (objectives.length === 0 || meeting.length === 0) return [];
   const seeds = Math.min(...meeting.map(({ measuredRuns }) => measuredRuns));
   const share = maxFailingShare(seeds);
   const bound = share === 1 ? 'most runs' : `up to ${percentage(share)} of all runs (95 % confidence)`;
   const enough = seedsToConfirm(1, 100);
   const advice = seeds < enough ? `; ${count(enough)} seeds would lower that to 1 %` : '';
-  const lucky = passesBetweenMisses(rows);
+  const lucky = passesBetweenMisses(rows).filter(isRecommended);
   return [
     `a value that passes ${formatCount(seeds, 'seed')} may still miss in ${bound}${advice}`,
     ...(lucky.length === 0
@@ -134,7 +144,8 @@ export function formatAdjustments({ keys, rows }: Comparison): readonly string[]
   return lines.length === 0 ? [] : [...lines, ADJUSTED_ADVICE];
 }
 
-function formatRows(comparison: Comparison, rows: readonly ComparisonRow[]): string {
+/** Names the values of some rows: `inter 1s, 2s`. */
+export function formatRows(comparison: Comparison, rows: readonly ComparisonRow[]): string {
   const { keys } = comparison;
   return keys.length === 1
     ? `${keys[0]} ${rows.map(({ values }) => values[0]).join(', ')}`

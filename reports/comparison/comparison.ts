@@ -1,6 +1,9 @@
 import type { AdjustedSetting, LimitedStatistic, Measure } from '../../sim/index.ts';
+import type { ConfigurationReview } from '../../sim/system/definition/scenario-form.ts';
+import type { AttentionSummary } from '../campaign/attention-tally.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
 import type { Rerun } from '../rerun.ts';
+import type { Seed } from '../seed.ts';
 import type { Outcome } from '../verdict/verdict.ts';
 
 /** The result of running the same seeds with each combination of the values of some keys. */
@@ -12,8 +15,8 @@ export interface Comparison {
   readonly keysWithoutEffect: readonly string[];
   readonly seeds: { readonly from: number; readonly to: number };
   /**
-   * `violated`: a property other than an objective was violated. `missed`: no row meets the objectives, and some row
-   * misses one. `vacuous`: no row has passed or failed. `incomplete`: some row is incomplete or vacuous.
+   * `violated`: a property other than an objective was violated. `missed`: no valid row meets the objectives, and some
+   * row misses one or is invalid. `vacuous`: no row has passed or failed. `incomplete`: some row is incomplete or vacuous.
    * `interrupted`: Ctrl-C came before the last run.
    */
   readonly verdict: Outcome | 'missed';
@@ -32,12 +35,23 @@ export interface ComparedMeasure {
   readonly statistic: LimitedStatistic;
 }
 
+/** What a system knows about a combination of values without a run. Values with errors are never recommended. */
+export interface KeyAdvice extends ConfigurationReview {
+  /** The measures that show the effect of the keys. */
+  readonly measures: readonly string[];
+}
+
 /** The results of one combination of values. */
 export interface ComparisonRow {
   /** One value for each of the varied keys. */
   readonly values: readonly string[];
   /** The other settings that the runs have adjusted to these values. */
   readonly adjusted: readonly AdjustedSetting[];
+  readonly advice: KeyAdvice;
+  /** The warnings of the runs, as a campaign groups them. */
+  readonly attention: AttentionSummary;
+  /** Whether those are all expected effects of generated faults. */
+  readonly isRoutine: boolean;
   /**
    * `missed`: some run missed an objective, and none violated another property. `vacuous`: no run failed, but
    * nothing was tested, or an objective was never exercised. Without objectives, any required property counts.
@@ -70,6 +84,8 @@ export interface ComparisonRow {
 export interface ComparisonCell {
   /** Null if no run has recorded the measure. */
   readonly value: number | null;
+  /** The seed of the first run that has this value. */
+  readonly seed?: Seed;
   /** The limit of an objective, if there is one. */
   readonly limit?: number;
   readonly isMissed: boolean;

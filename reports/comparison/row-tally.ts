@@ -4,12 +4,19 @@ import { LIMITED_STATISTICS } from '../../sim/service/measure-objectives.ts';
 import { CampaignTally } from '../campaign/campaign-tally.ts';
 import type { CampaignSettings, TalliedRun } from '../campaign/campaign-tally.ts';
 import type { ComparedMeasure, ComparisonCell, ComparisonRow } from './comparison.ts';
+import type { Seed } from '../seed.ts';
 import { campaignEvidence } from '../verdict/campaign-verdict.ts';
 import { formatUndecided } from '../verdict/verdict-texts.ts';
 import { verdictOf } from '../verdict/verdict.ts';
 
 /** The name under which a run's longest outage is compared, as if it were a measure. */
 export const OUTAGE = 'longestOutageMs';
+
+/** The worst value of a statistic, and the first run that has it. */
+interface Worst {
+  readonly value: number;
+  readonly seed: Seed;
+}
 
 /** Accumulates the runs of one combination of values. */
 export class RowTally {
@@ -18,10 +25,10 @@ export class RowTally {
   readonly objectives: ReadonlySet<string>;
   /** The limits of the objectives on measures. */
   readonly limits: readonly MeasureLimit[];
-  private readonly known: Pick<ComparisonRow, 'values' | 'adjusted' | 'rerun'>;
+  readonly known: Pick<ComparisonRow, 'values' | 'adjusted' | 'advice' | 'rerun'>;
   private readonly campaign: CampaignTally;
   /** By measure: the worst value of each statistic in any run. */
-  private readonly worst = new Map<string, Map<ComparedMeasure['statistic'], number>>();
+  private readonly worst = new Map<string, Map<ComparedMeasure['statistic'], Worst>>();
   private failure: ComparisonRow['failure'];
   private missed = 0;
   private violated = 0;
@@ -50,9 +57,9 @@ export class RowTally {
     this.campaign.add(run);
     for (const [measure, summary] of Object.entries(result.measures))
       for (const statistic of LIMITED_STATISTICS)
-        this.record({ measure, statistic }, statisticOf(summary, statistic));
+        this.record({ measure, statistic }, statisticOf(summary, statistic), seed);
     if (counts?.outage !== undefined)
-      this.record({ measure: OUTAGE, statistic: 'max' }, counts.outage.length / 1000);
+      this.record({ measure: OUTAGE, statistic: 'max' }, counts.outage.length / 1000, seed);
     const { violation } = result;
     if (violation === null) return;
     if (this.wouldShow(violation)) this.failure = { seed, violation, files };
@@ -62,13 +69,13 @@ export class RowTally {
 
   /** Returns the worst value of a statistic in any run, or null if no run has it. */
   worstOf({ measure, statistic }: ComparedMeasure): number | null {
-    return this.worst.get(measure)?.get(statistic) ?? null;
+    return this.worst.get(measure)?.get(statistic)?.value ?? null;
   }
 
   /** Returns the results of the runs so far. */
   row(columns: readonly ComparedMeasure[]): ComparisonRow {
     const summary = this.campaign.summary(0);
-    const { measures, hash, seeds } = summary;
+    const { measures, hash, seeds, attention, isRoutine } = summary;
     const { missed, violated, failure, objectives } = this;
     const evidence = campaignEvidence(summary);
     // A scenario requires what it exercises as written, and other values may never get there. With objectives, the
@@ -101,25 +108,33 @@ export class RowTally {
               ...summary.vacuous,
             ],
       cells: columns.map((column) => this.cellOf(column)),
+      attention,
+      isRoutine,
       measures,
       hash,
     };
   }
 
   private cellOf(column: ComparedMeasure): ComparisonCell {
-    const value = this.worstOf(column);
+    const worst = this.worst.get(column.measure)?.get(column.statistic);
     const stated = this.limits.find(
       ({ measure, statistic }) => measure === column.measure && statistic === column.statistic,
     );
-    if (stated === undefined) return { value, isMissed: false };
-    return { value, limit: stated.limit, isMissed: value !== null && !meets(stated, value) };
+    if (stated === undefined) return { value: null, ...worst, isMissed: false };
+    return {
+      value: null,
+      ...worst,
+      limit: stated.limit,
+      isMissed: worst !== undefined && !meets(stated, worst.value),
+    };
   }
 
-  private record(column: ComparedMeasure, value: number | undefined): void {
+  private record(column: ComparedMeasure, value: number | undefined, seed: Seed): void {
     if (value === undefined) return;
     const { measure, statistic } = column;
-    const worse = isLowerLimit(statistic) ? Math.min : Math.max;
-    const statistics = this.worst.get(measure) ?? new Map<ComparedMeasure['statistic'], number>();
-    this.worst.set(measure, statistics.set(statistic, worse(value, this.worstOf(column) ?? value)));
+    const before = this.worstOf(column);
+    if (before !== null && (isLowerLimit(statistic) ? value >= before : value <= before)) return;
+    const statistics = this.worst.get(measure) ?? new Map<ComparedMeasure['statistic'], Worst>();
+    this.worst.set(measure, statistics.set(statistic, { value, seed }));
   }
 }

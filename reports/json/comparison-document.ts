@@ -2,9 +2,12 @@ import type { Measure } from '../../sim/index.ts';
 import { maxFailingShare } from '../campaign/confirming-seeds.ts';
 import { passesBetweenMisses } from '../comparison/between-misses.ts';
 import type { ComparedMeasure, Comparison, ComparisonRow } from '../comparison/comparison.ts';
+import { isRecommended } from '../comparison/recommended-rows.ts';
 import { campaignCommand, runCommand } from '../rerun.ts';
 import type { RunFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
+import { attentionFields } from './campaign-document.ts';
+import type { AttentionFields } from './campaign-document.ts';
 import { violationDocument } from './run-document.ts';
 import type { ViolationDocument } from './run-document.ts';
 
@@ -21,21 +24,31 @@ export interface ComparisonDocument extends Pick<
   readonly complete: boolean;
   /** The values that have met all objectives in all their runs. Absent if there are no objectives. */
   readonly meeting?: readonly Values[];
+  /** Those of them that a real node can use. This is the answer. */
+  readonly recommended?: readonly Values[];
   readonly rows: readonly RowDocument[];
 }
 
 /** The results of one combination of values. */
-interface RowDocument extends Pick<
-  ComparisonRow,
-  'verdict' | 'runs' | 'measuredRuns' | 'missed' | 'violated' | 'hash' | 'adjusted'
-> {
+interface RowDocument
+  extends
+    AttentionFields,
+    Pick<ComparisonRow, 'verdict' | 'runs' | 'measuredRuns' | 'missed' | 'violated' | 'hash' | 'adjusted'> {
   readonly values: Values;
+  /** The reasons why `check-config` refuses these values. Absent if it does not. */
+  readonly configurationErrors?: readonly string[];
+  /** Its warnings about them. Absent if there are none. */
+  readonly configurationWarnings?: readonly string[];
   /** Whether something was tested, and every check was decided. */
   readonly complete: boolean;
   /** Sentences that describe the undecided checks. Absent if there are none. */
   readonly undecided?: readonly string[];
   /** The figures of the table: each statistic in the worst run, in the unit of its measure. */
-  readonly worst: readonly (ComparedMeasure & { readonly value: number | null; readonly limit?: number })[];
+  readonly worst: readonly (ComparedMeasure & {
+    readonly value: number | null;
+    readonly seed?: Seed;
+    readonly limit?: number;
+  })[];
   /** All measures, pooled over the runs. */
   readonly measures: Readonly<Record<string, Measure>>;
   /** If the row has passed: the largest share of failing runs that its seeds do not rule out with 95 % confidence. */
@@ -63,6 +76,7 @@ export function comparisonDocument(comparison: Comparison, requiresComplete = fa
     verdict: comparedResult(row.verdict, requiresComplete),
   }));
   const meeting = rows.filter((row) => row.verdict === 'passed' && row.complete).map(({ values }) => values);
+  const recommended = comparison.rows.filter(isRecommended).map((row) => valuesOf(row, keys));
   return {
     schema: 1,
     scenario,
@@ -72,7 +86,7 @@ export function comparisonDocument(comparison: Comparison, requiresComplete = fa
     verdict: comparedResult(verdict, requiresComplete),
     complete: verdict !== 'interrupted' && rows.every(({ complete }) => complete),
     objectives,
-    ...(objectives.length > 0 && { meeting }),
+    ...(objectives.length > 0 && { meeting, recommended }),
     rows,
     ...(page !== undefined && { page }),
   };
@@ -91,9 +105,11 @@ function rowDocument(
   { keys, seeds, columns }: Comparison,
   isBetweenMisses: boolean,
 ): RowDocument {
-  const { values, verdict, runs, missed, violated, hash, cells, measures, untested, failure, rerun } = row;
+  const { advice, verdict, runs, missed, violated, hash, cells, measures, untested, failure, rerun } = row;
   return {
-    values: Object.fromEntries(keys.map((key, at) => [key, values[at] ?? ''])),
+    values: valuesOf(row, keys),
+    ...(advice.errors.length > 0 && { configurationErrors: advice.errors }),
+    ...(advice.warnings.length > 0 && { configurationWarnings: advice.warnings }),
     verdict,
     complete: verdict !== 'vacuous' && row.undecided.length === 0,
     ...(row.undecided.length > 0 && { undecided: row.undecided }),
@@ -105,10 +121,11 @@ function rowDocument(
     adjusted: row.adjusted,
     ...(verdict === 'passed' && { maxFailingShare: maxFailingShare(row.measuredRuns), isBetweenMisses }),
     worst: columns.map((column, at) => {
-      const { value = null, limit } = cells[at] ?? {};
-      return { ...column, value, ...(limit !== undefined && { limit }) };
+      const { value = null, seed, limit } = cells[at] ?? {};
+      return { ...column, value, ...(seed !== undefined && { seed }), ...(limit !== undefined && { limit }) };
     }),
     measures,
+    ...attentionFields(row),
     ...(untested.length > 0 && { untested }),
     command: campaignCommand(seeds.from, seeds.to, rerun),
     ...(failure && {
@@ -120,6 +137,10 @@ function rowDocument(
       },
     }),
   };
+}
+
+function valuesOf({ values }: ComparisonRow, keys: readonly string[]): Values {
+  return Object.fromEntries(keys.map((key, at) => [key, values[at] ?? '']));
 }
 
 function pathsOf({ trace, report, page }: RunFiles): RunFiles {

@@ -1,5 +1,5 @@
 import { formatMeasure } from '../../sim/format/text/measure-name.ts';
-import { duration, formatCount } from '../../sim/format/text/number-format.ts';
+import { count, duration, formatCount } from '../../sim/format/text/number-format.ts';
 import { STATUS_MARKS } from '../checklist/checklist-entries.ts';
 import {
   STATUS_OF,
@@ -14,8 +14,10 @@ import {
   formatRowVerdict,
   formatSubject,
   formatValues,
+  statusOfRow,
 } from '../comparison/comparison-texts.ts';
 import type { Comparison, ComparisonRow } from '../comparison/comparison.ts';
+import { formatInvalidRows, formatRowWarnings } from '../comparison/row-warnings.ts';
 import { runCommand } from '../rerun.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { columns, wrapAtCommas, wrapHanging, wrapped } from './columns.ts';
@@ -28,7 +30,7 @@ import { statusInk } from './checklist-lines.ts';
 /** The width at which the name of a measure wraps in the table's head. */
 const TITLE_WIDTH = 11;
 
-/** The max number of rows whose violation, or lack of a result, is described below the table. */
+/** The max number of violations, warnings or missing results that are described below the table. */
 const MAX_DESCRIBED = 3;
 
 function inkOf(verdict: Comparison['verdict'], paint: Paint): Ink {
@@ -65,6 +67,7 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
     ...summaryFacts(
       [
         ['answer', formatAnswer(comparison).flatMap(listLines)],
+        ['invalid', firstLines(formatInvalidRows(comparison))],
         ['caution', textLines(formatCaveats(comparison))],
         ['adjusted', textLines(formatAdjustments(comparison))],
         ['no effect', textLines(formatKeysWithoutEffect(comparison))],
@@ -75,6 +78,7 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
             .slice(0, 1)
             .flatMap((row) => failureLines(comparison, row)),
         ],
+        ['warnings', firstLines(formatRowWarnings(comparison))],
         ['undecided', textLines([...new Set(undecided)])],
         ['untested', textLines(untested)],
         [
@@ -90,6 +94,14 @@ export function comparisonSummary(comparison: Comparison, paint: Paint): string[
 
 function textLines(texts: readonly string[]): string[] {
   return texts.flatMap((text) => wrapHanging(text, SUMMARY_WIDTH));
+}
+
+function firstLines(texts: readonly string[]): string[] {
+  const more = texts.length - MAX_DESCRIBED;
+  return textLines([
+    ...texts.slice(0, MAX_DESCRIBED),
+    ...(more > 0 ? [`and ${count(more)} more, with --report or --json`] : []),
+  ]);
 }
 
 function table(comparison: Comparison, paint: Paint): string[] {
@@ -109,8 +121,8 @@ function table(comparison: Comparison, paint: Paint): string[] {
   const body = rows.map((row): Cell[] => [
     ...row.values,
     {
-      text: `${STATUS_MARKS[STATUS_OF[row.verdict]]} ${formatRowVerdict(comparison, row)}`,
-      paint: inkOf(row.verdict, paint),
+      text: `${STATUS_MARKS[statusOfRow(row)]} ${formatRowVerdict(comparison, row)}`,
+      paint: statusInk(statusOfRow(row), paint),
     },
     ...measures.map((column, at): Cell => {
       const cell = row.cells[at] ?? { value: null, isMissed: false };

@@ -8,6 +8,7 @@ import type {
   Seed,
   ViolationAnalysis,
   Vocabulary,
+  KeyAdvice,
 } from '../../reports/index.ts';
 import type {
   Branch,
@@ -122,6 +123,8 @@ export interface OpenScenario {
   readonly notes?: readonly string[];
   /** The settings that the runs adjust to the keys that options have set. */
   readonly adjusted?: readonly AdjustedSetting[];
+  /** Reviews the values that options have set. Absent if there are none. */
+  readonly advice?: () => KeyAdvice;
   /** The properties that are checked. */
   readonly properties: readonly PropertyInfo[];
   /** The points of the system's code. Absent unless it has probes. */

@@ -113,6 +113,7 @@ function rowOf(
   const { from, to, mutant, upgradeFrom, out } = options;
   const { name, digest, properties, required, adjusted = [] } = scenario;
   const rerun = rerunOptions(options);
+  const advice = scenario.advice?.() ?? missing('the values of a row');
   return {
     scenario,
     setup: {
@@ -125,7 +126,7 @@ function rowOf(
       rerun,
     },
     tally: new RowTally(
-      { values: values.map(({ value }) => value), adjusted, rerun },
+      { values: values.map(({ value }) => value), adjusted, advice, rerun },
       { scenario: name, from, to, properties, required },
     ),
     repeatCheck: new RepeatCheck(scenario, rerun, host),

@@ -85,7 +85,7 @@ export function configurationIn<V>(
 }
 
 /**
- * Applies configuration files to a scenario, and returns it with their warnings.
+ * Applies configuration files to a scenario, and returns it with their warnings, and with the cause if one of them has no effect.
  *
  * @throws {CommandError} if a file is invalid, or if two configure the same thing
  */
@@ -94,27 +94,24 @@ export function configuredScenario(
   paths: readonly string[],
   form: AnyForm,
   host: Pick<Host, 'directory' | 'environment'>,
-): { readonly scenario: CommonScenario; readonly notes: readonly string[] } {
+): { readonly scenario: CommonScenario; readonly notes: readonly string[]; readonly noEffect?: string } {
   let scenario = original;
+  let noEffect: string | undefined;
   const notes: string[] = [];
   const targets = new Set<string>();
   for (const path of paths) {
     const before = scenario;
-    const { value, ignored = [] } = configurationIn(
-      path,
-      form,
-      host,
-      (configuration, file, text, environment) => {
-        const target = configuration.targetOf?.(file, text) ?? 'the nodes';
-        if (targets.has(target)) throw new CommandError('usage', `--config is given twice for ${target}`);
-        targets.add(target);
-        return configuration.applied(before, file, text, environment);
-      },
-    );
-    scenario = value;
-    notes.push(...notesOf(path, ignored));
+    const reading = configurationIn(path, form, host, (configuration, file, text, environment) => {
+      const target = configuration.targetOf?.(file, text) ?? 'the nodes';
+      if (targets.has(target)) throw new CommandError('usage', `--config is given twice for ${target}`);
+      targets.add(target);
+      return configuration.applied(before, file, text, environment);
+    });
+    scenario = reading.value;
+    noEffect ??= reading.noEffect;
+    notes.push(...notesOf(path, reading.ignored ?? []));
   }
-  return { scenario, notes };
+  return { scenario, notes, ...(noEffect !== undefined && { noEffect }) };
 }
 
 /** Returns the error for an invalid file: its first problem, with the others as notes. */

@@ -2,6 +2,7 @@ import { isMap, parseDocument } from 'yaml';
 import type { Document, ParsedNode } from 'yaml';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import type { AdjustedSetting, AnyForm, CommonScenario, ScenarioChoices } from '../../sim/index.ts';
+import type { KeyAdvice } from '../../reports/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { formatKeyValue } from '../backend/key-value.ts';
 import type { KeyValue } from '../backend/key-value.ts';
@@ -59,6 +60,23 @@ export function adjustedByKeys(
 ): readonly AdjustedSetting[] {
   const [before = [], after = []] = [original, changed].map((scenario) => editing?.adjusted?.(scenario));
   return after.filter(({ key, value }) => !before.some((each) => each.key === key && each.value === value));
+}
+
+/** Returns all errors of a changed scenario's configuration, and the warnings that the `values` have caused. */
+export function adviceOnKeys(
+  original: CommonScenario,
+  changed: CommonScenario,
+  values: readonly KeyValue[],
+  form: AnyForm,
+): KeyAdvice {
+  const [before, after] = [original, changed].map((scenario) => form.editing?.review?.(scenario));
+  return {
+    errors: after?.errors ?? [],
+    warnings: after?.warnings.filter((warning) => before?.warnings.includes(warning) !== true) ?? [],
+    measures: Object.entries(form.editing?.effects ?? {}).flatMap(([path, measures]) =>
+      changesKey(values, path, form) ? measures : [],
+    ),
+  };
 }
 
 /** Whether one of the values changes the key with this path. The values must be valid for {@link withKeysSet}. */

@@ -30,10 +30,12 @@ import { withUserErrors } from './user-errors.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
-import { adjustedByKeys, withKeysSet } from './set-keys.ts';
+import { adjustedByKeys, adviceOnKeys, withKeysSet } from './set-keys.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
+  /** The cause, if the configuration file that was applied to the scenario has no effect. */
+  readonly noEffect?: string;
   readonly loaded: LoadedSystem;
   /** The scenario, or null if each seed generates everything. */
   readonly scenario: CommonScenario | null;
@@ -111,7 +113,7 @@ async function openedSystem(
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
 export function openSystem(
-  { loaded, scenario: original, ...named }: OpenedSystem,
+  { loaded, scenario: original, noEffect, ...named }: OpenedSystem,
   changes: ScenarioChanges,
   host: Host,
 ): OpenScenario {
@@ -146,6 +148,7 @@ export function openSystem(
     inputs: () => loaded.inputs?.() ?? {},
     ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
     ...(adjusted.length > 0 && { adjusted }),
+    ...(keys && { advice: () => adviceOnKeys(original ?? form.plainest, scenario, keys, form) }),
     properties,
     ...(loaded.probes && { codePoints: loaded.probes.points }),
     required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),
@@ -161,6 +164,7 @@ export function openSystem(
           selected,
           properties,
           isHandWritten,
+          ...(noEffect !== undefined && { noEffect }),
           ...(changes.measuresToEnd && { measuresToEnd: true }),
           ...differences,
         },

@@ -9,6 +9,7 @@ import {
   createWorld,
   withMeasuresCheckedAtEnd,
 } from '../../sim/index.ts';
+import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import type {
   AnyForm,
   ChosenInput,
@@ -48,6 +49,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly substitute?: string;
   /** Whether a user has written all faults of the run into a scenario file. Default: false. */
   readonly isHandWritten?: boolean;
+  /** The cause, if the configuration file that the user has named has no effect on the run. */
+  readonly noEffect?: string;
   /** See {@link ScenarioChanges.measuresToEnd}. */
   readonly measuresToEnd?: true;
   /** How often nearby runs failed when this run was shrunk, for the header of its trace. */
@@ -84,7 +87,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     ...(system.words === undefined ? {} : { words: system.words }),
     ...system.describe?.(input),
     spec: () => specOf(loaded, recipe, quick),
-    observe: (whole) => observerOf(loaded, input, whole, recipe.isHandWritten),
+    observe: (whole) => observerOf(loaded, input, whole, recipe),
   };
   const experiments = experimentsOf(loaded, recipe);
   const code = {
@@ -166,7 +169,7 @@ export function observerOf(
   loaded: LoadedSystem,
   input: SystemInput,
   whole: boolean,
-  isHandWritten = false,
+  { isHandWritten = false, noEffect }: Pick<RunRecipe, 'isHandWritten' | 'noEffect'> = {},
 ): RunObserver<ProcessTypes> {
   const { system, probes } = loaded;
   probes?.startRun();
@@ -180,7 +183,9 @@ export function observerOf(
     findings(result) {
       const reached = probes?.reached();
       const found = observers.map((observer) => observer.findings(result));
-      const findings = [...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
+      const unused =
+        noEffect === undefined ? [] : [{ kind: UNUSED_CONFIGURATION, subjects: [], text: noEffect }];
+      const findings = [...unused, ...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
       const counts = found.flatMap((each) => each.counts ?? []);
       return Object.assign(
         { latency: input.profile.network.latency, duration: input.span.chaos },

@@ -22,9 +22,10 @@ import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
 import { validateRequests } from '../trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../trace/run-input.ts';
 import { configurationFiles } from './configuration-files.ts';
+import { reviewConfiguration } from './review-configuration.ts';
 import { VOCABULARY, propertiesOf, subjectOf, validatePropertyIds } from './known-properties.ts';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
-import { MEASURES } from '../properties/measures/descriptions.ts';
+import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
 import { requiredBy } from '../file/exercise.ts';
 
 /** See `ScenarioForm.editing`. */
@@ -64,6 +65,8 @@ export function clusterForm(
       synonyms: SYNONYMS,
       optionKeys: { nodes: 'cluster.nodes', config: 'cluster.config' },
       adjusted: adjustedSettings,
+      review: reviewConfiguration,
+      effects: EFFECTS,
     },
     read(file, text) {
       const parsed = parseScenario(file, text, vocabulary);

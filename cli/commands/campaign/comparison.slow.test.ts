@@ -178,6 +178,48 @@ describe('--vary', () => {
   });
 });
 
+describe('--vary on the settings of controllers', () => {
+  const varyCluster = (keys: string, options: string) => {
+    const scenario = `name: varied\nsummary: a test\nsystem: controllers\nrecovery: 0s\n${keys}`;
+    writeFileSync(join(sandbox.directory, 'varied.yaml'), scenario);
+    return run(`--scenario ./varied.yaml --seeds 1..1 --jobs 1 --json ${options}`);
+  };
+  const IDLE = 'cluster: { nodes: 1 }\nworkload: { clients: 0 }\nduration: 10s';
+  const OBJECTIVE = '--objective leaderlessWarnings.max=0';
+
+  it('does not recommend a value with which OpenZiti cannot start', async () => {
+    expect(await varyCluster(IDLE, `--vary electionTimeout=1s,5s ${OBJECTIVE}`)).toBe(0);
+    expect(printed()).toMatchObject({
+      meeting: [{ electionTimeout: '1s' }, { electionTimeout: '5s' }],
+      recommended: [{ electionTimeout: '5s' }],
+      rows: [{ configurationErrors: [expect.stringContaining('does not start')] }, {}],
+    });
+  });
+
+  it('fails if only such values meet the objective', async () => {
+    expect(await varyCluster(IDLE, `--vary electionTimeout=1s,2s ${OBJECTIVE}`)).toBe(1);
+  });
+
+  it('shows the effect of trailingLogs, and keeps the warnings of the runs', async () => {
+    const keys = `cluster: { nodes: 3, config: { raft: { snapshotThreshold: 10 } } }
+workload: { clients: 3, rate: 20/s }
+duration: 50s
+faults:
+  - { at: 12s, transfer: { to: ctrl1 } }
+  - { at: 15s, crash: ctrl3, for: 5s }
+  - { at: 20s, diskSlow: { node: ctrl3, latency: 2s } }`;
+    await varyCluster(keys, '--vary trailingLogs=2,1000');
+    const rows = printed().rows.map(({ worst, remarks = [] }) => ({
+      hasRepeats: Number(worst.find(({ measure }) => measure === 'repeatedSnapshots')?.value) > 0,
+      hasWarning: remarks.some(({ kind }) => kind === 'snapshot-loop'),
+    }));
+    expect(rows).toEqual([
+      { hasRepeats: true, hasWarning: true },
+      { hasRepeats: false, hasWarning: false },
+    ]);
+  });
+});
+
 describe('a key that an option sets in the cluster', () => {
   /** Returns the settings that the seeds give the controllers. */
   function generated(scenario: string, key: string, value: string, config: string[] | null = null) {

@@ -47,7 +47,27 @@ balancer: { profile: standard, check: http }
 workload: { clients: 0 }
 duration: 40s
 faults: [{ at: 20s, crash: '@leader', for: 19s }]`;
-    expect(await summaryOf(keys, seeds)).toMatch(/happened 1 balancer failover in [\d.]+ s/);
+    expect(await summaryOf(keys, seeds)).toMatch(
+      /durations 1 failover: [\d.]+ s.* 1 balancer failover: [\d.]+ s/,
+    );
+  });
+
+  it('shows the time without a majority apart from the failover', async () => {
+    const keys = `cluster: { nodes: 3 }
+workload: { clients: 0 }
+duration: 100s
+faults: [{ at: 20s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 1m }]`;
+    expect(await summaryOf(keys, seeds)).toMatch(
+      /1 failover: [\d.]+ m?s.* 1 outage without a majority: 1 min/,
+    );
+  });
+
+  it('is incomplete, and says why, if no key of the configuration applies', async () => {
+    writeFileSync(join(sandbox.directory, 'flat.yaml'), 'raft:\nelectionTimeout: 8s\n');
+    const keys = 'cluster: { nodes: 1 }\nworkload: { clients: 0 }\nduration: 10s';
+    expect(await summaryOf(keys, seeds, '--config', 'flat.yaml')).toMatch(
+      /INCOMPLETE .* undecided your configuration, because .* electionTimeout is outside its section/,
+    );
   });
 
   it('separates deliberate outages', async () => {

@@ -13,8 +13,10 @@ import {
   formatRowVerdict,
   formatSubject,
   formatValues,
+  statusOfRow,
 } from '../../comparison/comparison-texts.ts';
 import type { Comparison, ComparisonRow } from '../../comparison/comparison.ts';
+import { formatInvalidRows, formatRowWarnings } from '../../comparison/row-warnings.ts';
 import { runCommand } from '../../rerun.ts';
 import { violationTexts } from '../../text/violation-texts.ts';
 import { CAMPAIGN_STYLE } from '../campaign/campaign-style.ts';
@@ -47,6 +49,7 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     failure?.files.page === undefined ? undefined : linkTo(failure.files.page);
   const answer = capitalize(formatAnswer(comparison).join(' '));
   const adjustments = formatAdjustments(comparison).join('; ');
+  const warnings = formatRowWarnings(comparison).map((text) => `<p>${escapeHtml(text)}</p>`);
   const failures = rows.flatMap((row) => failureCard(comparison, row, linkOf(row)));
   return [
     ...pageOpening(`${verdict} · ${scenario}, ${keys.join(', ')}`),
@@ -55,6 +58,7 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     `<p class="about"><strong class="${STATUS_OF[verdict]}">${STATUS_MARKS[STATUS_OF[verdict]]} ${capitalize(verdict)}</strong></p>`,
     `<h1>${escapeHtml(formatSubject(comparison))}</h1>`,
     ...(answer === '' ? [] : [`<p class="answer">${escapeHtml(answer)}</p>`]),
+    ...formatInvalidRows(comparison).map((text) => `<p>Invalid: ${escapeHtml(text)}.</p>`),
     ...formatCaveats(comparison).map((text) => `<p>Caution: ${escapeHtml(text)}.</p>`),
     ...(adjustments === '' ? [] : [`<p>Adjusted: ${escapeHtml(adjustments)}.</p>`]),
     ...formatKeysWithoutEffect(comparison).map((text) => `<p>${escapeHtml(capitalize(text))}.</p>`),
@@ -65,6 +69,7 @@ export function comparisonPage(comparison: Comparison, linkTo: (path: string) =>
     '</section>',
     '<h2>Values</h2>',
     ...valueTable(comparison, linkOf),
+    ...(warnings.length === 0 ? [] : ['<h2>Warnings</h2>', ...warnings]),
     ...(failures.length === 0 ? [] : ['<h2>Failed runs</h2>', ...failures]),
     '</main>',
     '',
@@ -86,7 +91,7 @@ function valueTable(comparison: Comparison, linkOf: (row: ComparisonRow) => stri
   return table(
     [...keys, 'verdict', ...titles].map(escapeHtml),
     rows.map((row) => {
-      const status = STATUS_OF[row.verdict];
+      const status = statusOfRow(row);
       const verdict = linked(
         `${STATUS_MARKS[status]} ${formatRowVerdict(comparison, row)}`,
         linkOf(row),

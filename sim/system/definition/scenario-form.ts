@@ -105,9 +105,20 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
     readonly optionKeys?: { readonly nodes: string; readonly config: string };
     /** Returns the settings to which a scenario's runs give another value than a node's configuration file would. */
     adjusted?(scenario: S): readonly AdjustedSetting[];
+    /** Returns what `check-config` would say about a file with the settings of a scenario's runs. */
+    review?(scenario: S): ConfigurationReview;
+    /** By the path of a key: the measures that show its effect, which `--vary` adds to its table. */
+    readonly effects?: Readonly<Record<string, readonly string[]>>;
   };
   /** The handling of the nodes' configuration files, if the system has any. */
   readonly configuration?: NodeConfiguration<S>;
+}
+
+/** The messages about a node's configuration file. */
+export interface ConfigurationReview {
+  /** The reasons why a real node cannot use the file. */
+  readonly errors: readonly string[];
+  readonly warnings: readonly string[];
 }
 
 /** A setting that runs change so that it fits the others. */

@@ -1,0 +1,69 @@
+import { outcomeOf } from '../../sim/format/text/outcome.ts';
+import { formatCount } from '../../sim/format/text/number-format.ts';
+import { UNDECIDED, UNENDED_OUTAGE, UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
+import { groupBy } from '../../sim/values/group-by.ts';
+import { formatRows, formatValues } from './comparison-texts.ts';
+import type { Comparison, ComparisonRow } from './comparison.ts';
+
+/** A warning of a row. Those with the same `key` are of one kind. */
+interface RowWarning {
+  readonly row: ComparisonRow;
+  readonly key: string;
+  readonly text: string;
+  /** How often it occurred, and where; empty for a warning that needs no run. */
+  readonly evidence: string;
+  readonly remedy?: string | undefined;
+}
+
+/** Returns each reason why `check-config` refuses some rows, with their values. */
+export function formatInvalidRows(comparison: Comparison): readonly string[] {
+  const errors = comparison.rows.flatMap((row) => row.advice.errors.map((text) => ({ row, text })));
+  return groupBy(errors, ({ text }) => text).map((group) => {
+    const rows = group.map(({ row }) => row);
+    return `check-config refuses ${formatRows(comparison, rows)}: ${group[0].text}`;
+  });
+}
+
+/** Returns each kind of warning once, with the values that have it. Those that all values have come last. */
+export function formatRowWarnings(comparison: Comparison): readonly string[] {
+  const isCommon = ({ length }: readonly RowWarning[]): boolean => length === comparison.rows.length;
+  return groupBy(comparison.rows.flatMap(warningsOf), ({ key }) => key)
+    .sort((a, b) => Number(isCommon(a)) - Number(isCommon(b)))
+    .map((group) => {
+      const [{ row, text, evidence, remedy }] = group;
+      const values = isCommon(group)
+        ? 'all values'
+        : formatRows(
+            comparison,
+            group.map((each) => each.row),
+          );
+      const example = group.length === 1 ? '' : `${formatValues(comparison, row)}: `;
+      const source = evidence === '' ? '' : ` (${example}${evidence})`;
+      return `${values}: ${text}${source}${remedy === undefined ? '' : ` → ${remedy}`}`;
+    });
+}
+
+/** Returns the warnings that the summary of a campaign with the row's values would have, after those of `check-config`. */
+function warningsOf(row: ComparisonRow): readonly RowWarning[] {
+  const { refused, nonMembers, remarks = [] } = row.attention;
+  const ofRuns = [
+    ...remarks
+      .filter(({ kind }) => kind !== UNDECIDED && kind !== UNUSED_CONFIGURATION)
+      .map((each) => ({ ...each, key: `${each.kind} ${each.key ?? ''}` })),
+    ...nonMembers.map((each) => {
+      const text = `a node ${each.status === 'removed' ? 'was removed, but runs' : 'runs, but has never joined'}`;
+      return { ...each, kind: '', key: text, text };
+    }),
+    ...refused.map((each) => {
+      const text = `${each.verb} ${outcomeOf(each.code)}: ${each.code}`;
+      return { ...each, kind: '', key: text, text };
+    }),
+  ].filter(({ kind }) => !row.isRoutine || kind === UNENDED_OUTAGE);
+  return [
+    ...row.advice.warnings.map((text) => ({ row, key: text, text, evidence: '' })),
+    ...ofRuns.map((each) => {
+      const runs = each.runs > 1 ? `${formatCount(each.runs, 'run')}, e.g. ` : '';
+      return { ...each, row, evidence: `${runs}seed ${each.firstSeed}` };
+    }),
+  ];
+}
