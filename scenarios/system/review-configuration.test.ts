@@ -50,3 +50,8 @@ it('no built-in scenario has settings that would make all varied values invalid'
   });
   expect(refused).toEqual([]);
 });
+
+it('the defaults that --config has filled in cause no warning when a timeout changes', () => {
+  const withTimeout = (timeout: string) => reviewOf(`electionTimeout: ${timeout}, leaderlessEndsAfter: 5s`);
+  expect(withTimeout('8s')).toEqual(withTimeout('5s'));
+});

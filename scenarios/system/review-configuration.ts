@@ -19,9 +19,13 @@ export function reviewConfiguration(scenario: Scenario): ConfigurationReview {
   const results = [0, 1].map((end) => {
     const configuration = atEnd(scenario.cluster?.config ?? {}, end) as ControllerConfiguration;
     const file = new Document(plainConfiguration.print(configuration));
-    // `--config` states all defaults, and this one is checked only if it is stated.
-    const { leaderlessEndsAfter, electionTimeout } = withDefaults(configuration).raft;
-    if (file.has('raft') && leaderlessEndsAfter[0] === electionTimeout[0])
+    // `--config` states all defaults. This one is checked only if it is stated, so it stays only if it is the user's error.
+    const {
+      leaderlessEndsAfter: [endsAfter],
+      electionTimeout,
+      warnWhenLeaderlessFor,
+    } = withDefaults(configuration).raft;
+    if (file.has('raft') && (endsAfter === electionTimeout[0] || endsAfter <= warnWhenLeaderlessFor[0]))
       file.deleteIn(['raft', 'leaderlessEndsAfter']);
     for (const { key, value } of adjusted) {
       // A file needs some value where the seed decides, and the lease may always equal the heartbeat timeout.
@@ -29,7 +33,8 @@ export function reviewConfiguration(scenario: Scenario): ConfigurationReview {
         key === 'leaderLeaseTimeout' ? (value ?? file.getIn(['raft', 'heartbeatTimeout'])) : value;
       if (typeof stated === 'string' && key !== 'retry.max') file.setIn(['raft', key], stated);
     }
-    return parseConfiguration('controller.yaml', file.toString());
+    // OpenZiti reads only the newer name of the section.
+    return parseConfiguration('controller.yaml', file.toString().replace(/^raft:/m, 'cluster:'));
   });
   return {
     errors: [

@@ -40,7 +40,7 @@ export class MajorityOutages implements ClusterMonitor {
     }
   }
 
-  onStep(_node: NodeIndex, _before: unknown, after: ClusterTypes['State']): void {
+  onStep(_node: NodeIndex, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
     const state = asMember(after);
     const last = this.leader;
     let isReconfigured = false;
@@ -51,8 +51,10 @@ export class MajorityOutages implements ClusterMonitor {
       const { configuration } = state;
       isReconfigured = configuration !== last?.configuration || last.commit < configuration.index;
     }
-    // An outage can end with any step in which a node starts or becomes a member.
-    if (isReconfigured || this.lostAt !== null) this.onConditions();
+    // An outage can also end when a node starts, or becomes a member.
+    const mayEndOutage =
+      this.lostAt !== null && state?.durable.incarnation !== asMember(before)?.durable.incarnation;
+    if (isReconfigured || mayEndOutage) this.onConditions();
   }
 
   onStop(): void {
