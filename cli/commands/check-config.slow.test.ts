@@ -259,6 +259,21 @@ describe('an haproxy.cfg (S3.3)', () => {
     expect(sandbox.stdout).toMatch(/^INCOMPLETE .* sends clients to followers, too$/m);
   });
 
+  it('makes a run incomplete if its check cannot be simulated', async () => {
+    const options = [
+      '--seed',
+      '1',
+      '--scenario',
+      'ordinary-failover',
+      '--duration',
+      '1s',
+      '--config',
+      'haproxy.cfg',
+    ];
+    await run(published.replace('status 200', 'status 204'), ...options);
+    expect(sandbox.stdout).toMatch(/^INCOMPLETE [^]*marks\s+every\s+controller\s+down/m);
+  });
+
   it("sets the balancer of every seed, beside a controller's file", () => {
     writeFileSync(join(sandbox.directory, 'haproxy.cfg'), tuned);
     writeFileSync(join(sandbox.directory, 'ctrl1.yaml'), 'cluster: { electionTimeout: 7s }');

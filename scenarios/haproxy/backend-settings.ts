@@ -42,6 +42,9 @@ const READ = [...MODELLED, ...CHECK_OPTIONS, ...SERVER_DIRECTIVES, 'http-check',
 
 const KNOWN = [...READ, ...UNMODELLED_DIRECTIVES.keys(), ...NEUTRAL_DIRECTIVES, ...SECTION_KEYWORDS];
 
+/** The longest time that HAProxy accepts. */
+const MAX_TIME = (2 ** 31 - 1) * MILLISECOND;
+
 /** Matches the algorithms of `balance` that depend on the content of a request. */
 const BY_CONTENT = /^(?:uri|url_param|hdr|rdp-cookie|hash)\b/;
 
@@ -78,8 +81,7 @@ export function backendSettingsOf(backend: Section, diagnostics: Diagnostics): B
   const [check, connect, balance, mode, retries, redispatch] = MODELLED.map((name) => directives.get(name));
   // A timeout of 0 is none.
   const timeout = (check && timeIn(check, [0, HOUR], diagnostics)) ?? 0;
-  // `inter` and the delay of a retry limit the connect timeout, so no longer one makes a difference.
-  const connectTimeout = Math.min(HOUR, (connect && timeIn(connect, [0, Infinity], diagnostics)) ?? 0);
+  const connectTimeout = (connect && timeIn(connect, [0, MAX_TIME], diagnostics)) ?? 0;
   return {
     ...(timeout > 0 && { timeout }),
     ...(connectTimeout > 0 && { connectTimeout }),

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../sim/index.ts';
+import { HOUR, formatDuration } from '../../sim/index.ts';
 import type { NodeConfiguration, NodeSettings, SettingLine } from '../../sim/index.ts';
 import { BALANCER_PROFILES, DEFAULT_RETRIES } from '../balancer/balancer-settings.ts';
 import { optionalRange, omitUndefined } from '../shrink/settings.ts';
@@ -35,7 +35,11 @@ export const haproxyFiles: NodeConfiguration<Scenario> = {
       return { mistakes: [{ message, line: 1, column: 1 }] };
     }
     const workload = { ...scenario.workload, through: 'balancer' } as const;
-    return { ...reading, value: { ...scenario, balancer: balancerKeysOf(reading.value), workload } };
+    const value = { ...scenario, balancer: balancerKeysOf(reading.value), workload };
+    const { passes } = reading.value;
+    if (passes === 'leader' || passes === 'all') return { ...reading, value };
+    const noEffect = `the file's health check is not simulated: with it, HAProxy ${CHECK_OUTCOMES[passes]}`;
+    return { ...reading, value, noEffect };
   },
 };
 
@@ -60,7 +64,8 @@ function balancerKeysOf({ stated, check }: HaproxyBackend): BalancerKeys {
     fall: optionalRange(all.fall),
     rise: optionalRange(all.rise),
     timeout: optionalRange(all.timeout),
-    connectTimeout: optionalRange(all.connectTimeout),
+    // `inter` and the delay of a retry limit it, so a longer time than a scenario accepts makes no difference.
+    connectTimeout: optionalRange(all.connectTimeout && Math.min(all.connectTimeout, HOUR)),
     check,
   });
 }

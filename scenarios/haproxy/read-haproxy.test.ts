@@ -38,7 +38,7 @@ describe('an HAProxy configuration (S3.3)', () => {
     ['default-server inter 500 fastinter 1500us', { inter: 500 * MILLISECOND, fastinter: 2 * MILLISECOND }],
     ['default-server\tdowninter 1m fall 2 rise 1 # rise 9', { downinter: 60 * SECOND, fall: 2, rise: 1 }],
     ['default-server on-marked-down shutdown-sessions', { shutdownSessions: true }],
-    ['timeout check 3s\ntimeout connect 1d', { timeout: 3 * SECOND, connectTimeout: 3600 * SECOND }],
+    ['timeout check 3s\ntimeout connect 1d', { timeout: 3 * SECOND, connectTimeout: 86_400 * SECOND }],
     ['timeout check 3s\ntimeout check 0', {}],
     ['balance random(3)\nretries 0', { balance: 'random(3)', retries: 0 }],
     ['option redispatch', { redispatch: -1 }],
@@ -66,6 +66,7 @@ describe('an HAProxy configuration (S3.3)', () => {
 
   it.each([
     ['default-server backup', /^3: `backup` is not modelled/],
+    ['default-server port 8008', /^3: `port` is not modelled/],
     ['stick on src', /^3: `stick` is not modelled/],
     ['balance uri', /^3: `balance uri` is not modelled/],
     ['default-server intr 1s fall 2', /^3: `intr` is unknown.*did you mean inter\?$/],
@@ -89,6 +90,10 @@ describe('an HAProxy configuration (S3.3)', () => {
       stated: {},
       warnings: [expect.stringMatching(warning)],
     });
+  });
+
+  it('gets no warning about a check of the port that clients use', () => {
+    expect(read(backend('default-server port 1280')).warnings).toEqual([]);
   });
 
   it('is simulated with the backend that finds the leader, whose values alone must be valid', () => {

@@ -99,9 +99,10 @@ function candidateOf(section: Section): Candidate | undefined {
 function compareServers({ section, server: model, check }: Candidate, diagnostics: Diagnostics): void {
   const settingsOf = (server: Server): string => JSON.stringify(serverSettingsOf(server, diagnostics));
   for (const server of serversOf(section, diagnostics)) {
-    for (const { name, keyword } of server.options.values()) {
+    for (const { name, keyword, value } of server.options.values()) {
       const effect = UNMODELLED_OPTIONS.get(name);
-      if (effect !== undefined) diagnostics.warn(keyword, notModelled(name, effect));
+      const isOwnPort = name === 'port' && server.address.endsWith(`:${value?.text}`);
+      if (effect !== undefined && !isOwnPort) diagnostics.warn(keyword, notModelled(name, effect));
     }
     const isSame =
       settingsOf(server) === settingsOf(model) &&
@@ -150,5 +151,5 @@ export const CHECK_OUTCOMES: Readonly<Record<HealthCheck['passes'], string>> = {
 function checkWarning({ passes, cause }: HealthCheck, simulated: HaproxyBackend['check']): string {
   const assumption = simulated === 'http' ? 'finds the leader' : 'passes for all';
   const simulation = passes === 'all' ? '' : ` The simulation uses a check that ${assumption}.`;
-  return `HAProxy ${CHECK_OUTCOMES[passes]}: ${cause}.${simulation} OpenZiti's leader passes ${LEADER_CHECK} alone`;
+  return `HAProxy ${CHECK_OUTCOMES[passes]}: ${cause}.${simulation} For OpenZiti, use ${LEADER_CHECK} and expect status 200`;
 }

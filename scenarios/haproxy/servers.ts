@@ -11,6 +11,7 @@ import type { Word } from './words.ts';
 export interface Server {
   readonly keyword: Word;
   readonly name: string;
+  readonly address: string;
   /** Its options by name, including those of `default-server`. A flag that is switched off is absent. */
   readonly options: ReadonlyMap<string, Argument>;
 }
@@ -41,7 +42,8 @@ export function serversOf(backend: Section, diagnostics: Diagnostics): readonly 
     const isDefault = keyword.text === 'default-server';
     const options = isDefault ? defaults : new Map(defaults);
     readOptions(statement.slice(leading), options, diagnostics);
-    if (!isDefault) servers.push({ keyword, name: name?.text ?? '', options });
+    if (!isDefault)
+      servers.push({ keyword, name: name?.text ?? '', address: statement[leading - 1]?.text ?? '', options });
     unused = isDefault ? (unused ?? keyword) : undefined;
   }
   if (unused !== undefined)

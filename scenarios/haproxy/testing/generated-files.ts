@@ -76,7 +76,7 @@ const directive = fc.oneof(
       'balance source',
       'balance roundrobin',
     ],
-    ...['retries 2', 'option redispatch', 'no option redispatch', 'timeout check 5s', 'timeout queue 1m'],
+    ...['retries 2', 'option redispatch', 'no option redispatch', 'timeout check 5s', 'timeout connect 1d'],
   ),
 );
 

@@ -118,7 +118,7 @@ export interface ReadFile<V> {
   readonly value: V;
   /** Warnings about the parts of the file that have no effect, in file order. Absent if there are none. */
   readonly ignored?: readonly FileDiagnostic[];
-  /** The cause, if nothing in the file has an effect. Runs with such a file are incomplete. */
+  /** The cause, if the file, or the part that decides its results, has no effect. Runs with such a file are incomplete. */
   readonly noEffect?: string;
 }
 
