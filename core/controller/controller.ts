@@ -77,6 +77,7 @@ function start(
     saved: port.saved,
     settled: port.settled,
     view: null,
+    forwarded: undefined,
   });
   port.events.emit({ kind: 'view-changed' });
   return handleComponentEvents(started, now, port);

@@ -1,4 +1,14 @@
 import type { Micros, NodeId } from '../process/process.ts';
+import type { ClientRequest } from './client-request.ts';
+import {
+  canForward,
+  completeForwarded,
+  forward,
+  onForwardResponse,
+  onForwardTimer,
+  undelivered,
+} from './forwarding/client-forwarding.ts';
+import type { ForwardedRequests } from './forwarding/client-forwarding.ts';
 import { handleHttpRequest } from './health/health.ts';
 import { onLeaderlessTimer, onLeaderLost, onLeaderSeen, withoutCluster } from './leaderless/leaderless.ts';
 import { listControllers } from './list-controllers.ts';
@@ -17,6 +27,7 @@ import type { MembershipTimer } from './membership/membership-input.ts';
 import { isMembershipMessage, withParts } from './membership/membership-state.ts';
 import type { MembershipState } from './membership/membership-state.ts';
 import type { ControllerInput, ControllerMessage, ControllerRequest } from './message.ts';
+import { FORWARDED } from './port.ts';
 import type { ControllerOutbox, Port } from './port.ts';
 import { makeController } from './state.ts';
 import type { ControllerState } from './state.ts';
@@ -24,7 +35,7 @@ import { onExpiry, onHeartbeat, onSyncResponse } from './status/evidence.ts';
 import { causeOf, onSyncRequest, reconcile, onLeaderChanged } from './status/records.ts';
 import { onBeat, withMembers, withoutPeers } from './status/status.ts';
 import type { StatusContext } from './status/status.ts';
-import { BEAT, DISCOVERY, EXPIRY, LEADERLESS, REPAIR } from './timers.ts';
+import { BEAT, DISCOVERY, EXPIRY, FORWARDING, LEADERLESS, REPAIR } from './timers.ts';
 import { hasNewPeerTimedOut, isReportDue, listMembers, updateView } from './viewing/index.ts';
 import { committedConfiguration } from '../raft/index.ts';
 import type { RaftInput, RaftState } from '../raft/index.ts';
@@ -90,6 +101,14 @@ function onMessage(
       return withStatus(state, onSyncRequest(state.status, from, message, statusContext(state, now), port));
     case 'sync-response':
       return withStatus(state, onSyncResponse(state.status, from, message));
+    case 'forward':
+      if (message.cluster === state.cluster)
+        return serveClient(state, FORWARDED + from, message.request, now, port);
+      // This node has lost its disk since it led the sender's cluster, and may lead another one by now.
+      port.send(from, undelivered(message.request, null));
+      return state;
+    case 'forward-response':
+      return withForwarded(state, onForwardResponse(state, message.response, now));
   }
 }
 
@@ -125,9 +144,11 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
       return withStatus(state, reconcile(state.status, statusContext(state, now), 'repair', port));
     case LEADERLESS: {
       const leaderless = onLeaderlessTimer(state.leaderless, settings.leaderless, now, port);
-      const { fixed, raft, status, membership, cluster, saved, settled, view } = state;
-      return makeController({ fixed, raft, status, leaderless, membership, cluster, saved, settled, view });
+      return makeController({ ...state, leaderless, forwarded: state.forwarded });
     }
+    case FORWARDING:
+      onForwardTimer(state, now, port);
+      return state;
     default: {
       const part = MEMBERSHIP_TIMERS[timer - DISCOVERY];
       if (part === undefined) return state;
@@ -170,16 +191,12 @@ function onRequest(
     case 'list-members':
       out.respond(id, { kind: 'members', tag: body.tag, members: listMembers(state) });
       return state;
-    case 'command': {
-      const { tag, cluster = state.cluster } = body;
-      if (cluster === state.cluster || state.raft.role.kind !== 'leader')
-        return stepRaft(state, { kind: 'request', id, body }, now, port);
-      out.respond(id, { kind: 'refused', tag, reason: 'SESSION_EXPIRED', leader: state.raft.leader });
-      return state;
-    }
+    case 'command':
     case 'open-session':
     case 'read':
-      return stepRaft(state, { kind: 'request', id, body }, now, port);
+      return state.fixed.settings.forwarding === true && canForward(state)
+        ? withForwarded(state, forward(state, id, body, now, port))
+        : serveClient(state, id, body, now, port);
     case 'change':
     case 'transfer': {
       // Clients may not send these requests to Raft directly, because every new member must be validated
@@ -203,10 +220,26 @@ function onRequest(
   }
 }
 
+/** Passes a client's request to Raft, which refuses it unless this controller leads. */
+function serveClient(
+  state: ControllerState,
+  id: number,
+  body: ClientRequest,
+  now: Micros,
+  port: Port,
+): ControllerState {
+  const cluster = (body.kind === 'command' ? body.cluster : undefined) ?? state.cluster;
+  if (cluster === state.cluster || state.raft.role.kind !== 'leader')
+    return stepRaft(state, { kind: 'request', id, body }, now, port);
+  const { leader } = state.raft;
+  port.respondToClient(id, { kind: 'refused', tag: body.tag, reason: 'SESSION_EXPIRED', leader });
+  return state;
+}
+
 /**
  * Handles the events that the controller's components have queued for each other, including those that the
- * handlers emit, until none is left. Events for Raft come first. The controller's view of the cluster is
- * recomputed last, so that it reflects the whole step.
+ * handlers emit, until none is left. Events for Raft come first. Forwarded requests are completed, and
+ * the controller's view of the cluster is recomputed, last, so that both reflect the whole step.
  */
 export function handleComponentEvents(state: ControllerState, now: Micros, port: Port): ControllerState {
   const { events } = port;
@@ -242,6 +275,7 @@ export function handleComponentEvents(state: ControllerState, now: Micros, port:
       break;
     }
   }
+  next = withForwarded(next, completeForwarded(next, now, port));
   return events.has('view-changed') || isReportDue(next, now) ? reportViewChanges(next, now, port) : next;
 }
 
@@ -249,8 +283,7 @@ export function handleComponentEvents(state: ControllerState, now: Micros, port:
 function reportViewChanges(state: ControllerState, now: Micros, port: Port): ControllerState {
   const { view, events } = updateView(state, now);
   for (const event of events) port.clusterEvent(event);
-  const { fixed, raft, status, leaderless, membership, cluster, saved, settled } = state;
-  return makeController({ fixed, raft, status, leaderless, membership, cluster, saved, settled, view });
+  return makeController({ ...state, view, forwarded: state.forwarded });
 }
 
 /** Runs a step of Raft and propagates its result to the other components. */
@@ -300,7 +333,7 @@ function afterRaftStep(
   } else if (machine.status !== before.replica.machine.status) {
     status = reconcile(status, context, 'observed', port);
   }
-  const { fixed, membership, cluster, view } = state;
+  const { fixed, membership, cluster, view, forwarded } = state;
   if (affectsView(before, raft)) {
     port.events.emit({ kind: 'view-changed' });
     const { index } = committedConfiguration(raft);
@@ -317,6 +350,7 @@ function afterRaftStep(
     saved: port.saved,
     settled: port.settled,
     view,
+    forwarded,
   });
   const controller = controllerContext(updated, now);
   return withMembership(updated, onRaftChanged(membership, before, controller, port), controller, port);
@@ -366,8 +400,24 @@ function controllerContext(state: ControllerState, now: Micros): ControllerConte
 /** Returns the controller's state with the status component's state replaced. */
 function withStatus(state: ControllerState, status: StatusState): ControllerState {
   if (status === state.status) return state;
-  const { fixed, raft, leaderless, membership, cluster, saved, settled, view } = state;
-  return makeController({ fixed, raft, status, leaderless, membership, cluster, saved, settled, view });
+  const { fixed, raft, leaderless, membership, cluster, saved, settled, view, forwarded } = state;
+  return makeController({
+    fixed,
+    raft,
+    status,
+    leaderless,
+    membership,
+    cluster,
+    saved,
+    settled,
+    view,
+    forwarded,
+  });
+}
+
+/** Returns the controller's state with its forwarded requests replaced. */
+function withForwarded(state: ControllerState, forwarded: ForwardedRequests | undefined): ControllerState {
+  return forwarded === state.forwarded ? state : makeController({ ...state, forwarded });
 }
 
 /**
@@ -385,7 +435,7 @@ function withMembership(
     ? withParts(settled, { joining: markVoted(settled.joining) })
     : settled;
   if (membership === state.membership && port.saved === state.saved) return state;
-  const { fixed, raft, status, leaderless, view } = state;
+  const { fixed, raft, status, leaderless, view, forwarded } = state;
   const { joining, bootstrap } = state.membership;
   const same = membership.joining === joining && membership.bootstrap === bootstrap;
   const cluster = same ? state.cluster : ownCluster(membership, raft.fixed.self);
@@ -399,5 +449,6 @@ function withMembership(
     saved: port.saved,
     settled: port.settled,
     view,
+    forwarded,
   });
 }

@@ -1,5 +1,7 @@
 export { BEAT, REPAIR } from './timers.ts';
 export { controller, stepController } from './controller.ts';
+export { FORWARD_TIMEOUT, undelivered } from './forwarding/client-forwarding.ts';
+export type { ClientRequest } from './client-request.ts';
 export { handleHttpRequest, healthJson } from './health/health.ts';
 export type { ConnectRequest, ConnectResponse, HttpRequest, HttpResponse } from './health/health.ts';
 export type { LeaderlessEpisode, LeaderlessLevel } from './leaderless/leaderless.ts';

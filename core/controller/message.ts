@@ -1,4 +1,5 @@
 import type { RaftMessage, RaftNote, RaftRequest, RaftResponse, Suffrage } from '../raft/index.ts';
+import type { ClientRequest, ClientResponse } from './client-request.ts';
 import type { MembershipMessage, MembershipRequest } from './membership/membership-state.ts';
 import type { Replicated, StatusAudit } from './replicated/replicated.ts';
 import type { StatusMessage } from './status/status-state.ts';
@@ -10,24 +11,17 @@ import type { OperateNote, OperateResponse } from './operating/index.ts';
 import type { ClusterEvent } from './viewing/cluster-event.ts';
 import type { MembersRequest, MembersResponse } from './viewing/member-list-types.ts';
 import type { DiscoveryNote } from './discovery/index.ts';
+import type { ForwardMessage } from './forwarding/client-forwarding.ts';
 import type { GossipNote } from './gossip/index.ts';
 import type { LeaderlessEpisode } from './leaderless/leaderless.ts';
 
 /** A message between controllers. */
-export type ControllerMessage = RaftMessage<Replicated> | StatusMessage | MembershipMessage;
-
-/**
- * The cluster that has opened a session. Session ids are log indices, so another cluster may have given the same id
- * to another client. A leader refuses a command that names another cluster with `SESSION_EXPIRED`.
- */
-interface SessionCluster {
-  readonly cluster?: number;
-}
+export type ControllerMessage = RaftMessage<Replicated> | StatusMessage | MembershipMessage | ForwardMessage;
 
 /** A request from a client, load balancer or operator. */
 export type ControllerRequest =
-  | Exclude<RaftRequest<Replicated>, { readonly kind: 'command' }>
-  | (Extract<RaftRequest<Replicated>, { readonly kind: 'command' }> & SessionCluster)
+  | ClientRequest
+  | Extract<RaftRequest<Replicated>, { readonly kind: 'change' | 'transfer' }>
   | ConnectRequest
   | HttpRequest
   | ListRequest
@@ -50,8 +44,8 @@ export type MembershipResponse = BootstrapResponse | JoinResponse | OperateRespo
 
 /** A controller's response. */
 export type ControllerResponse =
-  | Exclude<RaftResponse<Replicated>, { readonly kind: 'session' }>
-  | (Extract<RaftResponse<Replicated>, { readonly kind: 'session' }> & SessionCluster)
+  | ClientResponse
+  | Extract<RaftResponse<Replicated>, { readonly kind: 'changed' | 'transferred' }>
   | ConnectResponse
   | HttpResponse
   | ListResponse

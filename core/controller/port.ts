@@ -8,11 +8,13 @@ import type {
   RaftOutbox,
   RaftResponse,
 } from '../raft/index.ts';
+import type { ClientResponse } from './client-request.ts';
 import { ComponentEventQueue } from './component-events.ts';
 import type { ComponentRequest, RequestingComponent } from './component-events.ts';
 import type { Contact, DiscoveryOutbox } from './discovery/index.ts';
 import type { EvictionOutbox } from './eviction/index.ts';
 import type { InitialConfiguration, BootstrapDurable, BootstrapOutbox } from './bootstrap/index.ts';
+import type { ForwardOutbox } from './forwarding/client-forwarding.ts';
 import type { GossipOutbox } from './gossip/index.ts';
 import type { BoundRecord, JoinOutbox, JoinDurable } from './joining/index.ts';
 import type { LeaderlessEpisode, LeaderlessOutbox } from './leaderless/leaderless.ts';
@@ -35,6 +37,7 @@ import {
   DISCOVERY,
   EVICTION,
   EXPIRY,
+  FORWARDING,
   FOUNDING,
   GOSSIP,
   JOINING,
@@ -63,10 +66,10 @@ export const OWN_JOIN = -1;
 const INTERNAL = 2 ** 52;
 const COMPONENTS: readonly RequestingComponent[] = ['joining', 'operating', 'eviction', 'preference'];
 
-/**
- * Returns whether the request id belongs to the controller's own request to Raft, for which no client is
- * waiting.
- */
+/** The requests that node N has forwarded all have the id `FORWARDED + N`, which routes their responses back. */
+export const FORWARDED = INTERNAL + COMPONENTS.length;
+
+/** Returns whether the controller has chosen this request id itself, so that none of its clients waits for it. */
 export function isInternal(request: number): boolean {
   return request >= INTERNAL;
 }
@@ -86,7 +89,8 @@ export class Port
     JoinOutbox,
     OperateOutbox,
     EvictionOutbox,
-    PreferredOutbox
+    PreferredOutbox,
+    ForwardOutbox
 {
   /** The events that components have emitted for each other in this step, until they are handled. */
   readonly events = new ComponentEventQueue();
@@ -244,11 +248,18 @@ export class Port
     else if (body.kind === 'session') {
       const { joining, founding } = this.saved;
       const cluster = clusterOf(joining, founding?.decided ?? null, this.self);
-      this.out.respond(request, { kind: 'session', tag: body.tag, session: body.session, cluster });
-    } else if (component === undefined) this.out.respond(request, body);
+      this.respondToClient(request, { kind: 'session', tag: body.tag, session: body.session, cluster });
+    } else if (request >= FORWARDED) this.respondToClient(request, body as ClientResponse);
+    else if (component === undefined) this.out.respond(request, body);
     else if (body.kind === 'changed' || body.kind === 'transferred' || body.kind === 'refused') {
       this.events.emit({ kind: 'raft-response', component, token: body.tag, response: body });
     }
+  }
+
+  /** Responds to a client, through the follower that has forwarded its request if there is one. */
+  respondToClient(id: number, response: ClientResponse): void {
+    if (id < FORWARDED) this.out.respond(id, response);
+    else this.out.send(id - FORWARDED, { kind: 'forward-response', response });
   }
 
   note(observation: RaftNote | MembershipNote): void {
@@ -351,6 +362,10 @@ export class Port
 
   preferredAfter(delay: Micros): void {
     this.out.setTimer(PREFERENCE, delay, delay);
+  }
+
+  expireForwardedAfter(delay: Micros): void {
+    this.out.setTimer(FORWARDING, delay, delay);
   }
 
   clusterEvent(event: ClusterEvent): void {

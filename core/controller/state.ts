@@ -1,4 +1,5 @@
 import type { Durable, LogIndex, RaftProcess, RaftState } from '../raft/index.ts';
+import type { ForwardedRequests } from './forwarding/client-forwarding.ts';
 import type { LeaderlessState } from './leaderless/leaderless.ts';
 import type { MembershipDurable, MembershipState } from './membership/membership-state.ts';
 import type { Replicated } from './replicated/replicated.ts';
@@ -24,6 +25,8 @@ export interface ControllerState {
   readonly settled: LogIndex;
   /** The cluster view as of the last cluster event; null until the first step completes. */
   readonly view: ClusterView | null;
+  /** The clients' requests that this controller has forwarded to a leader; undefined before the first. */
+  readonly forwarded?: ForwardedRequests | undefined;
 }
 
 /** The part of the state that is constant while the process runs. */
@@ -59,6 +62,7 @@ export function makeController({
   saved,
   settled,
   view,
-}: ControllerState): ControllerState {
-  return { fixed, raft, status, leaderless, membership, cluster, saved, settled, view };
+  forwarded,
+}: Required<ControllerState>): ControllerState {
+  return { fixed, raft, status, leaderless, membership, cluster, saved, settled, view, forwarded };
 }

@@ -24,6 +24,9 @@ export const OPERATING = RAFT_TIMERS + 8;
 export const EVICTION = RAFT_TIMERS + 9;
 export const PREFERENCE = RAFT_TIMERS + 10;
 
+/** The id of the timer that fires when a client's forwarded request may have timed out. */
+export const FORWARDING = RAFT_TIMERS + 11;
+
 /** The names of the controller's own timers, in the order of their ids. */
 export const CONTROLLER_TIMERS: readonly string[] = [
   'beat',
@@ -37,4 +40,5 @@ export const CONTROLLER_TIMERS: readonly string[] = [
   'operating',
   'eviction',
   'preference',
+  'forwarding',
 ];

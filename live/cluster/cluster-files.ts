@@ -56,6 +56,8 @@ function configurationOf(
     'cluster:',
     `  dataDir: ${path(id)}`,
     ...settings.map((line) => `  ${line}`),
+    'controller:',
+    '  forwarding: true',
     'ctrl:',
     `  listener: tls:${peerAddress}:${peerPort}`,
     `  options: { advertiseAddress: '${advertised(controller)}' }`,

@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
-import { controller, parseAddress } from '../../core/controller/index.ts';
+import { controller, parseAddress, undelivered } from '../../core/controller/index.ts';
 import type {
   ControllerRequest,
   ControllerResponse,
@@ -192,8 +192,7 @@ export class RunningController {
         },
         clock: () => this.folder?.clock.now() ?? 0,
         send: (to, message) => {
-          if (to !== DIRECTORY) this.network.send(to, message);
-          else if (message.kind === 'lookup') this.announcePeers(this.network.peers());
+          this.send(to, message);
         },
         note: (observation) => {
           log.note(observation);
@@ -338,6 +337,18 @@ export class RunningController {
   private knows(id: string): boolean {
     const members = this.runtime.state?.raft.configuration.members ?? [];
     return this.known.has(id) || members.some((member) => member.id === nodeNumber(id));
+  }
+
+  /** Sends a message of the controller's process, or responds to it here if no peer can. */
+  private send(to: NodeIndex, message: ControllerTypes['Message']): void {
+    if (to === DIRECTORY) {
+      if (message.kind === 'lookup') this.announcePeers(this.network.peers());
+    } else if (message.kind === 'forward' && !this.network.servesForwarded(to)) {
+      this.runtime.receive(to, undelivered(message.request, to));
+    } else if (message.kind !== 'forward-response' || this.network.servesForwarded(to)) {
+      // A follower that is restarted in an earlier version must not get the responses to its predecessor.
+      this.network.send(to, message);
+    }
   }
 
   /**

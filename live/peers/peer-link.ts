@@ -24,7 +24,11 @@ export interface Hello {
 /** The content of one frame on a peer connection. An empty frame is a keep-alive. */
 interface Frame {
   /** The sender's introduction, which is in the first frame. */
-  readonly hello?: Hello & { readonly protocol: number; readonly fetches?: true };
+  readonly hello?: Hello & {
+    readonly protocol: number;
+    readonly fetches?: true;
+    readonly servesForwarded?: true;
+  };
   /** The addresses of other nodes to which the sender is connected. */
   readonly peers?: readonly string[];
   readonly message?: unknown;
@@ -71,6 +75,8 @@ export class PeerLink {
   address = '';
   /** Whether the peer runs a version that fetches large snapshots in parts. */
   fetches = false;
+  /** Whether the peer runs a version that knows forwarded requests of clients. They halt an earlier controller. */
+  servesForwarded = false;
   private readonly socket: TLSSocket;
   private readonly events: LinkEvents;
   private readonly beat: NodeJS.Timeout;
@@ -106,7 +112,7 @@ export class PeerLink {
       if (performance.now() - this.heardAt > SILENCE_MS) this.close(`${peer.id} has stopped sending`);
       else this.write({});
     }, BEAT_MS);
-    this.write({ hello: { protocol: PROTOCOL, fetches: true, ...own } });
+    this.write({ hello: { protocol: PROTOCOL, fetches: true, servesForwarded: true, ...own } });
   }
 
   /** Whether data has arrived from the peer recently. */
@@ -147,6 +153,7 @@ export class PeerLink {
       }
       this.address = hello.address;
       this.fetches = hello.fetches === true;
+      this.servesForwarded = hello.servesForwarded === true;
       this.isAdmitted = this.events.opened(this, hello);
     }
     if (!this.isAdmitted) return;

@@ -142,6 +142,11 @@ export class PeerNetwork {
     return this.links.get(peer)?.at(-1)?.fetches ?? false;
   }
 
+  /** Whether a peer is connected, and knows forwarded requests of clients. */
+  servesForwarded(peer: NodeIndex): boolean {
+    return this.links.get(peer)?.at(-1)?.servesForwarded ?? false;
+  }
+
   /** Returns all peers to which this node is connected. */
   peers(): readonly ConnectedPeer[] {
     return [...this.links].flatMap(([node, links]) => {

@@ -168,13 +168,18 @@ function controllerSchema(form: ValueSchemas): Schema<ControllerConfig> {
       ]),
       'How joins are timed.',
     ),
+    optional(
+      'forwarding',
+      form.boolean,
+      "Whether a follower forwards its clients' requests to the leader, instead of refusing them. Default: true for simulated controllers, except in a shrunk scenario; otherwise false.",
+    ),
   ]);
   return {
     ...written,
     read(node, location) {
       const value = written.read(node, location);
       if (value === UNREADABLE) return UNREADABLE;
-      const { heartbeat, state_sync_interval: beside, join } = value;
+      const { heartbeat, state_sync_interval: beside, ...others } = value;
       if (heartbeat === undefined) return value;
       const { state_sync_interval: inside, ...rest } = heartbeat;
       if (beside !== undefined && inside !== undefined) {
@@ -187,9 +192,9 @@ function controllerSchema(form: ValueSchemas): Schema<ControllerConfig> {
       }
 
       return {
+        ...others,
         heartbeat: rest,
         ...ifDefined('state_sync_interval', beside ?? inside),
-        ...ifDefined('join', join),
       };
     },
   };

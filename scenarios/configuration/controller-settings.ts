@@ -13,7 +13,8 @@ export interface StatedSettings {
 
 /**
  * Returns the settings of a live controller with this configuration. Unless the file says otherwise, reads do
- * not rely on a lease, because a real machine can be suspended, and elections follow the core's faster rule.
+ * not rely on a lease, because a real machine can be suspended, elections follow the core's faster rule, and
+ * followers refuse clients.
  */
 export function controllerSettings(configuration: ControllerConfiguration): StatedSettings {
   const { raft, controller, discovery, eviction } = withDefaults(configuration);
@@ -62,6 +63,7 @@ export function controllerSettings(configuration: ControllerConfiguration): Stat
       eviction: { after: eviction.after?.[0] ?? null, minimumVoters: eviction.minVoters[0] },
       preferredLeader: raft.preferredLeader,
       preference,
+      ...ifDefined('forwarding', controller.forwarding),
       version,
     },
     discovery: {

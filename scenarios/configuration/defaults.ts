@@ -66,6 +66,8 @@ export interface CompleteConfiguration extends ControllerConfiguration {
     readonly heartbeat: Required<HeartbeatConfig>;
     readonly state_sync_interval: Range;
     readonly join: Required<JoinConfig>;
+    /** It is not filled in, for the same reason as `voteGuard`. */
+    readonly forwarding?: boolean;
   };
   readonly discovery: DiscoveryConfig & Required<Pick<DiscoveryConfig, 'bootstrapExpect' | 'retry'>>;
   /**

@@ -8,6 +8,7 @@ export interface ControllerConfig {
   readonly heartbeat?: HeartbeatConfig;
   readonly state_sync_interval?: Range;
   readonly join?: JoinConfig;
+  readonly forwarding?: boolean;
 }
 
 /** The timeouts of joins (requirement S2.7). */

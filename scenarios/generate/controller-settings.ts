@@ -69,6 +69,7 @@ export function generateController(
     },
     bootstrapExpect: statedOr(stream, config?.discovery?.bootstrapExpect, () => defaults.bootstrapExpect),
     retry: { min, max: Math.max(max, 2 * min) },
+    forwarding: config?.controller?.forwarding ?? false,
     version: defaults.version,
   };
 }

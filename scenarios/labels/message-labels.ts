@@ -95,6 +95,10 @@ export class MessageFormatter {
         return `request to compare the records of ${payload.nodes.map((node) => this.names.of(node)).join(' ')}`;
       case 'sync-response':
         return `response to a sync request, ${this.view(payload.view)}`;
+      case 'forward':
+        return `forwarded ${this.message(payload.request)}`;
+      case 'forward-response':
+        return `for a follower's client: ${this.message(payload.response)}`;
       case 'connect':
         return 'connection to its web listener';
       case 'connected':

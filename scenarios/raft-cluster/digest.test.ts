@@ -49,6 +49,8 @@ const PAYLOADS = [
   { kind: 'refused', tag: 1, reason: 'BUSY', leader: null },
   { kind: 'sync-request', periodic: true, nodes: [1], ages: [2] },
   { kind: 'sync-response', sentAt: 1, view },
+  { kind: 'forward', cluster: 1, request: { kind: 'read', tag: 1, query: { key: 2 } } },
+  { kind: 'forward-response', response: { kind: 'session', tag: 1, session: 2 } },
   { kind: 'http', tag: 1, method: 'GET', target: '/' },
   { kind: 'http-response', tag: 1, status: 200 },
   { kind: 'controllers', tag: 1, controllers: [{ id: 2, online: true }] },

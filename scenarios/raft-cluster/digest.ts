@@ -44,6 +44,8 @@ export const payloadKinds = [
   'connected',
   'api-outage',
   'connection-refused',
+  'forward',
+  'forward-response',
 ] as const satisfies readonly Payload['kind'][];
 
 const kindIndex: ReadonlyMap<string, number> = new Map(payloadKinds.map((kind, index) => [kind, index]));
@@ -127,6 +129,10 @@ export function digestOf(payload: Payload): number {
     }
     case 'sync-response':
       return mixView(mix(24, payload.sentAt), payload.view);
+    case 'forward':
+      return mix(mix(38, payload.cluster), digestOf(payload.request));
+    case 'forward-response':
+      return mix(37, digestOf(payload.response));
     case 'http':
       return mix(mix(mix(25, payload.tag), payload.method.length), payload.target.length);
     case 'http-response':

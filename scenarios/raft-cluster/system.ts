@@ -290,6 +290,7 @@ function settingsOf(
     preferredLeader:
       perNode?.find(({ node }) => node === id)?.preferredLeader ?? isPreferred(voters, above, id),
     preference: above.preference,
+    forwarding: above.forwarding === true,
     version: above.version,
   };
 }

@@ -1,4 +1,5 @@
 import type {
+  ClientRequest,
   ConnectRequest,
   ConnectResponse,
   ControllerDurable,
@@ -201,6 +202,13 @@ export function asRaftRequest(body: ClusterTypes['Request']): RaftRequest<Replic
   }
 }
 
+/** Returns the request that a payload is, or that a follower forwards in it. Any other payload is returned as it is. */
+export function unwrapped<P extends ClusterTypes['Message' | 'Request' | 'Response']>(
+  payload: P,
+): P | ClientRequest {
+  return payload.kind === 'forward' ? payload.request : payload;
+}
+
 /** Returns the body if it is a Raft response, or else undefined. */
 export function asRaftResponse(
   body: ClusterTypes['Message'] | ClusterTypes['Response'],
@@ -229,6 +237,8 @@ export function asRaftResponse(
     case 'heartbeat':
     case 'sync-request':
     case 'sync-response':
+    case 'forward':
+    case 'forward-response':
     case 'connect':
     case 'connected':
     case 'http':

@@ -96,6 +96,7 @@ function controllerSettings({
   heartbeat,
   stateSyncInterval,
   join,
+  forwarding = false,
 }: ControllerLayerSettings): ControllerConfig | undefined {
   const { controller } = DEFAULTS;
   const { interval, baseTimeout, dynamicAdjustment } = heartbeat;
@@ -113,6 +114,7 @@ function controllerSettings({
       bindTimeout: rangeUnlessDefault(join.bindTimeout, controller.join.bindTimeout),
       reservationTime: rangeUnlessDefault(join.reservationTime, controller.join.reservationTime),
     }),
+    forwarding: forwarding ? true : undefined,
   });
 }
 

@@ -1,3 +1,4 @@
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import type { NodeConfiguration } from '../../sim/index.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
@@ -46,7 +47,13 @@ function withConfiguration(scenario: Scenario, configuration: ControllerConfigur
   const discovery = scenario.cluster?.config?.discovery ?? {};
   const { raft, controller, eviction } = withDefaults(configuration);
   const voteGuard = raft.voteGuard ?? DEFAULT_VOTE_GUARD.controllers;
-  const config = { raft: { ...raft, voteGuard }, controller, eviction, discovery };
+  const forwarding = controller.forwarding ?? scenario.cluster?.config?.controller?.forwarding;
+  const config = {
+    raft: { ...raft, voteGuard },
+    controller: { ...controller, ...ifDefined('forwarding', forwarding) },
+    eviction,
+    discovery,
+  };
   const fixed = SETTING_FEATURE_NAMES.reduce(
     (each, name) =>
       each.chaos?.features?.[name] === undefined

@@ -58,6 +58,13 @@ it('a running cluster lets members join and leave, and its leader hands over bef
   await running.get(first)?.handOver();
   // Without a handover, the others would take at least 2 s to detect that it is gone.
   expect(await leader(first)).not.toBe(first);
+  // The old leader forwards its clients' requests to the new one.
+  await soon(async () => {
+    expect(await client.send(portOf(first), '/store/7', { method: 'PUT', body: '5' })).toMatchObject({
+      status: 200,
+    });
+    expect(await client.send(portOf(first), '/store/7')).toMatchObject({ json: { data: { value: 5 } } });
+  });
   await running.get(first)?.stop();
   running.delete(first);
 

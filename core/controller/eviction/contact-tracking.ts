@@ -115,6 +115,8 @@ function senderDiskOf(message: ControllerMessage, from: NodeId): number {
     case 'gossip-ping-request':
       return message.rumours.find(({ node }) => node === from)?.incarnation ?? -1;
     case 'append':
+    case 'forward':
+    case 'forward-response':
     case 'founding-accept':
     case 'founding-chosen':
     case 'founding-outbid':

@@ -1,3 +1,4 @@
+import type { ForwardMessage } from '../forwarding/client-forwarding.ts';
 import type { Micros } from '../../process/process.ts';
 import type { DiscoveryMessage, DiscoveryState } from '../discovery/index.ts';
 import type { EvictionState } from '../eviction/eviction.ts';
@@ -77,7 +78,7 @@ export type MembershipMessage =
   | OperateMessage;
 
 /** The kinds of the messages between controllers that are not membership messages. */
-type OtherKind = RaftMessage<Replicated>['kind'] | StatusMessage['kind'];
+type OtherKind = RaftMessage<Replicated>['kind'] | StatusMessage['kind'] | ForwardMessage['kind'];
 
 const NON_MEMBERSHIP_KINDS: ReadonlySet<string> = new Set<OtherKind>([
   'append',
@@ -89,6 +90,8 @@ const NON_MEMBERSHIP_KINDS: ReadonlySet<string> = new Set<OtherKind>([
   'heartbeat',
   'sync-request',
   'sync-response',
+  'forward',
+  'forward-response',
 ]);
 
 /** Whether this is a membership message. */

@@ -36,6 +36,7 @@ const FIXED = {
   'controller.heartbeat.dynamic_adjustment': 'the limit of 3 s needs the documented value',
   'controller.state_sync_interval': 'the limit of 3 s needs the documented value',
   'controller.heartbeat.state_sync_interval': 'another spelling of the same',
+  'controller.forwarding': "OpenZiti's followers always forward",
   'raft.preferredLeader': 'it is drawn for single nodes',
   v: 'it is the version of the file format',
 };

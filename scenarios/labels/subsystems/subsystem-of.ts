@@ -54,6 +54,7 @@ const RAFT_KINDS: readonly Kind[] = [
     'balancer-refusal',
     'connection-refused',
   ] as const),
+  ...(['forward', 'forward-response'] as const),
   ...(['pre-candidate', 'candidate', 'leadership-gained', 'leader-known'] as const),
   ...(['configuration', 'truncated', 'compacted', 'snapshot-installed'] as const),
 ];
@@ -64,7 +65,7 @@ const RAFT_KINDS: readonly Kind[] = [
  */
 const ALSO_READS: Readonly<Record<string, readonly Kind[]>> = {
   'endpoint-exact': ['http', 'http-response'],
-  'reads-by-lease': ['read', 'answer'],
+  'reads-by-lease': ['read', 'answer', 'forward', 'forward-response'],
   'transfer-ends': ['refused'],
   'transfer-moves-leadership': [...startingWith('operate'), 'operator-wish'],
   'leadership-events': ['cluster-event'],
@@ -179,7 +180,7 @@ function definitions({ node, others }: Violation, names: NodeNames): Parts {
       state: ofController((controller, time) => joinState(controller, names, time)),
       details: ofController((controller, time) => joinDetails(controller, names, time)),
     },
-    replication: { kinds: RAFT_KINDS, timers: [...RAFT_TIMERS, 'apply', ...CLIENT_TIMERS] },
+    replication: { kinds: RAFT_KINDS, timers: [...RAFT_TIMERS, 'apply', 'forwarding', ...CLIENT_TIMERS] },
     discovery: {
       kinds: [...startingWith('hello', 'lookup', 'register', 'founding', 'gossip', 'init'), 'gossip', 'lie'],
       timers: ['discovery', 'founding', 'gossip'],

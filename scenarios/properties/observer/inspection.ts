@@ -12,6 +12,9 @@ import type { View } from '../cluster.ts';
 import type { ClusterData, Responses } from '../documented/observation.ts';
 import { isInitialised } from '../tracking/disk-state.ts';
 
+/** The id of the observer's requests, which no client's request has. */
+const INSPECTION = -2;
+
 const LIST = { kind: 'list-controllers', tag: 0 } as const;
 const RAFT_CHECKS = { kind: 'http', tag: 0, method: 'GET', target: '/raft-checks' } as const;
 
@@ -43,8 +46,9 @@ function request(
   now: Micros,
 ): ControllerResponse | undefined {
   let response: ControllerResponse | undefined;
-  const respond = (_id: number, sent: ControllerResponse): void => {
-    response = sent;
+  const respond = (id: number, sent: ControllerResponse): void => {
+    // Any step also ends the forwarded requests of clients that have timed out.
+    if (id === INSPECTION) response = sent;
   };
   const out = {
     send: ignore,
@@ -55,7 +59,7 @@ function request(
     note: ignore,
     halt: ignore,
   };
-  stepController(state, { kind: 'request', id: 0, body }, now, out);
+  stepController(state, { kind: 'request', id: INSPECTION, body }, now, out);
   return response;
 }
 

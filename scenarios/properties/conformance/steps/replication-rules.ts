@@ -1,4 +1,5 @@
 import type { Progress } from '../../../../core/raft/index.ts';
+import { unwrapped } from '../../../raft-cluster/types.ts';
 import type { MemberState } from '../../cluster.ts';
 import { hasEntry, lastIndexOf, majorityOf, termOf, votersIn } from '../../tracking/log-reading.ts';
 import { raftRule, sentTo } from './step.ts';
@@ -272,9 +273,9 @@ export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
     subject: 'replication',
     sentence: 'A read that no lease covers waits for a round of heartbeats that starts after its arrival.',
     requirements: ['S3.3'],
-    on: ['request'],
+    on: ['request', 'forward'],
     only: 'leader',
-    when: ({ message }) => message.kind === 'read',
+    when: ({ message }) => unwrapped(message).kind === 'read',
     check({ before: { role: was }, after: { role: is } }) {
       if (was.kind !== 'leader' || is.kind !== 'leader' || is.reads.length <= was.reads.length) return null;
       // Round 0 stands for the lease, and -1 for a round that has not begun.

@@ -1,4 +1,5 @@
 import type { Input } from '../../../../sim/index.ts';
+import { unwrapped } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { MemberState } from '../../cluster.ts';
 import { lastIndexOf } from '../../tracking/log-reading.ts';
@@ -35,12 +36,12 @@ export function routineOf(was: MemberState, is: MemberState, input: Input<Cluste
     if (timer === BIT.election) return was.leader < 0 ? PRE_VOTES : HEARTBEATS;
     return timer === BIT.beat ? STATUS : timer === BIT.apply ? WRITES : -1;
   }
-  if (input.kind === 'request') {
-    const { kind } = input.body;
-    if ((kind !== 'command' && kind !== 'read') || (role.kind === 'leader' && role.transfer !== null))
-      return -1;
+  const { kind } = input.kind === 'request' ? input.body : unwrapped(input.message);
+  if (kind === 'command' || kind === 'read' || kind === 'forward-response') {
+    if (role.kind === 'leader' && role.transfer !== null) return -1;
     return writes === SNAPSHOTS ? SNAPSHOTS : REQUESTS;
   }
+  if (input.kind === 'request') return -1;
   const { from, message } = input;
   if (message.kind === 'append') {
     if (message.term !== durable.term || message.prevIndex !== lastIndexOf(durable.log)) return -1;

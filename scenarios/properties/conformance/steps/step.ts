@@ -25,6 +25,7 @@ export const BIT = {
   operating: 1 << 12,
   eviction: 1 << 13,
   preference: 1 << 14,
+  forwarding: 1 << 15,
 } as const;
 
 /** The name of a timer of a member or a controller. */

@@ -223,7 +223,7 @@ function neededByRaft(state: MemberState): number {
 }
 
 function neededByController(
-  { cluster, status, leaderless, membership }: ControllerState,
+  { cluster, status, leaderless, membership, forwarded }: ControllerState,
   armed: number,
 ): number {
   const { discovery, joining, operating } = membership;
@@ -236,6 +236,7 @@ function neededByController(
     needed |= BIT.joining;
   if (operating.forwarding.pending.length > 0 || operating.serving.operations.length > 0)
     needed |= BIT.operating;
+  if (forwarded !== undefined && forwarded.pending.length > 0) needed |= BIT.forwarding;
   return needed;
 }
 

@@ -1,3 +1,4 @@
+import { FORWARD_TIMEOUT } from '../../../../core/controller/index.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import { balancerNode } from '../../tracking/balancer-of.ts';
 import type {
@@ -75,8 +76,9 @@ class ClientOperationsMonitor implements ClusterMonitor {
     this.balancer = balancerNode(view);
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity, ClockTrust.of(context, view)];
-    this.responses = new ResponseDeadlines(context, 0, view, report, this.connectivity);
     const given = context.controller;
+    const forwarded = given?.forwarding === true ? 2 * FORWARD_TIMEOUT : 0;
+    this.responses = new ResponseDeadlines(context, forwarded, view, report, this.connectivity);
     const longest = given === undefined ? 0 : Math.max(given.join.timeout, given.operate.timeout);
     this.operatorResponses = new ResponseDeadlines(context, longest, view, report, this.connectivity);
     this.ownWrites = new OwnWrites(context, view, report);

@@ -40,7 +40,16 @@ export function raftSafety(context: ClusterContext): ClusterFamily {
  */
 class RaftSafetyMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact', 'progress'];
-  readonly sendsOf = ['append', 'append-response', 'snapshot', 'timeout-now', 'vote', 'vote-response'];
+  readonly sendsOf = [
+    'append',
+    'append-response',
+    'snapshot',
+    'timeout-now',
+    'vote',
+    'vote-response',
+    'forward',
+  ];
+  readonly deliversOf = ['forward'];
   readonly parts: readonly ClusterMonitor[];
   private readonly safety: SafetyContext;
   private readonly checkers: Checkers;
@@ -117,6 +126,11 @@ class RaftSafetyMonitor implements ClusterMonitor {
       if (payload.kind === 'append' && payload.commit > checkers.committed.last)
         this.commits.onCommitSent(from, payload);
     } else if (payload.kind === 'append-response') checkers.knownLeaders.checkResponse(from, to, payload);
+    else if (payload.kind === 'forward') checkers.guarantees.onForward(payload.request);
+  }
+
+  onDeliver(_from: number, _to: number, payload: Payload): void {
+    if (payload.kind === 'forward') this.checkers.guarantees.onForwardDelivered(payload.request);
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {

@@ -62,8 +62,9 @@ export class ReleasedStates {
         }
         if (was.durable.log !== now.durable.log) {
           this.checkAppendedConfiguration(node, was, now);
-          if (input !== null && input.kind === 'request')
-            checkers.guarantees.onAppend(node, input.id, was, now);
+          if (input?.kind === 'request') checkers.guarantees.onAppend(node, input.id, was, now);
+          else if (input?.kind === 'receive' && input.message.kind === 'forward')
+            checkers.guarantees.onForwardedAppend(input.message.request, was, now);
         }
       }
     }

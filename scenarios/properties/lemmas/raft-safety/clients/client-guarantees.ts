@@ -28,10 +28,12 @@ interface PendingRequest {
   /** The highest commit index of any member at the time of the request's arrival. */
   readonly floor: number;
   /**
-   * The index and term of the entry that the member has appended for the request. It is set once that step's
-   * saves are durable.
+   * The index and term of the entry that the member, or its leader, has appended for the request. It is set once
+   * that step's saves are durable.
    */
   attempt: Attempt | undefined;
+  /** The number of copies that have reached a leader, if the member has forwarded the request. */
+  deliveries: number;
 }
 
 type Response = RaftResponse<Replicated>;
@@ -52,6 +54,10 @@ export class ClientGuarantees {
    * once the step completes and its new state is visible.
    */
   private readonly deferred: { readonly request: PendingRequest; readonly response: Response }[][] = [];
+  /** The request that has arrived last. A follower forwards it in the same step. */
+  private latest: PendingRequest | undefined;
+  /** The client's request for each forwarded copy. */
+  private readonly forwarded = new WeakMap<RaftRequest<Replicated>, PendingRequest>();
   private readonly refusals: Refusals;
   private readonly writes: AcknowledgedWrites;
   /**
@@ -89,7 +95,29 @@ export class ClientGuarantees {
   }
 
   onRequest(node: number, id: number, body: RaftRequest<Replicated>): void {
-    this.pending[node]?.set(id, { body, floor: this.committed.last, attempt: undefined });
+    this.latest = { body, floor: this.committed.last, attempt: undefined, deliveries: 0 };
+    this.pending[node]?.set(id, this.latest);
+  }
+
+  /** Records that a follower forwards the request that it has just received. */
+  onForward(copy: RaftRequest<Replicated>): void {
+    if (this.latest !== undefined) this.forwarded.set(copy, this.latest);
+  }
+
+  /** Counts a delivery. If the network duplicates a request, it is unknown to which copy a refusal refers. */
+  onForwardDelivered(copy: RaftRequest<Replicated>): void {
+    const request = this.forwarded.get(copy);
+    if (request === undefined) return;
+    request.deliveries += 1;
+    request.attempt = undefined;
+  }
+
+  /** Records the entry that a leader has appended for a forwarded request, which its follower must not refuse. */
+  onForwardedAppend(copy: RaftRequest<Replicated>, before: MemberState, after: MemberState): void {
+    const request = this.forwarded.get(copy);
+    const index = lastIndexOf(before.durable.log) + 1;
+    if (request?.deliveries === 1 && isEntryFor(copy, entryOf(after.durable.log, index)))
+      request.attempt = { index, term: after.durable.term };
   }
 
   /** Forgets the pending requests of a node that has stopped. */

@@ -77,7 +77,7 @@ export class Refusals {
     this.safety.violate(
       'refused-has-no-effect',
       node,
-      `${this.safety.name(node)} has definitely refused a request (${reason}), but the entry that it appended for it is committed at ${index}.`,
+      `${this.safety.name(node)} has definitely refused a request (${reason}), but the entry that was appended for it is committed at ${index}.`,
       bySession
         ? 'a command that takes no effect'
         : `no entry of term ${term} at ${index}, or UNKNOWN_OUTCOME`,

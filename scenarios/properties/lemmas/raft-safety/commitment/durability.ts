@@ -129,6 +129,8 @@ export class Durability {
       case 'heartbeat':
       case 'sync-request':
       case 'sync-response':
+      case 'forward':
+      case 'forward-response':
       case 'connect':
       case 'connected':
       case 'http':

@@ -1,4 +1,5 @@
 // Properties: reads-by-lease.
+import { unwrapped } from '../../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
 import type { Input, Micros } from '../../../../../sim/index.ts';
 import type { MemberState } from '../../../cluster.ts';
@@ -32,10 +33,14 @@ export class LeaseReads {
     if (before.role.kind !== 'leader' || after.role.kind !== 'leader') return;
     const { firstIndex, reads } = after.role;
     if (after.commit < firstIndex) return;
-    const arrived = input !== null && input.kind === 'request' && input.body.kind === 'read';
+    const arrived =
+      input !== null &&
+      input.kind !== 'timer' &&
+      unwrapped(input.kind === 'request' ? input.body : input.message).kind === 'read';
     const waited = before.commit < firstIndex && before.role.reads.length > 0;
     if (!arrived && !waited) return;
-    const unconfirmed = reads.some((read) => read.round === 0 && !hasRead(before.role, read.request));
+    const was = before.role;
+    const unconfirmed = reads.some((read) => read.round === 0 && !hasRead(was, read));
     if (after.role.round === before.role.round || unconfirmed) this.checkLease(node, before, after, input);
   }
 
@@ -110,6 +115,6 @@ function quorumSentAt(
   return ackedTimes[majorityOf(members) - 1] ?? -1;
 }
 
-function hasRead(role: MemberState['role'], request: number): boolean {
-  return role.kind === 'leader' && role.reads.some((read) => read.request === request && read.round === 0);
+function hasRead(role: LeaderRole, { request, tag }: LeaderRole['reads'][number]): boolean {
+  return role.reads.some((read) => read.request === request && read.tag === tag && read.round === 0);
 }
