@@ -1,7 +1,7 @@
 import { NOT_MADE } from '../../../sim/format/text/measure-name.ts';
-import { LinearizabilityWatch, MILLISECOND } from '../../../sim/index.ts';
+import { MILLISECOND } from '../../../sim/index.ts';
 import type { PropertyWithWorkload, TimedRequest, ViolationDetail, Workload } from '../../../sim/index.ts';
-import { keyValueStore } from '../../../sim/linearizability/models/key-value-store.ts';
+import { UniqueWritesWatch } from '../../../sim/linearizability/unique-writes-watch.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { responseKind } from '../responses.ts';
@@ -97,7 +97,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
     ],
     workload: steadyWorkload(write, read, options.at),
     monitor(view, report) {
-      const watch = new LinearizabilityWatch(keyValueStore);
+      const watch = new UniqueWritesWatch();
       const interruptions = new Interruptions(view);
       /** The operations by their id in `watch`. */
       const operations = new Map<number, Operation>();
@@ -164,7 +164,6 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           return () => {
             if (responseKind(operation.response) === NOT_MADE) watch.fail(id);
             else if (isAcknowledged(operation)) watch.ok(id, null);
-            else watch.info(id);
           };
         }),
         onEnd() {

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { streams } from '../random/streams.ts';
+import { LinearizabilityWatch } from './linearizability-watch.ts';
+import { keyValueStore } from './models/key-value-store.ts';
+import { UniqueWritesWatch } from './unique-writes-watch.ts';
+
+/** Gives a watch a random history up to its first violation. Returns the ids, the verdicts and the culprit. */
+function outcomeOf(watch, seed, repeatChance) {
+  const random = streams(seed).stream('history');
+  const [open, values, seen] = [[], [null], []];
+  for (let step = 0; step < 30 && watch.verdict === 'linearizable'; step += 1) {
+    if (open.length === 0 || random.chance(0.5)) {
+      const value = random.chance(repeatChance) ? random.pick(values) : `v${step}`;
+      const input = random.chance(0.5) ? { kind: 'get', key: 'k' } : { kind: 'put', key: 'k', value };
+      if (input.kind === 'put') values.push(value);
+      open.push(watch.invoke('ann', input));
+      seen.push(open.at(-1));
+      continue;
+    }
+    const [id] = open.splice(random.int(0, open.length - 1), 1);
+    if (random.chance(0.1)) watch.fail(id);
+    else if (random.chance(0.8)) watch.ok(id, random.pick(values.slice(-2)));
+    seen.push(watch.verdict);
+  }
+  return { seen, culprit: watch.window?.culprit.invokedAt };
+}
+
+it.each([0, 0.1])(
+  'agrees with the search on random histories in which the share %d of the values repeats',
+  (repeats) => {
+    const seeds = Array.from({ length: 400 }, (_, seed) => seed);
+    const expected = seeds.map((seed) => outcomeOf(new LinearizabilityWatch(keyValueStore), seed, repeats));
+    const violated = expected.filter(({ culprit }) => culprit !== undefined);
+
+    expect(seeds.map((seed) => outcomeOf(new UniqueWritesWatch(), seed, repeats))).toEqual(expected);
+    expect(violated.length).toBeGreaterThan(50);
+    expect(violated.length).toBeLessThan(350);
+  },
+);
+
+it('finds a stale read among a thousand writes whose outcome is unknown', () => {
+  const watch = new UniqueWritesWatch();
+  const put = (value) => watch.invoke('ann', { kind: 'put', key: 'k', value });
+  for (let count = 0; count < 1000; count += 1) {
+    put(`refused${count}`);
+    watch.ok(put(`value${count}`), null);
+  }
+  const read = watch.invoke('bob', { kind: 'get', key: 'k' });
+
+  expect(watch.ok(read, 'value998')).toBe('not-linearizable');
+  expect(watch.window.culprit.invokedAt).toBe(read);
+});
