@@ -105,13 +105,14 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
       const foreign = new Set<string>();
       const written = new Set<string>();
 
-      const violationBy = (reading: Operation, subject: readonly string[]): ViolationDetail => {
+      const violationBy = (reading: Operation, key: string, values: readonly string[]): ViolationDetail => {
         const others = (watch.window?.operations ?? [])
           .flatMap(({ invokedAt }) => operations.get(invokedAt) ?? [])
           .filter((each) => each !== reading && hasResponse(each))
           .sort((a, b) => a.responseEvent - b.responseEvent)
           .slice(-MAX_EVIDENCE);
-        const last = others.findLast(({ responseEvent }) => responseEvent < reading.requestEvent);
+        // A late acknowledgement of the value that was read shows nothing newer.
+        const last = others.findLast(({ request, responseEvent }) => responseEvent < reading.requestEvent && !values.includes(write.fieldsOf(request)?.value ?? ''));
         const earlier =
           last && (write.fieldsOf(last.request) === null ? formatOperation : formatOperationRequest)(last);
         return {
@@ -121,7 +122,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           expected:
             earlier === undefined ? 'a value that a single copy could have' : `nothing older than ${earlier}`,
           seen: formatOperation(reading),
-          subject: [...subject, (last && write.fieldsOf(last.request)?.value) ?? []].flat(),
+          subject: [key, ...values, (last && write.fieldsOf(last.request)?.value) ?? []].flat(),
           evidence: [
             ...eventsOf(...others, reading),
             ...(last === undefined ? [] : interruptions.since(last)),
@@ -142,7 +143,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
         if (!isAnswered || values.length > 1 || isForeign || isOpaque) return void watch.fail(id);
         if (values.length > 0) report.exercise(ID);
         if (watch.ok(id, values[0] ?? null) === 'not-linearizable')
-          report.violate(ID, violationBy(reading, [key, ...values]));
+          report.violate(ID, violationBy(reading, key, values));
       };
 
       return {
