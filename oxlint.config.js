@@ -323,8 +323,8 @@ export default defineConfig({
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
     {
       files: ['sim/**/*.ts'],
-      // The terms of consensus are the subject of that folder.
-      excludeFiles: [...TESTS, 'sim/consensus/**'],
+      // The terms of consensus are the subject of that folder, which the index exports.
+      excludeFiles: [...TESTS, 'sim/consensus/**', 'sim/index.ts'],
       rules: determinismRules([...SYNTAX, ...NO_SYSTEM]),
     },
     {
