@@ -5,9 +5,11 @@ import { keyValueStore } from './models/key-value-store.ts';
 import { UniqueWritesWatch } from './unique-writes-watch.ts';
 
 /** Gives a watch a random history up to its first violation. Returns the ids, the verdicts and the culprit. */
-function outcomeOf(watch, seed, repeatChance) {
+function outcomeOf(watch: UniqueWritesWatch, seed: number, repeatChance: number) {
   const random = streams(seed).stream('history');
-  const [open, values, seen] = [[], [null], []];
+  const open: number[] = [];
+  const values: (string | null)[] = [null];
+  const seen: unknown[] = [];
   for (let step = 0; step < 30 && watch.verdict === 'linearizable'; step += 1) {
     if (open.length === 0 || random.chance(0.5)) {
       const value = random.chance(repeatChance) ? random.pick(values) : `v${step}`;
@@ -40,7 +42,7 @@ it.each([0, 0.1])(
 
 it('finds a stale read among a thousand writes whose outcome is unknown', () => {
   const watch = new UniqueWritesWatch();
-  const put = (value) => watch.invoke('ann', { kind: 'put', key: 'k', value });
+  const put = (value: string) => watch.invoke('ann', { kind: 'put', key: 'k', value });
   for (let count = 0; count < 1000; count += 1) {
     put(`refused${count}`);
     watch.ok(put(`value${count}`), null);

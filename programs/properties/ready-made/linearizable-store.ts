@@ -112,7 +112,10 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           .sort((a, b) => a.responseEvent - b.responseEvent)
           .slice(-MAX_EVIDENCE);
         // A late acknowledgement of the value that was read shows nothing newer.
-        const last = others.findLast(({ request, responseEvent }) => responseEvent < reading.requestEvent && !values.includes(write.fieldsOf(request)?.value ?? ''));
+        const last = others.findLast(
+          ({ request, responseEvent }) =>
+            responseEvent < reading.requestEvent && !values.includes(write.fieldsOf(request)?.value ?? ''),
+        );
         const earlier =
           last && (write.fieldsOf(last.request) === null ? formatOperation : formatOperationRequest)(last);
         return {
