@@ -43,3 +43,11 @@ it('sends a call to the programs that may export it, and explains if there is no
   expect(() => targets('a', 'b')).toThrow('a exports no function; b exports g');
   expect(() => targets()).toThrow('ask needs a program()');
 });
+
+it('sends a URL on localhost to Go programs, which can listen on several ports', () => {
+  const run = { nodes: [{ name: 'a', process: { takesPaths: true } }], habits: {} } as never;
+  const targets = (url: string) => new RequestTemplate('read', { url }, []).targetNodes(run, undefined);
+
+  expect(targets('http://localhost:8080/{key}')).toEqual(['a']);
+  expect(() => targets('http://a:8080/{key}')).toThrow('read needs a program()');
+});

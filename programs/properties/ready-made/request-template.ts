@@ -17,6 +17,8 @@ export type Field = 'key' | 'value' | 'job';
 /** The values of the fields in one request. */
 export type Fields = Readonly<Partial<Record<Field, string>>>;
 
+const LOOPBACK = /^https?:\/\/(?:localhost|127\.0\.0\.1)[:/]/;
+
 const PLACEHOLDER = /\{(key|value|job)\}/g;
 
 /** A request with placeholders. It generates a plan's requests, and recognizes them during a run. */
@@ -79,7 +81,7 @@ export class RequestTemplate {
   /**
    * Returns the nodes that get the request: those in `at`, or else all clients if the URL has a host, and all
    * programs otherwise. A call goes only to nodes that export its function. Go programs get a path unless a Node
-   * program listens, since they may then be its servers.
+   * program listens, since they may then be its servers. Without other nodes for it, they also get a URL on `localhost`.
    *
    * @throws {TypeError} if no node qualifies, or `at` names an unknown node
    */
@@ -98,7 +100,8 @@ export class RequestTemplate {
     const listens = (name: string): boolean => habits.listening?.includes(name) ?? true;
     const [inNode, inGo] = [nodesWith('takesCalls'), nodesWith('takesPaths')];
     const isForGo = isPath(this.request) && !inNode.some(listens);
-    const candidates = [clients, ...(isForGo ? [inGo.filter(listens), inGo] : []), inNode];
+    const onLoopback = 'url' in this.request && LOOPBACK.test(this.request.url) ? inGo : [];
+    const candidates = [clients, ...(isForGo ? [inGo.filter(listens), inGo] : []), inNode, onLoopback];
     const targetNames = at ?? candidates.find(({ length }) => length > 0) ?? [];
     if (targetNames.length === 0)
       throw new TypeError(`${this.option} needs a program() or an httpClient() to send it`);
