@@ -46,6 +46,7 @@ export { always, defineSystem } from '../sim/index.ts';
 export type {
   AnsweredRequest,
   RequestWithResponse,
+  Consensus,
   DefinedSystem,
   InputParts,
   InvariantDetails,

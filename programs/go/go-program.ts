@@ -67,6 +67,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
     goVersion: () => code?.goVersion,
     hasRealTls: true,
     takesPaths: true,
+    hasUserState: state !== undefined,
     instanceOf: folder,
     properties: () => [...(process.properties?.() ?? []), programsRestart],
   };

@@ -28,7 +28,8 @@ export interface ProgramOptions {
   /** Environment variables. Nothing is inherited from the real environment. */
   readonly env?: Readonly<Record<string, string>>;
   /**
-   * Maps the module's exports to the JSON that properties read with `world.state(name)`. Default: the state is `{}`.
+   * Maps the module's exports to the JSON that properties read with `world.state(name)`. A bigint becomes a
+   * number, or a string if it is too large. Default: the state is `{}`.
    */
   readonly state?: (exports: never) => unknown;
   /** Files on the disk at the first start, by path: `{ 'config.json': '{}' }`. The program itself is in `/`. */

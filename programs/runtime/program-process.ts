@@ -87,7 +87,7 @@ export function createProgramProcess(
     const { exitCode, hasFinished } = program.termination;
     const visible =
       exitCode === null ? (exposeState === null ? {} : exposeState(program)) : stateAfterExit(exitCode);
-    const text = hasFinished && exposeState === null ? FINISHED : JSON.stringify(visible ?? null);
+    const text = hasFinished && exposeState === null ? FINISHED : stateJson(visible ?? null);
     if (text === program.exposedStateJson) return before;
     program.exposedStateJson = text;
     // `exitCode` is not enumerable: properties still see an empty state, but a script can see the exit.
@@ -305,6 +305,19 @@ export function createProgramProcess(
       }
     },
   };
+}
+
+/** Serializes an exposed state. A bigint becomes a number, or a string of digits if no number has its value. */
+function stateJson(state: unknown): string {
+  try {
+    // A replacer would slow down every step.
+    return JSON.stringify(state);
+  } catch {
+    return JSON.stringify(state, (_key, value: unknown) => {
+      if (typeof value !== 'bigint') return value;
+      return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
+    });
+  }
 }
 
 function filesOf({ project, view }: Code): ProjectView | null {

@@ -106,6 +106,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   const node = {
     ...process,
     takesCalls: true,
+    hasUserState: state !== undefined,
     instanceOf: file,
     properties: () => [...(process.properties?.() ?? []), programsRestart],
     call,

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { always, defineSystem } from '../../sim/index.ts';
 import { scriptedProcess } from '../../sim/testing/scripted-process.ts';
-import { inputOf, scenarioOf } from './system-scenario.ts';
+import { inputOf, parseSystemScenario, scenarioOf } from './system-scenario.ts';
 
 const system = defineSystem({
   nodes: { a: scriptedProcess({}) },
@@ -23,4 +23,24 @@ it("keeps a network that shrinking has made calmer than the system's", () => {
   const input = inputOf({ ...title, network: { latency: [1, 2] } }, 1, system);
 
   expect(inputOf(scenarioOf(title, input), 1, system)).toEqual(input);
+});
+
+const cluster = defineSystem({
+  nodes: { a: scriptedProcess({}) },
+  consensus: { role: String, term: Number },
+});
+
+it.each([
+  [cluster, "{ at: 1s, crash: '@leader' }", undefined],
+  [cluster, "{ at: 1s, after: elected, crash: '@actor' }", undefined],
+  [cluster, "{ at: 1s, crash: '@actor' }", '@actor without a state'],
+  [cluster, "{ at: 1s, crash: '@learner' }", '@learner'],
+  [system, "{ at: 1s, crash: '@leader' }", '@leader'],
+])('accepts only the symbols that mean something (%#)', (of, fault, found) => {
+  const text = `name: some\nsummary: some\nsystem: ./system.ts\nfaults:\n  - ${fault}\n`;
+  const read = parseSystemScenario('some.yaml', text, { system: of, properties: [] });
+
+  expect('problems' in read ? read.problems[0]?.found : undefined).toEqual(
+    found && expect.stringContaining(found),
+  );
 });

@@ -35,7 +35,9 @@ import {
   SECOND,
   drawnFrom,
   faultKey,
+  isParticipant,
   isShrunk,
+  nodesOfFault,
   objectiveProperties,
   objectivesOf,
   streams,
@@ -230,12 +232,29 @@ export function parseSystemScenario(
         found: `${idle} together with steps`,
         expected: 'steps alone: they define the whole run',
       });
-    const nodes = scenario === null ? system.nodes : nodesOf(system, scenario);
+    const unbound = scenario === null ? undefined : unboundParticipant(scenario);
+    if (unbound !== undefined)
+      top.report(root, {
+        found: `${unbound} without a state`,
+        expected: 'a state to wait for (after), which says what node that is',
+      });
+    const symbols = scenario?.steps === undefined ? (system.symbols ?? []) : [];
+    const nodes = [...(scenario === null ? system.nodes : nodesOf(system, scenario)), ...symbols];
     const promised =
       scenario === null ? undefined : (objectivesOf(system.objectives, scenario.objectives) ?? {});
     const checked = [...properties, ...objectiveProperties(promised).map(({ id }) => id)];
-    for (const mention of references) expectKnown(mention, mention.of === 'property' ? checked : nodes);
+    for (const mention of references)
+      if (mention.of === 'property') expectKnown(mention, checked);
+      else if (!isParticipant(mention.name) || scenario?.steps !== undefined) expectKnown(mention, nodes);
   });
+}
+
+/** Finds `@actor` or `@peer` in an item that waits for no state. */
+function unboundParticipant({ faults = [], requests = [] }: SystemScenario): string | undefined {
+  return [...faults, ...requests]
+    .filter(({ after }) => after === undefined)
+    .flatMap((item) => ('fault' in item ? nodesOfFault(item.fault) : [item.node]))
+    .find(isParticipant);
 }
 
 /** Writes a scenario as a file that is read as the same scenario. */

@@ -1,6 +1,7 @@
 import { HOUR } from '../clock/duration.ts';
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
+import { withConsensusHeadlines } from '../consensus/headlines.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../input/calibration.ts';
 import {
@@ -51,7 +52,6 @@ import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
-import { isParticipant } from '../plan/awaited-state.ts';
 
 /** The longest time for which a run waits for programs to recover, unless the system states its `recovery`. */
 const MAX_RECOVERY = 60 * MINUTE;
@@ -174,8 +174,10 @@ export function defineSystem(
         ? faulty
         : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
     const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
+    // A lagging replica has a pattern of faults of its own.
+    const aimedKinds = isList(definition.faults) || lag !== null ? [] : faults;
     return {
-      ...whole,
+      ...(isForFile ? whole : (system.cluster?.aim(whole, requests, aimedKinds) ?? whole)),
       profile: { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) },
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
@@ -213,7 +215,7 @@ export function defineSystem(
     ...ofRequests,
     ...(system.specs.some((spec) => changeOf(spec) !== null) ? [completionOfDeployment] : []),
   ];
-  const formatters = { ...program?.words, ...definition.words };
+  const formatters = { ...program?.words, ...standard.cluster?.formatters, ...definition.words };
   const { scenarios, knownBugs } = definition;
   const { isServed: isServedAsStated } = definition;
   // A request that its client has abandoned counts against no objective.
@@ -236,7 +238,7 @@ export function defineSystem(
     ...familiesOf(standard).flatMap(({ properties }) => properties),
     ...objectiveProperties(objectives ?? {}),
   ];
-  const { headlines = [] } = definition;
+  const headlines = withConsensusHeadlines(definition.consensus, definition.headlines ?? []);
   const headlineError =
     headlines.length === 0
       ? null
@@ -247,6 +249,7 @@ export function defineSystem(
   if (headlineError !== null) throw new TypeError(`defineSystem: ${headlineError}`);
   return {
     nodes: names,
+    ...(standard.cluster !== null && { symbols: standard.cluster.symbols }),
     get properties() {
       return withHeadlines(allProperties(), headlines);
     },
@@ -372,7 +375,7 @@ function findingsObserver(
 
 /** Returns the input without the faults and requests of nodes that are not in `names`. */
 function restrictToNodes(input: SystemInput, names: readonly string[]): SystemInput {
-  const node = (name: string): string | null => (names.includes(name) || isParticipant(name) ? name : null);
+  const node = (name: string): string | null => (names.includes(name) || name.startsWith('@') ? name : null);
   const faults = input.plan.faults.flatMap((timed) => {
     const fault = mapNodes(timed.fault, { node });
     return fault === null ? [] : [{ ...timed, fault }];

@@ -1,3 +1,4 @@
+import { validateConsensus } from '../../consensus/declaration.ts';
 import { validateSettings } from '../../input/settings.ts';
 import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
 import { validateDeployment, validateNextVersion } from '../../invariants/deployment-steps.ts';
@@ -27,6 +28,7 @@ const FORMATTER_KEYS: readonly (keyof ReportFormatters)[] = ['message', 'note', 
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   nodes: true,
   properties: true,
+  consensus: true,
   headlines: true,
   requests: true,
   faults: true,
@@ -92,7 +94,7 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
     return `there is no part '${unknown}' of a system; available: ${Object.keys(PARTS).join(', ')}`;
   if (!isRecord(nodes) || Object.keys(nodes).length === 0) return 'nodes must name at least one node';
   const named = entriesAsWritten<unknown>(nodes);
-  let stated = Object.keys(objectives).length;
+  let stated = Object.keys(objectives).length + (definition.consensus === undefined ? 0 : 1);
   const machines = new Map<string, unknown>();
   const timers = new Set<string>();
   for (const [name, given] of named) {
@@ -126,6 +128,7 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
   if (definition.diskModel !== undefined && !DISK_MODELS.includes(definition.diskModel))
     return `diskModel must be one of ${DISK_MODELS.join(', ')}`;
   return (
+    (definition.consensus === undefined ? null : validateConsensus(definition.consensus)) ??
     validateFaults(definition.faults ?? []) ??
     validateLimits(definition) ??
     validateExplore(definition.explore ?? {}, [...timers]) ??

@@ -1,3 +1,4 @@
+import { DeclaredCluster } from '../../consensus/declared-cluster.ts';
 import type { SettingValues, Settings } from '../../input/settings.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import { isInvariant } from '../../invariants/always.ts';
@@ -33,6 +34,8 @@ export interface ConfiguredSystem {
   /** The servers that are databases. */
   readonly databases: readonly string[];
   readonly programs: readonly SettlingProcess<ProcessTypes>[];
+  /** Null without the option `consensus`. */
+  readonly cluster: DeclaredCluster | null;
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
   /** The properties that the programs declared when the settings were evaluated. */
@@ -84,9 +87,12 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     .filter(({ process }) => isSettling(process) && process.isDatabase === true)
     .map(({ name }) => name);
   const requestBodies = entriesAsWritten(requests).flatMap(([, bodies]) => bodies);
-  const properties = declaresNoProperties(definition, programs)
+  const cluster =
+    definition.consensus === undefined ? null : new DeclaredCluster(definition.consensus, nodes);
+  const own = declaresNoProperties(definition, programs)
     ? (programs[0]?.defaultProperties?.({ requests: requestBodies, hasDatabase: databases.length > 0 }) ?? [])
     : definition.properties;
+  const properties = cluster === null ? own : cluster.withProperties(own);
   const deployment = (definition.deployment ?? []).map((step) => [step].flat());
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
   return {
@@ -105,26 +111,31 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     instances: instancesAmong(nodes),
     databases,
     programs,
+    cluster,
     requests,
     properties,
     propertiesBeforeLoad: [...new Set(programs.flatMap((process) => process.properties?.() ?? []))],
-    systemFor: ({ plan }) => ({
-      ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(plan)])]),
-      ...(deployment.length > 0 && { deployment }),
-      requests: requestBodies,
-      sources: () => sourcesOf(definition),
-      ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
-    }),
+    systemFor({ plan }) {
+      const system = {
+        ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(plan)])]),
+        ...(deployment.length > 0 && { deployment }),
+        requests: requestBodies,
+        sources: () => sourcesOf(definition),
+        ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
+      };
+      return cluster?.extend(system) ?? system;
+    },
     searchSubject: () => searchSubjectOf(definition, nodes),
   };
 }
 
-/** Whether a system declares no properties, objectives or node invariants. */
+/** Whether a system declares no properties, objectives, consensus or node invariants. */
 function declaresNoProperties(
-  { properties, objectives = {} }: ResolvedDefinition,
+  { properties, objectives = {}, consensus }: ResolvedDefinition,
   programs: readonly SettlingProcess<ProcessTypes>[],
 ): boolean {
   return (
+    consensus === undefined &&
     properties.length + Object.keys(objectives).length === 0 &&
     programs.every(({ invariants = [] }) => invariants.length === 0)
   );

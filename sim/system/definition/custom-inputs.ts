@@ -111,8 +111,8 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 }
 
 /** Checks that a plan names only existing nodes, because the world would silently skip the others. */
-function checkNodes({ plan }: SystemInput, { nodes }: System<ProcessTypes>): void {
-  const names = nodes.map(({ name }) => name);
+function checkNodes({ plan }: SystemInput, { nodes, symbols = [] }: System<ProcessTypes>): void {
+  const names = [...nodes.map(({ name }) => name), ...symbols];
   const check = (path: string, node: string): void => {
     if (!names.includes(node) && !isParticipant(node))
       throw new SpecError(path, `there is no node "${node}"; available: ${names.join(', ')}`);

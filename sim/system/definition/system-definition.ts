@@ -1,4 +1,5 @@
 import type { Micros } from '../../clock/micros.ts';
+import type { Consensus } from '../../consensus/declaration.ts';
 import type { Variation } from '../../explain/variation.ts';
 import type { FaultName } from '../../faults/released-names.ts';
 import type { Calibration } from '../../input/calibration.ts';
@@ -69,6 +70,8 @@ export interface SystemTemplate<S extends Settings = Settings> {
   readonly nodes: Given<S, Nodes>;
   /** The properties to check: invariants from `always`, ready-made properties, and monitors. */
   readonly properties: Given<S, readonly PropertyFamily<ProcessTypes>[]>;
+  /** Declares the members a consensus cluster. That adds its properties, and aims faults and requests by role. */
+  readonly consensus?: Consensus;
   /** The properties that summaries lead with. Default: all of them, if they are few. */
   readonly headlines?: readonly Headline[];
   /**
@@ -165,6 +168,8 @@ export interface SystemDefinition extends Omit<
 export interface DefinedSystem {
   /** Node names, in order. */
   readonly nodes: readonly string[];
+  /** The symbols that its plans can use in place of a node's name. Default: none. */
+  readonly symbols?: readonly string[];
   /** The system's properties, without those that every run checks. */
   readonly properties: readonly PropertyInfo[];
   /** See {@link SystemDefinition.words}. */
@@ -244,8 +249,8 @@ export interface DefinedSystem {
 }
 
 /**
- * The argument of {@link defineSystem}. `properties` is optional for programs: without any property, invariant or
- * objective, they get the default ones.
+ * The argument of {@link defineSystem}. `properties` is optional beside `consensus`, and for programs: without any
+ * property, invariant or objective, they get the default ones.
  */
 export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>, 'properties'> &
   Partial<Pick<SystemTemplate<S>, 'properties'>>;

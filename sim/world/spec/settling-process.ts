@@ -32,6 +32,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly takesPaths?: boolean;
   /** Names the user's program that the process runs. Nodes with the same name are instances of one service. */
   readonly instanceOf?: string;
+  /** Whether it runs a user's program that has the option `state`. Default: false. */
+  readonly hasUserState?: boolean;
   /** Whether the process is a database server. Default: false. */
   readonly isDatabase?: boolean;
   /** Returns the properties for a system that declares none. */

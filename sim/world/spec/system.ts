@@ -99,6 +99,8 @@ export interface System<T extends ProcessTypes> {
    * Resolves a symbol such as `@leader` to its current nodes, best match first. If there is none, the fault is skipped.
    */
   resolve(symbol: NodeRef, view: WorldView<T>): readonly NodeIndex[];
+  /** The symbols that a custom generator may use. Default: none. */
+  readonly symbols?: readonly NodeRef[];
   /** The states that faults and requests can wait for, by name, in addition to the kinds of message. */
   readonly states?: ReadonlyMap<string, StateDefinition<T>>;
   /** A fault that would exceed these limits is skipped. Default: no limits. */

@@ -1,0 +1,63 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { createBackend } from '../create-backend.ts';
+
+const RAFT = JSON.stringify(join(import.meta.dirname, '../testing/raft-system.ts'));
+
+const scenarioOf = (system: string): string => `name: deposed
+summary: a client stays with a leader that is cut off
+system: ./${system}.ts
+seed: 1
+duration: 8s
+recovery: 0s
+faults:
+  - { at: 3s, after: leader-serving, isolate: '@actor' }
+requests:
+  - { at: 2.5s, node: '@leader', body: { call: set, with: [key1001, value1] } }
+  - { at: 6s, node: '@leader', body: { call: set, with: [key1001, value2] } }
+  - { at: 7s, node: '@deposed', body: { call: get, with: [key1001] } }
+`;
+
+const FILES = {
+  'correct.ts': `import { raftSystem } from ${RAFT};\nexport default raftSystem([]);\n`,
+  'stale.ts': `import { raftSystem } from ${RAFT};\nexport default raftSystem(['--local-reads']);\n`,
+  'correct.yaml': scenarioOf('correct'),
+  'stale.yaml': scenarioOf('stale'),
+  'mistaken.ts': `import { defineSystem } from 'lockstep';
+const a = { timers: [], start: () => ({ role: 2, term: 1 }), step: (state) => state };
+export default defineSystem({ nodes: { a }, consensus: { role: ({ role }) => role, term: ({ term }) => term } });
+`,
+};
+
+const sandbox = new Sandbox();
+for (const [name, text] of Object.entries(FILES)) writeFileSync(join(sandbox.directory, name), text);
+afterAll(() => {
+  sandbox.remove();
+});
+
+const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
+
+it('passes correct programs whose voters restart before they have saved', async () => {
+  expect(await run('--system', './correct.ts', '--seed', '2', '--duration', '8s')).toBe(0);
+  expect(sandbox.stdout).toMatch(/✓ leader returns +\d+ failovers?, median/);
+});
+
+it("finds a deposed leader's local read, and shrinks it to a scenario that fails again", async () => {
+  expect(await run('--scenario', './correct.yaml')).toBe(0);
+  expect(await run('--scenario', './stale.yaml', '--shrink-for', '1s', '--jobs', '1')).toBe(1);
+
+  const shrunk = 'reports/out/deposed-1/scenario.yaml';
+  expect(readFileSync(join(sandbox.directory, shrunk), 'utf8')).toContain('@actor');
+  expect(await run('--scenario', shrunk, '--no-shrink')).toBe(1);
+  expect(sandbox.stdout).toContain('get("key1001") returns "value1"');
+});
+
+it.each([
+  ['--seed', '1'],
+  ['--seeds', '1..2'],
+])('reports a mistake in the declaration as a usage error, with %s', async (...seeds) => {
+  expect(await run('--system', './mistaken.ts', ...seeds, '--jobs', '1')).toBe(2);
+  expect(sandbox.stderr).toContain('consensus.role: returns 2 for a');
+});

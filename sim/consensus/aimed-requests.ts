@@ -1,0 +1,97 @@
+import type { Micros } from '../clock/micros.ts';
+import type { SystemInput } from '../input/system-input.ts';
+import { ACTOR } from '../plan/awaited-state.ts';
+import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
+import type { Stream } from '../random/stream.ts';
+import { streams } from '../random/streams.ts';
+import { DEPOSED, LEADER } from './symbols.ts';
+
+/** The members' names, and the request bodies that the system lists for each node. */
+export interface Receivers {
+  readonly members: readonly string[];
+  readonly requests: Readonly<Record<string, readonly unknown[]>>;
+}
+
+/** The shares of requests that keep their member, of which a seed picks one. They test refusals, forwarding and local reads. */
+const UNCHANGED_SHARES = [0.05, 0.1, 0.2];
+
+/** The shares of requests that stay with a deposed leader, while there is one. */
+const DEPOSED_SHARES = [0.1, 0.3, 0.5];
+
+/** Requests that already fill most of a run keep their times, and with them the gaps that their workload has chosen. */
+const MIN_STRETCH = 1.5;
+
+/**
+ * Addresses most requests to the leader, as clients do. That applies to the kinds of request that every member gets. The final
+ * requests of properties keep their members, because they compare them.
+ */
+export function followingLeader(input: SystemInput, { members, requests }: Receivers): SystemInput {
+  const { seed, plan, span } = input;
+  const stream = streams(seed).stream('generate/consensus/requests');
+  const [unchanged, deposed] = [stream.pick(UNCHANGED_SHARES), stream.pick(DEPOSED_SHARES)];
+  const listed = members.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
+  const listedTexts = new Set(listed.map(({ body }) => JSON.stringify(body)));
+  const kindOf = (body: unknown): string => {
+    const text = JSON.stringify(body) ?? '';
+    // A workload numbers its keys and values, and pads the values with hyphens.
+    return listedTexts.has(text) ? text : text.replace(/\d+-*/g, '#');
+  };
+  const receivers = new Map<string, Set<string>>();
+  for (const { node, body } of [...listed, ...plan.requests]) {
+    const kind = kindOf(body);
+    receivers.set(kind, (receivers.get(kind) ?? new Set<string>()).add(node));
+  }
+  const addressed = plan.requests.map((request) => {
+    const kind = kindOf(request.body);
+    const isForAny =
+      members.includes(request.node) && members.every((node) => receivers.get(kind)?.has(node) === true);
+    if (!isForAny || (request.at >= span.chaos && !listedTexts.has(kind)) || stream.chance(unchanged))
+      return request;
+    return { ...request, node: stream.chance(deposed) ? DEPOSED : LEADER };
+  });
+  return { ...input, plan: { ...plan, requests: addressed } };
+}
+
+/** Stretches the requests between two times over that whole period. Fast clients would otherwise be done within one election. */
+export function spreadOut(
+  requests: readonly TimedRequest[],
+  from: Micros,
+  to: Micros,
+): readonly TimedRequest[] {
+  const times = requests.map(({ at }) => at).filter((at) => at >= from && at < to);
+  const [first = from, last = first] = [times[0], times.at(-1)];
+  const factor = (to - from) / (last - first + 1);
+  if (times.length < 2 || factor < MIN_STRETCH) return requests;
+  return requests.map((request) =>
+    request.at >= from && request.at < to
+      ? { ...request, at: from + Math.floor((request.at - first) * factor) }
+      : request,
+  );
+}
+
+/**
+ * Gives each new leader that a fault waits for a request, so that it has an entry which others lack. `bodies` can be sent any
+ * number of times. Without them, requests of the plan are moved, because a workload's values are unique.
+ */
+export function withRequestsToVictims(
+  stream: Stream,
+  requests: readonly TimedRequest[],
+  faults: readonly TimedFault[],
+  { bodies, chaos }: { readonly bodies: readonly unknown[]; readonly chaos: Micros },
+): readonly TimedRequest[] {
+  const waits = faults.flatMap(({ at, after }) =>
+    after?.state === 'elected' && after.within !== undefined
+      ? [{ at, after: { state: after.state, within: after.within }, node: ACTOR }]
+      : [],
+  );
+  if (bodies.length > 0)
+    return [...requests, ...waits.map((wait) => ({ ...wait, body: stream.pick(bodies) }))].toSorted(
+      (a, b) => a.at - b.at,
+    );
+  const movable = stream.shuffle(requests.filter(({ at, node }) => node === LEADER && at < chaos));
+  // At least half of them stay, because a request whose election does not come is left out.
+  const moved = new Map(
+    movable.slice(0, movable.length / 2).map((request, position) => [request, waits[position]]),
+  );
+  return requests.map((request) => ({ ...request, ...moved.get(request) })).toSorted((a, b) => a.at - b.at);
+}

@@ -1,0 +1,161 @@
+import { describe, expect, it } from 'vitest';
+import { SECOND } from '../clock/micros.ts';
+import { always } from '../invariants/always.ts';
+import type { ProcessTypes } from '../process/process.ts';
+import type { PropertyFamily } from '../property/property.ts';
+import { defineSystem } from '../system/define-system.ts';
+import type { DefinedSystem } from '../system/definition/system-definition.ts';
+import { scriptedProcess } from '../testing/scripted-process.ts';
+import { BY_NAME, runCluster } from './testing/scripted-cluster.ts';
+import type { Circumstances } from './testing/scripted-cluster.ts';
+
+interface Nested {
+  readonly raft: { readonly role: string; readonly term: bigint };
+}
+
+/** `a` leads term 2 for good. `b` campaigns at 4 s, gets the vote of `c` at 5 s, wins at 6 s, and commits at 7 s. */
+const TWO_LEADERS = [
+  { 2: { role: 'leader', term: 2 } },
+  { 4: { role: 'candidate', term: 3 }, 6: { role: 'leader' }, 7: { applied: { index: 1, sum: 1 } } },
+  { 5: { term: 3, vote: 'b' } },
+];
+
+/** Returns the second and the node of each fault and request that takes place. */
+function hitsOf(plan: Circumstances): unknown[][] {
+  const hits: unknown[][] = [];
+  const spy: PropertyFamily<ProcessTypes> = {
+    ...always('spies', () => true),
+    monitor: (view) => ({
+      onFault: (fault, hasEnded) =>
+        void (hasEnded || hits.push([view.now / SECOND, 'node' in fault && fault.node])),
+      onRequest: (node) => void hits.push([view.now / SECOND, view.name(node)]),
+    }),
+  };
+  runCluster(TWO_LEADERS, { ...plan, properties: [spy], only: ['spies'] });
+  return hits;
+}
+
+describe('a plan', () => {
+  const drift = (node: string) => ({ kind: 'drift', node, ppm: 0 });
+
+  it.each([
+    ['@leader', 1, undefined, 'b'],
+    ['@leader', 3, 'a', 'a'],
+    ['@leader', 8, 'b', 'b'],
+    ['@follower', 8, 'c', 'c'],
+    ['@deposed', 3, undefined, 'a'],
+    ['@deposed', 8, 'a', 'a'],
+  ])('names %s at %i s: a fault hits %s, and a request %s', (node, second, hit, receiver) => {
+    const at = second * SECOND;
+
+    expect(hitsOf({ faults: [{ at, fault: drift(node) }] })[0]?.[1]).toBe(hit);
+    expect(hitsOf({ requests: [{ at, node, body: 1 }] })).toEqual([[second, receiver]]);
+  });
+
+  it.each([
+    ['leader-serving', '@actor', [3, 'a']],
+    ['election-begun', '@actor', [4, 'b']],
+    ['voted', '@actor', [5, 'c']],
+    ['voted', '@peer', [5, 'b']],
+    ['elected', '@actor', [6, 'b']],
+    ['committed', '@actor', [7, 'b']],
+  ])('waits for %s, and hits %s', (state, node, expected) => {
+    expect(hitsOf({ faults: [{ at: 3 * SECOND, after: { state }, fault: drift(node) }] })).toEqual([
+      expected,
+    ]);
+  });
+});
+
+describe('seeds', () => {
+  const SEEDS = Array.from({ length: 12 }, (_, seed) => seed + 1);
+  const member = scriptedProcess({});
+  const parts = {
+    nodes: { a: member, b: member, c: member },
+    requests: { a: ['write', 'only a'], b: ['write'], c: ['write'] },
+    properties: [always('fine', () => true)],
+  };
+  const declared = (others = {}) => defineSystem({ ...parts, consensus: BY_NAME, ...others });
+  const plansOf = (system: DefinedSystem) => SEEDS.map((seed) => system.generate(seed).plan);
+  const waitingIn = (system: DefinedSystem) =>
+    plansOf(system).flatMap(({ faults }) => faults.filter(({ after }) => after));
+
+  it('wait for each state', () => {
+    const states = new Set(waitingIn(declared()).map(({ after }) => after.state));
+
+    expect(states).toEqual(new Set(['leader-serving', 'election-begun', 'voted', 'elected', 'committed']));
+  });
+
+  it('use no kind of fault that the system excludes', () => {
+    const kinds = waitingIn(declared({ faults: { except: ['crash', 'pause'] } })).map(
+      ({ fault }) => fault.kind,
+    );
+
+    expect(new Set(kinds)).toEqual(new Set(['isolate', 'cut', 'clog', 'partition']));
+  });
+
+  it('keep the faults of a system that lists its kinds', () => {
+    const faults = ['crash', 'isolate'];
+    const faultsOf = (system: DefinedSystem) => plansOf(system).map((plan) => plan.faults);
+
+    expect(faultsOf(declared({ faults }))).toEqual(faultsOf(defineSystem({ ...parts, faults })));
+  });
+
+  it('spread a burst of requests over a run whose faults wait for states', () => {
+    const burst = ['a', 'b', 'c', 'a'].map((node, at) => ({ at, node, body: `value${at}` }));
+    const properties = [{ ...always('fine', () => true), workload: { key: 'burst', requests: () => burst } }];
+    const timesOf = (seed: number) =>
+      declared({ requests: {}, properties })
+        .generate(seed)
+        .plan.requests.map(({ at }) => at);
+
+    expect(timesOf(1)).toEqual([0, 15 * SECOND, 30 * SECOND, 45 * SECOND]);
+    expect(timesOf(3)).toEqual([0, 1, 2, 3]);
+  });
+
+  it('keep the plans of scenario files', () => {
+    const forFiles = (system: DefinedSystem) =>
+      SEEDS.map((seed) => system.forFile(() => system.generate(seed)));
+
+    expect(forFiles(declared())).toEqual(forFiles(defineSystem(parts)));
+  });
+
+  it('send most requests to the leader, unless only some members take them', () => {
+    const requests = plansOf(declared({ faults: [] })).flatMap((plan) => plan.requests);
+    const receiversOf = (body: string) =>
+      requests.filter((each) => each.body === body).map(({ node }) => node);
+    const writes = receiversOf('write');
+
+    expect(new Set(writes)).toEqual(new Set(['@leader', '@deposed', 'a', 'b', 'c']));
+    expect(writes.filter((node) => node.startsWith('@')).length / writes.length).toBeGreaterThan(0.8);
+    expect(new Set(receiversOf('only a'))).toEqual(new Set(['a']));
+  });
+});
+
+describe('reports', () => {
+  const nodes = { a: scriptedProcess({}) };
+
+  it("have the cluster's headlines, unless the system has its own for a property", () => {
+    const headlines = [{ title: 'same data', property: 'equal-entries' }];
+    const { properties } = defineSystem({ nodes, consensus: BY_NAME, headlines });
+
+    expect(properties.flatMap(({ headline }) => headline?.title ?? [])).toEqual([
+      'single leader',
+      'same data',
+      'leader returns',
+      'followers catch up',
+    ]);
+  });
+
+  it('show the role of a member first, and nothing of another node', () => {
+    const { words } = defineSystem({
+      nodes,
+      consensus: { role: (s: Nested) => s.raft.role, term: (s: Nested) => s.raft.term },
+    });
+
+    expect(Object.entries(words.state({ raft: { role: 'Leader', term: 7n } }))).toEqual([
+      ['role', 'leader'],
+      ['term', '7'],
+    ]);
+    expect(words.state({ waiting: true })).toBeUndefined();
+  });
+});

@@ -1,0 +1,45 @@
+import { propertiesUnder } from '../property/headline.ts';
+import type { Headline } from '../property/headline.ts';
+import type { Consensus } from './declaration.ts';
+import { CATCH_UP, FAILOVER, FOLLOWERS_CATCH_UP, LEADER_RETURNS } from './liveness.ts';
+import { EQUAL_ENTRIES, ONE_LEADER_PER_TERM } from './safety.ts';
+
+const OF_ELECTIONS: readonly Headline[] = [
+  {
+    title: 'single leader',
+    property: ONE_LEADER_PER_TERM.id,
+    figure: '{checks} leader(s) elected, never two in one term',
+  },
+  {
+    title: 'leader returns',
+    property: LEADER_RETURNS.id,
+    measure: FAILOVER,
+    figure: `{${FAILOVER}.n} failover(s), median {${FAILOVER}.p50}, max {${FAILOVER}.max}`,
+  },
+];
+
+const OF_ENTRIES: readonly Headline[] = [
+  { title: 'equal entries', property: EQUAL_ENTRIES.id, figure: '{checks} comparison(s)' },
+  {
+    title: 'followers catch up',
+    property: FOLLOWERS_CATCH_UP.id,
+    measure: CATCH_UP,
+    figure: `median {${CATCH_UP}.p50}, max {${CATCH_UP}.max}`,
+  },
+];
+
+/** Returns the headlines of a declaration, followed by the system's own. Those replace any with the same title or property. */
+export function withConsensusHeadlines(
+  declared: Consensus | undefined,
+  own: readonly Headline[],
+): readonly Headline[] {
+  if (declared === undefined) return own;
+  const isReplaced = ({ title, property }: Headline): boolean =>
+    own.some((each) => each.title === title || propertiesUnder(each).includes(property));
+  return [
+    ...[...OF_ELECTIONS, ...(declared.applied === undefined ? [] : OF_ENTRIES)].filter(
+      (each) => !isReplaced(each),
+    ),
+    ...own,
+  ];
+}

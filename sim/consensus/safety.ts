@@ -1,0 +1,85 @@
+import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { PropertyFamily, PropertyInfo } from '../property/property.ts';
+import { contentOf, shorten } from './member-reader.ts';
+import type { AppliedEntry, MemberReader } from './member-reader.ts';
+import { memberWatch } from './member-watch.ts';
+import { TermLeaders } from './term-leaders.ts';
+
+/** Raft's Election Safety. */
+export const ONE_LEADER_PER_TERM: PropertyInfo = {
+  id: 'one-leader-per-term',
+  sentence: 'A term has at most one leader over the whole run, restarts included.',
+  requirements: [],
+  kind: 'always',
+};
+
+/** Raft's State Machine Safety. */
+export const EQUAL_ENTRIES: PropertyInfo = {
+  id: 'equal-entries',
+  sentence: 'All members apply the same entry at each index, restarts included.',
+  requirements: [],
+  kind: 'always',
+};
+
+/** Checks {@link ONE_LEADER_PER_TERM}. */
+export function singleLeader(reader: MemberReader): PropertyFamily<ProcessTypes> {
+  const { id } = ONE_LEADER_PER_TERM;
+  return {
+    name: id,
+    properties: [ONE_LEADER_PER_TERM],
+    monitor(view, report) {
+      const leaders = new TermLeaders((node) => view.name(node));
+      return memberWatch(view, reader, (node, before, after) => {
+        if (after?.role !== 'leader' || (before?.role === 'leader' && before.term === after.term)) return;
+        report.exercise(id);
+        const violation = leaders.add({ node, leader: node, term: after.term });
+        if (violation !== null) report.violate(id, violation);
+      });
+    },
+  };
+}
+
+/** The first application of an entry. */
+interface Application {
+  readonly node: NodeIndex;
+  readonly content: string;
+  readonly event: number;
+}
+
+/** Checks {@link EQUAL_ENTRIES}. */
+export function equalEntries(reader: MemberReader): PropertyFamily<ProcessTypes> {
+  const { id } = EQUAL_ENTRIES;
+  return {
+    name: id,
+    properties: [EQUAL_ENTRIES],
+    monitor(view, report) {
+      const first = new Map<bigint, Application>();
+      const check = (node: NodeIndex, entry: AppliedEntry): void => {
+        const content = contentOf(entry);
+        const earlier = first.get(entry.index);
+        if (earlier === undefined) {
+          first.set(entry.index, { node, content, event: view.events });
+          return;
+        }
+        // A declaration whose fields are all undefined compares nothing.
+        if (entry.index > 0n && content !== '{}') report.exercise(id);
+        if (earlier.content === content) return;
+        const [name, other] = [view.name(node), view.name(earlier.node)];
+        report.violate(id, {
+          node,
+          others: earlier.node === node ? [] : [earlier.node],
+          message: `${name} applies another entry at index ${entry.index} than ${other} has applied.`,
+          expected: `${shorten(earlier.content)}, as at ${other}`,
+          seen: shorten(content),
+          evidence: [earlier.event],
+        });
+      };
+      return memberWatch(view, reader, (node, before, after) => {
+        const entries = after?.applied ?? [];
+        const [from = -1n, to = -1n] = [before?.applied.at(-1)?.index, entries.at(-1)?.index];
+        // A member whose index has decreased applies its entries again.
+        for (const entry of entries) if (entry.index > from || to < from) check(node, entry);
+      });
+    },
+  };
+}
