@@ -22,7 +22,7 @@ function lockstep(...args: readonly string[]): { readonly status: number | null;
 it('the stored scenario elects two leaders in one term, and its trace replays', () => {
   const { status, output } = lockstep('--scenario', scenarioFile('two-leaders'), '--no-shrink', '--out', out);
 
-  expect(output).toContain('raft3 and raft1 have both become leader in term 3.');
+  expect(output).toContain('raft1 leads term 3, which raft3 has already led.');
   expect(status).toBe(1);
   expect(lockstep('replay', join(out, 'two-leaders-1/trace.jsonl')).output).toMatch(/^Reproduced/);
 });
@@ -31,7 +31,7 @@ it('seeds with the default faults find a term that decreases, and the failure sh
   const options = ['--seeds', '1..300', '--until-failure', '--shrink-for', '90s', '--out', out];
   const { status, output } = lockstep('--system', SYSTEM, ...options);
 
-  expect(output).toMatch(/raft\d has overwritten its durable term \d+ with \d+/);
+  expect(output).toMatch(/raft\d goes back from term \d+ to term \d+/);
   expect(output).toMatch(/seed \d+, shrunk to \d+ faults? of \d+/);
   expect(status).toBe(1);
 });
@@ -39,7 +39,7 @@ it('seeds with the default faults find a term that decreases, and the failure sh
 it('the stored failure of a seed decreases a term', () => {
   const { output } = lockstep('--scenario', scenarioFile('term-decreases'), '--no-shrink', '--out', out);
 
-  expect(output).toContain('raft2 has overwritten its durable term 3 with 2.');
+  expect(output).toContain('raft1 goes back from term 4 to term 3.');
 });
 
 it.each(['two-leaders', 'term-decreases'])('the faults of %s do no harm without the fast path', (name) => {

@@ -3,13 +3,14 @@
 name: term-decreases
 summary: a member saves a newer term, and then overwrites it with an older one
 system: ../system.ts
-seed: 1
+seed: 4
 network: { latency: 50ms..200ms, order: fifo }
-disk: { latency: 10ms }
-duration: 21s
-recovery: 0s
-maxRecovery: 15s
+disk: { latency: 1ms }
+diskModel: linux
+duration: 40s
+recovery: 1s
 faults:
-  - { at: 10s, diskSlow: { node: raft1, latency: 10s } }
-  - { at: 12.7s, isolate: raft3, for: 6s }
-shrunkWith: { simulator: '4a829346e37adcd2', property: terms-never-decrease, go: go1.26.8 }
+  - { at: 271ms, diskSlow: { node: raft1, latency: 0s..20s } }
+  - { at: 3.7s, isolate: raft2, for: 5.5s }
+  - { at: 23s, isolate: raft3, for: 5.3s }
+shrunkWith: { simulator: cddf60983155ad70, property: terms-never-decrease, go: go1.26.8 }

@@ -34,7 +34,7 @@ func main() {
 	log.Fatal(http.ListenAndServe(":8080", handler(node)))
 }
 
-// report prints fields as one line of JSON. The properties of the test read them.
+// report prints fields as one line of JSON. The test's option `consensus` reads them.
 func report(fields map[string]any) {
 	if err := json.NewEncoder(os.Stdout).Encode(fields); err != nil {
 		log.Fatal(err)
@@ -79,7 +79,13 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 	}
 
 	var initial raft.Configuration
+	names := map[string]string{}
 	for _, name := range members {
+		resolved, err := net.ResolveTCPAddr("tcp", name+raftPort)
+		if err != nil {
+			return nil, err
+		}
+		names[resolved.String()] = name
 		initial.Servers = append(initial.Servers, raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(name + raftPort)})
 	}
 	err = raft.BootstrapCluster(config, db, db, snapshots, transport, initial)
@@ -87,17 +93,18 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 		return nil, err
 	}
 
-	node, err := raft.NewRaft(config, newStore(), db, &termReporter{StableStore: db}, snapshots, transport)
+	node, err := raft.NewRaft(config, newStore(), db, &voteReporter{StableStore: db, names: names}, snapshots, transport)
 	if err != nil {
 		return nil, err
 	}
 	if !fastPath {
 		transport.SetHeartbeatHandler(nil)
 	}
+	report(map[string]any{"role": node.State().String()})
 	// The filter of an observer runs at the moment of the change, while a channel would be read later.
 	node.RegisterObserver(raft.NewObserver(nil, false, func(observation *raft.Observation) bool {
-		if role, ok := observation.Data.(raft.RaftState); ok && role == raft.Leader {
-			report(map[string]any{"lastLedTerm": node.CurrentTerm()})
+		if role, ok := observation.Data.(raft.RaftState); ok {
+			report(map[string]any{"role": role.String()})
 		}
 		return false
 	}))
@@ -113,18 +120,31 @@ func syncFolder(path string) error {
 	return folder.Sync()
 }
 
-// termReporter reports each term once it is durable, in the order of the writes.
-type termReporter struct {
+// voteReporter reports each term and each vote once it is durable, in the order of the writes.
+type voteReporter struct {
 	raft.StableStore
-	writing sync.Mutex
+	writing  sync.Mutex
+	voteTerm uint64
+	// names has the members by their addresses, by which the library stores a vote.
+	names map[string]string
 }
 
-func (r *termReporter) SetUint64(key []byte, value uint64) error {
+func (r *voteReporter) SetUint64(key []byte, value uint64) error {
 	r.writing.Lock()
 	defer r.writing.Unlock()
 	err := r.StableStore.SetUint64(key, value)
 	if err == nil && string(key) == "CurrentTerm" {
-		report(map[string]any{"durableTerm": value})
+		report(map[string]any{"term": value})
+	} else if string(key) == "LastVoteTerm" {
+		r.voteTerm = value
+	}
+	return err
+}
+
+func (r *voteReporter) Set(key, value []byte) error {
+	err := r.StableStore.Set(key, value)
+	if err == nil && string(key) == "LastVoteCand" {
+		report(map[string]any{"vote": map[string]any{"term": r.voteTerm, "candidate": r.names[string(value)]}})
 	}
 	return err
 }

@@ -14,8 +14,8 @@ type command struct{ Method, Key, Value string }
 // store is the replicated state machine.
 type store struct {
 	Values map[string]string
-	// Applied counts the commands so far, and Checksum covers all of them.
-	Applied  uint64
+	// Index is that of the last command, and Checksum covers all commands so far.
+	Index    uint64
 	Checksum uint32
 }
 
@@ -29,7 +29,7 @@ func (s *store) Apply(entry *raft.Log) any {
 	if c.Method == http.MethodPut {
 		s.Values[c.Key] = c.Value
 	}
-	s.Applied++
+	s.Index = entry.Index
 	s.Checksum = crc32.Update(s.Checksum, crc32.IEEETable, entry.Data)
 	s.report()
 	return s.Values[c.Key]
@@ -49,7 +49,9 @@ func (s *store) Restore(source io.ReadCloser) error {
 	return nil
 }
 
-func (s *store) report() { report(map[string]any{"applied": s.Applied, "checksum": s.Checksum}) }
+func (s *store) report() {
+	report(map[string]any{"applied": map[string]any{"index": s.Index, "checksum": s.Checksum}})
+}
 
 type snapshot []byte
 
