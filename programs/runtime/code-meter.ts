@@ -16,6 +16,8 @@ export interface CodeMeter {
   add(file: string, pointsOf: (name: string, first: number) => readonly CodePoint[]): number;
   /** Adds a point for each function and `catch` block of a module. Returns null if it cannot be parsed, which the report says. */
   instrument(file: string, text: string): InstrumentedText | null;
+  /** Records that a program has loaded an npm package. The report names it unless some program measures it. */
+  addPackage?(name: string, isMeasured: boolean): void;
   readonly probes: {
     /** Records that the current run has reached a point. */
     hit(index: number): void;

@@ -32,6 +32,8 @@ export interface ProgramOptions {
    * number, or a string if it is too large. Default: the state is `{}`.
    */
   readonly state?: (exports: never) => unknown;
+  /** The npm packages that `--coverage` measures beside the project's own files. Default: none. */
+  readonly coverage?: readonly string[];
   /** Files on the disk at the first start, by path: `{ 'config.json': '{}' }`. The program itself is in `/`. */
   readonly files?: InitialFiles;
   /** Files with environment variables, as for `node --env-file`: a later file overrides an earlier one, and `env` overrides both. */

@@ -52,10 +52,13 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     'mounts',
     'next',
     'addons',
+    'coverage',
     'replace',
   ]);
   const calledHere = new Error('called here');
-  const { next, cwd, addons = [], replace = {} } = options;
+  const { next, cwd, addons = [], coverage = [], replace = {} } = options;
+  if (!Array.isArray(coverage) || coverage.some((name) => typeof name !== 'string'))
+    throw new TypeError("program: coverage must be a list of package names, such as ['lru-cache']");
   if (!Array.isArray(addons) || addons.some((name) => typeof name !== 'string'))
     throw new TypeError("program: addons must be a list of package names, such as ['re2']");
   if (

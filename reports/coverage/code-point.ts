@@ -5,7 +5,8 @@
  * - `true`, `false`: the condition of a branch has this outcome.
  * - `operand-false`, `operand-true`: an operand decides its `&&` or its `||`.
  * - `equal`, `off-by-one`: the sides of an ordering comparison are equal, or are the nearest pair with the other result.
- * - `unparsed`: nothing. The point stands for a file that could not be parsed, and its text is the parser's message.
+ * - `unparsed`: nothing. The point stands for a file that could not be parsed, and its text is the parser's message. With
+ *   `isPackage`, it stands for a package that was not measured, and `file` is its name.
  */
 export type PointKind =
   | 'function'
@@ -25,6 +26,8 @@ export interface CodePoint {
   readonly kind: PointKind;
   /** The file's path, with forward slashes. */
   readonly file: string;
+  /** The path from the working directory, if reports name the file otherwise, as they do for a Go library. */
+  readonly path?: string;
   readonly line: number;
   /** The start of the source text on one line, or the name of a function. A `catch` has its function's name. */
   readonly text: string;
@@ -34,6 +37,8 @@ export interface CodePoint {
   readonly within?: number;
   /** Set for a function to which the nodes' code has no reference. */
   readonly isUnreferenced?: true;
+  /** See the kind `unparsed`. */
+  readonly isPackage?: true;
 }
 
 /** The points that one run has reached, by index. */

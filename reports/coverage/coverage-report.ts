@@ -15,6 +15,9 @@ export interface CoverageFiles {
 /** The number of entries in each list of the short report. */
 const MAX_LISTED = 12;
 
+/** The number of unmeasured packages that the short report names. */
+const MAX_PACKAGES = 4;
+
 const LABELS: Readonly<Record<PointKind, string>> = {
   function: 'never called',
   catch: 'never entered',
@@ -47,6 +50,7 @@ export function coverageReport(summary: CoverageSummary, length: 'short' | 'full
     ...unparsed.map(
       ({ file, reason }) => `  ${LABELS.unparsed}: ${paint.cyan(file)} could not be parsed (${reason})`,
     ),
+    ...packageLines(summary, isFull, paint),
     ...pathTable(summary, paint),
     ...section('Functions that no run has called', uncalled, functionRow),
     ...section('Catch blocks that no run has entered', handlers, (point) => [`in ${point.text}`, '']),
@@ -67,6 +71,21 @@ export function coverageFileLines({ report, lcov }: CoverageFiles, paint: Paint)
     ['lcov', lcov],
   ] as const;
   return facts(rows, paint.dim, 'copied');
+}
+
+function packageLines(
+  { unmeasuredPackages: names = [] }: CoverageSummary,
+  isFull: boolean,
+  paint: Paint,
+): string[] {
+  const [first] = names;
+  if (first === undefined) return [];
+  const shown = isFull ? names : names.slice(0, MAX_PACKAGES);
+  const more = names.length - shown.length;
+  return [
+    `  ${LABELS.unparsed}: ${formatCount(names.length, 'package')}: ${shown.join(', ')}${more === 0 ? '' : `, and ${count(more)} more`}`,
+    paint.dim(`  To measure one, give its program an option such as coverage: ['${first}'].`),
+  ];
 }
 
 function formatTotals({ outcomes, functions, catchBlocks, unparsed }: CoverageSummary): string {

@@ -44,6 +44,8 @@ export interface CoverageSummary extends CoverageTotals {
   readonly excluded: readonly ListedPoint[];
   /** The files that do not count, because they could not be parsed. Absent if there are none. */
   readonly unparsed?: readonly { readonly file: string; readonly reason: string }[];
+  /** The npm packages that programs have loaded, and that the option `coverage` does not name. Absent if there are none. */
+  readonly unmeasuredPackages?: readonly string[];
 }
 
 /** Summarises the coverage of some runs. */
@@ -66,8 +68,11 @@ export function coverageSummary(coverage: CodeCoverage): CoverageSummary {
   };
   const missed = all.filter(({ runs }) => runs === 0);
   const unparsed = coverage.points
-    .filter(({ kind }) => kind === 'unparsed')
+    .filter(({ kind, isPackage }) => kind === 'unparsed' && isPackage !== true)
     .map(({ file, text }) => ({ file, reason: text }));
+  const unmeasuredPackages = coverage.points
+    .filter(({ isPackage }) => isPackage === true)
+    .map(({ file }) => file);
   return {
     ...totalsOf(all),
     folders: byPath(all, ({ file }) => posix.dirname(file)),
@@ -75,6 +80,7 @@ export function coverageSummary(coverage: CodeCoverage): CoverageSummary {
     missed: listed(grouped(missed, outermost)),
     excluded: listed(grouped(excluded, ({ owner }) => owner)),
     ...(unparsed.length > 0 && { unparsed }),
+    ...(unmeasuredPackages.length > 0 && { unmeasuredPackages }),
   };
 }
 

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
 import {
@@ -62,5 +63,6 @@ export function writeCoverage(
   };
   const summary = coverageSummary(coverage);
   const report = write('coverage.txt', printableFile(coverageReport(summary, 'full', plainPaint)));
-  return { ...summary, written: { report, lcov: write('lcov.info', lcovOf(coverage)) } };
+  const lcov = lcovOf(coverage, (path) => existsSync(resolve(directory, path)));
+  return { ...summary, written: { report, lcov: write('lcov.info', lcov) } };
 }

@@ -57,6 +57,21 @@ export default systemOf('parse');
 const a = program('./service/returns.cjs');
 export default defineSystem({ nodes: { a }, faults: [], properties: [always('it holds', () => true)] });
 `,
+  'named.ts': `import { always, defineSystem, program } from 'lockstep';
+export const systemOf = (coverage: string[]) =>
+  defineSystem({ nodes: { a: program('./service/member.cjs', { coverage }) }, faults: [], properties: [always('it holds', () => true)] });
+export default systemOf(['@tiny/log']);
+`,
+  'unnamed.ts': `import { systemOf } from './named.ts';\nexport default systemOf([]);\n`,
+  'misnamed.ts': `import { systemOf } from './named.ts';\nexport default systemOf(['tiny-log']);\n`,
+  'service/member.cjs': `require('@tiny/log').append();\n`,
+  'node_modules/@tiny/log/index.js': `exports.append = () => require('idle');\nexports.compact = () => 2;\n//# sourceMappingURL=index.map`,
+  'node_modules/@tiny/log/index.map': JSON.stringify({
+    version: 3,
+    sources: ['unpublished.ts'],
+    names: [],
+    mappings: 'AAAA;AAIA',
+  }),
   'service/returns.cjs': 'exports.work = () => 1;\nreturn;\n',
   'service/app.ts': `import { idle } from 'idle';
 import built from './built.cjs';
@@ -211,6 +226,25 @@ describe('a system of programs', () => {
     expect(hash).toBe((await ofSystem('./programs.ts')).hash);
   });
 
+  it('has only files that exist in its LCOV', async () => {
+    const { coverage } = await ofSystem('./programs.ts', '--coverage');
+    expect(read(coverage.written.lcov).match(/^SF:.*/gm)).toEqual(['SF:service/app.ts']);
+  });
+
+  it('has a package measured that it names, in the files that the package ships', async () => {
+    const { coverage, hash } = await ofSystem('./named.ts', '--coverage');
+    expect(coverage.missed).toMatchObject([
+      { file: 'node_modules/@tiny/log/index.js', line: 2, text: 'compact' },
+    ]);
+    expect(coverage.unmeasuredPackages).toEqual(['idle']);
+    expect(hash).toBe((await ofSystem('./named.ts')).hash);
+  });
+
+  it('has the packages named that were not measured', async () => {
+    const { coverage } = await ofSystem('./unnamed.ts', '--coverage');
+    expect(read(coverage.written.report)).toContain('not measured: 2 packages: @tiny/log, idle');
+  });
+
   it('has a file named that runs, but cannot be parsed', async () => {
     const { coverage } = await ofSystem('./unparsed.ts', '--coverage');
     const reason = "A 'return' statement can only be used within a function body.";
@@ -229,6 +263,7 @@ describe('a system of programs', () => {
 
 it.each([
   ['a module without a system', ['--system', './no-system.ts'], 'it has no default export'],
+  ['a package that is not loaded', ['--system', './misnamed.ts'], 'it loads: @tiny/log, idle'],
   ['a queue', ['--seeds', '1..2', '--queue', 'redis://queue.invalid'], 'cannot be used with --queue'],
 ])('refuses %s', async (_name, argv, message) => {
   expect(await run(...argv, '--coverage')).toBe(2);

@@ -1,7 +1,9 @@
-import { realpathSync } from 'node:fs';
+import { existsSync, realpathSync } from 'node:fs';
+import type { SourceMap } from 'node:module';
 import { relativePath } from '../../reports/paths.ts';
 import type { CodeMeter, InstrumentedText } from '../../programs/runtime/code-meter.ts';
 import { isProgram } from '../../programs/runtime/loadable-process.ts';
+import { packageOf } from '../../programs/runtime/modules/project-layout.ts';
 import { loadSourceMap, originalPosition } from '../../programs/runtime/modules/source-maps.ts';
 import type { CodePoint } from '../../reports/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
@@ -23,6 +25,8 @@ class ProgramMeter implements CodeMeter {
   /** The index of each file's first point. */
   private readonly firsts = new Map<string, number>();
   private readonly texts = new Map<string, InstrumentedText>();
+  /** Whether each loaded package is measured, by name. */
+  private readonly packages = new Map<string, boolean>();
   private finished: Probes | null = null;
 
   constructor(directory: string) {
@@ -53,24 +57,43 @@ class ProgramMeter implements CodeMeter {
     return this.texts.get(file) ?? null;
   }
 
+  addPackage(name: string, isMeasured: boolean): void {
+    this.packages.set(name, isMeasured || this.packages.get(name) === true);
+  }
+
   finish(): Probes {
+    for (const file of [...this.packages.keys()].sort())
+      if (this.packages.get(file) === false)
+        this.points.push({
+          kind: 'unparsed',
+          isPackage: true,
+          file,
+          line: 1,
+          text: '',
+          owner: this.points.length,
+        });
     return (this.finished = new Probes(this.points));
   }
 
-  /** A built file with a source map is reported by its sources, without the packages that it bundles. */
+  /** A built file with a source map is reported by its sources, without the packages that it bundles. Many packages leave their sources out, and are reported by their built files. */
   private locatorOf(file: string, text: string): Locate {
     const map = loadSourceMap(file, text, null);
-    if (map === null) return (line) => ({ file: this.nameOf(file), line });
+    const own = packageOf(file);
+    if (map === null || (own !== null && !hasSources(map)))
+      return (line) => ({ file: this.nameOf(file), line });
     return (line, column) => {
       const source = originalPosition(map, line, column);
-      const name = source === null ? null : this.nameOf(source.file);
-      return source === null || name === null || name.split('/').includes('node_modules')
-        ? null
-        : { file: name, line: source.line };
+      if (source === null) return null;
+      const name = this.nameOf(source.file);
+      return packageOf(name) === null || packageOf(name) === own ? { file: name, line: source.line } : null;
     };
   }
 
   private nameOf(file: string): string {
     return relativePath(this.directory, file);
   }
+}
+
+function hasSources({ payload }: SourceMap): boolean {
+  return payload.sources.some((url) => url.startsWith('file:') && existsSync(new URL(url)));
 }

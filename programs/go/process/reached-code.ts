@@ -13,7 +13,7 @@ export class ReachedCode {
     this.meter = meter;
     this.indexes = packages.map((files) =>
       files.flatMap((file) => {
-        const start = meter.add(file.path, (name, first) => pointsOf(file, file.name ?? name, first));
+        const start = meter.add(file.path, (name, first) => pointsOf(file, name, first));
         return file.branches.map((_, at) => start + at);
       }),
     );
@@ -33,10 +33,10 @@ export class ReachedCode {
   }
 }
 
-function pointsOf({ branches }: ProbedFile, file: string, first: number): readonly CodePoint[] {
+function pointsOf({ branches, name }: ProbedFile, path: string, first: number): readonly CodePoint[] {
   return branches.map(({ kind, line, text, owner, within }) => ({
     kind,
-    file,
+    ...(name === null ? { file: path } : { file: name, path }),
     line,
     text,
     owner: first + owner,

@@ -57,6 +57,8 @@ export interface Code {
 export interface CodeOptions extends Pick<Code, 'command'> {
   /** Packages whose native addons may run, besides the known ones. */
   readonly addons?: readonly string[];
+  /** The packages that `--coverage` measures beside the project's own files. */
+  readonly coverage?: readonly string[];
   /**
    * The real folder in which the program starts. If it is given, the project is mounted at `/app` on the
    * simulated machine; otherwise the entry file's folder is mounted at `/`.
@@ -166,7 +168,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
     directory: layout.directory,
     ...(command !== undefined && { command }),
     project: modules.files,
-    measure: (meter) => modules.measure(meter),
+    measure: (meter) => modules.measure(meter, options.coverage ?? []),
     start() {
       reportIgnoredFlags(options.ignoredFlags ?? []);
       return startProgram(project, { path: file }, preloads);

@@ -27,6 +27,13 @@ export function packageRootOf(folder: string): string {
   return ancestorsOf(folder).find((each) => existsSync(join(each, 'package.json'))) ?? folder;
 }
 
+/** The name of the installed package that holds a file, such as `@scope/name`, or null if none does. */
+export function packageOf(file: string): string | null {
+  const parts = file.split(/[/\\]/);
+  const at = parts.lastIndexOf('node_modules') + 1;
+  return at === 0 ? null : parts.slice(at, at + (parts[at]?.startsWith('@') === true ? 2 : 1)).join('/');
+}
+
 function isWorkspaceRoot(folder: string): boolean {
   return (
     existsSync(join(folder, 'pnpm-workspace.yaml')) ||

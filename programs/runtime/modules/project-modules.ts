@@ -4,12 +4,14 @@ import { REAL_ROOT } from '../real-frame.ts';
 import { toHostSpecifier } from '../addons/host-package.ts';
 import type { CodeMeter, InstrumentedText } from '../code-meter.ts';
 import { outsideProgram } from '../current.ts';
+import { ProgramError } from '../program-error.ts';
 import { compileCached, compileUncached } from './compile/compile-module.ts';
 import type { CompiledModule, ModuleText } from './compile/compile-module.ts';
 import { TransformCache, sha1 } from './compile/transform-cache.ts';
 import type { TransformSettings } from './compile/transform.ts';
 import type { Language } from './compile/transpile.ts';
 import { ProjectFiles } from './project-files.ts';
+import { packageOf } from './project-layout.ts';
 import type { ProjectLayout } from './project-layout.ts';
 import { Resolver, TYPESCRIPT_FILE } from './resolver.ts';
 import type { Condition } from './resolver.ts';
@@ -45,6 +47,8 @@ export class ProjectModules {
   readonly hashes = new Map<string, string>();
   /** The text of each module that is the project's own. */
   readonly ownTexts = new Map<string, string>();
+  /** The paths of the other modules that have been compiled. */
+  private readonly packageModules = new Set<string>();
   /** Whether a loaded module mentions `lockstep/assert`. */
   hasAssertions = false;
   /** The modules that have probes, by simulated path, and the object that the probes call. */
@@ -140,6 +144,7 @@ export class ProjectModules {
       this.compiledFiles.set(path, module);
       if (probed === undefined) this.hashes.set(path, module.hash);
       if (this.isOwn(path)) this.ownTexts.set(path, text);
+      else this.packageModules.add(path);
       this.hasAssertions ||= text.includes('lockstep/assert');
     }
     this.latest.set(path, module);
@@ -182,15 +187,30 @@ export class ProjectModules {
     this.compiledFiles.clear();
   }
 
-  /** Adds probes to the project's own modules that have been loaded so far. Their digest stays the same. */
-  measure(meter: CodeMeter): void {
+  /**
+   * Adds probes to the modules that have been loaded so far: the project's own, and those of the named packages. Their digest
+   * stays the same.
+   *
+   * @throws {ProgramError} if a named package is not loaded
+   */
+  measure(meter: CodeMeter, named: readonly string[]): void {
     this.probes = meter.probes;
-    for (const path of [...this.ownTexts.keys()].sort()) {
-      const instrumented = meter.instrument(this.realPath(path) ?? path, this.ownTexts.get(path) ?? '');
+    const loaded = new Set<string>();
+    for (const path of [...new Set([...this.ownTexts.keys(), ...this.packageModules])].sort()) {
+      const file = this.realPath(path) ?? path;
+      const name = this.isOwn(path) ? null : packageOf(file);
+      if (name !== null) loaded.add(name);
+      if (name !== null && !named.includes(name)) continue;
+      const instrumented = meter.instrument(file, this.ownTexts.get(path) ?? this.read(path));
       if (instrumented === null) continue;
       this.instrumented.set(path, instrumented);
       this.compiledFiles.delete(path);
     }
+    for (const name of loaded) meter.addPackage?.(name, named.includes(name));
+    const unknown = named.find((name) => !loaded.has(name));
+    if (unknown === undefined) return;
+    const found = `the option coverage names ${unknown}, but the program loads no such package from node_modules in a run without faults`;
+    throw new ProgramError(`${found}; it loads: ${[...loaded].join(', ') || 'none'}`, null);
   }
 
   private isOwn(path: string): boolean {

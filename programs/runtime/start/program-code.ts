@@ -25,10 +25,11 @@ export async function programCode(
   folder: string | undefined,
   earlier?: EarlierRelease,
 ): Promise<Code> {
-  const { next, cwd, addons = [], replace = {}, env, envFile = [], files = {} } = options;
+  const { next, cwd, addons = [], coverage = [], replace = {}, env, envFile = [], files = {} } = options;
   const common: CodeOptions = {
     ...(folder !== undefined && { namedIn: folder }),
     addons,
+    coverage,
     replacements: Object.fromEntries(
       Object.entries(replace).map(([name, file]) => [name, pathOf(file, folder)]),
     ),
