@@ -360,7 +360,11 @@ describe('the build', () => {
     expect((await build(temporaryProject(tree))).digest).toBe(digest);
     writeTree(folder, { 'main.go': mainThat('println(2)') });
     expect((await build(folder)).digest).not.toBe(digest);
-    expect(readdirSync(join(folder, '.cache/lockstep/go'))).toEqual([expect.stringMatching(/\.wasm$/)]);
+    // A toolchain that Go has downloaded also gets its links there.
+    const builds = readdirSync(join(folder, '.cache/lockstep/go')).filter(
+      (name) => !name.startsWith('root-'),
+    );
+    expect(builds).toEqual([expect.stringMatching(/\.wasm$/)]);
   });
 
   it.each([
