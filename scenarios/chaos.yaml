@@ -88,8 +88,8 @@ chaos:
 exercise: [
   documented, lemma, conformance, leaderless-warning, join-validation, replication, one-answer-200,
   leader-stays, serves, leader-changed, leader-fell, candidacy-repeated, partition-healed,
-  snapshot-installed, configuration-changed, learner-promoted, active-sync, status-audit, endpoint-exact,
-  membership-events, leadership-events, events-are-changes, listed-members, wish-answered,
+  snapshot-installed, configuration-changed, learner-promoted, dynamic-threshold, active-sync, status-audit,
+  endpoint-exact, membership-events, leadership-events, events-are-changes, listed-members, wish-answered,
   suspicion-refuted, world-fidelity,
   not reads-by-lease, not truncation-discipline, not snapshot-sessions, not exactly-once,
   not departed-are-left, not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,

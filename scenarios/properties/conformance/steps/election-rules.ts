@@ -45,6 +45,7 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
   }),
   raftRule({
     id: 'stands-when-leader-is-silent',
+    tier: 'lemma',
     subject: 'single-leader',
     sentence:
       'When its election timer fires, a member that has heard from a leader within a heartbeat timeout changes nothing; any other member forgets its leader and, if it is a voter, requests pre-votes.',
@@ -150,6 +151,7 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
   }),
   raftRule({
     id: 'leadership-starts-afresh',
+    tier: 'lemma',
     subject: 'single-leader',
     sentence:
       'A new leader appends an entry of its term, contacts every member at once, and assumes neither matching logs nor contact.',

@@ -115,7 +115,7 @@ export function traitsOf(step: RaftStep): number {
 /** The definition of a rule that every single step must obey. */
 interface RuleDefinition<C extends Cause, S> {
   readonly id: string;
-  /** Set if the protocol's safety rests on the rule, so that every implementation must obey it. */
+  /** Set if the protocol's safety or liveness rests on the rule, so that every implementation must obey it. */
   readonly tier?: 'lemma';
   readonly subject: Subject;
   readonly sentence: string;

@@ -94,6 +94,7 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
   }),
   controllerRule({
     id: 'deadlines-as-configured',
+    tier: 'lemma',
     subject: 'join-validation',
     sentence:
       "A reservation, a step of a join, the wait for a binding and an operator's request each end after the time in the settings, counted from when they started.",

@@ -38,8 +38,6 @@ const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, 
   },
   {
     id: 'dynamic-threshold',
-    tier: 'conformance',
-    ruleFile: 'scenarios/properties/guarantees/status-convergence/threshold.ts',
     sentence:
       'A controller goes offline exactly when there has been no proof of life for the base timeout plus twice the moving average of the observed one-way delay.',
     requirements: ['S1.3'],
@@ -61,8 +59,7 @@ const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, 
   },
   {
     id: 'newest-word',
-    tier: 'conformance',
-    ruleFile: 'scenarios/properties/guarantees/status-convergence/newest-update.ts',
+    tier: 'lemma',
     sentence:
       'Of all status updates that have arrived from a leader, a controller uses the one that was sent last, regardless of the order of arrival.',
     requirements: ['S1.6'],
