@@ -188,6 +188,7 @@ const NAMES_SYSTEM = [
   DEFAULT_SYSTEM,
   'runner/replay/recorded-trace.ts',
   'gates/documented-properties.ts',
+  'gates/documented-plans.ts',
   // These commands and options concern only the built-in system.
   ...[
     'cli/commands/check-config.ts',

@@ -6,13 +6,10 @@ import {
   clusterFormatters,
   documentedRuns,
 } from '../runner/built-in/default-system.ts';
-import type { DocumentedRuns } from '../runner/built-in/default-system.ts';
 import { configurationIn, scenarioIn } from '../runner/files/scenario-loader.ts';
-import { ACTOR, MILLISECOND, PEER } from '../sim/index.ts';
-import type { FaultPlan, ProcessTypes, TimedFault } from '../sim/index.ts';
+import type { FaultPlan, ProcessTypes } from '../sim/index.ts';
 import type { Gate } from './gate.ts';
-import { faultPlans } from './plan/fault-plans.ts';
-import { schedules } from './plan/schedules.ts';
+import { documentedPlans } from './documented-plans.ts';
 import { seeds } from './plan/world-profiles.ts';
 import { withScenarios } from './run/command-report.ts';
 import { testHost } from './system/test-host.ts';
@@ -71,7 +68,7 @@ export function documentedProperties(
   ];
   if (notes.length > 0) console.warn(notes.join('\n'));
   return {
-    of: fc.record({ seed: seeds(), plan: plansOf(cluster) }),
+    of: fc.record({ seed: seeds(), plan: documentedPlans(cluster) }),
     spec: withScenarios(({ seed, plan }) => cluster.specOf(seed, plan), {
       name,
       fileOf: ({ seed, plan }, property) => cluster.fileOf(seed, plan, property),
@@ -83,65 +80,4 @@ export function documentedProperties(
     exercise: cluster.exercise,
     vocabulary: vocabularyOf(clusterFormatters([...cluster.voters, ...cluster.spares])),
   };
-}
-
-function plansOf(cluster: DocumentedRuns): fc.Arbitrary<FaultPlan> {
-  const { voters, spares, operator, span, timeout } = cluster;
-  const timed = faultPlans(
-    {
-      nodes: [...voters, ...spares],
-      favourites: ['@leader'],
-      kinds: ['isolate', 'partition', 'cut', 'flap', 'clog', 'crash', 'pause'],
-      messageKinds: ['vote', 'vote-response', 'join-check', 'join-finding', 'join-reserved'],
-      span,
-      timeout,
-      atMost: 20,
-    },
-    schedules({ nodes: [operator], bodies: operatorActions(cluster), span, atMost: 16 }),
-  );
-  return fc.tuple(timed, fc.array(trialsOf(cluster), { maxLength: 8 })).map(([plan, trials]) => ({
-    ...plan,
-    faults: [...plan.faults, ...trials].toSorted((a, b) => a.at - b.at),
-  }));
-}
-
-/** A fault that waits for a step of a protocol, and hits one of its participants. */
-function trialsOf({ steps, span, timeout }: DocumentedRuns): fc.Arbitrary<TimedFault> {
-  return fc.record(
-    {
-      at: fc.constantFrom(0, Math.floor(span / 4), Math.floor(span / 2)),
-      after: fc.record({ state: fc.constantFrom(...steps) }, { noNullPrototype: true }),
-      fault: fc.record(
-        {
-          kind: fc.constantFrom('crash', 'isolate', 'pause'),
-          node: fc.constantFrom(ACTOR, PEER),
-          for: fc.constantFrom(MILLISECOND, Math.ceil(timeout / 5), timeout, 4 * timeout),
-        },
-        { noNullPrototype: true },
-      ),
-    },
-    { noNullPrototype: true },
-  );
-}
-
-/** Any node can be asked to join: a blank one, a member, a removed one, one that is down, or one of another cluster. */
-function operatorActions({ voters, spares, foreign }: DocumentedRuns): fc.Arbitrary<object> {
-  const join = fc.record(
-    {
-      kind: fc.constant('join'),
-      node: fc.oneof(fc.constantFrom(...voters, ...spares), fc.constantFrom(...spares, '@removed', foreign)),
-      via: fc.constantFrom(...voters),
-      as: fc.constant('learner'),
-    },
-    { requiredKeys: ['kind', 'node', 'via'] },
-  );
-  const misaddressed = fc
-    .tuple(join, fc.constantFrom('tls:nowhere.lockstep:1280', 'tls:ctrl1.lockstep:1280'))
-    .map(([action, address]) => ({ ...action, address }));
-  return fc.oneof(
-    { weight: 6, arbitrary: join },
-    { weight: 1, arbitrary: misaddressed },
-    { weight: 1, arbitrary: fc.record({ kind: fc.constant('remove'), node: fc.constantFrom(...spares) }) },
-    { weight: 1, arbitrary: fc.constant({ kind: 'transfer' }) },
-  );
 }
