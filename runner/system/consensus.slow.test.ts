@@ -41,7 +41,7 @@ const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sa
 
 it('passes correct programs whose voters restart before they have saved', async () => {
   expect(await run('--system', './correct.ts', '--seed', '2', '--duration', '8s')).toBe(0);
-  expect(sandbox.stdout).toMatch(/✓ leader returns +\d+ failovers?, median/);
+  expect(sandbox.stdout).toMatch(/✓ leader returns +\d+ failovers? in ≤/);
 });
 
 it("finds a deposed leader's local read, and shrinks it to a scenario that fails again", async () => {

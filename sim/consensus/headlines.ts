@@ -14,7 +14,7 @@ const OF_ELECTIONS: readonly Headline[] = [
     title: 'leader returns',
     property: LEADER_RETURNS.id,
     measure: FAILOVER,
-    figure: `{${FAILOVER}.n} failover(s), median {${FAILOVER}.p50}, max {${FAILOVER}.max}`,
+    figure: `{${FAILOVER}.n} failover(s) in ≤ {${FAILOVER}.max} (median {${FAILOVER}.p50})`,
   },
 ];
 
@@ -24,7 +24,7 @@ const OF_ENTRIES: readonly Headline[] = [
     title: 'followers catch up',
     property: FOLLOWERS_CATCH_UP.id,
     measure: CATCH_UP,
-    figure: `median {${CATCH_UP}.p50}, max {${CATCH_UP}.max}`,
+    figure: `in ≤ {${CATCH_UP}.max} (median {${CATCH_UP}.p50})`,
   },
 ];
 
