@@ -3,9 +3,8 @@ import { SECOND, lengthOf } from '../../sim/index.ts';
 import type { Finding, Micros, NodeIndex, Reporter, Span } from '../../sim/index.ts';
 import { CHECK_TARGET, SHUTDOWN_SESSIONS } from '../balancer/balancer-settings.ts';
 import { findShortLimit } from '../balancer/check-times.ts';
-import { heldClients } from '../balancer/connections.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
-import { balancerOf } from '../properties/tracking/balancer-of.ts';
+import { balancerOf, strandedClients } from '../properties/tracking/balancer-of.ts';
 import type { BalancerState } from '../balancer/balancer-state.ts';
 import { isUp } from '../balancer/server-health.ts';
 import { asMember } from '../raft-cluster/types.ts';
@@ -43,7 +42,7 @@ export function watchBalancer(facts: FindingContext, report: Pick<Reporter, 'wak
     onWake() {
       const state = balancerOf(facts.view);
       if (state !== undefined && facts.generated.through === 'balancer') lags.sample(state);
-      for (const { client, server } of state === undefined ? [] : heldClients(state)) {
+      for (const { client, server } of state === undefined ? [] : strandedClients(facts.view, state)) {
         const stay = stays.get(`${client} ${server}`) ?? { client, server, length: 0 };
         stay.length += SAMPLE_INTERVAL;
         stays.set(`${client} ${server}`, stay);

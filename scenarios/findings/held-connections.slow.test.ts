@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { attentionAfter } from './testing/attention-after.ts';
 import type { Remark } from './attention.ts';
 
-const remarksWith = (settings: string): readonly Remark[] => {
-  const cluster = `{ nodes: 3 }\nbalancer: { profile: standard, ${settings} }`;
+const remarksWith = (settings: string, forwarding = false): readonly Remark[] => {
+  const cluster = `{ nodes: 3, config: { controller: { forwarding: ${forwarding} } } }\nbalancer: { profile: standard, ${settings} }`;
   const workload = '{ clients: 2, rate: 4/s, through: balancer }';
   const attention = attentionAfter('controllers', cluster, ['{ at: 20s, transfer: {} }'], '40s', workload);
   return (attention?.remarks ?? []).filter(({ kind }) => kind === 'connected-to-down');
@@ -20,8 +20,14 @@ it('reports clients that stay connected to the old leader, with the missing HAPr
   expect(remarksWith('mode: http')).toEqual([]);
 });
 
+it('counts only the seconds of the first election if the old leader forwards requests', () => {
+  const texts = remarksWith('mode: tcp', true).map(({ text }) => text);
+  expect(texts).toEqual([expect.stringMatching(/ for (up to )?\d s after /)]);
+});
+
 it('names the server that kept its clients longest, and not one that a client left long ago', () => {
-  const balancer = '{ nodes: 3 }\nbalancer: { profile: standard, mode: tcp }\nnetwork: { latency: 1ms..5ms }';
+  const balancer =
+    '{ nodes: 3, config: { controller: { forwarding: false } } }\nbalancer: { profile: standard, mode: tcp }\nnetwork: { latency: 1ms..5ms }';
   const faults = ["{ at: 60s, isolate: '@leader', for: 90s }"];
   const workload = '{ clients: 4, through: balancer, rate: 5/s }';
   const remarks = attentionAfter('controllers', balancer, faults, '4m', workload)?.remarks ?? [];

@@ -1,3 +1,4 @@
+import { storedFailure } from '../../sim/format/scenario/shrunk-with.ts';
 import { SECOND, MILLISECOND } from '../../sim/index.ts';
 import type { Stream, Streams } from '../../sim/index.ts';
 import { CRITICAL_FACTOR } from '../configuration/defaults.ts';
@@ -69,7 +70,8 @@ export function generateController(
     },
     bootstrapExpect: statedOr(stream, config?.discovery?.bootstrapExpect, () => defaults.bootstrapExpect),
     retry: { min, max: Math.max(max, 2 * min) },
-    forwarding: config?.controller?.forwarding ?? false,
+    // Shrinking states the setting, so a shrunk scenario without it comes from a release that had no forwarding.
+    forwarding: config?.controller?.forwarding ?? storedFailure(scenario) === null,
     version: defaults.version,
   };
 }

@@ -67,6 +67,20 @@ const TABLE = {
     openziti: 'OpenZiti includes `"details": null` after the first check.',
     lockstep: 'Lockstep omits that field.',
   },
+  'follower-reads': {
+    subject: 'a read at a follower',
+    openziti:
+      'OpenZiti forwards only writes, so its followers serve reads without a leader, and from older data.',
+    lockstep:
+      'Lockstep forwards reads too, so they are linearizable, take longer, and fail without a leader.',
+  },
+  'forwarded-writes': {
+    subject: 'a forwarded write without a response',
+    openziti:
+      'OpenZiti waits up to 5 s for a connection before the 5 s for the response, and then reports too many updates.',
+    lockstep:
+      "Lockstep needs no connection, and reports an unknown outcome. The client's session keeps a retry from being applied twice.",
+  },
   'silent-peer': {
     subject: 'a silent peer',
     openziti: 'OpenZiti lists it as offline only when its channel closes, after 30 s.',

@@ -12,6 +12,7 @@ import { search } from './conformance/discovery/search.ts';
 import { gossip } from './guarantees/discovery/gossip.ts';
 import { joins } from './guarantees/join-validation/joins.ts';
 import { eviction } from './guarantees/eviction/eviction.ts';
+import { leaderChange } from './guarantees/leader-change/leader-change.ts';
 import { leaderEndpoint } from './guarantees/leader-endpoint/leader-endpoint.ts';
 import { loneRequests } from './guarantees/lone-requests/lone-requests.ts';
 import { membership } from './guarantees/membership/membership.ts';
@@ -67,6 +68,7 @@ function controllerFamilies(
     failureDetection(context, controller),
     perCluster(context, (own) => eviction(own, controller)),
     leaderEndpoint(context),
+    leaderChange(context),
     clusterEventsFamily(),
     operatorsView(),
     joinDetails,

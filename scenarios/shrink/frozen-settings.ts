@@ -114,7 +114,8 @@ function controllerSettings({
       bindTimeout: rangeUnlessDefault(join.bindTimeout, controller.join.bindTimeout),
       reservationTime: rangeUnlessDefault(join.reservationTime, controller.join.reservationTime),
     }),
-    forwarding: forwarding ? true : undefined,
+    // It is always stated, because its default differs between shrunk scenarios and others.
+    forwarding,
   });
 }
 

@@ -8,6 +8,7 @@ describe('the built-in scenarios of the controller cluster', () => {
       'calm',
       'changes-at-elections',
       'chaos',
+      'clients-in-failover',
       'contested-logs',
       'controller-chaos',
       'crash-restart',

@@ -1,7 +1,7 @@
 import type { Fault } from '../../../sim/index.ts';
 import { isMembershipNote } from '../../raft-cluster/membership-kinds.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
-import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
+import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import type { DeclaredProperty } from '../declaration.ts';
 
 /**
@@ -57,6 +57,10 @@ const MAX_TERMS = 256;
  * faults.
  */
 class CoverageMonitor implements ClusterMonitor {
+  readonly sendsOf = ['forward', 'forward-response'];
+  readonly deliversOf = ['forward'];
+  /** The id of the request that has arrived last. */
+  private lastRequest = 0;
   private readonly view: View;
   private readonly report: Reporter;
   /** The node that last gained leadership, even if it has lost it since, or -1 before the first. */
@@ -161,8 +165,20 @@ class CoverageMonitor implements ClusterMonitor {
     }
   }
 
+  /** Follows a forwarded request at the leader instead of the follower. Its negated tag is unlike any request's id. */
+  onSend(from: number, _to: number, payload: Payload): void {
+    if (payload.kind === 'forward') this.reads.delete(this.lastRequest);
+    else if (payload.kind === 'forward-response')
+      this.onRespond(from, -payload.response.tag, payload.response);
+  }
+
+  onDeliver(_from: number, to: number, payload: Payload): void {
+    if (payload.kind === 'forward') this.onRequest(to, -payload.request.tag, payload.request);
+  }
+
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
     if (body.kind === 'operation') return;
+    this.lastRequest = id;
     if (body.kind === 'read') this.reads.set(id, this.view.events);
     if (body.kind === 'command' && this.isLeader[node] === true) {
       if ((this.sequences.get(body.session) ?? 0) >= body.sequence) this.report.exercise('command-retried');

@@ -24,6 +24,9 @@ export const MEASURES: Readonly<Record<string, string>> = {
   leaderReturnsMs: 'Time until a connected majority has a leader',
   leadershipShare: 'Share of the time in which a leader holds a lease',
   longestClientWaitMs: 'The longest time in a run that a client waited',
+  handoverClientWaitMs:
+    'The longest time that a client waited during or after a handover without other faults',
+  crashClientWaitMs: 'The same after a crash of the leader',
   recoveryMs: 'Time from the end of all faults until the cluster has recovered',
   joinMs: 'Time until a join succeeds',
   joinToVoterMs: 'Time until a joining node is a voter',

@@ -1,7 +1,8 @@
+import type { HeldClient } from '../../balancer/connections.ts';
 import type { BalancerState } from '../../balancer/balancer-state.ts';
 import { heldClients } from '../../balancer/connections.ts';
 import { BALANCER } from '../../raft-cluster/system.ts';
-import { asBalancer, asMember } from '../../raft-cluster/types.ts';
+import { asBalancer, asController, asMember } from '../../raft-cluster/types.ts';
 import type { View } from '../cluster.ts';
 
 /**
@@ -23,15 +24,24 @@ export function balancerOf(view: View): BalancerState | undefined {
   return undefined;
 }
 
+/** Returns the clients that stay connected to a server that is marked down, and that does not forward their requests. */
+export function strandedClients(view: View, balancer: BalancerState): readonly HeldClient[] {
+  return heldClients(balancer).filter(({ server }) => {
+    const state = asController(view.state(server));
+    if (state?.fixed.settings.forwarding !== true || state.raft.durable.removed) return true;
+    return state.raft.leader < 0 || state.raft.leader === server;
+  });
+}
+
 /**
  * Returns whether the load balancer's settings keep a client from reaching the leader. That happens if the
- * client stays connected to a server that is down, or if TCP-only health checks, which every member passes,
+ * client is stranded at a server that is marked down, or if TCP-only health checks, which every member passes,
  * leave it connected to a follower.
  */
 export function isKeptFromLeader(view: View, client: number): boolean {
   const balancer = balancerOf(view);
   if (balancer === undefined) return false;
-  if (heldClients(balancer).some((held) => held.client === client)) return true;
+  if (strandedClients(view, balancer).some((held) => held.client === client)) return true;
   const { servers, settings } = balancer.fixed;
   if (settings.check !== 'tcp') return false;
   const server = servers[balancer.connections.find((each) => each.client === client)?.server ?? -1];

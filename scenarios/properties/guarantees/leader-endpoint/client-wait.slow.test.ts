@@ -7,7 +7,7 @@ const isolated = `
 name: isolated-leader
 summary: the leader drops off the network for a minute
 system: controllers
-cluster: { nodes: 3 }
+cluster: { nodes: 3, config: { controller: { forwarding: false } } }
 duration: 2m
 faults:
   - { at: 30s, isolate: '@leader', clients: true, for: 60s }`;

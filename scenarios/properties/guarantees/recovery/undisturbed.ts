@@ -28,16 +28,21 @@ export class UndisturbedPeriod {
 
   /** Updates the start of the undisturbed period after a change of links, clocks, pauses or disks. */
   refresh(): void {
-    if (this.disks > 0 || !this.allRun() || !this.allLinked()) this.from = Infinity;
+    if (!this.holdsWithout(-1)) this.from = Infinity;
     else if (this.from === Infinity) this.from = Math.max(this.view.now, this.heldUpUntil());
   }
 
-  /** Returns whether all nodes that were ever started are running with accurate clocks. */
-  private allRun(): boolean {
+  /** Returns whether nothing is disturbed now, except that this node may be down. */
+  holdsWithout(excepted: number): boolean {
+    return this.disks === 0 && this.allRun(excepted) && this.allLinked();
+  }
+
+  /** Returns whether all other nodes that were ever started are running with accurate clocks. */
+  private allRun(excepted: number): boolean {
     const { view, context } = this;
     const drift = Math.max(context.options.clockDriftPpm, context.profile.clocks.driftPpm);
     for (let node = 0; node < view.nodeCount; node += 1) {
-      if (view.starts(node) === 0) continue;
+      if (node === excepted || view.starts(node) === 0) continue;
       if (!view.isUp(node) || view.isPaused(node) || Math.abs(view.driftPpm(node)) > drift) return false;
     }
     return true;

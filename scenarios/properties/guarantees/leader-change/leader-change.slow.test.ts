@@ -1,0 +1,36 @@
+import { readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { withBug } from '../../../mutants/testing/with-bug.ts';
+import { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';
+
+const PROPERTIES = ['handover-serves-clients', 'failover-serves-clients'];
+const text = readFileSync(new URL('../../../clients-in-failover.yaml', import.meta.url), 'utf8');
+const selected = `${text.replace(/^exercise: .*/m, '')}properties: [${PROPERTIES.join(', ')}]\n`;
+
+function statusesIn(scenario: string): string[] {
+  const { properties } = runScenarioText('failover.yaml', scenario, 1);
+  return PROPERTIES.map((id) => properties.find((each) => each.id === id)?.status ?? 'missing');
+}
+
+it('serves every request through a handover and two kills of the leader', () => {
+  expect(statusesIn(`${selected}objectives: { served: 100% }\n`)).toEqual(['held', 'held']);
+});
+
+it.each([
+  ['without forwarding', '{ nodes: 3 }', '{ nodes: 3, config: { controller: { forwarding: false } } }'],
+  ['while a follower is cut off', 'faults:', "faults:\n  - { at: 20s, isolate: '@follower' }"],
+  ['behind checks that do not find the leader', 'check: http', 'check: tcp'],
+])('promises nothing %s', (_when, stated, changed) => {
+  expect(statusesIn(selected.replace(stated, changed))).toEqual(['not-exercised', 'not-exercised']);
+});
+
+it.each([
+  ['follower-refuses-clients', 'handover-serves-clients', 1],
+  ['forwarding-stays-off', 'failover-serves-clients', 2],
+])('finds %s with %s', async (mutant, property, seed) => {
+  const { runScenarioText: runWithBug } = (await withBug(mutant, {
+    contents: `export { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';`,
+    resolveDir: import.meta.dirname,
+  })) as { readonly runScenarioText: typeof runScenarioText };
+  expect(runWithBug('failover.yaml', selected, seed).violation?.property).toBe(property);
+});

@@ -1,0 +1,222 @@
+import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
+import type { Fault, Micros } from '../../../../sim/index.ts';
+import { memberNodes } from '../../../facts/members.ts';
+import { asBalancer, asClient, asMember } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../../cluster.ts';
+import { declared } from '../../declaration.ts';
+import { balancerNode } from '../../tracking/balancer-of.ts';
+import { isServerUp } from '../leader-endpoint/balancer-routing.ts';
+import { UndisturbedPeriod } from '../recovery/undisturbed.ts';
+import { serviceBounds } from './service-bounds.ts';
+import type { ServiceBounds } from './service-bounds.ts';
+
+/** The properties that {@link leaderChange} checks. */
+const LEADER_CHANGE = declared({ tier: 'guarantee', subject: 'cluster' }, [
+  {
+    id: 'handover-serves-clients',
+    sentence:
+      'If a leader hands over and nothing else goes wrong, each client behind the load balancer is served within the time that the balancer needs to mark the new leader up, plus three requests through a follower, even if it stays connected to the old leader.',
+    requirements: ['S3.3'],
+    kind: 'eventually',
+  },
+  {
+    id: 'failover-serves-clients',
+    sentence:
+      "If a leader crashes and nothing else goes wrong, each client behind the load balancer is served within the time that the balancer needs to mark it down and its elected successor up, plus the client's attempt timeout and three requests through a follower.",
+    requirements: ['S3.3'],
+    kind: 'eventually',
+  },
+]);
+
+/** The property and the measure of each cause of a change of leader. */
+const CAUSES = {
+  handover: { property: 'handover-serves-clients', measure: 'handoverClientWaitMs' },
+  crash: { property: 'failover-serves-clients', measure: 'crashClientWaitMs' },
+} as const;
+
+/** A change of leader in an otherwise healthy cluster. It is followed until anything else happens. */
+interface Change {
+  readonly cause: keyof typeof CAUSES;
+  readonly oldLeader: number;
+  readonly at: Micros;
+  readonly bounds: ServiceBounds;
+  /** The true time from which the balancer routes to the new leader, or Infinity until that is elected. */
+  routedAt: Micros;
+  /** The longest time that an operation has taken, including its wait in the client's queue, or -1. */
+  longestWait: Micros;
+}
+
+/**
+ * Returns the family of properties that bound what a change of leader costs clients (requirement S3.3). The election
+ * itself is bounded by `transfer-ends` and `leader-returns`.
+ */
+export function leaderChange(context: ClusterContext): ClusterFamily {
+  return {
+    name: 'leader-change',
+    properties: LEADER_CHANGE,
+    monitor: (view, report) =>
+      context.balancer === undefined ? {} : new LeaderChangeMonitor(context, view, report),
+  };
+}
+
+class LeaderChangeMonitor implements ClusterMonitor {
+  private readonly context: ClusterContext;
+  private readonly view: View;
+  private readonly report: Reporter;
+  private readonly balancer: number;
+  private readonly undisturbed: UndisturbedPeriod;
+  /** The node that was elected last, or -1. */
+  private leader = -1;
+  private change: Change | null = null;
+  /** By request id: the true time at which a client was given a read or a write. */
+  private readonly open = new Map<number, Micros>();
+  /** By client behind the balancer: the true time at which it was last served, or ceased to be idle. */
+  private readonly waitingSince = new Map<number, Micros>();
+
+  constructor(context: ClusterContext, view: View, report: Reporter) {
+    this.context = context;
+    this.view = view;
+    this.report = report;
+    this.balancer = balancerNode(view);
+    this.undisturbed = new UndisturbedPeriod(context, view);
+  }
+
+  onFault(fault: Fault, ended: boolean): void {
+    this.undisturbed.onFault(fault, ended);
+  }
+
+  onConditions(): void {
+    const { view, leader, undisturbed } = this;
+    const isOnlyCrash = leader >= 0 && !view.isUp(leader) && undisturbed.holdsWithout(leader);
+    // One crash can be reported as several changes.
+    if (isOnlyCrash && this.change?.cause === 'crash' && this.change.at === view.now) return;
+    this.onEnd();
+    if (isOnlyCrash) this.begin('crash');
+    undisturbed.refresh();
+  }
+
+  onNote(node: number, note: ClusterTypes['Note']): void {
+    if (note.kind === 'configuration') this.onEnd();
+    else if (note.kind === 'transfer-started') {
+      this.onEnd();
+      if (node === this.leader) this.begin('handover');
+    } else if (note.kind === 'leadership-gained') this.onElection(node);
+  }
+
+  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+    const client = asClient(this.view.state(node));
+    if (body.kind !== 'operation' || client?.fixed.servers[0] !== this.balancer) return;
+    if ('key' in body) this.open.set(id, this.view.now);
+    if (client.phase === 'idle') this.restartWait(node);
+  }
+
+  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+    if (body.kind !== 'outcome' || !this.waitingSince.has(node)) return;
+    const { change } = this;
+    const since = this.open.get(id);
+    this.open.delete(id);
+    if (change !== null && since !== undefined)
+      change.longestWait = Math.max(change.longestWait, this.view.now - since);
+    // Any other outcome is a response of the leader, or ends an operator's action that has held up the client.
+    if (since !== undefined && 'reason' in body && body.reason !== 'SESSION_EXPIRED') return;
+    if (change !== null && this.view.now >= change.routedAt)
+      this.report.exercise(CAUSES[change.cause].property);
+    this.restartWait(node);
+  }
+
+  onWake(): void {
+    const { change, view } = this;
+    if (change === null) return;
+    for (const [node, since] of this.waitingSince) {
+      const operation = asClient(view.state(node))?.operations[0]?.operation;
+      const deadline = deadlineOf(change, since);
+      if (operation === undefined || !('key' in operation) || view.now < deadline) continue;
+      const from = Math.max(since, change.at);
+      this.report.violate(CAUSES[change.cause].property, {
+        node,
+        others: [change.oldLeader, this.leader],
+        message: `${view.name(node)} is not served after the ${change.cause} of ${view.name(change.oldLeader)}, although ${view.name(this.leader)} leads.`,
+        expected: `a served operation within ${durationOfMicros(deadline - from)}`,
+        seen: 'none',
+      });
+    }
+  }
+
+  /** Stops following the current change of leader, and records its measure. */
+  onEnd(): void {
+    const { change } = this;
+    this.change = null;
+    if (change === null || change.routedAt > this.view.now || change.longestWait < 0) return;
+    this.report.measure(CAUSES[change.cause].measure, Math.round(change.longestWait / 1000));
+  }
+
+  private onElection(node: number): void {
+    const { change } = this;
+    const { now } = this.view;
+    this.leader = node;
+    if (change === null) return;
+    const hasFailed = change.cause === 'handover' && now > change.at + this.context.options.electionTimeout;
+    if (hasFailed || change.routedAt < Infinity) {
+      this.onEnd();
+      return;
+    }
+    const { markedUp, markedDown } = change.bounds;
+    change.routedAt = Math.max(now + markedUp, change.cause === 'crash' ? change.at + markedDown : 0);
+    this.report.wakeAt(deadlineOf(change, now));
+  }
+
+  private restartWait(client: number): void {
+    const { change } = this;
+    const { now } = this.view;
+    this.waitingSince.set(client, now);
+    if (change !== null && now > change.routedAt) this.report.wakeAt(deadlineOf(change, now));
+  }
+
+  /** Starts to follow a change of leader, if the cluster has been healthy until now. */
+  private begin(cause: Change['cause']): void {
+    const { context, view } = this;
+    const [first = -1] = this.waitingSince.keys();
+    const client = first < 0 ? undefined : asClient(view.state(first));
+    const bounds = client && context.balancer && serviceBounds(context, context.balancer, client.fixed);
+    // An earlier fault may have cost a request that the client still waits for.
+    if (!bounds || this.undisturbed.from + bounds.lostAttempt > view.now || !this.isHealthy()) return;
+    this.change = {
+      cause,
+      oldLeader: this.leader,
+      at: view.now,
+      bounds,
+      routedAt: Infinity,
+      longestWait: -1,
+    };
+  }
+
+  /**
+   * Whether the balancer uses only the leader, and the other running nodes are exactly its followers, keep up with it,
+   * and have room for a request and a retry of every client.
+   */
+  private isHealthy(): boolean {
+    const { view, leader } = this;
+    const balancer = asBalancer(view.state(this.balancer));
+    const nodes = memberNodes(view);
+    if (balancer === undefined || nodes.some((node) => isServerUp(balancer, node) !== (node === leader)))
+      return false;
+    const running = nodes.flatMap((node) => asMember(view.state(node)) ?? []);
+    const newest = Math.max(...running.map(({ commit }) => commit));
+    const followers = running.filter(({ fixed }) => fixed.self !== leader);
+    const load = 2 * this.waitingSince.size;
+    return followers.every(
+      ({ fixed: { options }, configuration, commit, ...follower }) =>
+        follower.leader === leader &&
+        configuration.members.length === followers.length + 1 &&
+        configuration.index <= commit &&
+        newest - commit <= load &&
+        Math.min(options.maxPending, options.maxAppendEntries * options.maxInflight) >= load,
+    );
+  }
+}
+
+/** Returns the true time by which a client that has waited since then must be served. */
+function deadlineOf({ cause, routedAt, bounds }: Change, since: Micros): Micros {
+  return Math.max(since, routedAt) + bounds.operation + (cause === 'crash' ? bounds.lostAttempt : 0);
+}

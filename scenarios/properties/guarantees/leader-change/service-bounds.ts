@@ -1,0 +1,50 @@
+import type { Micros } from '../../../../sim/index.ts';
+import type { BalancerSettings } from '../../../balancer/balancer-settings.ts';
+import { downWithin, findShortLimit, longestCheck, upWithin } from '../../../balancer/check-times.ts';
+import type { ClientFixed } from '../../../raft-cluster/client-state.ts';
+import { everywhereWithin, isLivenessChecked, leadersAreSteady, longestRoundTrip } from '../../bounds.ts';
+import type { ClusterContext } from '../../cluster.ts';
+
+/** The times within which a load balancer and its clients get over a change of leader. */
+export interface ServiceBounds {
+  /** From an election until the balancer has marked the new leader up. */
+  readonly markedUp: Micros;
+  /** From a crash until the balancer has marked that server down. */
+  readonly markedDown: Micros;
+  /** The time that a client loses to a request without a response. */
+  readonly lostAttempt: Micros;
+  /** The time for an operation through a follower: a refused attempt, a new session, and the write. */
+  readonly operation: Micros;
+}
+
+/** Returns the bounds that follow from a run's timeouts and latencies, or null if its settings promise none. */
+export function serviceBounds(
+  context: ClusterContext,
+  balancer: BalancerSettings,
+  { attemptTimeout, backoff }: Pick<ClientFixed, 'attemptTimeout' | 'backoff'>,
+): ServiceBounds | null {
+  const { network, disk } = context.profile;
+  // A request to a member may have to wait for a save.
+  const clientTrip = 2 * (network.clientLatency ?? network.latency)[1] + disk.latency[1];
+  const memberTrip = longestRoundTrip(context) + disk.latency[1];
+  // From the client to the balancer, the follower and the leader, and back once the follower has applied the entry.
+  const attempt = 2 * clientTrip + memberTrip + everywhereWithin(context);
+  const applies =
+    context.controller?.forwarding === true &&
+    isLivenessChecked(context) &&
+    leadersAreSteady(context) &&
+    // The late copy of a request makes the balancer drop the response to the next one.
+    network.duplicate === 0 &&
+    context.options.applyDelay === 0 &&
+    balancer.check !== 'tcp' &&
+    findShortLimit(balancer, clientTrip) === null &&
+    attempt < attemptTimeout;
+  if (!applies) return null;
+  return {
+    // A leader passes the check once a majority has acknowledged it.
+    markedUp: 2 * memberTrip + upWithin(balancer, 2 * clientTrip),
+    markedDown: clientTrip + downWithin(balancer, longestCheck(balancer)),
+    lostAttempt: attemptTimeout,
+    operation: 3 * (attempt + backoff[1]),
+  };
+}
