@@ -34,6 +34,16 @@ export function serverFor(state: BalancerState, client: NodeIndex, avoided = -1)
 }
 
 /**
+ * Returns the server whose turn follows that of a chosen one. It is the next that is up now, because in HAProxy a
+ * server that comes up later waits behind it.
+ */
+export function turnAfter({ fixed, backends }: BalancerState, chosen: number): number {
+  const marks = backends.map(({ health }) => isUp(health, fixed.settings));
+  const later = marks.indexOf(true, chosen + 1);
+  return later >= 0 ? later : marks.indexOf(true);
+}
+
+/**
  * Returns the first of the servers with the fewest connections, or -1 if the list is empty. The connection
  * that the client is abandoning is not counted.
  */

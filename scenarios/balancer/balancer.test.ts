@@ -339,3 +339,10 @@ describe('a balancer with two clients', () => {
     }).toEqual({ timeout: [], response: [], memberMessage: [] });
   });
 });
+
+it('round robin gives the old leader one more client after the new one is marked up, as HAProxy does', () => {
+  const balancer = new Standing('http').checks(1, 429);
+  expect(balancer.ask(CLIENT)).toBe('→0 read');
+  balancer.checks(1, 200);
+  expect([1, 2, 3].map(() => balancer.ask(CLIENT))).toEqual(['→0 read', '→1 read', '→0 read']);
+});

@@ -3,7 +3,7 @@ import type { RaftResponse } from '../../core/raft/index.ts';
 import type { Micros, NodeIndex, Outbox } from '../../sim/index.ts';
 import { asRaftResponse } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { serverFor } from './balance.ts';
+import { serverFor, turnAfter } from './balance.ts';
 import type { BalancerState, Connection, ForwardedRequest, PendingRequest } from './balancer-state.ts';
 import { FORWARDED_KINDS, isReused } from './connections.ts';
 import { retryAfterRefusal } from './retries.ts';
@@ -55,7 +55,7 @@ function forwardRequest(
   const tag = state.tag + 1;
   out.send(node, { ...request, tag });
   const { connections } = withConnection(state, { client, server, clientTag, tag, refused: false, pending });
-  return { fixed, backends, connections, turn: kept >= 0 ? turn : server + 1, tag };
+  return { fixed, backends, connections, turn: kept >= 0 ? turn : turnAfter(state, server), tag };
 }
 
 /** Returns a server's response to its client, if the client is still waiting for it. */
