@@ -75,7 +75,7 @@ const LONG_TESTS = {
   benchmarks: ['dev/documents/scripts.'],
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
-  balancer: ['live/simulated/haproxy.', 'examples/failover/'],
+  balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   live: ['live/'],
   check: ['check/check.', 'check/finding-kinds.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],

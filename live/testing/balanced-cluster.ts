@@ -30,6 +30,9 @@ export interface BalancedClusterSettings {
 /** The timeout of a request sent directly to a controller, in milliseconds. */
 const DIRECT_MS = 500;
 
+/** The timeout of a transfer of leadership, in milliseconds. */
+const HANDOVER_MS = 30_000;
+
 /**
  * Three controllers, each in its own process, behind two HAProxy instances: one in TCP mode and one in HTTP
  * mode.
@@ -135,6 +138,19 @@ export class BalancedCluster {
 
   resume(id: string): void {
     this.controllers.get(id)?.signal('SIGCONT');
+  }
+
+  /** Asks the leader to transfer its leadership, and resolves when it has. */
+  async handOver(leader: string): Promise<void> {
+    const connection = new ClientConnection(
+      directSocket(this.folder, leader),
+      this.folder,
+      HANDOVER_MS,
+      'operator',
+    );
+    const reply = await connection.send('POST', '/leader');
+    connection.close();
+    if (reply.status !== 200) throw new Error(`${leader} has not handed over: ${JSON.stringify(reply)}`);
   }
 
   /** The combined output of all controllers and load balancers. */

@@ -20,11 +20,11 @@ export class ClientConnection {
 
   /**
    * Creates a connection to HAProxy's Unix socket `socket`. `folder` is the cluster's folder, which holds the
-   * client's certificate.
+   * certificate of `user`.
    */
-  constructor(socket: string, folder: string, timeoutMs: number) {
+  constructor(socket: string, folder: string, timeoutMs: number, user: 'client' | 'operator' = 'client') {
     const text = (name: string): string => readFileSync(join(folder, name), 'utf8');
-    const identity = { ca: text('ca.pem'), cert: text('client.pem'), key: text('client.key') };
+    const identity = { ca: text('ca.pem'), cert: text(`${user}.pem`), key: text(`${user}.key`) };
     this.socket = socket;
     this.agent = new Agent({ keepAlive: true, maxSockets: 1, ...identity });
     this.timeoutMs = timeoutMs;

@@ -18,19 +18,15 @@ const CRASHES = 50;
 const EVERY = 15;
 const DOWN = 8;
 
-/**
- * Balancer settings that model a killed process, which refuses connections: a health check that cannot
- * connect fails almost immediately. Without them, a crashed leader is silent, like a suspended process.
- */
-const REFUSING = ', connectTimeout: 20ms, timeout: 500ms';
-
 /** The only property that is checked, chosen because it is the cheapest. */
 const PROPERTY = 'one-answer-200';
 
 /** Returns the scenario's YAML, with the defaults of live controllers, and a network and disks like one machine's. */
 function scenarioOf(fault: ProcessFault, mode: BalancerMode): string {
+  // A suspended process is silent, like a host without power.
+  const signal = fault === 'kill' ? ', signal: SIGKILL' : '';
   const crashes = Array.from({ length: CRASHES }, (_, count) => {
-    return `  - { at: ${(count + 1) * EVERY}s, crash: '@leader', for: ${DOWN}s }`;
+    return `  - { at: ${(count + 1) * EVERY}s, crash: '@leader'${signal}, for: ${DOWN}s }`;
   });
   return [
     'name: failovers',
@@ -39,7 +35,7 @@ function scenarioOf(fault: ProcessFault, mode: BalancerMode): string {
     `cluster: { nodes: 3, config: { raft: { ${RAFT.join(', ')}, reads: read-index, voteGuard: timeout } } }`,
     'network: { latency: 100us..1ms }',
     'disk: { latency: 500us..5ms }',
-    `balancer: { ${CHECKS}, mode: ${mode}, shutdownSessions: true${fault === 'kill' ? REFUSING : ''} }`,
+    `balancer: { ${CHECKS}, mode: ${mode}, shutdownSessions: true, redispatch: 1 }`,
     'workload: { clients: 3, rate: 90/s, backoff: 50ms..100ms, attemptTimeout: 30s, through: balancer }',
     `duration: ${(CRASHES + 1) * EVERY}s`,
     `properties: [${PROPERTY}]`,
