@@ -42,7 +42,10 @@ export function watchBalancer(facts: FindingContext, report: Pick<Reporter, 'wak
     onWake() {
       const state = balancerOf(facts.view);
       if (state !== undefined && facts.generated.through === 'balancer') lags.sample(state);
-      for (const { client, server } of state === undefined ? [] : strandedClients(facts.view, state)) {
+      // Closing a connection helps only if a new one would reach a leader.
+      const stranded =
+        state !== undefined && routesToLeader(state, facts) ? strandedClients(facts.view, state) : [];
+      for (const { client, server } of stranded) {
         const stay = stays.get(`${client} ${server}`) ?? { client, server, length: 0 };
         stay.length += SAMPLE_INTERVAL;
         stays.set(`${client} ${server}`, stay);
@@ -63,6 +66,14 @@ export function watchBalancer(facts: FindingContext, report: Pick<Reporter, 'wak
       ];
     },
   };
+}
+
+function routesToLeader({ fixed, backends }: BalancerState, { view }: FindingContext): boolean {
+  return fixed.servers.some(
+    (server, position) =>
+      isUp(backends[position]?.health ?? 0, fixed.settings) &&
+      asMember(view.state(server))?.role.kind === 'leader',
+  );
 }
 
 /**

@@ -20,9 +20,8 @@ it('reports clients that stay connected to the old leader, with the missing HAPr
   expect(remarksWith('mode: http')).toEqual([]);
 });
 
-it('counts only the seconds of the first election if the old leader forwards requests', () => {
-  const texts = remarksWith('mode: tcp', true).map(({ text }) => text);
-  expect(texts).toEqual([expect.stringMatching(/ for (up to )?\d s after /)]);
+it('does not report clients whose server forwards their requests', () => {
+  expect(remarksWith('mode: tcp', true)).toEqual([]);
 });
 
 it('names the server that kept its clients longest, and not one that a client left long ago', () => {
