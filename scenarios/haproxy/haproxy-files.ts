@@ -36,7 +36,9 @@ export const haproxyFiles: NodeConfiguration<Scenario> = {
     }
     const workload = { ...scenario.workload, through: 'balancer' } as const;
     const value = { ...scenario, balancer: balancerKeysOf(reading.value), workload };
-    const { passes } = reading.value;
+    const { passes, defect } = reading.value;
+    if (defect !== undefined)
+      return { ...reading, value, noEffect: `the file's servers are not simulated as stated: ${defect}` };
     if (passes === 'leader' || passes === 'all') return { ...reading, value };
     const noEffect = `the file's health check is not simulated: with it, HAProxy ${CHECK_OUTCOMES[passes]}`;
     return { ...reading, value, noEffect };
@@ -74,7 +76,7 @@ const TIMES = ['inter', 'fastinter', 'downinter', 'timeout', 'connectTimeout'] a
 const OTHERS = ['fall', 'rise', 'balance', 'mode', 'shutdownSessions', 'retries', 'redispatch'] as const;
 
 /** Returns the effective settings of a backend for `check-config`, with the names of a scenario's keys. */
-function settingsOf({ name, passes, check, stated }: HaproxyBackend): NodeSettings {
+function settingsOf({ name, passes, check, stated, defect }: HaproxyBackend): NodeSettings {
   const inter = stated.inter ?? DEFAULTS.inter;
   const all = { ...DEFAULTS, fastinter: inter, downinter: inter, ...stated };
   const values = [
@@ -93,8 +95,8 @@ function settingsOf({ name, passes, check, stated }: HaproxyBackend): NodeSettin
     settings: { backend: name, passes, balancer: Object.fromEntries<unknown>(values) },
     lines,
     purpose: {
-      isMet: passes === 'leader',
-      summary: `with the backend ${quoted(name)}, HAProxy ${CHECK_OUTCOMES[passes]}`,
+      isMet: passes === 'leader' && defect === undefined,
+      summary: `with the backend ${quoted(name)}, ${defect ?? `HAProxy ${CHECK_OUTCOMES[passes]}`}`,
     },
   };
 }

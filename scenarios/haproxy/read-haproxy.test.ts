@@ -11,6 +11,7 @@ import { ENVIRONMENT, haproxyFile } from './testing/generated-files.ts';
 const PUBLISHED = readFileSync(new URL('../balancer/testing/haproxy.cfg', import.meta.url), 'utf8');
 const CHECK = 'option httpchk GET /health-checks/controller/raft';
 const SERVER = 'server ctrl1 ctrl1:1280 check check-ssl';
+const SCENARIO = { name: 'any', summary: 'any', system: 'controllers' } as const;
 
 /** Returns a backend with the leader check, whose further lines start at line 3. */
 const backend = (...lines: string[]): string => ['backend ctrl', CHECK, ...lines, SERVER].join('\n');
@@ -96,6 +97,29 @@ describe('an HAProxy configuration (S3.3)', () => {
     expect(read(backend('default-server port 1280')).warnings).toEqual([]);
   });
 
+  it.each([
+    ['server ctrl2 ctrl2:1280', /whether `ctrl2` leads: it has no option `check`$/],
+    ['server ctrl2 ctrl2:1280 check', /whether `ctrl2` leads: the check does not use TLS/],
+    ['server ctrl2 ctrl2:1280 check backup', /whether `ctrl2` leads: the check does not use TLS/],
+    ['mode http\nserver ctrl2 ctrl2:1280 check ssl', /no client reaches `ctrl1`: in http mode/],
+  ])('is neither sound nor simulated as it is with %j', (lines, cause) => {
+    const text = backend(lines);
+    const named = expect.stringMatching(cause) as unknown;
+    expect(haproxyFiles.settingsOf('haproxy.cfg', text, {})).toMatchObject({
+      value: { purpose: { isMet: false, summary: named } },
+    });
+    expect(haproxyFiles.applied(SCENARIO, 'haproxy.cfg', text, {})).toMatchObject({ noEffect: named });
+  });
+
+  it.each([`${SERVER} fall 1`, 'server old old:1280 disabled', 'server sorry localhost:8080 backup'])(
+    'stays sound with %j',
+    (line) => {
+      expect(haproxyFiles.settingsOf('haproxy.cfg', backend(line), {})).toMatchObject({
+        value: { purpose: { isMet: true } },
+      });
+    },
+  );
+
   it('is simulated with the backend that finds the leader, whose values alone must be valid', () => {
     expect(read(`backend web\nserver a a:80 inter soon\n${backend()}`)).toMatchObject({
       name: 'ctrl',
@@ -157,8 +181,7 @@ it('any damaged file gives a valid scenario, or errors at positions within it', 
         const at = position % (each.length + 1);
         return each.slice(0, at) + inserted + each.slice(at + length);
       }, valid);
-      const scenario = { name: 'any', summary: 'any', system: 'controllers' } as const;
-      const reading = haproxyFiles.applied(scenario, 'haproxy.cfg', text, ENVIRONMENT);
+      const reading = haproxyFiles.applied(SCENARIO, 'haproxy.cfg', text, ENVIRONMENT);
       outcomes.add('value' in reading ? 'read' : 'refused');
       const lines = text.split(/\r?\n|\r/);
       for (const { line, column, message } of ('value' in reading ? reading.ignored : reading.mistakes) ??

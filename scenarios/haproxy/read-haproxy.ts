@@ -1,3 +1,4 @@
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import type { Reading, Variables } from '../../sim/index.ts';
 import { backendSettingsOf, notModelled, serverSettingsOf } from './backend-settings.ts';
 import type { BackendSettings, ServerSettings } from './backend-settings.ts';
@@ -17,6 +18,8 @@ export interface HaproxyBackend {
   readonly passes: HealthCheck['passes'];
   /** The simulated check: `http` finds the leader, and `tcp` passes for every controller. */
   readonly check: 'http' | 'tcp';
+  /** Why a server that leads gets no clients, or a follower does, although the check finds the leader. A clause. */
+  readonly defect?: string;
   /** The settings that the file states. */
   readonly stated: BackendSettings & ServerSettings;
 }
@@ -24,13 +27,15 @@ export interface HaproxyBackend {
 /** A section with servers. */
 interface Candidate {
   readonly section: Section;
-  /** The server whose options stand for all: the first that is checked. */
+  /** The server whose options stand for all: the first whose check finds the leader, or else the first checked one. */
   readonly server: Server;
   readonly check: HealthCheck;
 }
 
 /** The maximum length of a file, in characters. */
 const MAX_LENGTH = 1_000_000;
+
+const NEEDS_SSL = 'in http mode, a server needs `ssl`, because controllers require TLS';
 
 const START = { line: 1, column: 1 };
 
@@ -53,13 +58,18 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
   const stated = { ...serverSettingsOf(server, diagnostics), ...backendSettingsOf(section, diagnostics) };
   compareServers(chosen, diagnostics);
   warnAboutOthers(sections, section, diagnostics);
-  if (stated.mode === 'http' && check.passes === 'leader' && !server.options.has('ssl'))
-    diagnostics.warn(server.keyword, 'in http mode, a server needs `ssl`, because controllers require TLS');
+  const defect = check.passes === 'leader' ? defectOf(section, stated, diagnostics) : undefined;
   const simulated = check.isSelective && check.passes !== 'all' ? 'http' : 'tcp';
   if (check.passes !== 'leader') diagnostics.warn(check.position, checkWarning(check, simulated));
   if (diagnostics.errors.length > 0) return { mistakes: diagnostics.errors };
   return {
-    value: { name: section.name, passes: check.passes, check: simulated, stated },
+    value: {
+      name: section.name,
+      passes: check.passes,
+      check: simulated,
+      stated,
+      ...ifDefined('defect', defect),
+    },
     ignored: diagnostics.warnings,
   };
 }
@@ -90,8 +100,9 @@ function candidateOf(section: Section): Candidate | undefined {
   if (state?.[0].text === 'disabled') return undefined;
   // The problems of the chosen backend are reported when it is read again.
   const servers = serversOf(section, new Diagnostics());
+  const checked = servers.filter(({ options }) => options.has('check') && !options.has('disabled'));
   const server =
-    servers.find(({ options }) => options.has('check') && !options.has('disabled')) ?? servers[0];
+    checked.find((each) => healthCheckOf(section, each).passes === 'leader') ?? checked[0] ?? servers[0];
   return server && { section, server, check: healthCheckOf(section, server) };
 }
 
@@ -120,6 +131,21 @@ function compareServers({ section, server: model, check }: Candidate, diagnostic
         `the server ${name} is checked in another way than ${quoted(model.name)}, whose options the simulation uses for all`,
       );
   }
+}
+
+/** Returns the first defect of the servers that are controllers. A backup without a check is taken for an error page. */
+function defectOf(section: Section, { mode }: BackendSettings, diagnostics: Diagnostics): string | undefined {
+  const controllers = serversOf(section, diagnostics).filter(
+    ({ options }) => !options.has('disabled') && (options.has('check') || !options.has('backup')),
+  );
+  const plain = controllers.find(({ options }) => mode === 'http' && !options.has('ssl'));
+  if (plain !== undefined) diagnostics.warn(plain.keyword, NEEDS_SSL);
+  for (const server of controllers) {
+    const { passes, cause } = healthCheckOf(section, server);
+    const reason = server.options.has('check') ? cause : 'it has no option `check`';
+    if (passes !== 'leader') return `HAProxy cannot tell whether ${quoted(server.name)} leads: ${reason}`;
+  }
+  return plain && `no client reaches ${quoted(plain.name)}: ${NEEDS_SSL}`;
 }
 
 /** Warns about the directives outside the backend that affect a failover. */
