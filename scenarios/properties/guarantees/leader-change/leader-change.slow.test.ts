@@ -7,13 +7,14 @@ const PROPERTIES = ['handover-serves-clients', 'failover-serves-clients'];
 const text = readFileSync(new URL('../../../clients-in-failover.yaml', import.meta.url), 'utf8');
 const selected = `${text.replace(/^exercise: .*/m, '')}properties: [${PROPERTIES.join(', ')}]\n`;
 
-function statusesIn(scenario: string): string[] {
+function statusesIn(scenario: string, ids = PROPERTIES): string[] {
   const { properties } = runScenarioText('failover.yaml', scenario, 1);
-  return PROPERTIES.map((id) => properties.find((each) => each.id === id)?.status ?? 'missing');
+  return ids.map((id) => properties.find((each) => each.id === id)?.status ?? 'missing');
 }
 
 it('serves every request through a handover and two kills of the leader', () => {
-  expect(statusesIn(`${selected}objectives: { served: 100% }\n`)).toEqual(['held', 'held']);
+  const scenario = `${selected}objectives: { served: 100% }\n`;
+  expect(statusesIn(scenario, [...PROPERTIES, 'objective-served'])).toEqual(['held', 'held', 'held']);
 });
 
 it.each([
