@@ -48,7 +48,7 @@ export const balancerSchema = record(
     optional(
       'check',
       checkKindSchema,
-      "`http` or `httpchk`: only the leader passes. `tcp` or `tcp-check`: HAProxy's plain `check`, which passes for every server that accepts connections. So clients are sent to followers, too, which refuse them here, while OpenZiti's pass writes on to the leader; the report names this cause, and no property counts such a client as owed a response. Default http.",
+      "`http` or `httpchk`: only the leader passes. `tcp` or `tcp-check`: HAProxy's plain `check`, which passes for every server that accepts connections. So clients are sent to followers, too, which refuse them unless `controller.forwarding` is on; the report names this cause, and no property counts such a client as owed a response. Default http.",
     ),
     optional(
       'balance',
@@ -63,7 +63,7 @@ export const balancerSchema = record(
     optional(
       'shutdownSessions',
       booleanSchema,
-      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, which refuses its requests, until an operation times out; the report lists this under `warnings`. Default false.",
+      "HAProxy's `on-marked-down shutdown-sessions`: connections to a server are closed when it is marked down. Without it, in `tcp` mode, a client stays connected to an old leader, until an operation times out. The report warns if that server does not forward the client's requests. Default false.",
     ),
     optional(
       'retries',
