@@ -36,13 +36,16 @@ export class DeclaredCluster {
       );
     const reader = new MemberReader(declared, this.names, members);
     const [program] = nodes.map(({ process }) => process).filter((process) => isSettling(process));
-    const isRoutine = (message: unknown): boolean => program?.words?.isRoutine?.(message) === true;
+    const evidence = {
+      isRoutine: (message: unknown): boolean => program?.words?.isRoutine?.(message) === true,
+      showsUnsaved: nodes.some((node) => isMember(node) && isSettling(node.process)),
+    };
     this.reader = reader;
     this.families = [
       singleLeader(reader),
       ...(declared.applied === undefined ? [] : [equalEntries(reader)]),
       liveness(reader),
-      ...(declared.vote === undefined ? [] : [voteLemmas(reader, isRoutine)]),
+      ...(declared.vote === undefined ? [] : [voteLemmas(reader, evidence)]),
       ...(declared.log === undefined ? [] : [logLemmas(reader)]),
     ];
   }

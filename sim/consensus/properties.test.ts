@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { TimedFault } from '../plan/fault-plan.ts';
-import { logOf, runCluster } from './testing/scripted-cluster.ts';
+import { MemberReader } from './member-reader.ts';
+import { BY_NAME, logOf, runCluster } from './testing/scripted-cluster.ts';
 import type { Timeline } from './testing/scripted-cluster.ts';
+import { voteLemmas } from './vote-lemmas.ts';
 
 const leads = (term: unknown, others = {}) => ({ role: 'leader', term, ...others });
 const applies = (index: number, command = 'x') => ({ applied: { index, command } });
@@ -190,6 +192,23 @@ describe('the lemmas', () => {
       [],
     ],
     [
+      'election-restriction',
+      'a log that a snapshot has overtaken',
+      false,
+      [
+        { 0: { log: logOf(1, 1) }, 2: toB },
+        { 0: applies(5), ...candidate(logOf(1)) },
+      ],
+      [],
+    ],
+    [
+      'election-restriction',
+      "a voter's log that is truncated in the same step",
+      false,
+      [{ 0: { log: logOf(1, 1, 1) }, 2: { ...toB, log: logOf(1) } }, candidate(logOf(1, 1))],
+      [],
+    ],
+    [
       'log-matching',
       'another predecessor',
       true,
@@ -241,5 +260,20 @@ describe('the lemmas', () => {
     ],
   ])('%s, %s: %s', (property, _name, expected, timelines, faults) => {
     expect(violated(property, timelines, faults)).toBe(expected);
+  });
+
+  it.each([
+    ['with an older term has saved nothing, and may have sent something else', 1, false],
+    ['with the term of its vote has not saved that vote', 2, true],
+  ])('a program that restarts %s', (_name, term, expected) => {
+    const reader = new MemberReader(BY_NAME, ['a', 'b', 'c'], [0, 1, 2]);
+    const { violation } = runCluster([{ 0: { term }, ...twoVotes }, {}, {}], {
+      consensus: { role: BY_NAME.role, term: BY_NAME.term },
+      properties: [voteLemmas(reader, { isRoutine: () => false, showsUnsaved: true })],
+      faults: [restart(5.5, 'a')],
+      only: ['one-vote-per-term'],
+    });
+
+    expect(violation !== null).toBe(expected);
   });
 });

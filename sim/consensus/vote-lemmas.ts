@@ -4,6 +4,7 @@ import type { Monitor, PropertyFamily, Reporter } from '../property/property.ts'
 import type { WorldView } from '../property/world-view.ts';
 import { lemma } from './lemma.ts';
 import { formatLogEnd, isBehind } from './logs.ts';
+import { appliedIndexOf } from './member-reader.ts';
 import type { LogEntry, Member, MemberReader } from './member-reader.ts';
 import { memberWatch, memberWithLostDisk } from './member-watch.ts';
 
@@ -17,11 +18,16 @@ const ELECTION_RESTRICTION = lemma(
   'No member votes for a candidate whose log is behind its own.',
 );
 
-/** Whether a message says nothing, such as an acknowledgement of TCP. */
-export type IsRoutine = (message: unknown) => boolean;
+/** How far the members' messages and states can be taken as evidence of a vote. */
+export interface VoteEvidence {
+  /** Whether a message says nothing, such as an acknowledgement of TCP. */
+  readonly isRoutine: (message: unknown) => boolean;
+  /** Whether a state can show what is not saved yet, as a program's can. */
+  readonly showsUnsaved: boolean;
+}
 
 /** Checks Raft's rules for terms and votes (sections 5.1, 5.2 and 5.4.1 of the paper). */
-export function voteLemmas(reader: MemberReader, isRoutine: IsRoutine): PropertyFamily<ProcessTypes> {
+export function voteLemmas(reader: MemberReader, evidence: VoteEvidence): PropertyFamily<ProcessTypes> {
   return {
     name: 'consensus-votes',
     properties: [
@@ -29,7 +35,7 @@ export function voteLemmas(reader: MemberReader, isRoutine: IsRoutine): Property
       ONE_VOTE_PER_TERM,
       ...(reader.declared.log === undefined ? [] : [ELECTION_RESTRICTION]),
     ],
-    monitor: (view, report) => new VoteMonitor(view, report, reader, isRoutine),
+    monitor: (view, report) => new VoteMonitor(view, report, reader, evidence),
   };
 }
 
@@ -58,7 +64,7 @@ class VoteMonitor implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
   private readonly reader: MemberReader;
-  private readonly isRoutine: IsRoutine;
+  private readonly evidence: VoteEvidence;
   private readonly elections = new Map<bigint, Election>();
   /** The vote that each member shows, and has not sent. */
   private readonly unsent = new Map<NodeIndex, { readonly term: bigint; readonly candidate: NodeIndex }>();
@@ -67,16 +73,16 @@ class VoteMonitor implements Monitor<ProcessTypes> {
   /** The members that have had an entry. An empty log of theirs has been compacted, and says nothing. */
   private readonly withEntries = new Set<NodeIndex>();
 
-  constructor(view: WorldView<ProcessTypes>, report: Reporter, reader: MemberReader, isRoutine: IsRoutine) {
+  constructor(view: WorldView<ProcessTypes>, report: Reporter, reader: MemberReader, evidence: VoteEvidence) {
     this.view = view;
     this.report = report;
     this.reader = reader;
-    this.isRoutine = isRoutine;
+    this.evidence = evidence;
     this.parts = [memberWatch(view, reader, (node, before, after) => this.handleChange(node, before, after))];
   }
 
   onSend(from: NodeIndex, to: NodeIndex, message: unknown): void {
-    if (this.isRoutine(message)) return;
+    if (this.evidence.isRoutine(message)) return;
     this.lastSent.set(`${from}/${to}`, this.view.events);
     const vote = this.unsent.get(from);
     if (vote?.candidate === to) this.cast(from, vote.term, to);
@@ -104,20 +110,32 @@ class VoteMonitor implements Monitor<ProcessTypes> {
     if (after === null) return;
     const { term, vote, role, log } = after;
     const election = this.electionOf(term);
+    if (before === null && this.evidence.showsUnsaved) this.forgetVotesAfter(node, term);
     if (before !== null && before.term !== term) this.checkTerm(node, before.term, term);
-    if (log.length > 0 || after.applied.some(({ index }) => index > 0n)) this.withEntries.add(node);
+    if (log.length > 0 || appliedIndexOf(after) > 0n) this.withEntries.add(node);
     if (role === 'leader' && election.leader === null) {
       election.leader = node;
       if (vote === node) this.cast(node, term, node);
     }
-    if (role === 'candidate' && vote === node && (log.length > 0 || !this.withEntries.has(node)))
+    if (role === 'candidate' && vote === node && this.showsLogEnd(node, after))
       election.candidates.set(node, log.at(-1) ?? null);
     // Some libraries record the leader as their vote when they first hear from it.
     if (isSameVote || vote === null || vote === node || vote === election.leader) return;
-    if (before !== null && !election.voters.has(node)) this.checkRestriction(node, before, term, vote);
+    if (before !== null && !election.voters.has(node)) this.checkRestriction(node, before, after, vote);
     election.voters.add(node);
     this.unsent.set(node, { term, candidate: vote });
     if (this.lastSent.get(`${node}/${vote}`) === this.view.events) this.cast(node, term, vote);
+  }
+
+  /** A program that restarts without a term has not saved its vote in it. What it sent may have been any other message. */
+  private forgetVotesAfter(node: NodeIndex, savedTerm: bigint): void {
+    for (const [term, { cast }] of this.elections) if (term > savedTerm) cast.delete(node);
+  }
+
+  /** Whether the end of a member's log is known. It is not if a snapshot has replaced or overtaken the entries. */
+  private showsLogEnd(node: NodeIndex, member: Member): boolean {
+    const last = member.log.at(-1);
+    return last === undefined ? !this.withEntries.has(node) : last.index >= appliedIndexOf(member);
   }
 
   private checkTerm(node: NodeIndex, before: bigint, after: bigint): void {
@@ -132,11 +150,13 @@ class VoteMonitor implements Monitor<ProcessTypes> {
     });
   }
 
-  private checkRestriction(node: NodeIndex, voter: Member, term: bigint, candidate: NodeIndex): void {
-    const [own, theirs] = [voter.log.at(-1), this.electionOf(term).candidates.get(candidate)];
+  /** One step can both change the voter's log and vote, in either order. So the candidate must be behind both logs. */
+  private checkRestriction(node: NodeIndex, before: Member, after: Member, candidate: NodeIndex): void {
+    const { term } = after;
+    const [own, theirs] = [before.log.at(-1), this.electionOf(term).candidates.get(candidate)];
     if (own === undefined || theirs === undefined) return;
     this.report.exercise(ELECTION_RESTRICTION.id);
-    if (!isBehind(theirs, own)) return;
+    if (!isBehind(theirs, own) || !isBehind(theirs, after.log.at(-1) ?? own)) return;
     this.report.violate(ELECTION_RESTRICTION.id, {
       node,
       others: [candidate],
