@@ -7,21 +7,27 @@ import { UniqueWritesWatch } from './unique-writes-watch.ts';
 /** Gives a watch a random history up to its first violation. Returns the ids, the verdicts and the culprit. */
 function outcomeOf(watch: UniqueWritesWatch, seed: number, repeatChance: number) {
   const random = streams(seed).stream('history');
-  const open: number[] = [];
-  const values: (string | null)[] = [null];
+  const open: { id: number; values: (string | null)[] }[] = [];
+  const keys = ['k', 'l'].slice(seed % 2).map((key) => ({ key, values: [null] as (string | null)[] }));
   const seen: unknown[] = [];
-  for (let step = 0; step < 30 && watch.verdict === 'linearizable'; step += 1) {
+  for (let step = 0; step < 40 && watch.verdict === 'linearizable'; step += 1) {
     if (open.length === 0 || random.chance(0.5)) {
+      const { key, values } = random.pick(keys);
       const value = random.chance(repeatChance) ? random.pick(values) : `v${step}`;
-      const input = random.chance(0.5) ? { kind: 'get', key: 'k' } : { kind: 'put', key: 'k', value };
+      const input = random.chance(0.5) ? { kind: 'get', key } : { kind: 'put', key, value };
       if (input.kind === 'put') values.push(value);
-      open.push(watch.invoke('ann', input));
-      seen.push(open.at(-1));
+      const id = watch.invoke('ann', input);
+      open.push({ id, values });
+      seen.push(id);
       continue;
     }
-    const [id] = open.splice(random.int(0, open.length - 1), 1);
+    const operation = random.pick(open);
+    open.splice(open.indexOf(operation), 1);
+    const { id, values } = operation;
+    // A read can also return an old value, or one that is written later or never.
+    const results = random.chance(0.1) ? [...values, `v${step + 1}`] : values.slice(-2);
     if (random.chance(0.1)) watch.fail(id);
-    else if (random.chance(0.8)) watch.ok(id, random.pick(values.slice(-2)));
+    else if (random.chance(0.8)) watch.ok(id, random.pick(results));
     seen.push(watch.verdict);
   }
   return { seen, culprit: watch.window?.culprit.invokedAt };
