@@ -170,18 +170,26 @@ const SYNTAX = [
 ];
 
 /**
- * Forbids the built-in system's vocabulary (voter, leader, controller) in generic code. A system supplies its
- * own terms as data.
+ * Forbids some of the built-in system's vocabulary in generic code. A system supplies its own terms as data.
+ *
+ * @param {string} words The pattern of the words in strings.
+ * @param {string} names The pattern of the identifiers.
  */
-const NO_SYSTEM = [
-  { selector: 'Literal[value=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
-  { selector: 'TemplateElement[value.raw=/\\b(voters?|leaders?|controllers?|ctrl\\d+)\\b/i]' },
-  { selector: 'Identifier[name=/[Vv]oter|[Ll]eader|^controller|(?<!Abort)Controller/]' },
-].map((word) => ({
-  ...word,
-  message:
-    'Generic code must not use the vocabulary of the built-in system: let the system supply the term as data.',
-}));
+function withoutVocabulary(words, names) {
+  return [
+    `Literal[value=/\\b(${words})\\b/i]`,
+    `TemplateElement[value.raw=/\\b(${words})\\b/i]`,
+    `Identifier[name=/${names}/]`,
+  ].map((selector) => ({
+    // The simulator's index passes the names of `sim/consensus/` on.
+    selector: `${selector}:not(ExportNamedDeclaration[source.value=/^..consensus\\W/] *)`,
+    message:
+      'Generic code must not use the vocabulary of the built-in system: let the system supply the term as data.',
+  }));
+}
+
+const NO_CONTROLLER = withoutVocabulary('controllers?|ctrl\\d+', '^controller|(?<!Abort)Controller');
+const NO_SYSTEM = [...NO_CONTROLLER, ...withoutVocabulary('voters?|leaders?', '[Vv]oter|[Ll]eader')];
 
 /** The files that are exempt from {@link NO_SYSTEM}. */
 const NAMES_SYSTEM = [
@@ -324,9 +332,14 @@ export default defineConfig({
     { files: DETERMINISTIC, excludeFiles: TESTS, rules: determinismRules(SYNTAX) },
     {
       files: ['sim/**/*.ts'],
-      // The terms of consensus are the subject of that folder, which the index exports.
-      excludeFiles: [...TESTS, 'sim/consensus/**', 'sim/index.ts'],
+      excludeFiles: TESTS,
       rules: determinismRules([...SYNTAX, ...NO_SYSTEM]),
+    },
+    {
+      // Leaders and voters are the subject of this folder.
+      files: ['sim/consensus/**/*.ts'],
+      excludeFiles: TESTS,
+      rules: determinismRules([...SYNTAX, ...NO_CONTROLLER]),
     },
     {
       files: ['reports', 'runner', 'experiments', 'check', 'cli', 'gates'].map(

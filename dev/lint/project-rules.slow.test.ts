@@ -296,6 +296,8 @@ describe.concurrent('in all files', () => {
 describe.concurrent('generic code must not use the vocabulary of the built-in system', () => {
   test.each([
     ['sim/planted.ts', "const text = 'the leader is down';\nString(text);"],
+    ['sim/consensus/planted.ts', "const text = 'the controller is down';\nString(text);"],
+    ['sim/planted.ts', "export { Leaders } from './world/run.ts';"],
     ['reports/planted.ts', 'const ofVoters = 1;\nString(ofVoters);'],
     ['cli/commands/run/planted.ts', 'const text = `${1} controllers`;\nString(text);'],
     ['gates/planted.ts', "const text = 'cut ctrl3 off';\nString(text);"],
