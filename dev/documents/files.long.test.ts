@@ -2,33 +2,8 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { createBackend } from '../../runner/create-backend.ts';
+import { block } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-
-const COUNTER = `import { readFileSync, writeFileSync } from 'node:fs';
-
-export function next(): number {
-  const count = Number(readFileSync('count', 'utf8')) + 1;
-  writeFileSync('count', String(count));
-  return count;
-}
-`;
-
-const TWO_COUNTERS = `import { always, defineSystem, program } from 'lockstep';
-
-const counter = program('./counter.ts', { machine: 'host', files: { count: '0' } });
-
-export default defineSystem({
-  nodes: { ann: counter, bob: counter },
-  requests: { ann: [{ call: 'next' }], bob: [{ call: 'next' }] },
-  faults: [],
-  properties: [
-    always('no number is given twice', ({ responses }) => {
-      const numbers = responses.map(({ response }) => response.result);
-      return new Set(numbers).size === numbers.length;
-    }),
-  ],
-});
-`;
 
 const sandbox = new Sandbox();
 afterAll(() => {
@@ -38,11 +13,11 @@ const run = (...argv: string[]): Promise<number | null> =>
   sandbox.run(createBackend(sandbox.host()), ...argv);
 
 /**
- * Returns the one-line report and the scenario of the shrunk failure of a system with that counter, and
+ * Returns the one-line report and the scenario of the shrunk failure of a system with the page's counter, and
  * checks that it replays.
  */
 async function failureOf(name: string, system: string): Promise<{ report: string; scenario: string }> {
-  writeFileSync(join(sandbox.directory, 'counter.ts'), COUNTER);
+  writeFileSync(join(sandbox.directory, 'counter.ts'), block('counter.ts'));
   writeFileSync(join(sandbox.directory, `${name}.ts`), system);
   const argv = [
     '--system',
@@ -65,14 +40,15 @@ async function failureOf(name: string, system: string): Promise<{ report: string
 }
 
 it('finds the race between two programs, and reports the operations of both', async () => {
-  const { report } = await failureOf('race', TWO_COUNTERS);
+  const { report } = await failureOf('race', block('two-counters.ts'));
   for (const node of ['ann', 'bob'])
     expect(report).toMatch(new RegExp(` ${node} calls next\\(\\); reads /count`));
   expect(report).toMatch(/\(just before the change by (?:ann|bob)\)/);
 });
 
 it("finds that a kill between two file operations leaves one program's file empty", async () => {
-  const alone = TWO_COUNTERS.replace(', bob: counter', '')
+  const alone = block('two-counters.ts')
+    .replace(', bob: counter', '')
     .replace(", bob: [{ call: 'next' }]", '')
     .replace('faults: []', "faults: ['kill']")
     .replace('map(({ response }) => response.result)', 'flatMap(({ response }) => response.result ?? [])');

@@ -3,6 +3,10 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ROOT, block, example, pages } from './testing/readme.ts';
 
+it('the manual shows a script that is identical to a test in examples/', () => {
+  expect(block('lock.test.ts')).toBe(example('lock-service/lock.slow.test.ts'));
+});
+
 it('the manual shows a property that is identical to an example', () => {
   expect(block('leader-online.ts')).toBe(example('leader-online.ts'));
 });
