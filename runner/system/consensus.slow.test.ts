@@ -25,6 +25,11 @@ const FILES = {
   'stale.ts': `import { raftSystem } from ${RAFT};\nexport default raftSystem(['--local-reads']);\n`,
   'correct.yaml': scenarioOf('correct'),
   'stale.yaml': scenarioOf('stale'),
+  'searched.ts': `import { always, defineSystem } from 'lockstep';
+const a = { timers: [], start: () => ({ role: 'leader', term: 1 }), step: (state) => state };
+const consensus = { role: ({ role }) => role, term: ({ term }) => term };
+export default defineSystem({ nodes: { a }, consensus, properties: [always('fine', () => true)] });
+`,
   'mistaken.ts': `import { defineSystem } from 'lockstep';
 const a = { timers: [], start: () => ({ role: 2, term: 1 }), step: (state) => state };
 export default defineSystem({ nodes: { a }, consensus: { role: ({ role }) => role, term: ({ term }) => term } });
@@ -60,4 +65,10 @@ it.each([
 ])('reports a mistake in the declaration as a usage error, with %s', async (...seeds) => {
   expect(await run('--system', './mistaken.ts', ...seeds, '--jobs', '1')).toBe(2);
   expect(sandbox.stderr).toContain('consensus.role: returns 2 for a');
+});
+
+it('names the declared properties that a search skips', async () => {
+  await run('explore', '--system', './searched.ts', '--jobs', '1');
+
+  expect(sandbox.stdout).toContain('only seeds check one-leader-per-term, leader-returns');
 });
