@@ -92,7 +92,10 @@ function operatorActions({ voters, spares, foreign }: DocumentedRuns): fc.Arbitr
   return fc.oneof(
     { weight: 6, arbitrary: join },
     { weight: 1, arbitrary: misaddressed },
-    { weight: 1, arbitrary: fc.record({ kind: fc.constant('remove'), node: fc.constantFrom(...spares) }) },
+    {
+      weight: 1,
+      arbitrary: fc.record({ kind: fc.constant('remove'), node: fc.constantFrom(...spares, '@leader') }),
+    },
     { weight: 1, arbitrary: fc.constant({ kind: 'transfer' }) },
   );
 }
