@@ -205,7 +205,8 @@ async function expectBreak({ run: args, at, expression, stop }, env) {
   const written = spawnSync(command, [...args, '--json'], { cwd: project, env, encoding: 'utf8' });
   const { hash, files } = documentIn(written.stdout);
   const replay = [command, 'replay', files.trace, '--json', '--break', ...at];
-  const { stops, stdout } = await debugSession(replay, project, expression, env);
+  const { stops, code, stdout, stderr } = await debugSession(replay, project, expression, env);
+  assert.notEqual(code, null, `the replay was killed:\n${stderr}`);
   assert.deepEqual(stops, [{ code: stops[0]?.code || 'a line of the source', ...stop }]);
   assert.equal(documentIn(stdout).hash, hash);
 }

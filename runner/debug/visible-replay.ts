@@ -103,10 +103,10 @@ function awaitDebugger({ url, lineNumber, columnNumber }: FirstStatement): () =>
   for (const signal of SIGNALS) process.removeAllListeners(signal);
   // The watchdog would otherwise notice the inspector only after this slice of events.
   setWatchdog(false);
-  inspector.open();
+  // One call opens and waits. A debugger that attached between two calls would never end the wait.
+  inspector.open(undefined, undefined, true);
   // Node has only printed an error if the port is in use.
-  if (!isInspectorOpen()) inspector.open(0);
-  inspector.waitForDebugger();
+  if (!isInspectorOpen()) inspector.open(0, undefined, true);
   const session = new inspector.Session();
   session.connect();
   session.on('Debugger.paused', ({ params }) => {
