@@ -78,6 +78,18 @@ describe('the property join-rejects-initialised', () => {
   });
 
   it.each([
+    { isDiskLost: true, violations: 0 },
+    { isDiskLost: false, violations: 1 },
+  ])(
+    'excuses a reservation that the node has not logged only if it was lost: %j',
+    ({ isDiskLost, violations }) => {
+      const world = started().log(0, passed(3, 'consistency')).pass(1);
+      if (isDiskLost) world.emit((listener) => listener.onDiskLost?.(3));
+      expect(added(world.pass(1).setDisk(3, OTHER_DATA)).violations).toHaveLength(violations);
+    },
+  );
+
+  it.each([
     { hasEnded: false, violations: 0 },
     { hasEnded: true, violations: 1 },
   ])(

@@ -51,6 +51,8 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
   const stepStarts = new Map<string, Micros>();
   /** By node and member incarnation: the local time at which the reservation ends. */
   const reservations = new Map<number, Map<number, Micros>>();
+  /** By node: the earliest end of its latest reservation, which it does not log if it crashes as it saves it. */
+  const unloggedReservations = new Map<number, Micros>();
   /** By cluster: each `node/incarnation` that its leaders have listed. */
   const listed = new Map<number, Set<string>>();
   /** By id: the requests that have not been justified by a or b so far. */
@@ -75,6 +77,8 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
     const { cluster, join, node, layer, outcome } = line;
     const disks = disksSince(node, stepStarts.get(`${cluster}/${join}`) ?? 0);
     stepStarts.set(`${cluster}/${join}`, world.now);
+    if (layer === 'consistency' && outcome === 'passed')
+      unloggedReservations.set(node, world.clock(node) + reservationTime);
     if (layer !== 'state' && layer !== 'reservation') return;
     if (layer === 'reservation' && outcome === 'passed') joining.set(node, leader);
     if (outcome === 'passed' || !disks.includes(null)) verdict.exercise();
@@ -106,7 +110,8 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
       verdict.exercise();
       const { data = null, local = 0 } = history.get(id)?.at(-1) ?? {};
       if (data === null || (data.cluster === cluster && data.incarnation === incarnation)) continue;
-      if (local >= (reservations.get(id)?.get(incarnation) ?? Infinity)) verdict.excuse(RESERVATION_ENDED);
+      const reservedUntil = reservations.get(id)?.get(incarnation) ?? unloggedReservations.get(id);
+      if (local >= (reservedUntil ?? Infinity)) verdict.excuse(RESERVATION_ENDED);
       else
         violate(
           leader,
@@ -155,6 +160,7 @@ export function joinRejectsInitialised(world: Observation, verdict: Verdict, res
     onDiskLost(node) {
       const own = reservations.get(node);
       for (const incarnation of own?.keys() ?? []) own?.set(incarnation, world.clock(node));
+      if (unloggedReservations.has(node)) unloggedReservations.set(node, world.clock(node));
     },
     onJoinRequest(id, request, isOwnAddress) {
       unjustified.set(id, { request, isOwnAddress });
