@@ -66,6 +66,12 @@ it.each<[string, number[], (cluster: Cluster) => unknown]>([
   ['a new configuration', [19, 19], step({}, { 'configuration.index': 1 })],
   ['the end of a transfer', [19, 19], step({ 'role.transfer': {} }, {})],
   ['a full queue', [19, 19], step({}, { 'role.proposals.length': 4 })],
+  [
+    'a full queue of its own size',
+    [19, 19],
+    step({}, { 'role.proposals.length': 2, 'fixed.options.maxPending': 2 }),
+  ],
+  ['a queue with room', [16, 16], step({}, { 'role.proposals.length': 4, 'fixed.options.maxPending': 5 })],
   ['the commit of a configuration', [19, 19], step({ commit: 0 }, {})],
   ['a message from a new disk', [16, 16], afterWipe(14)],
   ['messages from the old disk and a new one', [30, 16], afterWipe(13, 14)],

@@ -27,7 +27,6 @@ export class EvictionDeadline {
   private readonly report: Reporter;
   private readonly after: Micros;
   private readonly minimum: number;
-  private readonly maxPending: number;
   /** By node: the last true time at which something prevented it from changing the configuration. */
   private readonly blockedAt: Micros[] = [];
   private nextCheckAt = 0;
@@ -44,7 +43,6 @@ export class EvictionDeadline {
     // The leader's clock may run slow.
     this.after = Math.ceil(rule.after * (1 + (2 * context.options.clockDriftPpm) / 1_000_000));
     this.minimum = rule.minimumVoters;
-    this.maxPending = context.options.maxPending;
   }
 
   begin(): void {
@@ -62,7 +60,7 @@ export class EvictionDeadline {
       before.configuration !== after.configuration ||
       before.role.kind !== 'leader' ||
       before.role.transfer !== after.role.transfer ||
-      after.role.proposals.length >= this.maxPending ||
+      after.role.proposals.length >= after.fixed.options.maxPending ||
       after.commit < after.configuration.index ||
       before.commit < before.configuration.index;
     if (isBlocked) this.blockedAt[node] = this.view.now;
