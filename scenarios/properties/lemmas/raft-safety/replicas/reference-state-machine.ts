@@ -126,9 +126,11 @@ export class ReferenceStateMachine {
 
   forgetBelow(index: number): void {
     this.checkpoints.forgetBelow(index);
+    // The window may keep older indices, and each of them needs its values.
+    const { first } = this.checkpoints;
     for (const versions of this.history) {
       let old = 0;
-      while ((versions[old + 1]?.index ?? Infinity) <= index) old += 1;
+      while ((versions[old + 1]?.index ?? Infinity) <= first) old += 1;
       if (old > 0) versions.splice(0, old);
     }
   }
