@@ -49,6 +49,8 @@ testCases(
       },
     ],
     ['evictionMs = 999;', { heardAt: [], at: 999_000 }],
+    // A logged eviction counts, although the member's unfinished join would also be a reason.
+    ['at most 0 in', { 'before.configuration.members.2.suffrage': 'staging', note: logged.note }],
     ['a member for 998999 µs', young, logged],
     ['999999 µs since its last message', { at: 1_999_999 }, { heardAt: [0], at: 999_999 }],
     [

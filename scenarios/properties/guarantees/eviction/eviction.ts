@@ -102,6 +102,8 @@ class EvictionMonitor implements ClusterMonitor {
   /** By node: the local time at which its current step began. `at` holds the same moment in true time. */
   private readonly local: Micros[] = [];
   private readonly at: Micros[] = [];
+  /** By node: the member whose eviction it has logged last, and the true time of that step. */
+  private readonly evicted: { readonly id: number; readonly at: Micros }[] = [];
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     const { after, minimumVoters } = controller.eviction;
@@ -146,7 +148,9 @@ class EvictionMonitor implements ClusterMonitor {
     const member = known?.find(({ id, incarnation }) => id === note.node && incarnation === note.incarnation);
     if (member === undefined) return;
     this.report.exercise('eviction-keeps-quorum');
-    this.checkMembershipAge(this.policy, node, member, this.at[node] ?? this.view.now);
+    const at = this.at[node] ?? this.view.now;
+    this.evicted[node] = { id: member.id, at };
+    this.checkMembershipAge(this.policy, node, member, at);
   }
 
   onRequest(node: number): void {
@@ -230,11 +234,12 @@ class EvictionMonitor implements ClusterMonitor {
   }
 
   private checkRemoval(departure: Departure, state: MemberState): void {
-    const { member } = departure;
+    const { leader, member, at } = departure;
     this.report.exercise('removed-for-a-reason');
-    if (this.requests.requestsFor(member.id, 'removed', state.durable.term).length > 0) return;
-    if (member.suffrage !== 'voter' && (!this.contacts.tookPart(member) || this.isJoining(member, state)))
-      return;
+    // An eviction uses up the quota, even if the member could have been removed for another reason.
+    const evicted = this.evicted[leader];
+    const isEviction = evicted?.id === member.id && evicted.at === at;
+    if (!isEviction && this.hasOtherReason(member, state)) return;
     if (this.policy === null) {
       const seen = 'no request for it, and no evictions';
       this.violate(
@@ -247,6 +252,12 @@ class EvictionMonitor implements ClusterMonitor {
       return;
     }
     this.checkEviction(departure, state, this.policy);
+  }
+
+  /** Returns whether an operator has requested the member's removal, or its join has failed. */
+  private hasOtherReason(member: Member, state: MemberState): boolean {
+    if (this.requests.requestsFor(member.id, 'removed', state.durable.term).length > 0) return true;
+    return member.suffrage !== 'voter' && (!this.contacts.tookPart(member) || this.isJoining(member, state));
   }
 
   /**
