@@ -59,6 +59,8 @@ async function stopsOf(socket, expression) {
   socket.on('message', (/** @type {Buffer} */ data) => {
     const { method, params, result, id: answered } = JSON.parse(data.toString());
     if (method === 'Debugger.scriptParsed') scripts.set(params.scriptId, params);
+    // Node accepts messages a moment before it waits, and would miss an earlier request to continue.
+    if (method === 'NodeRuntime.waitingForDebugger') post('Runtime.runIfWaitingForDebugger');
     if (method === 'NodeRuntime.waitingForDisconnect') socket.close();
     if (method === 'Debugger.paused') {
       const [{ location, callFrameId }] = params.callFrames;
@@ -76,7 +78,7 @@ async function stopsOf(socket, expression) {
   socket.on('open', () => {
     post('NodeRuntime.notifyWhenWaitingForDisconnect', { enabled: true });
     post('Debugger.enable');
-    post('Runtime.runIfWaitingForDebugger');
+    post('NodeRuntime.enable');
   });
   await once(socket, 'close');
   return stops;
