@@ -208,6 +208,17 @@ describe('the property lists-are-right', () => {
     fixture.setOnline(0, 1, false).pass(2 * SECOND);
     expect(fixture.end().violated).toEqual(['lists-are-right']);
   });
+
+  it.each([
+    { wrongFor: 5 * SECOND, violated: [] },
+    { wrongFor: 30 * SECOND, violated: ['lists-are-right'] },
+  ])('allows for heartbeats that are slow only around the deadline: %j', ({ wrongFor, violated }) => {
+    const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(4 * SECOND);
+    fixture.stop(2).setOnline(1, 2, false).pass(SECOND);
+    delayHeartbeats(fixture, 1, 0, 6 * SECOND).pass(wrongFor);
+    delayHeartbeats(fixture, 1, 0, 100 * MS).setOnline(0, 2, false);
+    expect(ended(fixture.pass(60 * SECOND)).violated).toEqual(violated);
+  });
 });
 
 describe('the measure statusAccuracy', () => {

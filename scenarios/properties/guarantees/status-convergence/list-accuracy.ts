@@ -28,8 +28,8 @@ const OBSERVATION_INTERVAL: Micros = 100_000;
 interface Period {
   readonly from: Micros;
   readonly isCorrect: boolean;
-  /** The time that slow heartbeats added to the 3 s when the period began. */
-  readonly allowance: Micros;
+  /** The longest time that slow heartbeats have added to the 3 s, at the period's start or at a deadline. */
+  allowance: Micros;
 }
 
 /**
@@ -46,7 +46,17 @@ export function checkListAccuracy(world: Observation, report: Reporter, isPromis
   function open(truth: TrueStatus): void {
     if (truth.online === undefined) return;
     const isCorrect = statuses.listed(truth) === truth.online;
-    periods.set(truth, { from: world.now, isCorrect, allowance: isCorrect ? 0 : statuses.allowance(truth) });
+    const period = { from: world.now, isCorrect, allowance: 0 };
+    periods.set(truth, period);
+    if (!isCorrect) extend(truth, period);
+  }
+
+  /** Reads the allowance again at each deadline, as converges-in-3s does, because slow heartbeats arrive late. */
+  function extend(truth: TrueStatus, period: Period): void {
+    if (periods.get(truth) !== period) return;
+    period.allowance = Math.max(period.allowance, statuses.allowance(truth));
+    const deadline = truth.since + CONVERGENCE_BOUND + period.allowance;
+    if (world.now < deadline) world.at(deadline, () => extend(truth, period));
   }
 
   function close(truth: TrueStatus | undefined): void {
