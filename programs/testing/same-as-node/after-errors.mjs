@@ -15,6 +15,8 @@ for (const start of [setImmediate, (callback) => setTimeout(callback, 1)]) {
   start(() => fail('second'));
   start(() => console.log('third'));
   start(() => console.log('fourth'));
+  // All four must be due together, even if a real clock has ticked between their starts.
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5);
   await wait(20);
 }
 const late = Promise.reject(new Error('late'));
