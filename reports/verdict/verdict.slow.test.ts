@@ -110,7 +110,10 @@ function summaryOf(given: Campaign): CampaignSummary {
 }
 
 function comparedVerdict(given: Campaign): string {
-  const row = new RowTally({ values: ['1'], adjusted: [], rerun: [] }, frameOf(given));
+  const row = new RowTally(
+    { values: ['1'], adjusted: [], advice: { errors: [], warnings: [], measures: [] }, rerun: [] },
+    frameOf(given),
+  );
   for (const [at, each] of given.runs.entries()) row.add(tallied(each, at + 1));
   const known = { scenario: 'sample', keys: ['key'], seeds: { from: 1, to: given.runs.length }, realMs: 1 };
   return compareRows([row], known, given.end !== 'ended').verdict;
