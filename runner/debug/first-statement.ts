@@ -1,6 +1,7 @@
 import { Session } from 'node:inspector';
 import type { Debugger } from 'node:inspector';
 import { compileFunction } from 'node:vm';
+import { suspendWatchdog } from '../../programs/runtime/watchdog/watchdog.ts';
 import type { ProcessTypes, World } from '../../sim/index.ts';
 import type { TraceRequest } from '../backend/run-request.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
@@ -73,6 +74,8 @@ class FirstStatementSearch {
     filename: PAUSE,
   }) as () => void;
   private skipped = '';
+  /** Stepping is slow, and a pause by the watchdog in the middle of it would never end. */
+  private resumeWatchdog = (): void => undefined;
   private current: { readonly event: HandledEvent; readonly isInStep: () => boolean } | null = null;
 
   constructor(handlers: readonly HandledEvent[]) {
@@ -90,6 +93,7 @@ class FirstStatementSearch {
     if (this.current !== null) {
       this.current = null;
       this.pause();
+      this.resumeWatchdog();
     }
     const event = this.handlers.get(world.view.events + 1);
     if (event === undefined) return;
@@ -102,6 +106,7 @@ class FirstStatementSearch {
     this.skipped = skipped;
     // The script of a system also has its properties, which run before and after a step.
     this.current = { event, isInStep: () => isProgram || world.runningStep.isRunning() };
+    this.resumeWatchdog = suspendWatchdog();
     this.pause();
   }
 
@@ -121,6 +126,7 @@ class FirstStatementSearch {
       }
       this.found = { event: current.event, url, lineNumber, columnNumber };
       this.current = null;
+      this.resumeWatchdog();
     }
     this.session.post('Debugger.resume');
   }

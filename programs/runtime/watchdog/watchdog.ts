@@ -62,6 +62,13 @@ export function setWatchdog(isOn: boolean): void {
   watching[0] = Number(isOn && !isInspectorOpen());
 }
 
+/** Turns the watchdog off, and returns the function that restores it. */
+export function suspendWatchdog(): () => void {
+  const [before = 0] = watching;
+  watching[0] = 0;
+  return () => void (watching[0] = before);
+}
+
 /**
  * Turns the watchdog on for steps of state machines, and returns the function that restores it. `stop` is called on top of
  * a step's stack, and returns false to be called again at once. With `isRepeat`, it is also called for a suspicion.
