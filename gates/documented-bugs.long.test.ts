@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { withBug } from '../scenarios/mutants/testing/with-bug.ts';
+import { run } from '../sim/index.ts';
 import type { FaultPlan } from '../sim/index.ts';
 import { documentedProperties } from './index.ts';
 import { DOCUMENTED_BUGS } from './testing/documented-bugs.ts';
@@ -27,6 +28,13 @@ interface Input {
 const INPUTS: readonly Input[] = [3, 4, 5].flatMap((nodes) => {
   const { of, runs } = documentedProperties({ nodes });
   return fc.sample(of, { seed: nodes, numRuns: runs }).map((input) => ({ nodes, ...input }));
+});
+
+it('the unchanged code passes all inputs, so a failure is due to the bug', () => {
+  const violations = INPUTS.flatMap(
+    ({ nodes, ...input }) => run(documentedProperties({ nodes }).spec(input)).violation ?? [],
+  );
+  expect(violations).toEqual([]);
 });
 
 it.each(DOCUMENTED_BUGS)('the gate of the documented properties finds %s', async (bug) => {
