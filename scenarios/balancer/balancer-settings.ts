@@ -92,7 +92,7 @@ export interface BalancerSettings {
   /** The number of further attempts after a server has refused a client's connection. Default: {@link DEFAULT_RETRIES}. */
   readonly retries?: number;
   /**
-   * HAProxy's `option redispatch`: every so many retries choose the server again. A negative number counts from the last
+   * HAProxy's `option redispatch`: every Nth retry chooses the server again. A negative number counts from the last
    * retry. Default: 0, none does.
    */
   readonly redispatch?: number;
