@@ -29,6 +29,12 @@ it.each([
   [DIVERGENCE, { changed: 'a.ts' }, 'same', /line 5 of the trace, event 4\./],
   [{ ...DIVERGENCE, event: null }, {}, 'new', /line 5 of the trace\./],
   [
+    { ...DIVERGENCE, event: null, expected: '"measures": {}' },
+    {},
+    'new',
+    /still matches the trace, but the result differs in "measures"/,
+  ],
+  [
     DIVERGENCE,
     { codeDigest: UNKNOWN_CODE },
     UNKNOWN_CODE,

@@ -213,6 +213,10 @@ function comparisonOf(
         : `The trace was written by other code or with another --mutant (digest ${theirs}; this is ${ours}).`
       : `The code has changed since the trace was written: ${changed} or a file that it uses is different now.`;
   if (divergence === null) return `${other} Every event still matches the trace.`;
+  // A difference in the footer begins with the name of its field, such as "measures".
+  const [field] = /^"\w+"/.exec(divergence.expected) ?? [];
+  if (field !== undefined && !isRechecked)
+    return `${other} Every event still matches the trace, but the result differs in ${field}. Current verdict:`;
   const event = divergence.event === null ? '' : `, event ${divergence.event}`;
   const diverges = `${other} Its plan was run again: the run diverges at line ${divergence.line} of the trace${event}.`;
   if (isRechecked) return diverges;
