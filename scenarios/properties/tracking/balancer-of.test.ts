@@ -36,3 +36,26 @@ it.each<[boolean, Patch]>([
   world.node(2).state = partial(patched(balancer, variation));
   expect(isKeptFromLeader(world, 7)).toBe(expected);
 });
+
+it.each<[boolean, Patch]>([
+  [false, {}],
+  [true, { 'fixed.settings.forwarding': false }],
+  [true, { 'raft.leader': -1 }],
+  [true, { 'raft.durable.removed': true }],
+])(
+  'knows whether a follower behind plain checks keeps its client from the leader (%s) with %j',
+  (expected, variation) => {
+    const world = new FakeWorld(2, ['balancer']);
+    const follower = {
+      fixed: { settings: { forwarding: true } },
+      raft: { role: { kind: 'follower' }, leader: 0, durable: { removed: false } },
+    };
+    world.node(1).state = partial(patched(follower, variation));
+    world.node(2).state = partial({
+      fixed: { servers: [0, 1], settings: { mode: 'tcp', rise: 1, check: 'tcp' } },
+      backends: [{ health: 1 }, { health: 1 }],
+      connections: [{ client: 7, server: 1 }],
+    });
+    expect(isKeptFromLeader(world, 7)).toBe(expected);
+  },
+);

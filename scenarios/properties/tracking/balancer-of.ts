@@ -26,17 +26,19 @@ export function balancerOf(view: View): BalancerState | undefined {
 
 /** Returns the clients that stay connected to a server that is marked down, and that does not forward their requests. */
 export function strandedClients(view: View, balancer: BalancerState): readonly HeldClient[] {
-  return heldClients(balancer).filter(({ server }) => {
-    const state = asController(view.state(server));
-    if (state?.fixed.settings.forwarding !== true || state.raft.durable.removed) return true;
-    return state.raft.leader < 0 || state.raft.leader === server;
-  });
+  return heldClients(balancer).filter(({ server }) => !forwardsToLeader(view, server));
+}
+
+function forwardsToLeader(view: View, server: number): boolean {
+  const state = asController(view.state(server));
+  if (state?.fixed.settings.forwarding !== true || state.raft.durable.removed) return false;
+  return state.raft.leader >= 0 && state.raft.leader !== server;
 }
 
 /**
  * Returns whether the load balancer's settings keep a client from reaching the leader. That happens if the
  * client is stranded at a server that is marked down, or if TCP-only health checks, which every member passes,
- * leave it connected to a follower.
+ * leave it connected to a follower that does not forward.
  */
 export function isKeptFromLeader(view: View, client: number): boolean {
   const balancer = balancerOf(view);
@@ -45,5 +47,6 @@ export function isKeptFromLeader(view: View, client: number): boolean {
   const { servers, settings } = balancer.fixed;
   if (settings.check !== 'tcp') return false;
   const server = servers[balancer.connections.find((each) => each.client === client)?.server ?? -1];
-  return server !== undefined && asMember(view.state(server))?.role.kind !== 'leader';
+  if (server === undefined || forwardsToLeader(view, server)) return false;
+  return asMember(view.state(server))?.role.kind !== 'leader';
 }
