@@ -77,6 +77,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   live: ['live/'],
+  'mixed-cluster': ['dev/released/mixed-cluster.'],
   check: ['check/check.', 'check/finding-kinds.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
@@ -184,14 +185,15 @@ export const LONG = [
   {
     name: 'last-release',
     covers:
-      "what the last release fails among the examples and the found bugs does not pass; needs git's history",
-    debian: DATABASES,
+      "what the last release fails among the examples and the found bugs does not pass, and its controller joins a cluster; needs git's history",
+    debian: [...DATABASES, 'haproxy'],
     tasks: () => [
       task('build the last release', 'node .ci/last-release.mjs build', 30),
       ...shards(2, (shard) => ({
         ...task(`last release ${shard}`, `node .ci/last-release.mjs ${shard}`, 400),
         after: ['build the last release'],
       })),
+      { ...longTestTask('mixed cluster', longTestFiles('mixed-cluster')), after: ['build the last release'] },
     ],
   },
   nodeTests('24.24.0', ['slow', 'long']),

@@ -6,9 +6,10 @@ import { writeClusterFiles } from '../cluster/cluster-files.ts';
 import { ClientConnection } from './client-connection.ts';
 import { MODES, balancerSocket, directSocket, writeHaproxyFile } from './haproxy-files.ts';
 import type { BalancedServer, BalancerMode } from './haproxy-files.ts';
-import { commandLine } from './long-command.ts';
+import { commandLineOf } from './long-command.ts';
 import { LongProcess } from './long-process.ts';
 import type { PrivateNetwork } from './private-network.ts';
+import { inRepository } from './repository.ts';
 import { until } from './until.ts';
 
 /** The path at which Debian's package installs HAProxy. */
@@ -25,6 +26,8 @@ export interface BalancedClusterSettings {
   readonly lines: readonly string[];
   /** The network namespaces in which the controllers run. Default: all run on loopback. */
   readonly network?: PrivateNetwork;
+  /** By controller: the checkout whose code it runs. Default: this one. */
+  readonly checkouts?: Readonly<Record<string, string>>;
 }
 
 /** The timeout of a request sent directly to a controller, in milliseconds. */
@@ -39,22 +42,23 @@ const HANDOVER_MS = 30_000;
  */
 export class BalancedCluster {
   readonly folder: string;
-  private readonly network: PrivateNetwork | undefined;
+  private readonly settings: BalancedClusterSettings;
   private readonly controllers = new Map<string, LongProcess>();
   private readonly balancers = new Map<BalancerMode, LongProcess>();
 
-  private constructor(folder: string, network: PrivateNetwork | undefined) {
+  private constructor(folder: string, settings: BalancedClusterSettings) {
     this.folder = folder;
-    this.network = network;
+    this.settings = settings;
   }
 
   /**
    * Starts the controllers and load balancers. Resolves when there is a leader and all controllers are
    * members.
    */
-  static async start({ settings, lines, network }: BalancedClusterSettings): Promise<BalancedCluster> {
+  static async start(options: BalancedClusterSettings): Promise<BalancedCluster> {
+    const { settings, lines, network } = options;
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-live-'));
-    const cluster = new BalancedCluster(folder, network);
+    const cluster = new BalancedCluster(folder, options);
     const ports = await availablePorts(CONTROLLERS.flatMap(() => [0, 0]));
     const controllers = CONTROLLERS.map((id, at) => {
       const [webPort = 0, peerPort = 0] = ports.slice(2 * at);
@@ -120,8 +124,13 @@ export class BalancedCluster {
 
   /** Starts or restarts a controller's process. */
   run(id: string): void {
-    const command = commandLine('controller', '--config', join(this.folder, `${id}.yml`));
-    const inside = this.network === undefined ? [] : ['ip', 'netns', 'exec', this.network.namespaceOf(id)];
+    const { network, checkouts } = this.settings;
+    const command = commandLineOf(checkouts?.[id] ?? inRepository('.'), [
+      'controller',
+      '--config',
+      join(this.folder, `${id}.yml`),
+    ]);
+    const inside = network === undefined ? [] : ['ip', 'netns', 'exec', network.namespaceOf(id)];
     const [program = '', ...argv] = [...inside, ...command];
     this.controllers.set(id, new LongProcess(program, ...argv));
   }
@@ -141,14 +150,17 @@ export class BalancedCluster {
   }
 
   /** Asks the leader to transfer its leadership, and resolves when it has. */
-  async handOver(leader: string): Promise<void> {
+  async handOver(leader: string, successor?: string): Promise<void> {
     const connection = new ClientConnection(
       directSocket(this.folder, leader),
       this.folder,
       HANDOVER_MS,
       'operator',
     );
-    const reply = await connection.send('POST', '/leader');
+    const reply = await connection.send(
+      'POST',
+      successor === undefined ? '/leader' : `/leader?to=${successor}`,
+    );
     connection.close();
     if (reply.status !== 200) throw new Error(`${leader} has not handed over: ${JSON.stringify(reply)}`);
   }
