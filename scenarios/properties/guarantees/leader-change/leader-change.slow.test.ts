@@ -17,6 +17,11 @@ it('serves every request through a handover and two kills of the leader', () => 
   expect(statusesIn(scenario, [...PROPERTIES, 'objective-served'])).toEqual(['held', 'held', 'held']);
 });
 
+it('measures the wait after each crash, also if the leader returns before the balancer has noticed', () => {
+  const { measures } = runScenarioText('failover.yaml', selected.replaceAll('for: 35s', 'for: 2s'), 1);
+  expect(measures['crashClientWaitMs']).toMatchObject({ n: 2, min: expect.toSatisfy((ms) => ms > 2000) });
+});
+
 it.each([
   ['without forwarding', '{ nodes: 3 }', '{ nodes: 3, config: { controller: { forwarding: false } } }'],
   ['while a follower is cut off', 'faults:', "faults:\n  - { at: 20s, isolate: '@follower' }"],

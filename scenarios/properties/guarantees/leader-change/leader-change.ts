@@ -45,6 +45,8 @@ interface Change {
   routedAt: Micros;
   /** The longest time that an operation has taken, including its wait in the client's queue, or -1. */
   longestWait: Micros;
+  /** Whether the crashed leader has started again. The bounds then no longer apply, but the waits are still measured. */
+  hasReturned: boolean;
 }
 
 /**
@@ -87,11 +89,12 @@ class LeaderChangeMonitor implements ClusterMonitor {
   }
 
   onConditions(): void {
-    const { view, leader, undisturbed } = this;
+    const { view, leader, undisturbed, change } = this;
     const isOnlyCrash = leader >= 0 && !view.isUp(leader) && undisturbed.holdsWithout(leader);
     // One crash can be reported as several changes.
-    if (isOnlyCrash && this.change?.cause === 'crash' && this.change.at === view.now) return;
-    this.onEnd();
+    if (isOnlyCrash && change?.cause === 'crash' && change.at === view.now) return;
+    if (change?.cause === 'crash' && undisturbed.holdsWithout(-1)) change.hasReturned = true;
+    else this.onEnd();
     if (isOnlyCrash) this.begin('crash');
     undisturbed.refresh();
   }
@@ -120,14 +123,14 @@ class LeaderChangeMonitor implements ClusterMonitor {
       change.longestWait = Math.max(change.longestWait, this.view.now - since);
     // Any other outcome is a response of the leader, or ends an operator's action that has held up the client.
     if (since !== undefined && 'reason' in body && body.reason !== 'SESSION_EXPIRED') return;
-    if (change !== null && this.view.now >= change.routedAt)
+    if (change?.hasReturned === false && this.view.now >= change.routedAt)
       this.report.exercise(CAUSES[change.cause].property);
     this.restartWait(node);
   }
 
   onWake(): void {
     const { change, view } = this;
-    if (change === null) return;
+    if (change === null || change.hasReturned) return;
     for (const [node, since] of this.waitingSince) {
       const operation = asClient(view.state(node))?.operations[0]?.operation;
       const deadline = deadlineOf(change, since);
@@ -147,8 +150,11 @@ class LeaderChangeMonitor implements ClusterMonitor {
   onEnd(): void {
     const { change } = this;
     this.change = null;
-    if (change === null || change.routedAt > this.view.now || change.longestWait < 0) return;
-    this.report.measure(CAUSES[change.cause].measure, Math.round(change.longestWait / 1000));
+    if (change === null || change.routedAt > this.view.now) return;
+    // The oldest open request comes first. It may have waited longer than any that has ended.
+    const [oldest] = this.open.values();
+    const wait = Math.max(change.longestWait, oldest === undefined ? -1 : this.view.now - oldest);
+    if (wait >= 0) this.report.measure(CAUSES[change.cause].measure, Math.round(wait / 1000));
   }
 
   private onElection(node: number): void {
@@ -188,6 +194,7 @@ class LeaderChangeMonitor implements ClusterMonitor {
       bounds,
       routedAt: Infinity,
       longestWait: -1,
+      hasReturned: false,
     };
   }
 
