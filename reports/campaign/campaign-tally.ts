@@ -21,7 +21,7 @@ import { NOTHING_TESTED, nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
-import { NO_TOTALS, addTotals, totalsOf } from './run-totals.ts';
+import { NO_TOTALS, addTotals, totalsOf, withSeed } from './run-totals.ts';
 import type { RunTotals } from './run-totals.ts';
 import { campaignResult } from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
@@ -243,7 +243,7 @@ export class CampaignTally {
     this.attention = mergeAttention(this.attention, attentionOf(seed, findingsOf(run), run.counts));
     this.evidence.add(run);
     this.countInjected(runInjected(run));
-    this.countTotals(totalsOf(run));
+    this.countTotals(withSeed(totalsOf(run), seed));
     if (run.isRoutine === true) this.routineRuns += 1;
     this.skippedItems += skipped;
     if (skipped > 0) this.skippedRuns += 1;

@@ -1,5 +1,6 @@
 import type { Activity, ExpectedService, ServedCount } from '../../sim/index.ts';
-import type { ExclusionCause } from '../../sim/results/activity.ts';
+import { addServed } from '../../sim/results/served-counts.ts';
+import type { Seed } from '../seed.ts';
 import type { RunEvidence } from './evidence.ts';
 
 /** A feature that a seed can draw, and the number of runs that had it. */
@@ -29,6 +30,18 @@ export function totalsOf({ features, counts = {} }: Pick<RunEvidence, 'features'
   };
 }
 
+/** Returns the totals of a run as a part of a campaign, in which each cause of failed requests names its seed. */
+export function withSeed(totals: RunTotals, firstSeed: Seed): RunTotals {
+  const { expectedService: service } = totals;
+  if (service === undefined) return totals;
+  const seeded = ({ failures, ...counts }: ServedCount): ServedCount => ({
+    ...counts,
+    ...(failures && { failures: failures.map((each) => ({ ...each, firstSeed })) }),
+  });
+  const [expected, inOutages] = [seeded(service.expected), seeded(service.inOutages)];
+  return { ...totals, expectedService: { ...service, expected, inOutages } };
+}
+
 /** Adds the totals of later runs to those of earlier ones. */
 export function addTotals(before: RunTotals, next: RunTotals): RunTotals {
   const [a, b] = [before.expectedService, next.expectedService];
@@ -52,17 +65,6 @@ export function totalsFields({ features, activity, expectedService }: RunTotals)
     ...(features.length > 0 && { features }),
     ...(happened.length > 0 && { activity: happened }),
     ...(expectedService && { expectedService }),
-  };
-}
-
-function addServed(a: ServedCount, b: ServedCount): ServedCount {
-  const excluded = { ...a.excluded };
-  for (const [cause, times] of Object.entries(b.excluded ?? {}) as [ExclusionCause, number][])
-    excluded[cause] = (excluded[cause] ?? 0) + times;
-  return {
-    asked: a.asked + b.asked,
-    served: a.served + b.served,
-    ...((a.excluded ?? b.excluded) && { excluded }),
   };
 }
 

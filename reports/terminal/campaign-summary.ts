@@ -34,7 +34,6 @@ import {
 } from './summary-facts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { splitOpenEnds, undecidedLines } from './open-ends.ts';
-import { withExpectedService } from './client-lines.ts';
 import { formatExpectedService } from '../text/expected-service.ts';
 import { formatActivity, formatDurations } from '../text/totals.ts';
 import { isUndecided } from '../checklist/checklist.ts';
@@ -58,10 +57,14 @@ export function campaignSummary(
   linesAbove = 0,
 ): string[] {
   const { events, realMs, hash, injected, checklist, totals, isRoutine } = summary;
-  const general = campaignClientLines(summary.attention);
-  const clients = withExpectedService(general, totals.expectedService, isRoutine, (service) =>
-    formatExpectedService(service).flatMap(listLines),
-  );
+  const { expectedService } = totals;
+  const served =
+    expectedService === undefined ? [] : formatExpectedService(expectedService).flatMap(listLines);
+  // Where the seeds have generated all faults, the general figures mostly count deliberate outages.
+  const clients =
+    isRoutine && expectedService !== undefined
+      ? served
+      : [...served, ...campaignClientLines(summary.attention)];
   const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);

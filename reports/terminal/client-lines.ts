@@ -6,14 +6,7 @@ import {
   percentage,
 } from '../../sim/format/text/number-format.ts';
 import { formatOutageFault } from '../../sim/index.ts';
-import type {
-  ExpectedService,
-  Micros,
-  Outage,
-  RunAccount,
-  ServedOperations,
-  ServiceLevel,
-} from '../../sim/index.ts';
+import type { Micros, Outage, RunAccount, ServedOperations, ServiceLevel } from '../../sim/index.ts';
 import type { Recovery } from '../../sim/results/outage.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import type { Evidence, RunEvidence } from '../campaign/evidence.ts';
@@ -26,23 +19,10 @@ import { formatExpectedService } from '../text/expected-service.ts';
 const MAX_CLIENTS = 10;
 
 /**
- * Returns the lines on clients in the summary of a run or a campaign. Where the seed has generated all faults, the
- * expected service replaces the `general` figures, which mostly count deliberate outages. Otherwise it follows them, if
- * there was such an outage, or an unserved request that the system has not failed.
+ * Returns the lines on clients in the summary of a run, each as a list of phrases. Where the seed has generated all
+ * faults, the expected service replaces the general figures, which mostly count deliberate outages. Otherwise it follows
+ * them, unless all requests were served without such an outage.
  */
-export function withExpectedService<Line>(
-  general: readonly Line[],
-  service: ExpectedService | undefined,
-  isRoutine: boolean,
-  format: (service: ExpectedService) => readonly Line[],
-): readonly Line[] {
-  if (service === undefined) return general;
-  if (isRoutine) return format(service);
-  const addsNothing = service.inOutages.asked === 0 && service.expected.excluded === undefined;
-  return addsNothing ? general : [...general, ...format(service)];
-}
-
-/** Returns the lines on clients in the summary of a run, each as a list of phrases. */
 export function runClientLines(
   run: RunEvidence & { readonly account?: () => RunAccount },
   format = formatExpectedService,
@@ -50,9 +30,12 @@ export function runClientLines(
   const own = run.account?.().clients;
   if (own !== undefined) return [own];
   const general = clientLines(run.service, evidenceOf(run));
-  return withExpectedService(general, run.counts?.expectedService, run.isRoutine === true, (service) =>
-    format(service).map((phrase) => [phrase]),
-  );
+  const service = run.counts?.expectedService;
+  if (service === undefined) return general;
+  const lines = format(service).map((phrase) => [phrase]);
+  if (run.isRoutine === true) return lines;
+  const addsNothing = service.inOutages.asked === 0 && service.expected.served === service.expected.asked;
+  return addsNothing ? general : [...general, ...lines];
 }
 
 /**

@@ -142,6 +142,16 @@ const servedCount = z.strictObject({
   asked: count,
   served: count,
   excluded: z.record(z.string(), z.int().min(1)).optional(),
+  failures: z
+    .array(
+      z.strictObject({
+        reason: z.string().min(1),
+        times: z.int().min(1),
+        firstSeed: z.union([z.int(), z.string()]).optional(),
+      }),
+    )
+    .min(1)
+    .optional(),
 });
 
 const evidence = {

@@ -1,6 +1,7 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExpectedService, ServedCount } from '../../sim/index.ts';
 import type { ExclusionCause } from '../../sim/results/activity.ts';
+import { seedText } from '../seed.ts';
 
 /** The words that follow a number of requests, in the order in which they are listed. */
 const CAUSES: readonly (readonly [ExclusionCause, string])[] = [
@@ -16,9 +17,10 @@ const CAUSES: readonly (readonly [ExclusionCause, string])[] = [
 export function formatExpectedService({ condition, expected, inOutages }: ExpectedService): string[] {
   const format = (served: number, total: number, when: string): string[] =>
     total === 0 ? [] : [`${count(served)} of ${formatCount(total, 'request')} served ${when}`];
-  const excluded = formatExcluded(expected);
+  const [failures, excluded] = [formatFailures(expected), formatExcluded(expected)];
   return [
     ...format(expected.served, expected.served + failedIn(expected), `with ${condition}`),
+    ...(failures.length === 0 ? [] : [`failed: ${failures.join(', ')}`]),
     ...(excluded.length === 0 ? [] : [`not counted: ${excluded.join(', ')}`]),
     ...format(inOutages.served, inOutages.asked, 'despite an injected outage'),
   ];
@@ -35,8 +37,12 @@ export function formatExpectedServiceBriefly({ condition, expected, inOutages }:
     return [`${asked === 1 ? '' : 'all '}${total} served${although}`];
   }
   const inOutage = inOutages.asked - inOutages.served;
+  const [commonest] = formatFailures(expected);
   const causes = [
-    ...formatUnlessNone(failedIn(expected), `failed despite ${condition}`),
+    ...formatUnlessNone(
+      failedIn(expected),
+      `failed despite ${condition}${commonest === undefined ? '' : ` (${commonest})`}`,
+    ),
     ...formatExcluded(expected),
     ...formatUnlessNone(inOutage, 'met an injected outage'),
   ];
@@ -47,6 +53,12 @@ export function formatExpectedServiceBriefly({ condition, expected, inOutages }:
 /** The number of requests that the system has failed. */
 function failedIn({ asked, served, excluded = {} }: ServedCount): number {
   return CAUSES.reduce((rest, [cause]) => rest - (excluded[cause] ?? 0), asked - served);
+}
+
+function formatFailures({ failures = [] }: ServedCount): string[] {
+  return failures.map(({ reason, times, firstSeed }) => {
+    return `${count(times)} × ${reason}${firstSeed === undefined ? '' : ` (seed ${seedText(firstSeed)})`}`;
+  });
 }
 
 function formatExcluded({ excluded = {} }: ServedCount): string[] {

@@ -15,6 +15,8 @@ const REQUESTS: readonly (readonly [verb: OperatorAction['kind'], name: string])
   ['transfer', 'transfer'],
 ];
 
+const SLOWEST_REQUEST = 'for the slowest request';
+
 /** Counts the snapshots that members have installed from a leader. */
 export class SnapshotCounter implements ClusterMonitor {
   installed = 0;
@@ -31,7 +33,7 @@ interface Counted {
   readonly snapshots: SnapshotCounter;
 }
 
-/** Returns the operator's requests, the installed snapshots, the failovers and the outages without a majority of a run. */
+/** Returns the operator's requests, the installed snapshots, the changes of leader and the outages without a majority of a run. */
 export function activityOf(
   { succeeded, refused, snapshots }: Counted,
   { measures }: RunResult,
@@ -53,6 +55,8 @@ export function activityOf(
       ...timed('balancer failover', 'balancerFailoverWithMajorityMs'),
       ...(failovers !== undefined && !isShare(failovers) && { maxMs: failovers.max }),
     },
+    { ...timed('handover', 'handoverClientWaitMs'), remark: SLOWEST_REQUEST },
+    { ...timed('leader crash', 'crashClientWaitMs'), plural: 'leader crashes', remark: SLOWEST_REQUEST },
     {
       ...timed('outage without a majority', 'majorityLostMs'),
       plural: 'outages without a majority',

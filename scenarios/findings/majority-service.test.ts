@@ -43,3 +43,10 @@ it.each([
     expect(summaryWith(fault, patience)).toMatchObject(counts);
   },
 );
+
+it.each([
+  ['isolate: "@leader"', 'UNKNOWN_OUTCOME'],
+  ['crash: "@leader", signal: SIGKILL', 'CONNECTION_REFUSED'],
+])('names the cause of the request that has failed after %s', (fault, reason) => {
+  expect(summaryWith(fault, '300ms')?.expected.failures).toEqual([{ reason, times: 1 }]);
+});

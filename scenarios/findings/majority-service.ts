@@ -1,5 +1,6 @@
 import type { ExpectedService, Micros, NodeIndex, ServedCount } from '../../sim/index.ts';
 import type { ExclusionCause } from '../../sim/results/activity.ts';
+import { addServed } from '../../sim/results/served-counts.ts';
 import { isLivenessChecked, isWithinVoterLimit } from '../properties/bounds.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../properties/cluster.ts';
 import { Connectivity } from '../properties/tracking/connectivity.ts';
@@ -16,10 +17,12 @@ interface OpenRequest {
   readonly from: Micros;
   /** Whether one of its attempts has reached a member or the load balancer. */
   hasArrived: boolean;
+  /** The reason with which its last refused attempt was refused, or `NO_RESPONSE`. */
+  refusal: string;
 }
 
-/** What became of a request. `failed` is the only outcome that counts against the cluster. */
-type Outcome = 'served' | 'failed' | ExclusionCause;
+/** What became of a request. Only a failure counts against the cluster. */
+type Outcome = 'served' | ExclusionCause | { readonly failure: string };
 
 /**
  * Counts the reads and writes that a cluster could be expected to serve: those during which one majority of the voters
@@ -28,6 +31,7 @@ type Outcome = 'served' | 'failed' | ExclusionCause;
  */
 export class MajorityService implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
+  readonly deliversOf = ['refused', 'balancer-refusal', 'connection-refused'];
   private readonly view: View;
   private readonly connectivity: Connectivity;
   /** Whether a connected majority can be recognized. With heavy loss or many members, it never is. */
@@ -44,9 +48,15 @@ export class MajorityService implements ClusterMonitor {
   }
 
   onRequest(node: NodeIndex, id: number, body: ClusterTypes['Request'], origin: NodeIndex): void {
-    if (origin >= 0) this.onAttempt(origin, body);
-    else if (this.applies && clientTerms.asks(body) !== null)
-      this.open.set(id, { client: node, from: this.view.now, hasArrived: false });
+    const attempted = origin < 0 ? undefined : this.requestOf(origin, body);
+    if (attempted !== undefined) attempted.hasArrived = true;
+    if (origin < 0 && this.applies && clientTerms.asks(body) !== null)
+      this.open.set(id, { client: node, from: this.view.now, hasArrived: false, refusal: 'NO_RESPONSE' });
+  }
+
+  onDeliver(_from: NodeIndex, to: NodeIndex, refusal: ClusterTypes['Message' | 'Response']): void {
+    const request = this.requestOf(to, refusal);
+    if (request !== undefined) request.refusal = 'reason' in refusal ? refusal.reason : 'CONNECTION_REFUSED';
   }
 
   onRespond(_node: NodeIndex, id: number, body: ClusterTypes['Response']): void {
@@ -56,7 +66,7 @@ export class MajorityService implements ClusterMonitor {
     if (!('reason' in body)) this.record(request, 'served');
     // Only clients give these two reasons. Any other is a member's response.
     else if (body.reason === 'OVERLOADED') this.record(request, 'queueFull');
-    else this.record(request, body.reason === 'TIMEOUT' && !request.hasArrived ? 'neverArrived' : 'failed');
+    else this.record(request, body.reason === 'TIMEOUT' ? timedOut(request) : { failure: body.reason });
   }
 
   onEnd(): void {
@@ -71,32 +81,32 @@ export class MajorityService implements ClusterMonitor {
       : { condition: 'a connected majority', expected, inOutages };
   }
 
-  /** A client has one request in progress, whose attempts all carry its current tag. */
-  private onAttempt(origin: NodeIndex, body: ClusterTypes['Request']): void {
-    const client = asClient(this.view.state(origin));
-    if (client === undefined || !('tag' in body) || body.tag !== client.tag) return;
-    const request = this.open.get(client.operations[0]?.request ?? -1);
-    if (request !== undefined) request.hasArrived = true;
+  /** A client has one request in progress, whose attempts and their responses all carry its current tag. */
+  private requestOf(node: NodeIndex, payload: object): OpenRequest | undefined {
+    const client = asClient(this.view.state(node));
+    if (client === undefined || !('tag' in payload) || payload.tag !== client.tag) return undefined;
+    return this.open.get(client.operations[0]?.request ?? -1);
   }
 
   /** A client notices a timeout only before its next attempt, so an open request may already be overdue. */
-  private outcomeAtEnd({ client, from, hasArrived }: OpenRequest): Outcome {
-    const timeout = asClient(this.view.state(client))?.fixed.patience ?? 0;
-    if (this.view.now - from < timeout) return 'pending';
-    return hasArrived ? 'failed' : 'neverArrived';
+  private outcomeAtEnd(request: OpenRequest): Outcome {
+    const timeout = asClient(this.view.state(request.client))?.fixed.patience ?? 0;
+    return this.view.now - request.from < timeout ? 'pending' : timedOut(request);
   }
 
   private record({ from }: OpenRequest, outcome: Outcome): void {
     if (hasConnectedMajority(this.view, this.connectivity, from))
-      this.withMajority = counting(this.withMajority, outcome);
-    else this.inOutages = counting(this.inOutages, outcome);
+      this.withMajority = addServed(this.withMajority, countOf(outcome));
+    else this.inOutages = addServed(this.inOutages, countOf(outcome));
   }
 }
 
-/** Returns the counts with one more request. */
-function counting(before: ServedCount, outcome: Outcome): ServedCount {
-  const { asked, served, excluded } = before;
-  if (outcome === 'served') return { ...before, asked: asked + 1, served: served + 1 };
-  if (outcome === 'failed') return { ...before, asked: asked + 1 };
-  return { asked: asked + 1, served, excluded: { ...excluded, [outcome]: (excluded?.[outcome] ?? 0) + 1 } };
+function timedOut({ hasArrived, refusal }: OpenRequest): Outcome {
+  return hasArrived ? { failure: refusal } : 'neverArrived';
+}
+
+function countOf(outcome: Outcome): ServedCount {
+  if (outcome === 'served') return { asked: 1, served: 1 };
+  if (typeof outcome === 'string') return { asked: 1, served: 0, excluded: { [outcome]: 1 } };
+  return { asked: 1, served: 0, failures: [{ reason: outcome.failure, times: 1 }] };
 }

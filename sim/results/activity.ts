@@ -29,6 +29,17 @@ export interface ServedCount {
   readonly served: number;
   /** Those of the unserved requests that the system has not failed, by cause. Absent if there are none. */
   readonly excluded?: Readonly<Partial<Record<ExclusionCause, number>>>;
+  /** The other unserved requests, by cause. Absent if there are none. */
+  readonly failures?: readonly FailedRequests[];
+}
+
+/** The requests that have failed for one cause. */
+export interface FailedRequests {
+  /** The error that ended them. After a timeout, it is the last refusal that the client got, or `NO_RESPONSE`. */
+  readonly reason: string;
+  readonly times: number;
+  /** In a campaign, the first seed that had such a request. */
+  readonly firstSeed?: number | string;
 }
 
 /**
