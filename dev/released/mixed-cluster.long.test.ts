@@ -36,7 +36,7 @@ describe('a cluster in which one controller is of the last release', () => {
       written += 1;
       const { status } = await writer.send('PUT', '/store/1', String(written));
       const { json } = await reader.send('GET', '/store/1');
-      results[id] = { status, isStored: json.data.value === written };
+      results[id] = { status, isStored: (json as { data: { value: number } }).data.value === written };
       for (const connection of [writer, reader]) connection.close();
     }
     return results;

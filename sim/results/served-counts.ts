@@ -1,10 +1,14 @@
 import type { ExclusionCause, FailedRequests, ServedCount } from './activity.ts';
 
+const EXCLUSION_CAUSES: readonly ExclusionCause[] = ['pending', 'queueFull', 'neverArrived'];
+
 /** Adds the counts of later requests to those of earlier ones. */
 export function addServed(before: ServedCount, next: ServedCount): ServedCount {
   const excluded = { ...before.excluded };
-  for (const [cause, times] of Object.entries(next.excluded ?? {}) as [ExclusionCause, number][])
-    excluded[cause] = (excluded[cause] ?? 0) + times;
+  for (const cause of EXCLUSION_CAUSES) {
+    const times = next.excluded?.[cause];
+    if (times !== undefined) excluded[cause] = (excluded[cause] ?? 0) + times;
+  }
   const failures = addFailures(before.failures ?? [], next.failures ?? []);
   return {
     asked: before.asked + next.asked,

@@ -19,7 +19,8 @@ it('serves every request through a handover and two kills of the leader', () => 
 
 it('measures the wait after each crash, also if the leader returns before the balancer has noticed', () => {
   const { measures } = runScenarioText('failover.yaml', selected.replaceAll('for: 35s', 'for: 2s'), 1);
-  expect(measures['crashClientWaitMs']).toMatchObject({ n: 2, min: expect.toSatisfy((ms) => ms > 2000) });
+  const { n, min } = measures['crashClientWaitMs'] as { n: number; min: number };
+  expect({ crashes: n, outlastsTheCrash: min > 2000 }).toEqual({ crashes: 2, outlastsTheCrash: true });
 });
 
 it.each([
