@@ -10,7 +10,7 @@ import { EXIT, exitCodeOf } from './exit-code.ts';
 import type { ExitCode } from './exit-code.ts';
 import { readRequest } from './arguments/read-request.ts';
 import { loadSubcommands } from './arguments/subcommands.ts';
-import { buildName } from './output/build-name.ts';
+import { buildAndRuntime } from '../runner/host/build-name.ts';
 import { Printer } from './output/printer.ts';
 import { terminalProgress } from './progress/terminal-progress.ts';
 
@@ -25,7 +25,7 @@ export async function command(
   try {
     const colours = !show.json && host.stdout.isTerminal && (host.environment['NO_COLOR'] ?? '') === '';
     const subcommands = await loadSubcommands(argv);
-    const version = argv.includes('--verbose') ? buildName(host) : host.version;
+    const version = argv.includes('--verbose') ? buildAndRuntime(host) : host.version;
     const reading = readRequest(argv, { version, colours, subcommands });
     if (reading.kind !== 'request') {
       if (reading.json) show.document({ schema: 1, [reading.kind]: reading.text.trimEnd() });

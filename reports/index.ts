@@ -75,6 +75,7 @@ export { shivizLog } from './exports/shiviz-log.ts';
 export type { SlowSeed } from './page/campaign/campaign-page.ts';
 export { campaignPage } from './page/campaign/campaign-page.ts';
 export type { DecodedRun } from './page/decoded-run.ts';
+export { withBuild } from './page/html.ts';
 export { decodeRecorded, pageFile, withRun, withWaits } from './page/page-file.ts';
 export type { PageRun } from './page/page-data.ts';
 export type { PagedRun } from './page/page-run.ts';

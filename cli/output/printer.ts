@@ -3,7 +3,7 @@ import type { JunitSuite, Paint } from '../../reports/index.ts';
 import type { CommandError } from '../../runner/host/command-error.ts';
 import type { CommandHost, Output } from '../command-host.ts';
 import type { JunitOptions, ShowOptions } from '../options/command-request.ts';
-import { buildName } from './build-name.ts';
+import { buildAndRuntime } from '../../runner/host/build-name.ts';
 import { JunitFile } from './junit-file.ts';
 
 /**
@@ -43,7 +43,7 @@ export class Printer {
     inputs: readonly string[] = [],
   ) {
     const { stdout, stderr, environment } = host;
-    this.build = buildName(host);
+    this.build = buildAndRuntime(host);
     this.json = json;
     this.quiet = quiet;
     this.verbose = verbose;

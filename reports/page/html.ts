@@ -21,3 +21,8 @@ export function pageOpening(title: string): string[] {
     `<title>${escapeHtml(title)}</title>`,
   ];
 }
+
+/** Appends a footer to an HTML report that names the build which has written it. */
+export function withBuild(page: string, build: string): string {
+  return `${page}<footer style="padding: 0 24px 16px; font-size: 12px; opacity: 0.7">${escapeHtml(build)}</footer>\n`;
+}

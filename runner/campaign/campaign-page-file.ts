@@ -1,7 +1,8 @@
 import { dirname, resolve } from 'node:path';
 import { joinPath, relativePath } from '../../reports/paths.ts';
-import { campaignPage, runDirectory } from '../../reports/index.ts';
+import { campaignPage, runDirectory, withBuild } from '../../reports/index.ts';
 import type { CampaignSummary, Rerun, SlowSeed } from '../../reports/index.ts';
+import { buildName } from '../host/build-name.ts';
 import type { Host } from '../host/host.ts';
 import { ProtectedFiles } from '../files/inputs.ts';
 import { writeFileWhole } from '../files/output-file.ts';
@@ -48,17 +49,16 @@ export function writeCampaignPage(
   slowest: readonly SlowSeed[],
   rerun: Rerun,
   { out, inputs, name: baseName }: PageLocation,
-  { directory }: Host,
+  host: Host,
 ): string {
+  const { directory } = host;
   const { scenario, seeds } = summary;
   const name = `${runDirectory(baseName?.replace(/[^\p{L}\p{N}]+/gu, '-') ?? scenario, `${seeds.from}..${seeds.from + Math.max(0, seeds.done - 1)}`)}.html`;
   const path = new ProtectedFiles(inputs, directory).unprotectedPath(resolve(directory, out, name));
   // A run's folder name may contain characters that are special in a URL.
   const linkTo = (file: string): string =>
     relativePath(dirname(path), resolve(directory, file)).split('/').map(encodeURIComponent).join('/');
-  writeFileWhole(
-    path,
-    campaignPage(summary, { properties, slowest: slowest.slice(0, SLOWEST), rerun, linkTo }),
-  );
+  const page = campaignPage(summary, { properties, slowest: slowest.slice(0, SLOWEST), rerun, linkTo });
+  writeFileWhole(path, withBuild(page, buildName(host)));
   return joinPath(out, relativePath(resolve(directory, out), path));
 }

@@ -5,6 +5,7 @@ import {
   RowTally,
   compareRows,
   comparisonPage,
+  withBuild,
   comparisonSummary,
   plainPaint,
   runDirectory,
@@ -28,6 +29,7 @@ import { ProtectedFiles, inputsOfRun } from '../files/inputs.ts';
 import { expectWritable, writeFileWhole } from '../files/output-file.ts';
 import { addStepSummary } from '../files/step-summary.ts';
 import { CommandError, asCommandError } from '../host/command-error.ts';
+import { buildName } from '../host/build-name.ts';
 import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
 import type { Interrupt } from '../host/interrupt.ts';
@@ -219,13 +221,14 @@ function withPage(
   comparison: Comparison,
   folder: string,
   request: ComparisonRequest,
-  { directory }: Host,
+  host: Host,
 ): Comparison {
+  const { directory } = host;
   const path = new ProtectedFiles(inputsOfRun(request), directory).unprotectedPath(
     resolve(directory, folder, 'index.html'),
   );
   const linkTo = (file: string): string =>
     relativePath(dirname(path), resolve(directory, file)).split('/').map(encodeURIComponent).join('/');
-  writeFileWhole(path, comparisonPage(comparison, linkTo));
+  writeFileWhole(path, withBuild(comparisonPage(comparison, linkTo), buildName(host)));
   return { ...comparison, page: joinPath(folder, relativePath(resolve(directory, folder), path)) };
 }

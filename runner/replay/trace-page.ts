@@ -7,6 +7,7 @@ import {
   pageRunOf,
   replayCommand,
   replayRunCommand,
+  withBuild,
 } from '../../reports/index.ts';
 import type { ViolationAnalysis, PageRun, PagedRun, RecordedRun } from '../../reports/index.ts';
 import { SpecError, isShrunk } from '../../sim/index.ts';
@@ -14,6 +15,7 @@ import type { Trace, TraceEvent } from '../../sim/index.ts';
 import type { TraceRequest } from '../backend/run-request.ts';
 import type { OpenTrace } from '../backend/simulation-backend.ts';
 import { writeFileWhole } from '../files/output-file.ts';
+import { buildName } from '../host/build-name.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -67,7 +69,7 @@ export async function writeTracePage(
   );
   const path = besideTrace(file, 'html', host.directory);
   const text = pageFile(await viewerCode(), curve === undefined ? run : { ...run, curve }, recorded);
-  writeFileWhole(resolve(host.directory, path), text);
+  writeFileWhole(resolve(host.directory, path), withBuild(text, buildName(host)));
   return { path, replay };
 }
 

@@ -45,6 +45,14 @@ describe('a run that violates a property', () => {
     for (const line of summary.split('\n').slice(6, -4)) expect(report).toContain(line);
   });
 
+  it('ends report.txt with the build, as --version --verbose names it', async () => {
+    await run('--seed', '17');
+    const report = readFileSync(join(sandbox.directory, 'reports/out/chaos-17/report.txt'), 'utf8');
+    await run('--version', '--verbose');
+    const [build] = sandbox.stdout.split(', Node');
+    expect(report.trimEnd().split('\n').at(-1)).toBe(build);
+  });
+
   it('has control characters escaped in report.txt and in the summary of a workflow step', async () => {
     const { violation, ...result } = resultOf(17, true);
     bench.outcome = () => ({ ...result, violation: violation && { ...violation, seen: '\x1b[31mred' } });

@@ -20,6 +20,7 @@ import {
   replayRunCommand,
   runCommand,
   runDirectory,
+  withBuild,
   withRun,
   substituteOf,
   printableFile,
@@ -27,6 +28,7 @@ import {
 import type { RunResult, TraceEvent, Violation } from '../../sim/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import { withCode } from '../code/locate-code.ts';
+import { buildName } from '../host/build-name.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import { setAside } from '../files/earlier-output.ts';
 import type { ProtectedFiles } from '../files/inputs.ts';
@@ -198,7 +200,7 @@ async function writeFailureFiles(
       files: { ...failed.files, report: path },
       ...(replay === undefined ? {} : { replay }),
     };
-    const text = printableFile(failureReport(whole, context, plainPaint));
+    const text = printableFile([...failureReport(whole, context, plainPaint), '', buildName(execution.host)]);
     writeFileWhole(resolve(execution.host.directory, path), text);
     const files = { ...whole.files, ...(await writePage(whole, context, failed, execution)) };
     return { report: { ...whole, files }, context };
@@ -229,7 +231,7 @@ async function writePage(
   const run = nearestPass === undefined ? paged : { ...paged, nearestPass };
   const text =
     joins === undefined || !existsSync(path)
-      ? pageFile(await viewerCode(), run, recorded)
+      ? withBuild(pageFile(await viewerCode(), run, recorded), buildName(host))
       : withRun(readFileSync(path, 'utf8'), run, recorded);
   writeFileWhole(path, text);
   return { page };
