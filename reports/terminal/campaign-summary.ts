@@ -56,15 +56,8 @@ export function campaignSummary(
   paint: Paint,
   linesAbove = 0,
 ): string[] {
-  const { events, realMs, hash, injected, checklist, totals, isRoutine } = summary;
-  const { expectedService } = totals;
-  const served =
-    expectedService === undefined ? [] : formatExpectedService(expectedService).flatMap(listLines);
-  // Where the seeds have generated all faults, the general figures mostly count deliberate outages.
-  const clients =
-    isRoutine && expectedService !== undefined
-      ? served
-      : [...served, ...campaignClientLines(summary.attention)];
+  const { events, realMs, hash, injected, checklist, totals } = summary;
+  const clients = clientLines(summary);
   const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
@@ -104,6 +97,14 @@ export function campaignSummary(
       paint.dim,
     ),
   ];
+}
+
+/** The expected service replaces the general count of unserved requests, which includes those of deliberate outages. */
+function clientLines({ totals: { expectedService }, attention, isRoutine }: CampaignSummary): string[] {
+  if (expectedService === undefined) return campaignClientLines(attention);
+  const { unserved: _, ...outages } = attention;
+  const served = formatExpectedService(expectedService).flatMap(listLines);
+  return isRoutine ? served : [...served, ...campaignClientLines(outages)];
 }
 
 /** Formats the count of reached states, for the `sometimes` properties that the checklist does not name. */
