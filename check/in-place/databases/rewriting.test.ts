@@ -41,6 +41,7 @@ describe('the statements of PostgreSQL', () => {
     forChange: copyOf,
     forLookup: async (name: string) => (name === 'shop' ? copyOf(name) : name),
     hasSharedObjects: (role: string | null) => Promise.resolve(role === 'app' || role === null),
+    originalThatKeeps: (role: string) => Promise.resolve(role === 'app' ? 'shop' : null),
     passedOn,
   };
   const rewrite = async (sql: string): Promise<string> => (await rewriteBatch(sql, POSTGRES, context)).sql;
@@ -76,6 +77,9 @@ describe('the statements of PostgreSQL', () => {
     'grant execute on function dblink(text) to app; select my_dblink(), dblink_get_pkey()',
     'update my_pg_database set a = 1; update pg_databases set a = 1',
     'copy items from stdin; select * from program',
+    "do $$ begin create trigger t after insert on a execute function s.f(); comment on table a is 'in database order'; end $$",
+    "do $$ begin grant execute on function f to app; insert into notes values ('drop owned'); end $$",
+    'drop role guest; drop user mapping for app server s',
   ];
   const refused = [
     'drop owned by guest, app',
@@ -88,6 +92,11 @@ describe('the statements of PostgreSQL', () => {
     'create function f(text) returns void as $$ update pg_database set datconnlimit = 0 where datname = $1 $$',
     "do $$ begin execute 'drop owned by ' || name; end $$",
     "do $$ begin execute 'alter database shop set a = ' || current_database(); end $$",
+    "do $$ declare function text = 'alter database shop reset all'; begin execute function; end $$",
+    "do $$ begin create trigger t after insert on a execute function run('alter database shop reset all'); end $$",
+    "do $$ begin create trigger t after insert on a execute function f(); execute 'alter database ' || name; end $$",
+    "do $$ begin for r in execute procedure || 'on database a' loop create trigger t after insert on a execute function f(); end loop; end $$",
+    'drop role if exists guest, APP',
     "select dblink('a', 'b')",
     'create foreign table a () server s',
     'import foreign schema a from server s into b',
@@ -104,6 +113,10 @@ describe('the statements of PostgreSQL', () => {
     expect(marked(await rewrite(unmarked(sql))).replace(/[ "]/g, '')).toBe(sql.replace(/[ "]/g, '')),
   );
   it.each(refused)('refuse %s', (sql) => expect(rewrite(sql)).rejects.toThrow(Refusal));
+  it('are refused with the words that make their dynamic SQL suspect', () =>
+    expect(rewrite("do $$ begin execute name; perform 'kept in database order'; end $$")).rejects.toThrow(
+      'a string that contains IN DATABASE',
+    ));
   it('may be malformed', () => fuzz([...rewritten, ...refused], rewrite));
   it.each(["like '%test'", "not ilike 'shop'", "similar to '%_test'", "!~* 'test$'"])(
     'match the name of the original with %s',

@@ -161,6 +161,18 @@ describe('a copy', () => {
     ]);
   });
 
+  it('is named if only its original keeps a role from being dropped', async () => {
+    const hub = new OpenHub('postgres', port);
+    const client = await connect(await hub.port(), { database: 'postgres' });
+    await client.run('alter database shop reset all');
+    await expect(client.run('drop role clerk')).rejects.toThrow('some objects depend on it');
+    await client.run('drop database shop');
+    await expect(client.run('drop role clerk')).rejects.toThrow('terminated');
+    expect(await hub.finish()).toContainEqual(
+      expect.stringMatching(/^DROP ROLE clerk cannot succeed.* original database shop/),
+    );
+  });
+
   it.each([
     [undefined, /shop cannot be copied: permission denied.*must own it.*--disposable/],
     ['root', /^the role in LOCKSTEP_POSTGRES_SUPERUSER cannot log in/],

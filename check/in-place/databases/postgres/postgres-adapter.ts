@@ -145,6 +145,8 @@ export class PostgresAdapter implements DatabaseAdapter {
         databases.copies.has(client.owner, name) ? (await databases.copyOf(client, role, name)).name : name,
       hasSharedObjects: async (name, as) =>
         !isDisposable && databases.hasSharedObjects({ address: client.address, role }, name, as),
+      originalThatKeeps: async (name) =>
+        isDisposable ? null : databases.originalThatKeeps(client, role, name),
       passedOn: (command) => guard.passedOn(command),
     };
   }

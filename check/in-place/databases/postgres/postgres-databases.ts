@@ -56,6 +56,20 @@ export class PostgresDatabases {
     );
   }
 
+  /**
+   * Returns an original database that depends on a role, if all such databases are originals that the client has a copy
+   * of. Without copies, the role could then be dropped.
+   */
+  async originalThatKeeps({ owner, address }: Client, login: Role, role: string): Promise<string | null> {
+    const query = `select coalesce(datname, '') from pg_shdepend
+      left join pg_database on pg_database.oid = case classid when 'pg_database'::regclass then objid else dbid end
+      where refclassid = 'pg_authid'::regclass and pg_get_userbyid(refobjid) = ${quoteLiteral(role)} group by 1 order by 1`;
+    const names = await this.queue.run(() =>
+      inMaintenanceDatabase(this.admin ?? { address, role: login }, (session) => session.list(query)),
+    );
+    return names.every((name) => this.copies.has(owner, name)) ? (names[0] ?? null) : null;
+  }
+
   async removeCopies(): Promise<void> {
     for (const copy of this.copies.all) copy.disconnect();
     if (this.admin === null) return;

@@ -4,7 +4,7 @@ import { isCatalog, tableReferences } from '../../../../experiments/sql/tables.t
 import type { TableReference } from '../../../../experiments/sql/tables.ts';
 import { replaceTokens, stringLiteral } from '../../../../programs/api/sql.ts';
 import type { Syntax, Token } from '../../../../programs/api/sql.ts';
-import { beyondCopy } from '../database-server.ts';
+import { CopyRefusal, beyondCopy } from '../database-server.ts';
 import { comparedWithNames } from '../name-comparisons.ts';
 import { APPLICATION_NAME } from './postgres-session.ts';
 
@@ -20,6 +20,8 @@ export interface PostgresContext {
   forLookup(name: string): Promise<string>;
   /** Whether a role owns an original database or a tablespace, or has privileges on one. Null is the current role. */
   hasSharedObjects(role: string | null, as: 'owner' | 'grantee'): Promise<boolean>;
+  /** Returns an original database that depends on a role, if only such originals of copies keep it from being dropped. */
+  originalThatKeeps(role: string): Promise<string | null>;
   /** Records code that may raise an error because it sees the name of the copy. */
   guardsOnName(): void;
   /** Records a statement that affects the whole server. */
@@ -67,6 +69,7 @@ class BatchRewrite {
   async add(statement: Statement): Promise<void> {
     const tables = tableReferences(statement);
     await this.refuseOwnedObjects(statement);
+    await this.refuseKeptRoles(statement);
     refuseOtherConnections(statement);
     for (const at of changedDatabases(statement)) await this.rename(statement, at, 'forChange');
     for (const at of [...qualifyingDatabases(statement, tables), ...databaseArguments(statement)])
@@ -119,6 +122,19 @@ class BatchRewrite {
             `${verb.toUpperCase()} OWNED for a role that ${as === 'owner' ? 'owns' : 'has privileges on'} an original database`,
           );
       }
+  }
+
+  /** The tests may have dropped all that a role owns, but only in the copies. The server's error would not say so. */
+  private async refuseKeptRoles(statement: Statement): Promise<void> {
+    if (!statement.hasVerb('drop role|user|group') || statement.has('user mapping for|if')) return;
+    const roles = statement.afterEach('drop role|user|group if? exists?').flatMap((at) => statement.list(at));
+    for (const role of roles.filter((at) => statement.isName(at)).map((at) => statement.value(at))) {
+      const original = await this.context.originalThatKeeps(role);
+      if (original !== null)
+        throw new CopyRefusal(
+          `DROP ROLE ${role} cannot succeed, because that role still owns the original database ${original}, or has objects or privileges there`,
+        );
+    }
   }
 
   /** Turns the id of any process other than the tests' own sessions into null, for which these functions do nothing. */
@@ -222,9 +238,27 @@ function refuseOtherConnections(statement: Statement): void {
   if (statement.hasVerb('copy') && statement.has('from|to program')) throw beyondCopy('COPY with a program');
 }
 
-/** Code may put a statement on a database together only if it takes the name from `current_database()`. */
+/** Whether a statement runs a text as SQL. `EXECUTE` also names a privilege, and the function of a trigger. */
+function runsDynamicSql(statement: Statement): boolean {
+  const [trigger = Infinity] = statement.afterEach('create or? replace? constraint|event? trigger');
+  return statement.afterEach('execute').some((at) => {
+    if (statement.is('on|,', at)) return false;
+    const callsTrigger =
+      at > trigger &&
+      statement.is('function|procedure', at) &&
+      statement.isName(at + 1) &&
+      statement.is('(', statement.lastPart(at + 1) + 1);
+    // The function may run its arguments.
+    return !callsTrigger || statement.tokens.slice(at).some(({ kind }) => kind === 'string');
+  });
+}
+
+/**
+ * Code may put a statement on a database together only if it takes the name from `current_database()`. Any of its
+ * strings may become a part of that statement.
+ */
 function refuseDynamicNames(code: readonly Statement[]): void {
-  if (!code.some((statement) => statement.has('execute'))) return;
+  if (!code.some(runsDynamicSql)) return;
   const usesCurrent = code.some((statement) => statement.has('current_database|current_catalog'));
   const fragments = code.flatMap((statement) =>
     statement
@@ -233,12 +267,16 @@ function refuseDynamicNames(code: readonly Statement[]): void {
       )
       .flatMap((at) => statementsOf(statement.value(at), statement.syntax)),
   );
-  for (const fragment of fragments)
-    if (
-      fragment.has('drop|reassign owned') ||
-      fragment.afterEach(BEFORE_DATABASE).some((at) => !usesCurrent || /^[^%]/.test(fragment.name(at)))
-    )
-      throw beyondCopy('dynamic SQL that changes a database');
+  for (const fragment of fragments) {
+    const namesDatabase = fragment
+      .afterEach(BEFORE_DATABASE)
+      .some((at) => !usesCurrent || /^[^%]/.test(fragment.name(at)));
+    const words = fragment.spelling(namesDatabase ? BEFORE_DATABASE : 'drop|reassign owned');
+    if (words !== '')
+      throw new CopyRefusal(
+        `the tests use a block with dynamic SQL and a string that contains ${words}, which could change an original database`,
+      );
+  }
 }
 
 /** The name of a statement that changes roles or settings for all databases, or null for any other. */
