@@ -55,7 +55,7 @@ export class Causes {
    */
   of(finding: CheckFinding): Cause {
     const { functions, directory } = this;
-    const { mechanism, tables, calls } = finding.defect;
+    const { mechanism, tables, calls, route } = finding.defect;
     const [first = [], second = []] = calls.map(({ stack }) => stack);
     const line =
       mechanism === 'ignored-commit'
@@ -68,7 +68,7 @@ export class Causes {
     const id = shownId(finding).slice(finding.kind.length + 1);
     const name =
       id.startsWith('middleware (') || finding.kind === 'race' ? id.replace(/ \([^()]*\)$/, '') : id;
-    return { mechanism, tables, name, file: '', location };
+    return { mechanism, tables, name: route ?? name, file: '', location };
   }
 
   /** Whether entries of `check.yaml` cover a cause with all of its tables. A function may have left the file of its entry. */

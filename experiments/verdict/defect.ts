@@ -14,6 +14,8 @@ export interface Defect {
    * stays and the one that fails. There are none if the defect belongs to the whole route.
    */
   readonly calls: readonly Pick<Call, 'shape' | 'stack'>[];
+  /** The route that makes these calls, if the id of the finding may name another. */
+  readonly route?: string;
 }
 
 /** Describes a defect. It has no calls unless both are known. */

@@ -3,6 +3,7 @@ import { isNamed } from '../lab/actor.ts';
 import type { ActorName, Call } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
 import { resourceOf } from '../probes/footprint.ts';
+import { routeNameOf } from '../probes/probe.ts';
 import { selectReportedCalls } from './calls/reported-calls.ts';
 import { defectOf, inTransaction } from './defect.ts';
 import type { Defect } from './defect.ts';
@@ -11,6 +12,7 @@ import type { Evidence } from './evidence.ts';
 import { responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome, Schedule } from './finding.ts';
 import { excerpt, firstDifference } from './format-values.ts';
+import { omittedLock } from './omitted-lock.ts';
 
 /** The outcomes of each request alone, and of both orders. */
 export type SerialOutcomes = Readonly<Record<'A' | 'B' | 'AB' | 'BA', Outcome>>;
@@ -62,9 +64,13 @@ export function raceFinding(
   const tables = [...differing, ...decisive.filter((name) => written.includes(name))];
   const isWanted = (call: Call): boolean =>
     call === paused || [...call.reads, ...call.writes].some((name) => tables.includes(name));
-  // The defect lies between the paused request's first stale read and the write that relies on it.
-  const own = outcome.calls.filter(({ by }) => by === schedule.first);
-  const start = own.find((call) => stale.has(call)) ?? paused ?? own.find(isWanted);
+  // The defect lies between the paused request's first stale read and the write that relies on it. But if that
+  // request holds a lock, it lies in the one that has not waited for the lock.
+  const ofPaused = outcome.calls.filter(({ by }) => by === schedule.first);
+  const suspect = ofPaused.find((call) => stale.has(call)) ?? paused ?? ofPaused.find(isWanted);
+  const omitted = suspect && omittedLock(outcome.calls, suspect, (call) => stale.has(call));
+  const start = omitted?.read ?? suspect;
+  const own = outcome.calls.filter(({ by }) => by === start?.by);
   const at = own.findIndex((call) => call === start);
   // A last write cannot be relied on. It has come too early, such as before the commit of the call that precedes it.
   const isLastWrite = at === own.findLastIndex(({ writes }) => writes.length > 0);
@@ -74,8 +80,14 @@ export function raceFinding(
   const later = own.slice(isLastWrite ? at : at + 1).filter(({ writes }) => writes.length > 0);
   const write = later.find(({ writes }) => writes.some((table) => differing.includes(table))) ?? later[0];
   const wrong = differences?.map(({ table }) => table) ?? write?.writes;
+  const remarks = new Map([...stale].filter(([{ by }]) => by === (start?.by ?? schedule.first)));
+  if (omitted !== undefined) remarks.set(omitted.lock, `takes a lock, which ${omitted.read.by} does not`);
+  const defect = {
+    ...defectOf('race', wrong, read, write),
+    ...(omitted !== undefined && { route: routeNameOf(subjects[omitted.read.by]) }),
+  };
   return {
-    defect: kind === 'race' ? (ignoredCommit(outcome) ?? defectOf(kind, wrong, read, write)) : defectOf(kind),
+    defect: kind === 'race' ? (ignoredCommit(outcome) ?? defect) : defectOf(kind),
     id,
     ...(alias !== undefined && { alias }),
     kind,
@@ -87,9 +99,9 @@ export function raceFinding(
       ...(needsAlone ? [line(`only ${alone}`, serial[alone])] : []),
     ],
     seen: [seen],
-    calls: selectReportedCalls(outcome.calls, isWanted, {
+    calls: selectReportedCalls(outcome.calls, (call) => call === omitted?.read || isWanted(call), {
       state: seen.state,
-      remarks: new Map([...stale].filter(([{ by }]) => by === schedule.first)),
+      remarks,
     }),
     trigger: { schedule },
   };
