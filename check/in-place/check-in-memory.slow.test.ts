@@ -91,6 +91,34 @@ describe('the findings', () => {
   );
 
   it(
+    'include what lies behind a crash, once that is accepted',
+    inVirtualTime(async () => {
+      const routes: MemoryRoutes = {
+        async move({ query, service }) {
+          try {
+            for (const table of ['stock', 'sold'])
+              for (const sql of ['begin', `update ${table} set n = n + 1`, 'commit']) await query(sql);
+            return 200;
+          } catch {
+            service.handler.crashed({ error: 'broken', mechanism: 'an uncaught exception' });
+            return 500;
+          }
+        },
+      };
+      const checkWith = (accept: string[]) =>
+        check(sending('POST /move'), { accepted: { ...NOTHING_ACCEPTED, accept } }, { routes });
+      expect(await checkWith([])).toMatchObject({
+        ids: ['crash (broken)'],
+        partlyChecked: [{ reason: expect.stringContaining('a crash to fix or accept') }],
+      });
+      expect(await checkWith(['crash (broken)'])).toMatchObject({
+        ids: ['half-done POST /move'],
+        partlyChecked: [],
+      });
+    }),
+  );
+
+  it(
     'name a lost update once, although two routes share its table',
     inVirtualTime(async () => {
       expect(summaryOf(await check(sending('POST /add/likes', 'POST /visits', 'POST /likes', 'POST /likes'))))

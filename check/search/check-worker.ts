@@ -154,6 +154,7 @@ export class CheckWorker {
           found: (finding) => this.findings.push(finding) > 0,
           wantsSources: true,
           known: task.known,
+          accepted: task.accepted ?? [],
         });
     }
   }

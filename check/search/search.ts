@@ -213,7 +213,7 @@ export class Search {
       const following = new Map<PlannedProbe, readonly PlannedProbe[]>();
       this.queue = this.queue.slice(round.length);
       await this.dispatcher.runEach('probe', round, {
-        given: ({ probe }) => ({ probe, known: this.results.known }),
+        given: ({ probe }) => ({ probe, known: this.results.known, accepted: this.settings.accepted.accept }),
         take: (planned, response) => {
           const { done, failure, findings } = response;
           const end = failure === null ? (done?.result ?? null) : { skipped: failure.message };

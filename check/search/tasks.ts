@@ -1,5 +1,5 @@
 import type { Snapshot, Step } from '../../experiments/flow/step.ts';
-import type { Probe, ProbeEnd } from '../../experiments/probes/probe.ts';
+import type { Probe, ProbeEnd, ProbeListener } from '../../experiments/probes/probe.ts';
 import type { Survey } from '../../experiments/probes/survey.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
 import type { RunFiles } from '../../reports/index.ts';
@@ -29,7 +29,7 @@ export interface Tasks {
     readonly result: Survey;
   };
   readonly probe: {
-    readonly given: { readonly probe: Probe; readonly known: readonly string[] };
+    readonly given: { readonly probe: Probe } & Pick<ProbeListener, 'known' | 'accepted'>;
     readonly result: ProbeEnd;
   };
   /** Runs tasks one after the other in a new world, until they have made `maxExperiments`. */

@@ -55,8 +55,8 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
   const { part, hasRest } = run.partOf(faultsOf(run, once.calls));
   for (const planned of part) {
     // A restart is slow, and a service that crashes when a transaction loses its connection does so at each of its statements.
-    if (run.hasCrashed && planned.isInTransaction && run.probe.first === undefined) {
-      gap = 'its transactions were not interrupted, because the service has a crash to fix first';
+    if (run.hasNewCrash && planned.isInTransaction && run.probe.first === undefined) {
+      gap = 'its transactions were not interrupted, because the service has a crash to fix or accept first';
       continue;
     }
     // A request that hangs after one fault hangs after many, which says nothing about a leak.

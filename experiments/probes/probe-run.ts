@@ -302,9 +302,10 @@ export class ProbeRun {
     return this.signatures.includes(`hang ${routeNameOf(this.subject('A'))}`);
   }
 
-  /** Whether the service is known to crash. */
-  get hasCrashed(): boolean {
-    return this.signatures.some((id) => id.startsWith('crash '));
+  /** Whether the service has a crash that fails the check, because the user has not accepted it. */
+  get hasNewCrash(): boolean {
+    const { accepted = [] } = this.listener;
+    return this.signatures.some((id) => id.startsWith('crash ') && !accepted.includes(id));
   }
 
   /** Passes a new finding to the listener. Returns whether the probe should continue. */

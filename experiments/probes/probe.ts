@@ -54,6 +54,8 @@ export interface ProbeListener {
   readonly wantsSources: boolean;
   /** The signatures of the findings that have enough examples. */
   readonly known: readonly string[];
+  /** The entries of `check.yaml` that accept findings. That of a crash is also its signature. */
+  readonly accepted?: readonly string[];
 }
 
 /** The summary of a probe that has ended. */

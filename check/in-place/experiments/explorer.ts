@@ -436,6 +436,7 @@ export class Explorer implements RequestListener {
     const listener = {
       found: (finding: CheckFinding) => findings.push(finding) > 0,
       known,
+      accepted: accepted.accept,
       wantsSources: false,
     };
     this.agenda.begin(item);
