@@ -66,8 +66,8 @@ export interface CheckReport {
   readonly unchecked: readonly UncheckedRoute[];
   /** Those of `checkedRoutes` for which some planned experiments have not run. */
   readonly partlyChecked: readonly UncheckedRoute[];
-  /** With `--since`: the routes that run changed code, and the changed files that have made all routes count. */
-  readonly changes?: { readonly routes: readonly string[]; readonly unattributed: readonly string[] };
+  /** With `--since`: the routes that count as changed, and the files that have made all routes count, each with its reason. */
+  readonly changes?: Readonly<Record<'routes' | 'unattributed' | 'reasons', readonly string[]>>;
   /** The major findings that are not accepted, the most severe first. */
   readonly findings: readonly (ProvenFinding | ConfirmedFinding)[];
   readonly minor: readonly ReportedFinding[];

@@ -38,10 +38,11 @@ export class SourceFunctions {
   }
 }
 
-function parseFunctions(file: string): readonly SourceFunction[] {
+/** Returns the functions of a file, or of another version of its text, each before those inside it. */
+export function parseFunctions(file: string, text?: string): readonly SourceFunction[] {
   const found: SourceFunction[] = [];
   try {
-    const source = readFileSync(file, 'utf8');
+    const source = text ?? readFileSync(file, 'utf8');
     const lineAt = (offset: number): number => source.slice(0, offset).split('\n').length;
     const visit = (node: Node, ancestors: readonly Node[]): void => {
       const name = FUNCTION.test(node.type) ? functionName(node, ancestors) : undefined;

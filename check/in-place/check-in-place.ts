@@ -9,7 +9,8 @@ import { shownId } from '../../experiments/verdict/finding.ts';
 import { reported } from '../search/results.ts';
 import type { CheckShard } from '../shard.ts';
 import { Budget } from './budget/budget.ts';
-import { Changes, changedFiles } from './budget/changes.ts';
+import { changedFiles } from './budget/changed-files.ts';
+import { Changes } from './budget/changes.ts';
 import { Explorer } from './experiments/explorer.ts';
 import { TestPasses } from './test-passes.ts';
 import type { PassOptions } from './test-passes.ts';
@@ -18,6 +19,8 @@ const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
 const UNCHANGED =
   'it runs no changed code, so it gets only the rest of a budget that --for or --experiments gives';
+const CHANGED_LATE =
+  'only the end of the tests has shown that it counts as changed, and they did not run again';
 const FURTHER_LEAKS = 'leaks of pooled connections other than the first';
 
 /** The options that only `check --in-place` has. */
@@ -101,12 +104,14 @@ async function runPasses(
       return pass;
     })
     .finally(() => progress.end());
-  changes?.conclude();
+  changes?.conclude(passes.havePassed);
   explorer.close();
   const isChanged = (route: string): boolean => changes?.affects(route) ?? true;
-  const results = explorer.results.report((route) =>
-    isChanged(route) || triesUnchanged ? budget.whyLeft : UNCHANGED,
-  );
+  const results = explorer.results.report((route) => {
+    if (changes?.hasWidenedLate === true && !explorer.isFinalPass && !changes.runsChange(route))
+      return CHANGED_LATE;
+    return isChanged(route) || triesUnchanged ? budget.whyLeft : UNCHANGED;
+  });
   const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
   return {
     system: '',
@@ -118,7 +123,11 @@ async function runPasses(
     ...findingsOf(explorer, request),
     ...results,
     ...(changes !== null && {
-      changes: { routes: routes.filter(isChanged), unattributed: changes.unattributed },
+      changes: {
+        routes: routes.filter(isChanged),
+        unattributed: [...changes.unattributed.keys()],
+        reasons: [...changes.unattributed.values()],
+      },
     }),
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
@@ -149,7 +158,7 @@ async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Ho
     explorer.beginCatchUpPass();
     await passes.runAgain(explorer, isStopped);
   }
-  changes?.conclude();
+  changes?.conclude(passes.havePassed);
   if (!explorer.hasWaitingWork || !budget.isWorthDividing || !passes.isRepeatable || isStopped()) return;
   host.progress.notes(['Running it again, for the combinations that were put off']);
   explorer.beginFinalPass();

@@ -48,14 +48,12 @@ function extentOf(report: CheckReport): string {
 /** Names the routes that run changed code, and says whether all of their combinations have run. */
 function changeLines(report: CheckReport): string[] {
   if (report.changes === undefined) return [];
-  const { routes, unattributed } = report.changes;
+  const { routes, reasons } = report.changes;
   const gaps = gapsOf(report).map(({ route }) => route);
-  const more = unattributed.length > 1 ? ` and ${formatCount(unattributed.length - 1, 'more file')}` : '';
+  const more = reasons.length > 1 ? ` (and ${formatCount(reasons.length - 1, 'more file')})` : '';
   if (routes.length === 0) return ['no route that changes data'];
   return [
-    unattributed.length === 0
-      ? routes.join(', ')
-      : `all routes, because no request runs ${unattributed[0]}${more}`,
+    reasons.length === 0 ? routes.join(', ') : `all routes, because ${reasons[0]}${more}`,
     gaps.length === 0
       ? 'all of their combinations have run'
       : `not all combinations have run for ${gaps.join(', ')}`,

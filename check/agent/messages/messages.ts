@@ -181,7 +181,7 @@ export interface AgentApi {
   pause(role: PauseRole): Promise<void>;
   resume(role: PauseRole): Promise<void>;
   findSources(isOn: boolean): void;
-  /** Returns the user's source files that have run since the last call. */
+  /** Returns the user's source files that have run since the last call, or at the first call since the start. */
   takeRunFiles(): readonly RunFile[];
   isIdle(query: IdleQuery): Promise<boolean>;
   /** Whether the copy with this request id has reached the application. */

@@ -11,7 +11,8 @@ import { NOTHING_ACCEPTED, ROUTES, check, sending } from '../testing/check-in-me
 import type { MemoryRoutes } from '../testing/memory-service.ts';
 import { commitAll } from '../testing/repository.ts';
 import { inVirtualTime } from '../testing/virtual-time.ts';
-import { Changes, changedFiles } from './changes.ts';
+import { changedFiles } from './changed-files.ts';
+import { Changes } from './changes.ts';
 
 it("lists the branch's own changes, committed or not, from the folder of a service", () => {
   const root = temporaryProject({
@@ -59,39 +60,78 @@ class Shop {
   }
 }
 const shop = { refund() {} };
+function guard() {
+  lock();
+}
+router.post('/gifts', async () => {
+  wrap();
+});
+router.use('/gifts', () => {
+  queue();
+});
 `;
+const EVERY_ROUTE = ['sell', 'guard', 'other'];
 
 it.each([
   ['a line of a function', 'charge', 'chargeTwice', ['sell']],
   ['the last statement of a function', '    ship();\n', '', ['sell']],
-  ['the head of a function', 'sell()', 'sell(item)', ['sell', 'refund']],
-  ['a constant', '= 1', '= 2', ['sell', 'refund']],
-  ['a function with a namesake', 'repay', 'repayTwice', ['sell', 'refund']],
-  ['a function that no request runs', 'listen', 'listenTwice', ['sell', 'refund']],
+  ['the head of a function', 'sell()', 'sell(item)', EVERY_ROUTE],
+  ['a constant', '= 1', '= 2', EVERY_ROUTE],
+  ['a function with a namesake', 'repay', 'repayTwice', EVERY_ROUTE],
+  ['a function that no request runs', 'listen', 'listenTwice', EVERY_ROUTE],
+  ['a function that also runs at the start', 'lock()', 'unlock()', EVERY_ROUTE],
+  ['a handler without a name', 'wrap', 'wrapTwice', ['sell', 'guard']],
+  ['a registration', "'/gifts', async", "'/gifts', guard, async", EVERY_ROUTE],
+  [
+    'a middleware, whose removal Git shows inside a handler',
+    "});\nrouter.use('/gifts', () => {\n",
+    '',
+    EVERY_ROUTE,
+  ],
 ])('attributes a change of %s', (_name, old, changed, routes) => {
   const directory = realpathSync(temporaryProject({ 'shop.js': SHOP }));
   commitAll(directory);
   writeTree(directory, { 'shop.js': SHOP.replace(old, changed) });
   const changes = new Changes(changedFiles('HEAD', directory, 'out'), directory);
-  for (const name of ['sell', 'refund'])
+  changes.observeStart([{ path: join(directory, 'shop.js'), functions: ['', 'guard'] }]);
+  for (const name of ['sell', 'guard'])
     changes.observe(name, [{ path: join(directory, 'shop.js'), functions: [name] }]);
   changes.observe('other', []);
-  changes.conclude();
-  expect(['sell', 'refund', 'other'].filter((route) => changes.affects(route))).toEqual(routes);
+  changes.conclude(true);
+  expect(EVERY_ROUTE.filter((route) => changes.affects(route))).toEqual(routes);
 });
+
+it.each([
+  ['src/lock.js', 'deleted', true, ['src/lock.js was deleted']],
+  ['src/docs/routes.js', 'outside functions', true, [expect.stringContaining('outside of')]],
+  ['test/shop.js', 'outside functions', false, ['test/shop.js has changed, and the tests have not passed']],
+  ['test/shop.js', 'outside functions', true, []],
+  ['test/shop.js', 'deleted', true, []],
+  ['docs/build.js', 'outside functions', false, []],
+] as const)(
+  'says whether %s (%s) counts for all routes, if the tests have passed: %s',
+  (file, kind, havePassed, reasons) => {
+    const changes = new Changes(new Map([[file, { kind }]]), '.');
+    changes.conclude(havePassed);
+    expect([...changes.unattributed.values()]).toEqual(reasons);
+  },
+);
 
 describe('a check with --since', () => {
   const ALL = ['POST /add/likes', 'POST /likes', 'POST /orders'];
   /** Each route runs the file of its name. `POST /orders` also has findings, and `POST /forbidden` is never checked. */
   async function checkSince(changed: readonly string[], options: Partial<InPlaceRequest> = {}) {
     const directory = realpathSync(temporaryProject({}));
+    const filesWith = (body: string) =>
+      Object.fromEntries(changed.map((file) => [file, `function run() {\n${body}\n}`]));
+    writeTree(directory, { ...filesWith('before();'), 'config.js': '' });
     commitAll(directory);
-    writeTree(directory, Object.fromEntries(changed.map((file) => [file, ''])));
+    writeTree(directory, filesWith('after();'));
     const routes: MemoryRoutes = Object.fromEntries(
       Object.entries(ROUTES).map(([name, route]) => [
         name,
         (context) => (
-          context.service.runFiles.push({ path: join(directory, `${name}.js`), functions: [] }),
+          context.service.runFiles.push({ path: join(directory, `${name}.js`), functions: ['run'] }),
           route(context)
         ),
       ]),
@@ -150,6 +190,28 @@ describe('a check with --since', () => {
         changes: { routes: [...ALL, 'POST /forbidden'], unattributed: [file] },
         probes: { left: 0 },
       });
+    }),
+  );
+
+  it(
+    'begins with the routes that run a change, if all routes count',
+    inVirtualTime(async () => {
+      const { unchecked, partlyChecked, probes } = await checkSince(['likes.js', 'config.js'], {
+        maxExperiments: 50,
+      });
+      expect(probes.left).toBeGreaterThan(0);
+      expect([...unchecked, ...partlyChecked].map(({ route }) => route)).not.toContain('POST /likes');
+    }),
+  );
+
+  it(
+    'says that a single pass has shown too late that all routes count',
+    inVirtualTime(async () => {
+      const { verdict, summary } = await checkSince(['unused.js'], { isSinglePass: true });
+      expect(verdict).toBe('incomplete');
+      expect(summary).toMatch(
+        /all routes, because no request runs run in unused.js[^]*they did not run again/,
+      );
     }),
   );
 

@@ -1,131 +1,115 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, realpathSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { realpathSync } from 'node:fs';
 import { relativePath } from '../../../reports/paths.ts';
-import { CommandError } from '../../../runner/host/command-error.ts';
 import type { RunFile } from '../../agent/messages/messages.ts';
-import { SourceFunctions } from '../../causes/source-functions.ts';
+import { INLINE_HANDLER, SOURCE_FILE, shortName } from './changed-files.ts';
+import type { ChangedFiles, FileChange } from './changed-files.ts';
 
-const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
-/** Matches tests, documents and the settings of tools, which change a route only if it is seen to run them. */
-const NO_PART_OF_SERVICE =
-  /(?:^|\/)(?:(?:tests?|__tests__|spec|e2e)\/.*(?<!\.sql)|(?:.*[._-])?(?:test|spec)\.[cm]?[jt]sx?|(?:docs?|lockstep|\.github|\.vscode)\/.*|\.git\w+|LICENSE|.*\.(?:md|png|jpe?g|gif|svg|d\.ts))$/;
+const TEST =
+  /(?:^|\/)(?:(?:tests?|__tests__|spec|e2e)\/.*(?<!\.sql)|(?:.*[._-])?(?:test|spec)\.[cm]?[jt]sx?)$/;
+/** Matches documents and the settings of tools. A deeper folder named `docs` may be a feature of the service. */
+const DOCUMENT =
+  /^(?:\.\.\/)*docs?\/|(?:^|\/)(?:(?:lockstep|\.github|\.vscode)\/.*|\.git\w+|LICENSE|.*\.(?:md|png|jpe?g|gif|svg|d\.ts))$/;
 
-/** The names of the changed functions, by the path of their file. A file without any has changed as a whole. */
-type ChangedFiles = ReadonlyMap<string, readonly string[]>;
+const REASONS: Readonly<Record<Exclude<FileChange['kind'], 'functions'>, string>> = {
+  deleted: 'was deleted',
+  'outside functions': 'has changed outside of uniquely named functions',
+  'no source': 'has changed',
+};
 
-/**
- * Returns the files that differ from the commit at which `HEAD` has left `ref`, including those that are not committed.
- * Their paths start from `directory`. Files in the folder `out` are left out.
- *
- * @throws {CommandError} if Git does not know the commit
- */
-export function changedFiles(ref: string, directory: string, out: string): ChangedFiles {
-  const git = (cwd: string, ...args: readonly string[]): string =>
-    execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe', maxBuffer: Infinity }).replace(
-      /\n$/,
-      '',
-    );
-  try {
-    const root = git(directory, 'rev-parse', '--show-toplevel');
-    const base = git(root, 'merge-base', '--end-of-options', ref, 'HEAD');
-    const lists = [
-      git(root, 'diff', '--name-only', '--no-renames', '-z', base, '--'),
-      git(root, 'ls-files', '--others', '--exclude-standard', '-z'),
-    ];
-    const here = realpathSync(directory);
-    const paths = (lists.join('').match(/[^\0]+/g) ?? []).map((name) => relativePath(here, join(root, name)));
-    const diffOf = (path: string): string =>
-      git(here, '--literal-pathspecs', 'diff', '-U0', '--no-color', '--no-ext-diff', base, '--', path);
-    return new Map(
-      paths
-        .filter((path) => !resolve(here, path).startsWith(join(resolve(here, out), '/')))
-        .map((path) => [
-          path,
-          SOURCE_FILE.test(path) ? changedFunctions(resolve(here, path), diffOf(path)) : [],
-        ]),
-    );
-  } catch (error) {
-    const { stderr, message } = error as Error & { readonly stderr?: string };
-    throw new CommandError('usage', `--since ${ref}: Git finds no common commit of it and HEAD`, {
-      notes: [stderr?.trim() || message, 'In CI, fetch the history first, as with fetch-depth: 0.'],
-    });
-  }
-}
+/** The functions that have run, by the path of their changed file. */
+type Run = Map<string, ReadonlySet<string>>;
+
+/** A test or a document changes only the routes that are seen to run it. */
+const isOfService = (file: string): boolean =>
+  !(TEST.test(file) || DOCUMENT.test(file)) || (/migrat/i.test(file) && SOURCE_FILE.test(file));
+
+const hasRun = (run: Run, file: string, name: string): boolean =>
+  name === INLINE_HANDLER ? run.has(file) : run.get(file)?.has(name) === true;
 
 /**
- * Returns the functions that enclose the hunks of a diff without context lines, by the names that V8 has for them.
- * Returns none if a hunk has no such function, or if the file has another one with its name.
+ * Tells which routes count as changed. A change is attributed to some routes only if it is inside functions that their
+ * requests run, and that do not run at the start. Any other change of the service counts for all routes.
  */
-function changedFunctions(path: string, diff: string): readonly string[] {
-  const functions = new SourceFunctions().inFile(path);
-  const names = Array.from(diff.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))? /gm), ([, start, length = 1]) => {
-    const before = Number(start) - Math.sign(Number(length));
-    const after = before + Number(length) + 1;
-    const enclosing = functions.findLast(
-      ({ firstLine, lastLine }) => firstLine <= before && after <= lastLine,
-    );
-    return shortName(enclosing?.name ?? '');
-  });
-  const isUnique = (name: string): boolean =>
-    name !== '' && functions.filter((each) => shortName(each.name ?? '') === name).length === 1;
-  return names.every(isUnique) ? names : [];
-}
-
-/** Drops the class or the object from the name of a function. */
-const shortName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
-
-/** Tells which routes run changed code. All of them may, if a change cannot be attributed to routes. */
 export class Changes {
-  /** The changed files that have made all routes count as changed. */
-  unattributed: readonly string[];
+  /** For each file that has made all routes count as changed, a sentence that says why. */
+  readonly unattributed = new Map<string, string>();
+  /** Whether all routes count for a reason that only the end of the tests has shown. */
+  hasWidenedLate = false;
   private readonly directory: string;
-  private readonly files: Map<string, readonly string[]>;
-  /** The changed source files of the service. A deleted one has changed those that imported it. */
-  private readonly sources: readonly string[];
-  /** For each route that has been observed, the functions that it has run in each changed file. */
-  private readonly routes = new Map<string, Map<string, ReadonlySet<string>>>();
+  private readonly files: ChangedFiles;
+  /** What the requests of each observed route have run. */
+  private readonly routes = new Map<string, Run>();
 
   constructor(files: ChangedFiles, directory: string) {
-    const ofService = [...files.keys()].filter(
-      (file) => !NO_PART_OF_SERVICE.test(file) || (/migrat/i.test(file) && SOURCE_FILE.test(file)),
-    );
     this.directory = realpathSync(directory);
-    this.files = new Map(files);
-    this.unattributed = ofService.filter((file) => !SOURCE_FILE.test(file));
-    this.sources = ofService.filter((file) => existsSync(resolve(directory, file)));
+    this.files = files;
+    for (const [file, { kind }] of files)
+      if (kind !== 'functions' && isOfService(file)) this.widen(file, `${file} ${REASONS[kind]}`);
+  }
+
+  /** Whether it matters which functions the requests run. */
+  get needsObservation(): boolean {
+    return this.unattributed.size === 0 || [...this.files.keys()].some((file) => SOURCE_FILE.test(file));
   }
 
   /** Records the source files that a request of a route has run. */
   observe(route: string, files: readonly RunFile[]): void {
-    const run = this.routes.get(route) ?? new Map<string, ReadonlySet<string>>();
-    this.routes.set(route, run);
+    this.routes.set(route, this.withFiles(this.routes.get(route) ?? new Map(), files));
+  }
+
+  /** Records what a process has run before its first request. Such a function may have set up any route. */
+  observeStart(files: readonly RunFile[]): void {
+    const run = this.withFiles(new Map(), files);
+    for (const [file, name] of this.changedFunctions)
+      if (name !== INLINE_HANDLER && hasRun(run, file, name))
+        this.widen(file, `${name} in ${file} runs before the first request`);
+  }
+
+  /** Notes that the tests have run. If a changed test has crashed, the requests that would show a change may be missing. */
+  conclude(haveTestsPassed: boolean): void {
+    const wasNarrow = this.unattributed.size === 0;
+    const runs = [...this.routes.values()];
+    for (const [file, name] of this.changedFunctions)
+      if (!runs.some((run) => hasRun(run, file, name)))
+        this.widen(file, `no request runs ${name === INLINE_HANDLER ? file : `${name} in ${file}`}`);
+    for (const file of this.files.keys())
+      if (TEST.test(file) && !haveTestsPassed)
+        this.widen(file, `${file} has changed, and the tests have not passed`);
+    this.hasWidenedLate ||= wasNarrow && this.unattributed.size > 0;
+  }
+
+  /** A route counts as changed unless it is known not to be. */
+  affects(route: string): boolean {
+    return this.unattributed.size > 0 || !this.routes.has(route) || this.runsChange(route);
+  }
+
+  /** Whether a route has been seen to run a changed function, or any function of a file that has other changes. */
+  runsChange(route: string): boolean {
+    const run = this.routes.get(route) ?? new Map<string, never>();
+    return [...run.keys()].some((file) => {
+      const change = this.files.get(file);
+      return change?.kind !== 'functions' || change.names.some((name) => hasRun(run, file, name));
+    });
+  }
+
+  private get changedFunctions(): readonly (readonly [file: string, name: string])[] {
+    return [...this.files].flatMap(([file, change]) =>
+      change.kind === 'functions' && isOfService(file)
+        ? change.names.map((name) => [file, name] as const)
+        : [],
+    );
+  }
+
+  private widen(file: string, reason: string): void {
+    if (!this.unattributed.has(file)) this.unattributed.set(file, reason);
+  }
+
+  private withFiles(run: Run, files: readonly RunFile[]): Run {
     for (const { path, functions } of files) {
       const file = relativePath(this.directory, path);
       if (this.files.has(file))
         run.set(file, new Set([...(run.get(file) ?? []), ...functions.map(shortName)]));
     }
-  }
-
-  /**
-   * Notes that the tests have run. A function that no request has run may affect all of its file, and a source file
-   * that none has run, such as a migration, may affect any route.
-   */
-  conclude(): void {
-    const runs = [...this.routes.values()];
-    for (const [file, names] of this.files)
-      if (!names.every((name) => runs.some((run) => run.get(file)?.has(name)))) this.files.set(file, []);
-    if (this.unattributed.length === 0)
-      this.unattributed = this.sources.filter((file) => !runs.some((run) => run.has(file)));
-  }
-
-  /** A route counts as changed unless it is known not to be. */
-  affects(route: string): boolean {
-    const run = this.routes.get(route);
-    if (run === undefined || this.unattributed.length > 0) return true;
-    return [...run].some(([file, functions]) => {
-      const changed = this.files.get(file) ?? [];
-      return changed.length === 0 || changed.some((name) => functions.has(name));
-    });
+    return run;
   }
 }

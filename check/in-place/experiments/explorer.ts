@@ -45,8 +45,8 @@ const MAX_SURVEYS = 3;
 const MAX_HISTORY = 200;
 /** The source files of a route that only reads are found out from this many of its requests. */
 const MAX_SAMPLED_READS = 3;
-/** The priority that a probe loses if its routes run no changed code. It then comes after all others. */
-const UNCHANGED_PENALTY = 1000;
+/** The difference in priority that puts all probes whose routes run changed code before the others. */
+const CHANGE_PRIORITY = 1000;
 const SURVEY: Work = { tier: 'first', cost: SURVEY_COST, priority: Infinity };
 /** How long to wait after the response of a request that has made no later calls, if its work cannot be observed. */
 const SHORT_AFTERMATH = 2 * MILLISECOND;
@@ -124,12 +124,12 @@ export class Explorer implements RequestListener {
   };
   /** The number of requests in this pass, including those that could not be watched. */
   requests = 0;
+  isFinalPass = false;
   /** The combinations that are left to other shards. */
   readonly elsewhere = new Set<string>();
   readonly options: ExplorerOptions;
   private readonly agenda: ProbeAgenda;
   private readonly routes = new Routes();
-  private isFinalPass = false;
   private readonly histories = new Map<object, History>();
   /** The tables that the tests' requests have read. `addReads` keeps `results` in step with it. */
   private readonly read = new Set<string>();
@@ -154,8 +154,12 @@ export class Explorer implements RequestListener {
   }
 
   wantsFiles(line: RequestLine): boolean {
-    if (this.isFinalPass || this.options.changes?.unattributed.length !== 0) return false;
+    if (this.isFinalPass || this.options.changes?.needsObservation !== true) return false;
     return !isMeantToRead(line) || this.countVisit(`${this.guessRoute(line)} files`) <= MAX_SAMPLED_READS;
+  }
+
+  observeStart(files: readonly RunFile[]): void {
+    this.options.changes?.observeStart(files);
   }
 
   observe(workspace: object, observation: Observation, files?: readonly RunFile[]): Visit | null {
@@ -283,13 +287,18 @@ export class Explorer implements RequestListener {
   private workOf(item: PlannedWork): Work {
     const { after, probe, priority } = item;
     const cost = probeCost(probe, after.survey.calls);
-    if (!this.isChanged(item)) return { cost, tier: 'optional', priority: priority - UNCHANGED_PENALTY };
+    if (!this.isChanged(item)) return { cost, tier: 'optional', priority: priority - CHANGE_PRIORITY };
     const isFirst = priority >= PRIORITY.againstItself && !this.racedRoutes.has(after.route);
-    return {
-      cost,
-      priority,
-      tier: isFirst ? 'first' : priority >= PRIORITY.oneCommit ? 'essential' : 'optional',
-    };
+    const tier = isFirst ? 'first' : priority >= PRIORITY.oneCommit ? 'essential' : 'optional';
+    // If all routes count as changed, those that are seen to run a change still come first.
+    const { changes } = this.options;
+    if (
+      changes === null ||
+      changes.unattributed.size === 0 ||
+      !routesOf(probe).some((route) => changes.runsChange(route))
+    )
+      return { cost, priority, tier };
+    return { cost, priority: priority + CHANGE_PRIORITY, tier: tier === 'optional' ? 'essential' : 'first' };
   }
 
   /** A probe without changed routes waits for the final pass, when it is known what the others need. */

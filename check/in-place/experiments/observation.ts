@@ -28,6 +28,8 @@ export interface RequestListener {
   readonly requests: number;
   /** Whether the source files that a request runs are to be found out. */
   wantsFiles(line: RequestLine): boolean;
+  /** Records the source files that a process has run before the first request for which they were wanted. */
+  observeStart(files: readonly RunFile[]): void;
   /** Records a request that was sent to a workspace. Returns the experiments that are to follow it, if any. */
   observe(workspace: object, observation: Observation, files?: readonly RunFile[]): Visit | null;
   /** Records a request that could not be watched. */
