@@ -175,6 +175,7 @@ async function searched(
       source,
       requests: steps.length,
       cutShort: recording?.cutShort,
+      ...(recording?.untestedRoutes && { untestedRoutes: recording.untestedRoutes }),
       ...proven,
       ...results.report(() => dispatcher.whyLeft),
       acceptFile: acceptFileOf(loaded.path),

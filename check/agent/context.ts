@@ -6,6 +6,8 @@ export interface RouteMatch {
   readonly path: unknown;
   /** The values of the parameters in those paths, by name. */
   readonly mountParameters?: ReadonlyMap<string, unknown>;
+  /** The application of Express or Koa, or the list of routes of another framework. */
+  readonly application?: unknown;
 }
 
 /** The request that has caused the running code. */

@@ -28,6 +28,7 @@ export function installFrameworkHooks(requests: Requests): () => boolean {
     fetch: (request, fetch) =>
       liveContext() === undefined ? interceptFetch(requests, request, fetch) : fetch(request),
     route: watchRouter,
+    mount: (parent, path, child) => requests.routes.mount(parent, path, child),
     stub: useStub,
     bind: (callback) => AsyncResource.bind(callback, BOUND_CALLBACK),
   });

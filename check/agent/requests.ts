@@ -13,6 +13,7 @@ import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
 import { bytesOf, patch } from './patch.ts';
 import type { PendingWork } from './pending-work.ts';
+import { RegisteredRoutes } from './registered-routes.ts';
 import { patternOf, watchExpress } from './route-patterns.ts';
 
 /** A response that has begun, and has not ended after this time, is a stream that the test may be reading. */
@@ -31,6 +32,7 @@ export type Completion =
 export class Requests {
   /** The parts of the agent that experiments need. A recording has none, and so can also wait for the end of a stream. */
   readonly experiments: { readonly copies: CopyServer; readonly work: PendingWork } | null;
+  readonly routes = new RegisteredRoutes();
   private readonly hub: Pick<HubApi, 'begin' | 'end'>;
 
   constructor(hub: Requests['hub'], experiments: Requests['experiments'] = null) {
@@ -120,10 +122,12 @@ export class Requests {
       const completion = await run(isWatched ? context : null);
       if (completion === null) return;
       const { application, ...rest } = completion;
-      const [pattern = null] = context.routers.flatMap((match) => patternOf(line.path, match()) ?? []);
+      const matches = context.routers.map((match) => match());
+      const [pattern = null] = matches.flatMap((match) => patternOf(line.path, match) ?? []);
       exchange = {
         ...rest,
         pattern,
+        registered: matches.flatMap((match) => this.routes.take(match.application)),
         copyPort: (await copies?.listen(application)) ?? 0,
         foreignServer: context.foreignServer,
       };

@@ -17,7 +17,11 @@ export function watchRouter(match: () => RouteMatch): void {
 export function watchExpress(request: IncomingMessage): void {
   const mountParameters = new Map<string, unknown>();
   let params: unknown;
-  const fields = request as { readonly route?: { readonly path?: unknown }; readonly baseUrl?: string };
+  const fields = request as {
+    readonly route?: { readonly path?: unknown };
+    readonly baseUrl?: string;
+    readonly app?: ExpressApp;
+  };
   let base = '';
   if (!('params' in request))
     Object.defineProperty(request, 'params', {
@@ -33,8 +37,14 @@ export function watchExpress(request: IncomingMessage): void {
         Object.defineProperty(request, 'params', { enumerable: true });
       },
     });
-  watchRouter(() => ({ path: fields.route?.path, mountParameters }));
+  watchRouter(() => ({ path: fields.route?.path, mountParameters, application: outermost(fields.app) }));
 }
+
+interface ExpressApp {
+  readonly parent?: ExpressApp;
+}
+
+const outermost = (app?: ExpressApp): ExpressApp | undefined => (app?.parent ? outermost(app.parent) : app);
 
 /**
  * Returns the pattern of a request's whole path, such as `/teams/:team/shelves/:kind`. It is null for a wildcard or a
@@ -66,7 +76,7 @@ export function patternOf(url: string, { path, mountParameters = new Map() }: Ro
 const segmentsOf = (path: string): string[] => path.split('/').filter((segment) => segment !== '');
 
 /** Returns the segments of a route's path in one syntax, first with and then without each optional one at its end. */
-function alternativesOf(path: string): readonly (readonly string[])[] {
+export function alternativesOf(path: string): readonly (readonly string[])[] {
   const plain = path
     .replace(/\{(\/:\w+)\}/g, '$1?') // Express 5 has `{/:id}`.
     .replace(/(?<=:\w+)(?:\([^/]*\)|\{[^/]*\})/g, '') // A parameter may have a regular expression.

@@ -16,6 +16,8 @@ export interface LibraryHooks {
   fetch(request: Request, next: Fetch): ReturnType<Fetch>;
   /** Receives a function that tells, after the response, which route has matched. */
   route(match: () => RouteMatch): void;
+  /** Records that `parent` passes the requests below a path to a router, an application or their middleware. */
+  mount(parent: object, path: unknown, child: unknown): void;
   /** Uses a stub that has a state. */
   stub(stub: object, use: () => unknown): unknown;
   /** Ties a function to the running request. */
@@ -29,7 +31,8 @@ const HONO = /[\\/]hono[\\/]dist[\\/](?:cjs[\\/])?hono-base\.js(?:\?|$)/;
 const VITEST_SPY = /[\\/]@vitest[\\/]spy[\\/]dist[\\/]index\.js(?:\?|$)/;
 const SINON = /[\\/]sinon[\\/](?:lib[\\/]sinon[\\/]stub|pkg[\\/]sinon[\w-]*)\.c?js(?:\?|$)/;
 const STUB = `(${HOOKS}?.stub ?? ((_stub, use) => use()))`;
-const reportRoute = (path: string): string => `${HOOKS}?.route(() => ({ path: ${path} })); $&`;
+const reportRoute = (path: string, application: string): string =>
+  `${HOOKS}?.route(() => ({ path: ${path}, application: ${application} })); $&`;
 
 /** No patch moves a line. One that does not fit the version of its library changes nothing. */
 const PATCHES = [
@@ -51,22 +54,42 @@ const PATCHES = [
   {
     file: HONO,
     find: /if \(matchResult\[0\]\.length === 1\)/,
-    insert: reportRoute('matchResult[0][c.req.routeIndex]?.[0][1]?.path'),
+    insert: reportRoute('matchResult[0][c.req.routeIndex]?.[0][1]?.path', 'this.routes'),
   },
   {
     file: /[\\/]fastify\w*[\\/]lib[\\/]route\.js$/,
     find: /const request = new context\.Request\(/,
-    insert: reportRoute('context.config?.url'),
+    insert: reportRoute('context.config?.url', "typeof router === 'object' && router.routes"),
   },
   {
     file: /[\\/]@hapi[\\/]hapi[\\/]lib[\\/]request\.js$/,
     find: /this\.raw = \{ req, res \};/,
-    insert: reportRoute('this.route?.path'),
+    insert: reportRoute('this.route?.path', 'this.server?.table?.()'),
   },
   {
     file: /[\\/]koa[\\/]lib[\\/]application\.js$/,
     find: /context\.originalUrl = /,
-    insert: reportRoute('context.routerPath ?? context._matchedRoute ?? context.routePath'),
+    insert: reportRoute('context.routerPath ?? context._matchedRoute ?? context.routePath', 'this'),
+  },
+  {
+    file: /[\\/]node_modules[\\/](?:express\w*[\\/]lib[\\/])?router[\\/]index\.js$/,
+    find: /layer\.route = undefined/,
+    insert: `${HOOKS}?.mount(this, path, fn); $&`,
+  },
+  {
+    file: /[\\/]express\w*[\\/]lib[\\/]application\.js$/,
+    find: /fn\.mountpath = path;/,
+    insert: `${HOOKS}?.mount(this, path, fn); $&`,
+  },
+  {
+    file: /[\\/]koa-compose[\\/]index\.js$/,
+    find: /module\.exports = compose\b/,
+    insert: `module.exports = (middleware) => { const all = compose(middleware); ${HOOKS}?.mount(all, '', { middleware }); return all; }`,
+  },
+  {
+    file: /[\\/]koa-mount[\\/]index\.js$/,
+    find: /module\.exports = mount\b/,
+    insert: `module.exports = (prefix, app) => { const mounted = mount(prefix, app); if (app && prefix !== '/') ${HOOKS}?.mount(mounted, prefix, { middleware: app }); return mounted; }`,
   },
   // Each call takes the next implementation that was given for one call.
   {

@@ -129,6 +129,7 @@ async function runPasses(
         reasons: [...changes.unattributed.values()],
       },
     }),
+    untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
     notes: [

@@ -13,6 +13,14 @@ const PACKAGES = [
   ...['fastify4@npm:fastify@4.29.1', 'fastify@5.12.10', '@hapi/hapi@20.3.0', 'hono@4.13.28'],
   ...['pg@8.23.1', 'postgres@3', 'redis@5', 'nyc@17', 'koa@3', '@koa/router@13', 'koa-route@3', 'bluebird@3'],
   ...['nock@14', 'express4@npm:express@4', 'passport@0.4', 'passport-stub@1', 'sinon@22'],
+  ...[
+    'koa-mount@4',
+    '@nestjs/common@11',
+    '@nestjs/core@11',
+    '@nestjs/platform-express@11',
+    'reflect-metadata@0.2',
+    'rxjs@7',
+  ],
 ];
 const INSTALLED = clientFolder('in-place-runners');
 const VITEST_4 = join(import.meta.dirname, '../../node_modules/vitest/vitest.mjs');
@@ -287,6 +295,49 @@ it("takes the names of routes from each framework's router", async () => {
   expect(checkedRoutes).toEqual(
     ['fastify', 'fastify4', 'hapi', 'hono', 'koa', 'route'].map((name) => `POST /${name}/:kind`),
   );
+});
+
+it('names the routes that no test calls, in each framework', async () => {
+  const directory = projectWith({
+    'test.cjs': `const visit = require('./shop.cjs').routes['/visits'], supertest = require('supertest');
+      /** Each framework gets a route that is called, one that only reads, and one that is not called. */
+      const fill = (router, handler) => {
+        for (const [method, path] of [['post', '/called/:id'], ['get', '/read'], ['delete', '/left/:id']]) router[method](path, handler);
+        return router;
+      };
+      (async () => {
+        for (const name of ['express', 'express4']) {
+          const express = require(name), router = fill(express.Router(), async (_request, response) => response.json(await visit()));
+          await supertest(express().use('/' + name, express().use('/:team', router))).post('/' + name + '/a/called/1');
+        }
+        for (const name of ['fastify', 'fastify4'])
+          await require(name)().register(async (app) => void fill(app, visit), { prefix: '/' + name })
+            .inject({ method: 'POST', url: '/' + name + '/called/1' });
+        const hapi = require('@hapi/hapi').server();
+        hapi.route([['POST', 'called'], ['DELETE', 'left']].map(([method, path]) => ({ method, path: '/hapi/' + path + '/{id}', handler: visit })));
+        await hapi.inject({ method: 'POST', url: '/hapi/called/1' });
+        const { Hono } = await import('hono');
+        await new Hono().use('/guarded/*', (_context, next) => next())
+          .route('/hono', fill(new Hono(), async (context) => context.json(await visit()))).request('/hono/called/1', { method: 'POST' });
+        const Koa = require('koa'), router = fill(new (require('@koa/router'))(), async (context) => (context.body = await visit()));
+        await supertest(new Koa().use(require('koa-mount')('/koa', new Koa().use(router.routes()))).callback()).post('/koa/called/1');
+        const nest = require('@nestjs/common');
+        class Visits { called() { return visit(); } left() {} }
+        for (const [name, method] of [['called', nest.Post], ['left', nest.Delete]])
+          method(name + '/:id')(Visits.prototype, name, Object.getOwnPropertyDescriptor(Visits.prototype, name));
+        class Root {}
+        nest.Controller('nest')(Visits);
+        nest.Module({ controllers: [Visits] })(Root);
+        const app = await (await require('@nestjs/core').NestFactory.create(Root)).init();
+        await supertest(app.getHttpServer()).post('/nest/called/1');
+        process.exit();
+      })();`,
+  });
+  const names = ['express/:team', 'express4/:team', 'fastify', 'fastify4', 'hapi', 'hono', 'koa', 'nest'];
+  expect(await servers.check(directory, 'node test.cjs', '--experiments', '20')).toMatchObject({
+    code: 0,
+    untestedRoutes: names.map((name) => `DELETE /${name}/left/:id`),
+  });
 });
 
 it('continues after a failed test in spite of mocha --bail', async () => {

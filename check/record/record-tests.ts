@@ -147,12 +147,14 @@ export async function recordTests(
           variables,
         );
         const cutShort = lossNote ?? whyCutShort(outcome, hasSummary());
+        const untestedRoutes = collector.untested.names;
         const recording = {
           command,
           exitCode: outcome.exitCode,
           startedService,
           variables: ofTests,
           ...(cutShort !== undefined && { cutShort }),
+          ...(untestedRoutes.length > 0 && { untestedRoutes }),
           notes,
           requests,
         };

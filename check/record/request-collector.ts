@@ -4,6 +4,7 @@ import type { Snapshot, TestServer } from '../../programs/api/sandbox.ts';
 import { Channel } from '../agent/messages/channel.ts';
 import type { Listener, RecorderApi } from '../agent/messages/messages.ts';
 import { TaskQueue } from '../in-place/databases/peer.ts';
+import { UntestedRoutes } from '../untested-routes.ts';
 import type { RecordedHeaders, RecordedRequest, RecordedState } from './test-recording.ts';
 
 const FRAMING = new Set([
@@ -33,6 +34,7 @@ export class RequestCollector implements RecorderApi {
   readonly variables: Record<string, string> = {};
   /** The requests that could not be recorded, each with the reason. */
   readonly losses: string[] = [];
+  readonly untested = new UntestedRoutes();
   /** Called with each report. */
   onReport: () => void = () => {};
   private readonly servers: ReadonlyMap<string, TestServer>;
@@ -83,6 +85,7 @@ export class RequestCollector implements RecorderApi {
   }
 
   begin({ method, path, variables }: Parameters<RecorderApi['begin']>[0]): ReturnType<RecorderApi['begin']> {
+    this.untested.begin({ method, path });
     return this.withSnapshots((before) => {
       for (const [name, value] of Object.entries(variables)) this.variables[name] ??= String(value);
       const inTransaction = [...this.servers.values()].some((server) => server.isInTransaction);
@@ -95,6 +98,7 @@ export class RequestCollector implements RecorderApi {
   }
 
   end({ id, exchange }: Parameters<RecorderApi['end']>[0]): Promise<void> {
+    if (exchange !== null) this.untested.end(exchange);
     return this.withSnapshots((after) => {
       const { line, begun } = this.open.get(id) ?? {};
       this.open.delete(id);

@@ -39,6 +39,8 @@ export interface TestRecording {
   readonly variables?: Readonly<Record<string, string>>;
   /** Why the tests may not have run to their end. */
   readonly cutShort?: string;
+  /** The registered routes that may change data, and that no test has called, if there are any. */
+  readonly untestedRoutes?: readonly string[];
   /** Sentences for the user about the recording, such as which connections were refused. */
   readonly notes: readonly string[];
   readonly requests: readonly RecordedRequest[];

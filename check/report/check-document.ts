@@ -31,6 +31,7 @@ export function checkDocument(report: CheckReport): object {
     unproven: report.unproven,
     checkedRoutes,
     unchecked,
+    ...(report.untestedRoutes !== undefined && { untestedRoutes: report.untestedRoutes }),
     backgroundTables,
     notes,
     partlyChecked: report.partlyChecked,

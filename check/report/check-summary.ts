@@ -127,7 +127,7 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
 
 /** Formats the findings, followed by the heading and by what was and was not checked. */
 export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boolean): string[] {
-  const { findings, minor, accepted, unproven, shard, logTables, acceptFile } = report;
+  const { findings, minor, accepted, unproven, shard, logTables, acceptFile, untestedRoutes = [] } = report;
   const named = (name: string, texts: readonly string[]): string[][] =>
     texts.map((text, at) => [at === 0 ? name : '', text]);
   const rows = [
@@ -182,6 +182,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
             `their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended by Lockstep'}, see ${report.testRun.log})`,
           ],
     ),
+    ...named('no test', untestedRoutes.length === 0 ? [] : [untestedRoutes.join(', ')]),
     ...named('not checked', notCheckedLines(report, isVerbose)),
     ...named('not compared', notComparedLines(report)),
     ...named(

@@ -80,6 +80,15 @@ export interface WriteOrigin {
 /** The method and the path of a request. */
 export type RequestLine = Pick<StepRequest, 'method' | 'path'>;
 
+/** The method of a route that is registered for all. */
+export const ANY_METHOD = 'ALL';
+
+/** A route that an application has registered. */
+export interface RegisteredRoute extends RequestLine {
+  /** The source of a regular expression for the paths of its requests. */
+  readonly expression: string;
+}
+
 /** A request of the tests, and its response. */
 export interface Exchange {
   readonly request: StepRequest;
@@ -88,6 +97,8 @@ export interface Exchange {
   readonly body: string;
   /** The path as the framework's router has matched it, such as `/shelves/:kind`, or null if that is unknown. */
   readonly pattern: string | null;
+  /** The routes of its application that may change data, unless its process has reported them already. */
+  readonly registered?: readonly RegisteredRoute[];
   /** The loopback port on which the agent accepts copies of requests for the same application, or 0 in a recording. */
   readonly copyPort: number;
   /** The address of a foreign server that the request has used and that copies must not reach, or null. */

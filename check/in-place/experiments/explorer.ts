@@ -18,6 +18,7 @@ import { Results } from '../../search/results.ts';
 import { whyUncheckable } from '../../search/search.ts';
 import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
+import { UntestedRoutes } from '../../untested-routes.ts';
 import type { Budget, Work } from '../budget/budget.ts';
 import type { Changes } from '../budget/changes.ts';
 import { SURVEY_COST, probeCost } from '../budget/costs.ts';
@@ -112,6 +113,7 @@ export class Explorer implements RequestListener {
   readonly results: Results;
   readonly confirmations = new Confirmations();
   readonly coverage = new RouteCoverage();
+  readonly untested = new UntestedRoutes();
   readonly uncompared = new Set<string>();
   /** The keys of queues, whose bookkeeping depends on the timing of their workers. The effects of the jobs are still compared. */
   readonly backgroundTables = new Set<string>();

@@ -1,5 +1,6 @@
 import type { Step } from '../../../experiments/flow/step.ts';
 import type { RequestLine, RunFile } from '../../agent/messages/messages.ts';
+import type { UntestedRoutes } from '../../untested-routes.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 
 /** A request of the tests, with what it has changed. */
@@ -26,6 +27,8 @@ export interface Visit {
 export interface RequestListener {
   /** The number of requests so far. */
   readonly requests: number;
+  /** Learns of every request, also of those that are not watched. */
+  readonly untested: UntestedRoutes;
   /** Whether the source files that a request runs are to be found out. */
   wantsFiles(line: RequestLine): boolean;
   /** Records the source files that a process has run before the first request for which they were wanted. */

@@ -4,6 +4,7 @@ import { MemoryService } from '../testing/memory-service.ts';
 import type { MemoryRoutes } from '../testing/memory-service.ts';
 import { delay, inVirtualTime, timed } from '../testing/virtual-time.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
+import { UntestedRoutes } from '../../untested-routes.ts';
 import { RequestWatcher } from './request-watcher.ts';
 
 const VISIT = 'update visits set n = n + 1';
@@ -27,7 +28,9 @@ function watch(run?: Visit['run'], routes = ROUTES) {
   let id = 0;
   const listener: RequestListener = {
     requests: 0,
+    untested: new UntestedRoutes(),
     wantsFiles: () => false,
+    observeStart() {},
     observe(_workspace, observation) {
       seen.push(observation);
       return run === undefined ? null : { traits: {}, run, skip: (reason) => gaps.push(reason) };

@@ -73,6 +73,7 @@ export class RequestWatcher implements RequestHandler {
     const { workspace } = this;
     const id = this.options.nextId();
     const isRead = isMeantToRead(line);
+    this.options.listener.untested.begin(line);
     const isFree = (): boolean => {
       const { turn } = this;
       return (
@@ -113,6 +114,7 @@ export class RequestWatcher implements RequestHandler {
   async end({ id, exchange }: { readonly id: number; readonly exchange: Exchange | null }): Promise<void> {
     const { workspace, turn } = this;
     this.unwatched.delete(id);
+    if (exchange !== null) this.options.listener.untested.end(exchange);
     try {
       if (turn?.id !== id) return;
       if (exchange === null) return this.abandon(turn);
