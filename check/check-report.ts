@@ -66,6 +66,8 @@ export interface CheckReport {
   readonly unchecked: readonly UncheckedRoute[];
   /** Those of `checkedRoutes` for which some planned experiments have not run. */
   readonly partlyChecked: readonly UncheckedRoute[];
+  /** The routes that lack a test for a refusal, which may or may not be due to a limit. They do not affect the verdict. */
+  readonly possibleLimits?: readonly UncheckedRoute[];
   /** The registered routes that may change data, and that no test calls. They do not affect the verdict. */
   readonly untestedRoutes?: readonly string[];
   /** With `--since`: the routes that count as changed, and the files that have made all routes count, each with its reason. */

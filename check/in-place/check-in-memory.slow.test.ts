@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { checkVerdict } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { NOTHING_ACCEPTED, ROUTES, check, sending } from './testing/check-in-memory.ts';
+import type { Tests } from './testing/check-in-memory.ts';
 import type { MemoryRoutes } from './testing/memory-service.ts';
 import { inVirtualTime } from './testing/virtual-time.ts';
 
@@ -176,6 +178,55 @@ describe('the findings', () => {
       expect(a.probes.done + b.probes.done).toBe(whole.probes.done);
       expect(a.shard.probesElsewhere).toEqual(b.probes.done);
       expect(b.shard.probesElsewhere).toEqual(a.probes.done);
+    }),
+  );
+});
+
+describe('a limit', () => {
+  const MISSING_TEST = expect.stringContaining('add a test in which one request succeeds, and the next gets');
+  /** The tests sell some of the stock, and are then refused. If some is left, they empty it themselves. */
+  function checkLimit({ stock, sold, status }) {
+    const routes: MemoryRoutes = {
+      sell: async ({ query }) =>
+        (await query('select n from stock')) <= 0 ? status : query('update stock set n = n + -1'),
+    };
+    const tests: Tests = async (service) => {
+      service.database.values['stock'] = stock;
+      await sending(...repeated(sold, 'POST /sell'))(service, 0);
+      service.database.values['stock'] = 0;
+      await service.send('POST /sell');
+    };
+    return check(tests, {}, { routes });
+  }
+
+  it(
+    'makes the check incomplete if no two requests compete for it',
+    inVirtualTime(async () => {
+      const report = await checkLimit({ stock: 9, sold: 1, status: 409 });
+      expect(report).toMatchObject({
+        ids: [],
+        partlyChecked: [{ route: 'POST /sell', reason: MISSING_TEST }],
+      });
+      expect(checkVerdict(report).outcome).toBe('incomplete');
+    }),
+  );
+
+  it(
+    'is only mentioned if the status may mean an invalid request',
+    inVirtualTime(async () => {
+      const report = await checkLimit({ stock: 9, sold: 1, status: 400 });
+      expect(report.possibleLimits).toEqual([{ route: 'POST /sell', reason: MISSING_TEST }]);
+      expect(checkVerdict(report).outcome).toBe('passed');
+    }),
+  );
+
+  it.each([1, 7])(
+    'is raced if the tests reach it with request %i',
+    inVirtualTime(async (stock) => {
+      expect(await checkLimit({ stock, sold: stock, status: 409 })).toMatchObject({
+        ids: ['race POST /sell (stock)'],
+        partlyChecked: [],
+      });
     }),
   );
 });

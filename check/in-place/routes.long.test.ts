@@ -127,3 +127,27 @@ it('says that a stub has worked only once', async () => {
     { route: 'POST /orders', reason: expect.stringContaining('a stub may work only once') as string },
   ]);
 });
+
+it.each([
+  ['', ['race POST /board/:id (guests)']],
+  ['for update', []],
+])('lets two rows compete for the last berth, which is read with %j', async (lock, ids) => {
+  const directory = expressProject(
+    `await query('create table guests as select id, false as aboard from generate_series(1, 2) id');
+    app.post('/board/:id', async ({ params }, response) => {
+      const client = await pool.connect();
+      const board = async () => {
+        await client.query('begin; select * from counters ${lock}');
+        const { rowCount } = await client.query('select id from guests where aboard and id <> $1', [params.id]);
+        if (rowCount === 0) await client.query('update guests set aboard = true where id = $1', [params.id]);
+        await client.query('commit');
+        return rowCount === 0 ? 200 : 409;
+      };
+      const status = await board().catch(() => 500);
+      client.release(status === 500);
+      response.sendStatus(status);
+    });`,
+    ['/board/1'],
+  );
+  expect(await servers.check(directory, 'node test.cjs')).toMatchObject({ ids, complete: true });
+});

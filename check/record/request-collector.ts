@@ -98,13 +98,13 @@ export class RequestCollector implements RecorderApi {
   }
 
   end({ id, exchange }: Parameters<RecorderApi['end']>[0]): Promise<void> {
-    if (exchange !== null) this.untested.end(exchange);
     return this.withSnapshots((after) => {
       const { line, begun } = this.open.get(id) ?? {};
       this.open.delete(id);
       if (begun === undefined) return;
       if (exchange === null)
         return this.lost(`${line} (its connection was closed before the response had ended)`);
+      this.untested.end(exchange);
       const { request: sent, status, responseHeaders, body } = exchange;
       const request = {
         ...begun,

@@ -35,6 +35,7 @@ export function checkDocument(report: CheckReport): object {
     backgroundTables,
     notes,
     partlyChecked: report.partlyChecked,
+    ...(report.possibleLimits?.[0] !== undefined && { possibleLimits: report.possibleLimits }),
     uncompared: report.uncompared,
     logTables: report.logTables,
     realMs: Math.round(report.realMs),

@@ -8,6 +8,7 @@ import { Causes, causeId, widened } from '../causes/causes.ts';
 import type { Cause } from '../causes/causes.ts';
 import type { CheckReport, MajorFinding, ReportedFinding, UncheckedRoute } from '../check-report.ts';
 import { routesOf } from '../shard.ts';
+import { Limits } from './limits.ts';
 
 /** A finding in a running service, which is still to be proven. */
 export interface Candidate {
@@ -23,6 +24,7 @@ export type ReportedResults = Pick<
   | 'checkedRoutes'
   | 'unchecked'
   | 'partlyChecked'
+  | 'possibleLimits'
   | 'minor'
   | 'accepted'
   | 'covered'
@@ -53,6 +55,7 @@ function grouped(candidates: readonly Candidate[]): readonly (readonly [Candidat
  * table has one role in the whole check, and a later probe may reveal it.
  */
 export class Results {
+  readonly limits = new Limits();
   private readonly accepted: Accepted;
   private readonly causes: Causes;
   private found: Candidate[] = [];
@@ -113,8 +116,10 @@ export class Results {
     for (const table of tables) this.read.add(table);
   }
 
-  /** Notes what a probe has learned about tables. */
-  learnRoles({ roles }: ProbeEnd): void {
+  /** Notes what a probe has learned about tables and limits. */
+  learn(end: ProbeEnd): void {
+    const { roles } = end;
+    this.limits.learn(end);
     this.addReads(roles?.used ?? []);
     for (const table of roles?.logLike ?? []) this.logLike.add(table);
     for (const name of roles?.noise ?? []) this.noise.add(name);
@@ -140,7 +145,7 @@ export class Results {
     this.found = this.found.filter(({ finding }) => !confirmed.includes(signatureOf(finding)));
     this.found.push(...findings.map((finding) => ({ finding, probe, neededTables: end?.neededTables })));
     if (end === null) return;
-    this.learnRoles(end);
+    this.learn(end);
     this.waiting.delete(planned);
     if (end.isInapplicable === true) return;
     const reason = end.skipped ?? end.gap ?? null;
@@ -186,6 +191,9 @@ export class Results {
     const gaps = new Map(this.gaps);
     for (const { probe } of this.waiting)
       for (const route of routesOf(probe)) if (!gaps.has(route)) gaps.set(route, whyLeft(route));
+    // A route with another gap may have a pair of requests that would have competed.
+    const limits = this.limits.untested.filter(({ route }) => this.checked.has(route) && !gaps.has(route));
+    for (const { route, reason, isCertain } of limits) if (isCertain) gaps.set(route, reason);
     const routes: readonly UncheckedRoute[] = [...gaps]
       .map(([route, reason]) => ({ route, reason }))
       .sort((a, b) => (a.route < b.route ? -1 : 1));
@@ -205,6 +213,7 @@ export class Results {
       checkedRoutes: [...this.checked].sort(),
       unchecked: routes.filter(({ route }) => !this.checked.has(route)),
       partlyChecked: routes.filter(({ route }) => this.checked.has(route)),
+      possibleLimits: limits.flatMap(({ route, reason }) => (gaps.has(route) ? [] : { route, reason })),
       minor: groups.flatMap(([worst]) => (worst.finding.harm === 0 && isNew(worst) ? reported(worst) : [])),
       accepted: [...new Set(accepted.flat().map(({ finding }) => finding.id))].sort(),
       covered: covered.filter(({ causeIds }) => causeIds.length > 0),

@@ -15,6 +15,7 @@ import type {
   SurveyedKind,
 } from '../../experiments/plan/plan-probes.ts';
 import { plainTableName } from '../../experiments/protocols/sql.ts';
+import { mayBeRefusal } from '../../experiments/probes/refusal.ts';
 import type { Survey } from '../../experiments/probes/survey.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Accepted } from '../accept-file.ts';
@@ -124,6 +125,7 @@ export class Search {
     }
     this.enqueue(planProbes(surveyed, steps, ignore));
     await this.runQueue();
+    if (this.settings.shard === null && this.queue.length === 0) await this.observeRefusals(surveyed, steps);
     if (this.results.logTables.length > 0) await this.observeReads(steps);
   }
 
@@ -144,6 +146,25 @@ export class Search {
     const unobserved = steps.filter(({ reads, status }) => reads === undefined && isSuccess(status));
     const surveys = await this.replayAll([...new Map(unobserved.map((each) => [each.route, each])).values()]);
     this.results.addReads(surveys.flatMap(({ reads }) => reads));
+  }
+
+  /** Replays the last refused requests of each route and status, to see whether a read has decided them. */
+  private async observeRefusals(kinds: readonly SurveyedKind[], steps: readonly RoutedStep[]): Promise<void> {
+    const { limits } = this.results;
+    const refused = new Map<string, readonly RoutedStep[]>();
+    for (const { route, survey } of kinds) limits.addWrites(route, survey.writes);
+    for (const step of steps) {
+      const key = `${step.route} ${step.status}`;
+      if (mayBeRefusal(step.status) && kinds.some(({ route }) => route === step.route))
+        refused.set(key, [...(refused.get(key) ?? []), step].slice(-MAX_REPLAYS));
+    }
+    await this.dispatcher.runEach('survey', [...refused.values()].flat(), {
+      isRequired: true,
+      given: ({ request, before, status }) => ({ step: { request, before, status }, ignore: [] }),
+      take: ({ route, status }, { done }) => {
+        if (done?.result.refusal?.status === status) limits.addRefusal(route, done.result.refusal);
+      },
+    });
   }
 
   /** Replays steps, whatever is left of the budget. */

@@ -1,3 +1,5 @@
+import type { Refusal } from '../probes/refusal.ts';
+
 /** An HTTP request to the service. */
 export interface StepRequest {
   readonly method: string;
@@ -35,6 +37,8 @@ export interface Step {
   readonly cookies?: readonly string[];
   /** The tables that it read, if that was observed. */
   readonly reads?: readonly string[];
+  /** What it read before it was refused, if that was observed. */
+  readonly refusal?: Refusal | undefined;
   /** A known reason why a replay of the request may respond differently. */
   readonly caveat?: string;
 }

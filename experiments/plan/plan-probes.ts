@@ -1,10 +1,11 @@
 import { isIdempotent, isSuccess } from '../flow/step.ts';
-import type { Step } from '../flow/step.ts';
+import type { Step, StepRequest } from '../flow/step.ts';
 import { conflicts } from '../probes/footprint.ts';
 import type { Probe, Subject } from '../probes/probe.ts';
 import type { Survey } from '../probes/survey.ts';
 import { isNamedLikeLog } from '../verdict/names.ts';
 import { PARAMETER, Routes, segmentsOf } from './routes.ts';
+import { siblingsOf } from './siblings.ts';
 import { asUserOf, retarget, userOf } from './variants.ts';
 
 /** A step with its route, and its position among all steps. */
@@ -32,6 +33,10 @@ export interface PlannedProbe {
   readonly key: string;
   readonly probe: Probe;
   readonly priority: number;
+  /** Whether it tries the latest step of its kind, so that a later step calls for another probe. */
+  readonly isOfLatest?: boolean;
+  /** Names the refusal whose request it races, if any. */
+  readonly refusal?: string | undefined;
 }
 
 /** Probes with a higher priority run first. Breadth comes first: each route is tried on its own before any pair. */
@@ -41,6 +46,7 @@ export const PRIORITY = {
   oneCommit: 90,
   refusedAfter: 86,
   sameRoute: 85,
+  siblingRow: 80,
   sameTable: 70,
   otherUser: 65,
   twoInstances: 60,
@@ -112,7 +118,7 @@ export function planProbes(
     kind: Probe['kind'],
     priority: number,
     surveys: readonly Survey[],
-    { state, subjects }: Pairing,
+    { state, subjects, isOfLatest = false, refusal, needsCompetition }: Pairing,
   ): void => {
     const [a, b] = subjects.map(
       (each) => each && { route: each.route, declaredRoute: each.declaredRoute, request: each.request },
@@ -129,9 +135,10 @@ export function planProbes(
       part: 'best',
       timing,
       ignore,
+      ...(needsCompetition && { needsCompetition }),
       state: state.before,
     };
-    planned.set(key, { key, probe, priority });
+    planned.set(key, { key, probe, priority, isOfLatest, refusal });
   };
   for (const [at, kind] of kinds.entries()) {
     const { survey, steps } = kind;
@@ -143,7 +150,7 @@ export function planProbes(
     add('race', PRIORITY.againstItself - penalty, [survey], alone);
     // The last step may be at a limit, such as the last item in stock.
     const last = steps.at(-1) ?? first;
-    add('race', PRIORITY.sameTable - penalty, [survey], { state: last, subjects: [last] });
+    add('race', PRIORITY.sameTable - penalty, [survey], { state: last, subjects: [last], isOfLatest: true });
     add('break', (isPromising ? PRIORITY.severalCommits : PRIORITY.oneCommit) - penalty, [survey], alone);
     if (survey.commits > 1)
       add('kill', (survey.usesSqlite ? PRIORITY.severalCommits : PRIORITY.kill) - penalty, [survey], alone);
@@ -172,6 +179,10 @@ export function planProbes(
         add('race', priority - penalty - variant * PER_VARIANT, [survey, other.survey], pairing);
     }
   }
+  // A pair that the tests have sent is tried in any case, so it must be planned before an equal one with a sibling.
+  for (const kind of kinds)
+    for (const [variant, pairing] of withSiblings(kind))
+      add('race', PRIORITY.siblingRow - variant * PER_VARIANT, [kind.survey], pairing);
   return [...planned.values()].sort((a, b) => b.priority - a.priority);
 }
 
@@ -179,6 +190,28 @@ export function planProbes(
 interface Pairing {
   readonly state: RoutedStep;
   readonly subjects: readonly [Subject, Subject?];
+  readonly isOfLatest?: boolean;
+  readonly refusal?: string;
+  readonly needsCompetition?: true;
+}
+
+/** The variants of each step. In place, its probes are planned again after each later request. */
+const siblings = new WeakMap<RoutedStep, readonly StepRequest[]>();
+
+/**
+ * Pairs the first and the last step with requests for sibling rows, each with its rank. A request that reads nothing has
+ * no limit to compete for.
+ */
+function withSiblings({ steps, survey }: SurveyedKind): readonly (readonly [number, Pairing])[] {
+  if (survey.reads.length === 0) return [];
+  return [...new Set([...steps.slice(0, 1), ...steps.slice(-1)])].flatMap((step, at) => {
+    const requests = siblings.get(step) ?? siblingsOf(step, step.before, survey);
+    siblings.set(step, requests);
+    return requests.map((request, rank): [number, Pairing] => [
+      at + rank,
+      { state: step, subjects: [step, { ...step, request }], isOfLatest: at > 0, needsCompetition: true },
+    ]);
+  });
 }
 
 /**
@@ -214,8 +247,9 @@ function refusedAfter({ steps }: RequestKind, all: readonly RoutedStep[]): reado
       if (isSuccess(next.status) && next.changed.length > 0) break;
       const isRefusal =
         !isSuccess(next.status) && ![401, 404].includes(next.status) && !READ.test(next.route);
-      const key = `${next.route} ${next.status}`;
-      if (isRefusal && !byRoute.has(key)) byRoute.set(key, { state: step, subjects: [step, next] });
+      const key = `${next.route} ${next.refusal?.key ?? next.status}`;
+      if (isRefusal && !byRoute.has(key))
+        byRoute.set(key, { state: step, subjects: [step, next], refusal: key });
     }
   }
   return [...byRoute.values()].slice(0, MAX_REFUSALS);

@@ -43,6 +43,8 @@ export interface Probe {
   readonly part?: 'best' | 'rest';
   /** The interleaving or fault to try first, because it has produced a finding before. */
   readonly first?: Trigger;
+  /** Whether the requests of a race are interleaved only if the first changes what the second reads. */
+  readonly needsCompetition?: true;
   readonly state: Snapshot;
 }
 
@@ -72,6 +74,8 @@ export interface ProbeEnd {
   readonly neededTables?: readonly string[];
   /** What it has learned about tables. `noise` names what a middleware writes differently each time. */
   readonly roles?: Readonly<Record<'logLike' | 'used' | 'noise', readonly string[]>>;
+  /** The refusals that a request of a race gets only after the other, by their keys. */
+  readonly competed?: readonly { readonly route: string; readonly key: string }[];
   /** Whether the part `best` has left out further interleavings or faults. */
   readonly hasRest?: boolean;
   /** Whether the service serialized the two requests in its own memory, which two instances could not do. */

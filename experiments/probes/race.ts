@@ -8,10 +8,11 @@ import { evaluateRace } from '../verdict/evaluate-race.ts';
 import type { SerialOutcomes } from '../verdict/race-finding.ts';
 import { conflicts, footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
-import { skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
+import { routeNameOf, skipAsFailingAlone, skipAsUnrepeatable } from './probe.ts';
 import type { ProbeEnd } from './probe.ts';
 import { RateLimited } from './probe-run.ts';
 import type { ProbeRun } from './probe-run.ts';
+import { refusalOf } from './refusal.ts';
 
 interface Interleaved extends Outcome {
   /** Whether the service itself has kept the second request from starting. */
@@ -38,6 +39,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
   if (!isSuccess(B.statuses.B))
     return { ...skipAsFailingAlone(run.subject('B'), B.statuses.B), isInapplicable: true };
   const AB = await run.sequence('A', 'B');
+  if (run.probe.needsCompetition === true && !dependsOnA(B, AB))
+    return { skipped: null, isInapplicable: true };
   let serial: SerialOutcomes = { A, B, AB, BA: isSelf ? swapActors(AB) : await run.sequence('B', 'A') };
 
   if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B))
@@ -87,7 +90,31 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
     if (finding !== undefined && finding.id === evaluate(outcome)?.id && !run.report(finding)) break;
   }
   const [skipped = null] = inconclusive.size === part.length ? inconclusive.values() : [];
-  return { skipped, needsTwoInstances, hasRest };
+  return { skipped, needsTwoInstances, hasRest, competed: competedIn(run, serial) };
+}
+
+const callsOf = ({ calls }: Outcome, name: ActorName): readonly Call[] =>
+  calls.filter(({ by }) => by === name);
+
+/** Whether `B` may have another status after `A` than alone, or read something else before its last write. */
+function dependsOnA(alone: Outcome, afterA: Outcome): boolean {
+  const [first, second] = [callsOf(alone, 'B'), callsOf(afterA, 'B')];
+  const lastWrite = first.findLastIndex(({ writes }) => writes.length > 0);
+  const differs = (call: Call): boolean =>
+    call.server === 'sqlite' || second.find((each) => isNamed(each, call))?.result !== call.result;
+  return (
+    alone.statuses.B !== afterA.statuses.B ||
+    first.some((call, at) => at < lastWrite && call.reads.length > 0 && differs(call))
+  );
+}
+
+/** Both requests succeed alone, so a refusal of the second in a sequence is due to the first. */
+function competedIn(run: ProbeRun, { AB, BA }: SerialOutcomes): NonNullable<ProbeEnd['competed']> {
+  return (['A', 'B'] as const).flatMap((name) => {
+    const order = name === 'A' ? BA : AB;
+    const refusal = refusalOf(order.statuses[name] ?? 0, callsOf(order, name));
+    return refusal === undefined ? [] : { route: routeNameOf(run.subject(name)), key: refusal.key };
+  });
 }
 
 function unlessRateLimited(error: unknown): null {

@@ -7,6 +7,8 @@ import type { Timing } from '../lab/experiment.ts';
 import { isIgnored } from '../verdict/effects.ts';
 import { footprintOf, isCommit } from './footprint.ts';
 import type { Footprint } from './footprint.ts';
+import { refusalOf } from './refusal.ts';
+import type { Refusal } from './refusal.ts';
 
 /** The behaviour of a request when it is replayed on its own, from which its probes are planned. */
 export interface Survey extends Footprint {
@@ -25,6 +27,7 @@ export interface Survey extends Footprint {
   /** The number of calls that make a change durable. */
   readonly commits: number;
   readonly usesSqlite: boolean;
+  readonly refusal?: Refusal | undefined;
   readonly timing: Timing;
 }
 
@@ -90,6 +93,7 @@ async function replay(
     written: outcome.calls.flatMap((call) => call.writes).filter((table) => counts({ table })),
     calls: outcome.calls.length,
     commits: outcome.calls.filter(isCommit).length,
+    refusal: refusalOf(actor.status ?? 0, outcome.calls),
     usesSqlite: lab.hasSqlite,
     reads,
     appends,

@@ -208,7 +208,7 @@ describe('a check with --since', () => {
     'says that a single pass has shown too late that all routes count',
     inVirtualTime(async () => {
       const { verdict, summary } = await checkSince(['unused.js'], { isSinglePass: true });
-      expect(verdict).toBe('incomplete');
+      expect(verdict).toBe('vacuous');
       expect(summary).toMatch(
         /all routes, because no request runs run in unused.js[^]*they did not run again/,
       );

@@ -83,6 +83,8 @@ interface History {
   readonly steps: RoutedStep[];
   /** The surveyed kinds of request, by label. */
   readonly kinds: Map<string, VisitedKind>;
+  /** The last request that has changed data. */
+  latest?: { readonly label: string; readonly step: RoutedStep };
 }
 
 /** A request that fails without interference has succeeded in its test, so the service is not to blame. */
@@ -171,17 +173,8 @@ export class Explorer implements RequestListener {
     const { status, changed } = step;
     const route = routeNameOf(step);
     if (files !== undefined) this.options.changes?.observe(route, files);
-    if (!isSuccess(status)) {
-      // The data after a refusal are not read, so it is unknown whether a transaction of the tests allows experiments.
-      const label = [...history.kinds].find(
-        ([key, kind]) => kind.route === route && !this.sharedLabels.has(key),
-      )?.[0];
-      return label === undefined ||
-        observation.sharesTransaction ||
-        this.countVisit(`${route} refused`) > MAX_VISITS
-        ? null
-        : this.probeVisit(history, label);
-    }
+    // The data after a refusal are not read, so it is unknown whether a transaction of the tests allows experiments.
+    if (!isSuccess(status)) return observation.sharesTransaction ? null : this.afterRefusal(history, step);
     const label = [
       route,
       observation.sharesTransaction,
@@ -192,6 +185,7 @@ export class Explorer implements RequestListener {
       this.coverage.obstruct(observation.sharesTransaction ? route : label, { route, reason });
     if (observation.obstacle !== null) skip(observation.obstacle);
     if (observation.obstacle !== null || changed.length === 0) return null;
+    history.latest = { label, step };
     if (this.visits.get(label) === Infinity) return null;
     const known = history.kinds.get(label);
     if (known !== undefined) {
@@ -236,6 +230,26 @@ export class Explorer implements RequestListener {
     this.agenda.close();
     for (const { route, reason } of this.coverage.gaps)
       if (this.concerns([route])) this.results.skip(route, reason);
+  }
+
+  /** Races a refused request against the one before it, which may have reached a limit after its kind's last visit. */
+  private afterRefusal(history: History, step: RoutedStep): Visit | null {
+    const { kinds, latest } = history;
+    const { only, shard } = this.options;
+    const route = routeNameOf(step);
+    if (step.refusal !== undefined && only === null && shard === null)
+      this.results.limits.addRefusal(route, step.refusal);
+    const own = [...kinds].filter(([label, kind]) => kind.route === route && !this.sharedLabels.has(label));
+    const [label, kind] = own.find(([each]) => each === latest?.label) ?? own[0] ?? [];
+    if (label === undefined || kind === undefined) return null;
+    if (this.countVisit(`${route} refused ${step.refusal?.key ?? ''}`) > MAX_VISITS) return null;
+    if (step.refusal !== undefined && label === latest?.label && !kind.steps.includes(latest.step))
+      kinds.set(label, {
+        ...kind,
+        visit: this.visits.get(label) ?? kind.visit,
+        steps: [...kind.steps, latest.step],
+      });
+    return this.probeVisit(history, label);
   }
 
   private guessRoute(line: RequestLine, before: RoutedStep['before'] = {}): string {
@@ -365,6 +379,7 @@ export class Explorer implements RequestListener {
       aftermath: lab.seesAllWork || lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
     };
     this.coverage.replayed(label);
+    this.results.limits.addWrites(route, replayed.writes);
     // What a transaction of the tests rules out is recorded for the whole route, until a test without one reaches it.
     if (lab.sharesTransaction) {
       this.sharedLabels.add(label);

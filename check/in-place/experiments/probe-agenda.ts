@@ -1,4 +1,4 @@
-import { PER_VARIANT, PRIORITY, planProbes } from '../../../experiments/plan/plan-probes.ts';
+import { PER_VARIANT, planProbes } from '../../../experiments/plan/plan-probes.ts';
 import type { RoutedStep, PlannedProbe, SurveyedKind } from '../../../experiments/plan/plan-probes.ts';
 import { conflicts } from '../../../experiments/probes/footprint.ts';
 import type { ProbeEnd } from '../../../experiments/probes/probe.ts';
@@ -68,14 +68,11 @@ export class ProbeAgenda {
   ): readonly AgendaItem[] {
     const alone = planProbes([kind], all, ignore)
       .filter(({ probe }) => probe.kind !== 'kill')
-      .map((planned) => {
-        // Each step may be at a limit, such as the last item in stock, so each is raced against itself.
-        const isLatest = planned.priority === PRIORITY.sameTable && planned.probe.subjects[1] === undefined;
-        return {
-          ...planned,
-          slot: `${label} ${planned.priority} ${planned.probe.kind} ${isLatest ? kind.visit : ''}`,
-        };
-      });
+      // Each step may be at a limit, such as the last item in stock, so each gets its own races.
+      .map((planned) => ({
+        ...planned,
+        slot: `${label} ${planned.refusal ?? planned.priority} ${planned.probe.kind} ${planned.isOfLatest === true ? kind.visit : ''}`,
+      }));
     const own = new Set(
       [kind, ...others].flatMap((each) => planProbes([each], [], ignore)).map(({ key }) => key),
     );
@@ -145,7 +142,7 @@ export class ProbeAgenda {
     slot.end = end;
     this.tried.add(item.key);
     this.results.record(item, null, findings);
-    this.results.learnRoles(end);
+    this.results.learn(end);
   }
 
   /** Records the last outcome of each combination in the results. */

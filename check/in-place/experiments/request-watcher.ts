@@ -5,6 +5,7 @@ import { isMeantToRead, isSuccess, statusOf } from '../../../experiments/flow/st
 import { Actor } from '../../../experiments/lab/actor.ts';
 import type { Crash } from '../../../experiments/lab/lab.ts';
 import { routeWithPattern } from '../../../experiments/plan/routes.ts';
+import { refusalOf } from '../../../experiments/probes/refusal.ts';
 import type { RemoteAgent } from '../hub/agents.ts';
 import type { RequestHandler } from '../hub/hub.ts';
 import type { Workspace } from '../hub/workspace.ts';
@@ -175,6 +176,10 @@ export class RequestWatcher implements RequestHandler {
       status,
       before: data.before,
       reads,
+      refusal: refusalOf(
+        status,
+        actor.calls.map((call) => data.stores.resolve(call)),
+      ),
       changed: [],
       obstacle: null,
       declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
