@@ -26,7 +26,12 @@ it.each([
   ['a wildcard', posts('/a/*', '/a/b', '/c{/*rest}'), ['POST /a/b /a/b'], ['POST /c/*rest']],
   ['a regular expression', posts(/^\/a\d$/, /b$/), ['POST /a1'], ['POST //b$/']],
   ['a route for all methods', [{ method: '*', path: '/a' }], [], ['ALL /a']],
-  ['a middleware of Hono', [{ method: 'ALL', path: '/a', handler: (_context, next) => next() }], [], []],
+  [
+    'a middleware of Hono',
+    [{ method: 'ALL', path: '/a', handler: (_context, next: () => void) => next() }],
+    [],
+    [],
+  ],
 ])('accounts for %s', (_name, routes, requests, expected) => {
   expect(untested(routes, requests)).toEqual(expected);
 });

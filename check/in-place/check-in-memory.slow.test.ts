@@ -111,7 +111,7 @@ describe('the findings', () => {
         check(sending('POST /move'), { accepted: { ...NOTHING_ACCEPTED, accept } }, { routes });
       expect(await checkWith([])).toMatchObject({
         ids: ['crash (broken)'],
-        partlyChecked: [{ reason: expect.stringContaining('a crash to fix or accept') }],
+        partlyChecked: [{ reason: expect.stringContaining('a crash to fix or accept') as string }],
       });
       expect(await checkWith(['crash (broken)'])).toMatchObject({
         ids: ['half-done POST /move'],
@@ -183,9 +183,11 @@ describe('the findings', () => {
 });
 
 describe('a limit', () => {
-  const MISSING_TEST = expect.stringContaining('add a test in which one request succeeds, and the next gets');
+  const MISSING_TEST = expect.stringContaining(
+    'add a test in which one request succeeds, and the next gets',
+  ) as string;
   /** The tests sell some of the stock, and are then refused. If some is left, they empty it themselves. */
-  function checkLimit({ stock, sold, status }) {
+  function checkLimit({ stock, sold, status }: Record<'stock' | 'sold' | 'status', number>) {
     const routes: MemoryRoutes = {
       sell: async ({ query }) =>
         (await query('select n from stock')) <= 0 ? status : query('update stock set n = n + -1'),
