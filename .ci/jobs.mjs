@@ -80,6 +80,7 @@ const LONG_TESTS = {
   'mixed-cluster': ['dev/released/mixed-cluster.'],
   check: ['check/check.', 'check/finding-kinds.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],
+  since: ['dev/known-routes/since.'],
   mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
   failover: ['programs/databases/failover/'],
   go: [
@@ -273,6 +274,7 @@ export const LONG = [
   ]),
   longTests('check', 'check on services with known wrong and correct routes', ['check']),
   longTests('in-place', 'check --in-place with each test runner, framework and SQL database', ['in-place']),
+  longTests('since', 'check --since against the full check, on generated changes', ['since']),
   {
     name: 'mysql',
     covers:

@@ -1,20 +1,24 @@
 import type { Flow } from 'lockstep';
 
+/** Sends a request that must get the expected status. */
+export type Client = (
+  expected: number,
+  method: string,
+  path: string,
+  json?: Record<string, string | number | string[]>,
+  headers?: Record<string, string>,
+) => Promise<void>;
+
 /** An end-to-end test that uses each feature of the service, one request at a time. */
-export const flow: Flow = async (send) => {
-  const client =
-    (credentials: Record<string, string>) =>
-    async (
-      expected: number,
-      method: string,
-      path: string,
-      json?: Record<string, string | number | string[]>,
-      extra: Record<string, string> = {},
-    ): Promise<void> => {
-      const headers = { ...credentials, ...extra };
-      const { status } = await send(method, path, json === undefined ? { headers } : { headers, json });
-      if (status !== expected) throw new Error(`${method} ${path} responded with ${status}, not ${expected}`);
-    };
+export const flow: Flow = (send) =>
+  useFeatures((credentials) => async (expected, method, path, json, extra) => {
+    const headers = { ...credentials, ...extra };
+    const { status } = await send(method, path, json === undefined ? { headers } : { headers, json });
+    if (status !== expected) throw new Error(`${method} ${path} responded with ${status}, not ${expected}`);
+  });
+
+/** Sends the requests of the flow. `client` returns a client with some credentials. */
+export async function useFeatures(client: (credentials: Record<string, string>) => Client): Promise<void> {
   const ann = client({ authorization: 'Bearer token-of-ann' });
   const bob = client({ authorization: 'Bearer token-of-bob' });
   const provider = client({});
@@ -143,4 +147,4 @@ export const flow: Flow = async (send) => {
   await ann(201, 'POST', '/returns/1/transitions', { to: 'approved' });
   await bob(201, 'POST', '/returns/1/transitions', { to: 'received' });
   await ann(200, 'GET', '/returns/1/history');
-};
+}
