@@ -25,7 +25,7 @@ interface Reference {
   /** Whether it counts only for a table that it names, because it may just as well be an amount. */
   readonly needsName: boolean;
   /** Returns the request with another key in its place, or null if that key does not fit there. */
-  replaced(key: string): StepRequest | null;
+  replaced(this: void, key: string): StepRequest | null;
 }
 
 /**

@@ -3,7 +3,6 @@ import type { Accepted } from '../../accept-file.ts';
 import { isMeantToRead, isSuccess } from '../../../experiments/flow/step.ts';
 import { LabError } from '../../../experiments/lab/lab-error.ts';
 import type { Timing } from '../../../experiments/lab/experiment.ts';
-import { PRIORITY } from '../../../experiments/plan/plan-probes.ts';
 import type { RoutedStep } from '../../../experiments/plan/plan-probes.ts';
 import { Routes } from '../../../experiments/plan/routes.ts';
 import { routeNameOf } from '../../../experiments/probes/probe.ts';
@@ -21,7 +20,7 @@ import type { CheckShard } from '../../shard.ts';
 import { UntestedRoutes } from '../../untested-routes.ts';
 import type { Budget, Work } from '../budget/budget.ts';
 import type { Changes } from '../budget/changes.ts';
-import { SURVEY_COST, probeCost } from '../budget/costs.ts';
+import { SURVEY_COST } from '../budget/costs.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { RequestLine, RunFile } from '../../agent/messages/messages.ts';
 import { Confirmations } from './confirmations.ts';
@@ -29,6 +28,7 @@ import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
 import type { AgendaItem, PlannedWork, VisitedKind } from './probe-agenda.ts';
+import { isChanged, workOf } from './probe-work.ts';
 import { RouteCoverage } from './route-coverage.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
 
@@ -46,8 +46,6 @@ const MAX_SURVEYS = 3;
 const MAX_HISTORY = 200;
 /** The source files of a route that only reads are found out from this many of its requests. */
 const MAX_SAMPLED_READS = 3;
-/** The difference in priority that puts all probes whose routes run changed code before the others. */
-const CHANGE_PRIORITY = 1000;
 const SURVEY: Work = { tier: 'first', cost: SURVEY_COST, priority: Infinity };
 /** How long to wait after the response of a request that has made no later calls, if its work cannot be observed. */
 const SHORT_AFTERMATH = 2 * MILLISECOND;
@@ -154,7 +152,9 @@ export class Explorer implements RequestListener {
 
   /** Whether a final pass would have work to do. */
   get hasWaitingWork(): boolean {
-    return this.agenda.waiting.some((item) => this.options.triesUnchanged || this.isChanged(item));
+    return this.agenda.waiting.some(
+      (item) => this.options.triesUnchanged || isChanged(item, this.options.changes),
+    );
   }
 
   wantsFiles(line: RequestLine): boolean {
@@ -296,31 +296,14 @@ export class Explorer implements RequestListener {
     return count;
   }
 
-  private isChanged({ probe }: PlannedWork): boolean {
-    return routesOf(probe).some((route) => this.options.changes?.affects(route) ?? true);
-  }
-
   private workOf(item: PlannedWork): Work {
-    const { after, probe, priority } = item;
-    const cost = probeCost(probe, after.survey.calls);
-    if (!this.isChanged(item)) return { cost, tier: 'optional', priority: priority - CHANGE_PRIORITY };
-    const isFirst = priority >= PRIORITY.againstItself && !this.racedRoutes.has(after.route);
-    const tier = isFirst ? 'first' : priority >= PRIORITY.oneCommit ? 'essential' : 'optional';
-    // If all routes count as changed, those that are seen to run a change still come first.
-    const { changes } = this.options;
-    if (
-      changes === null ||
-      changes.unattributed.size === 0 ||
-      !routesOf(probe).some((route) => changes.runsChange(route))
-    )
-      return { cost, priority, tier };
-    return { cost, priority: priority + CHANGE_PRIORITY, tier: tier === 'optional' ? 'essential' : 'first' };
+    return workOf(item, this.options.changes, this.racedRoutes.has(item.after.route));
   }
 
   /** A probe without changed routes waits for the final pass, when it is known what the others need. */
   private mayRun(item: PlannedWork): boolean {
     return (
-      (this.isChanged(item) || (this.isFinalPass && this.options.triesUnchanged)) &&
+      (isChanged(item, this.options.changes) || (this.isFinalPass && this.options.triesUnchanged)) &&
       this.hasBudget(this.workOf(item))
     );
   }
