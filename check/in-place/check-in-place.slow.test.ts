@@ -41,7 +41,7 @@ it('finds a race behind a stubbed login, lets the tests pass, and leaves the ori
     '--',
     `${servers.variables} ${line}`,
   );
-  expect(repeated.stdout).toMatch(/^RACE {2}POST \/orders[^]*FAILED {2}1 finding in 1 /m);
+  expect(repeated.stdout).toMatch(/^RACE {2}POST \/orders[^]*FAILED {2}1 finding; checked 1 of 1 route /m);
   expect(repeated.stdout).toContain('their result is ignored');
   expect(repeated.stdout).toContain('kills, two instances and exact replay');
   expect(servers.dump()).toBe(before);
