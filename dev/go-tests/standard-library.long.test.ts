@@ -13,8 +13,12 @@ function statusesOf(
   run = '.',
 ): (...wanted: TestResult['status'][]) => string[] {
   const args = ['go', 'test', importPath, '-short', '-json', '-run', run, '--seed', String(seed)];
+  // Some of Go's tests skip themselves with several processors.
+  args.push('--env', 'GOMAXPROCS=1');
   const { stdout, stderr } = spawnSync(process.execPath, [resolve('cli/launch.mjs'), 'sim', ...args], {
     cwd: temporaryProject({ 'go.mod': 'module example.com/empty\n\ngo 1.26\n' }),
+    // With a C compiler, the tests that need cgo would be listed as not run.
+    env: { ...process.env, CGO_ENABLED: '0' },
     encoding: 'utf8',
     maxBuffer: 2 ** 28,
   });

@@ -20,6 +20,9 @@ function testResult(
     refused: [],
     lacks: [],
     schedule,
+    processors: 4,
+    companions: 0,
+    switches: [],
     virtualMicros: 2000,
     realMs: 1,
     hash: 'c0de',
@@ -34,6 +37,7 @@ const CHECK = {
   summary: 'a_test.go:7: wrong',
   details: ['a_test.go:7: wrong'],
 } as const;
+const SWITCHES = ['goroutine 7 is preempted at app.Pay (app/a.go:3)', 'goroutine 8 of TestOk ends'];
 const LEAK = {
   kind: 'failed',
   failure: 'leak',
@@ -54,7 +58,12 @@ const [PASSED, NOT_RUN] = [
 ];
 const ALL = tested(
   PASSED,
-  testResult('TestFlaky', 'failed', { outcome: CHECK }, { failedSeeds: [3, 8] }),
+  testResult(
+    'TestFlaky',
+    'failed',
+    { outcome: CHECK, companions: 6, switches: SWITCHES },
+    { failedSeeds: [3, 8] },
+  ),
   testResult('TestLeak', 'failed', { outcome: LEAK }, { failedSeeds: [1, 2, 3, 4, 5, 6], runs: 6 }),
   testResult('TestWatch', 'passed', { refused: ['the system call inotify_init1'] }),
   testResult('TestQuery', 'passed', {}, { after: ['TestOk'] }),
@@ -83,6 +92,7 @@ it.each([
   ['INCOMPLETE', false, [tested(PASSED, NOT_RUN)]],
   ['INCOMPLETE', false, [tested(PASSED, { ...NOT_RUN, native: 'passed' })]],
   ['NOTHING TESTED', false, [tested(NOT_RUN, testResult('TestLong', 'skipped'))]],
+  ['INCOMPLETE', false, [tested(PASSED, { ...NOT_RUN, runs: 0 })]],
   ['NOTHING TESTED', false, []],
   ['FAILED', false, [tested(PASSED), UNBUILT]],
   ['FAILED', false, [ALL, UNBUILT]],

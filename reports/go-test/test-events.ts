@@ -17,6 +17,7 @@ export interface TestEvent {
   /** Lockstep's own field, on the last event of a test. */
   readonly Lockstep?: Omit<TestResult, 'name' | 'shown' | 'realMs'> & {
     readonly hash: string;
+    readonly processors: number;
   };
 }
 
@@ -52,7 +53,10 @@ function eventsOfTest(Package: string, test: TestResult): readonly TestEvent[] {
     ...(test.status === 'failed' ? [failureTitle(test), ...failureDetails(test)] : []),
     ...(test.cause === undefined ? [] : [`--- NOT RUN (${test.cause}): ${Test}`]),
   ];
-  const end = { Elapsed: Math.round(realMs) / 1000, Lockstep: { ...rest, hash: shown.hash } };
+  const end = {
+    Elapsed: Math.round(realMs) / 1000,
+    Lockstep: { ...rest, hash: shown.hash, processors: shown.processors },
+  };
   return [
     { Action: 'run', Package, Test },
     ...lines.map((line) => ({ ...outputOf(line), Package, Test })),

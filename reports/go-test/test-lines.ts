@@ -33,7 +33,7 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
   const label = { passed: paint.green('ok  '), violated: paint.red('FAIL') }[outcome as string] ?? '?   ';
   return [
     ...tests.flatMap((test) => [
-      ...(isVerbose ? [...test.shown.output, `    ${formatRun(test.shown)}`] : []),
+      ...(isVerbose && test.runs > 0 ? [...test.shown.output, `    ${formatRun(test.shown)}`] : []),
       ...(test.status === 'failed' ? [paint.red(failureTitle(test)), ...failureDetails(test), ''] : []),
     ]),
     ...groupedLines(tests, 'NOT RUN', (test) => test.cause, isVerbose).map((line) => paint.yellow(line)),
@@ -42,7 +42,7 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
     ...groupedLines(
       tests,
       'NOTE',
-      ({ after }) => after && `runs after ${listed(after)}, because it fails alone`,
+      ({ after }) => after && 'runs only with the other tests, because it fails alone',
       isVerbose,
     ),
     `${label}  ${importPath}  ${tests.length === 0 ? 'no tests to run' : formatCounts(tests)} (${duration(realMs)})`,
@@ -78,6 +78,7 @@ export function verdictLines(packages: readonly PackageResult[], paint: Paint): 
 
 /** The first line of a failure: the test, and its failed seeds. */
 export function failureTitle({ name, runs, failedSeeds }: TestResult): string {
+  if (runs === 0) return `--- FAIL: ${name} (with go test)`;
   const seeds = listed(failedSeeds.map(seedText));
   return `--- FAIL: ${name} (${runs === 1 ? `seed ${seeds}` : `${count(failedSeeds.length)} of ${count(runs)} seeds: ${seeds}`})`;
 }
@@ -85,11 +86,14 @@ export function failureTitle({ name, runs, failedSeeds }: TestResult): string {
 /** The indented details of a failure, which end with the command that replays it. */
 export function failureDetails(test: TestResult): readonly string[] {
   const { shown, native, nativeOutput = [], replay } = test;
-  const { outcome, refused } = shown;
+  const { outcome, refused, switches } = shown;
+  if (test.runs === 0)
+    return [...nativeOutput, '', `replay  ${replay}`].map((line) => `    ${line}`.trimEnd());
   if (outcome.kind !== 'failed') return [];
   return [
     ...(outcome.failure === 'check' && outcome.details.length > 0 ? [] : [outcome.summary]),
     ...outcome.details,
+    ...(switches.length === 0 ? [] : ['last switches:', ...switches.map((line) => `  ${line}`)]),
     '',
     ...(refused.length === 0 ? [] : [`note    it has used ${refused.join(', ')}, which is not simulated`]),
     ...(native === undefined ? [] : [`native  ${NATIVE_RESULTS[native]}`]),
@@ -108,8 +112,10 @@ function failsAlways({ status, runs, failedSeeds }: TestResult): boolean {
   return status === 'failed' && failedSeeds.length === runs;
 }
 
-function formatRun({ seed, schedule, virtualMicros, hash }: TestRun): string {
-  return `seed ${seedText(seed)}: ${schedule}; ${durationOfMicros(virtualMicros)} of virtual time; hash ${hash}`;
+function formatRun({ seed, processors, companions, schedule, virtualMicros, hash }: TestRun): string {
+  const company = companions === 0 ? '' : `, with ${formatCount(companions, 'other test')}`;
+  const time = `${durationOfMicros(virtualMicros)} of virtual time`;
+  return `seed ${seedText(seed)}: ${formatCount(processors, 'processor')}${company}; ${schedule}; ${time}; hash ${hash}`;
 }
 
 function refusalIn({ status, shown: { refused } }: TestResult): string | undefined {

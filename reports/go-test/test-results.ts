@@ -28,11 +28,11 @@ export type TestOutcome =
       readonly details: readonly string[];
     };
 
-/** One run of a Go test, in a new process. */
+/** One run of a Go test. */
 export interface TestRun {
   readonly seed: Seed;
   readonly outcome: TestOutcome;
-  /** All that the process has printed. It is empty if nobody needs it. */
+  /** All that its process has printed, or its own part of a shared process's output. It is empty if nobody needs it. */
   readonly output: readonly string[];
   /** The parts of Linux that the test has called, and that are not simulated. */
   readonly refused: readonly string[];
@@ -43,6 +43,16 @@ export interface TestRun {
   readonly lacks: readonly string[];
   /** How the seed has scheduled the goroutines. */
   readonly schedule: string;
+  /** The number of processors that the machine has reported. */
+  readonly processors: number;
+  /** The values of `-run` and `-skip` for its process, and whether that was the one of the whole package. */
+  readonly selection: { readonly run: string; readonly skip: string | null; readonly isShared: boolean };
+  /** The number of other tests that have begun in its process. */
+  readonly companions: number;
+  /** The number of times that a goroutine has stopped before the failure; null if there is none. */
+  readonly failurePosition: number | null;
+  /** The last switches between goroutines before the failure, the oldest first. Only a repeated run has them. */
+  readonly switches: readonly string[];
   readonly virtualMicros: Micros;
   readonly realMs: number;
   /** A hash of the run's events and output. */
@@ -53,6 +63,7 @@ export interface TestRun {
 export interface TestResult {
   readonly name: string;
   readonly status: 'passed' | 'failed' | 'skipped' | 'not-run';
+  /** It is 0 for a test that cannot be compiled for the simulated machine. */
   readonly runs: number;
   readonly failedSeeds: readonly Seed[];
   /** The first run that has failed, or else the first that decides the status. */

@@ -6,6 +6,9 @@ import { completedOutcome } from '../junit/verdict-case.ts';
 import { formatUndecided } from '../verdict/verdict-texts.ts';
 import { testVerdict } from './test-verdict.ts';
 
+/** The failure of a test that only the real `go test` can run. */
+const NATIVE_FAILURE = { failure: 'check', summary: 'It fails with go test.' };
+
 /** The JUnit suite of a Go package, with one case for each test. */
 export function packageSuite(result: PackageResult, requiresComplete = false): JunitSuite {
   const verdict = testVerdict([result]);
@@ -38,11 +41,12 @@ function casesOf(result: PackageResult): readonly JunitCase[] {
 function outcomeOf(test: TestResult): JunitOutcome {
   const { outcome } = test.shown;
   if (test.status === 'passed') return { kind: 'held' };
-  if (test.status !== 'failed' || outcome.kind !== 'failed')
+  if (test.status !== 'failed')
     return {
       kind: 'skipped',
       why: test.cause === undefined ? 'The test skips itself.' : `Not run: ${test.cause}.`,
     };
   const text = [failureTitle(test), ...failureDetails(test)].join('\n');
-  return { kind: 'failure', type: outcome.failure, message: outcome.summary, text };
+  const { failure, summary } = outcome.kind === 'failed' ? outcome : NATIVE_FAILURE;
+  return { kind: 'failure', type: failure, message: summary, text };
 }

@@ -41,15 +41,17 @@ function claimOf({ name, status, runs, failedSeeds, shown, cause = '', native }:
   // A pass of `go test` does not show that the lack has caused the failure: another schedule or clock may have.
   const isUndecided = status === 'not-run';
   const remedy =
-    shown.outcome.kind === 'failed' && native === undefined
-      ? LACKS_SOMETHING.remedy
-      : 'To accept a test that cannot run, leave it out with --skip.';
+    runs === 0 && native === undefined
+      ? 'With --native, go test runs it.'
+      : shown.outcome.kind === 'failed' && native === undefined
+        ? LACKS_SOMETHING.remedy
+        : 'To accept a test that cannot run, leave it out with --skip.';
   return {
     id: name,
     held: status === 'passed' ? runs : 0,
     violated: status === 'failed' ? Math.max(1, failedSeeds.length) : 0,
     undecided: isUndecided ? Math.max(1, failedSeeds.length) : 0,
     isRequired: false,
-    ...(isUndecided && { example: { seed: shown.seed, reason: cause, remedy } }),
+    ...(isUndecided && { example: { ...(runs > 0 && { seed: shown.seed }), reason: cause, remedy } }),
   };
 }

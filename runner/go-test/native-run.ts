@@ -2,11 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import type { TestResult } from '../../reports/go-test/test-results.ts';
-import type { Host } from '../host/host.ts';
-import type { Interrupt } from '../host/interrupt.ts';
+import type { TestResult, TestRun } from '../../reports/go-test/test-results.ts';
 import { sharedFlags } from './test-request.ts';
-import type { TestSettings } from './test-request.ts';
+import type { RequestedPackage } from './test-runs.ts';
 
 /** The lines with which a test binary reports a failure. `go test` itself prints none of them if a build fails. */
 const FAILURE = /--- FAIL: |^panic: |^fatal error: |^exit status /;
@@ -14,21 +12,23 @@ const FAILURE = /--- FAIL: |^panic: |^fatal error: |^exit status /;
 /** The number of last lines that a result keeps. */
 const MAX_LINES = 10;
 
-/** Runs one test with the user's own `go test`, on the real machine. */
-export async function runNatively(
-  settings: TestSettings,
-  { importPath, pattern }: { readonly importPath: string; readonly pattern: string },
-  host: Host,
-  interrupt: Interrupt,
+/** With `--native`, adds the result of the user's own `go test` to that of a test which no seed has passed. */
+export async function withNativeRun(requested: RequestedPackage, result: TestResult): Promise<TestResult> {
+  const { shown, failedSeeds, runs } = result;
+  if (!requested.request.runsNatively || failedSeeds.length < runs) return result;
+  const native = await runNatively(requested, shown.selection);
+  // What the simulation lacks is not the cause of a failure that also happens without it.
+  return { ...result, ...native, ...(native.native === 'failed' && { status: 'failed', cause: undefined }) };
+}
+
+/** Runs some tests on the real machine. */
+async function runNatively(
+  { request, testPackage: { importPath }, host, interrupt }: RequestedPackage,
+  { run, skip }: TestRun['selection'],
 ): Promise<Pick<TestResult, 'native' | 'nativeOutput'>> {
+  const settings = { ...request, skip };
   const { folder, timeout, env, args } = settings;
-  const flags = [
-    `-run=${pattern}`,
-    '-count=1',
-    '-vet=off',
-    `-timeout=${timeout}us`,
-    ...sharedFlags(settings),
-  ];
+  const flags = [`-run=${run}`, '-count=1', '-vet=off', `-timeout=${timeout}us`, ...sharedFlags(settings)];
   const child = spawn('go', ['test', importPath, ...flags, '-args', ...args], {
     cwd: resolve(host.directory, folder),
     env: { ...host.environment, ...env },

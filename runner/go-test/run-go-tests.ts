@@ -4,6 +4,7 @@ import { relativePath } from '../../reports/paths.ts';
 import { buildTarget, toolchainIn } from '../../programs/go/compile/build.ts';
 import type { GoBuild } from '../../programs/go/compile/build.ts';
 import type { Toolchain } from '../../programs/go/compile/toolchain.ts';
+import { compileNatively } from '../../programs/go/tests/native-tests.ts';
 import { listTestPackages } from '../../programs/go/tests/test-packages.ts';
 import type { TestPackage } from '../../programs/go/tests/test-packages.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
@@ -16,38 +17,51 @@ import { interruptible } from '../host/interrupt.ts';
 import { startTestPool } from './test-job.ts';
 import { testPackage } from './test-package.ts';
 import type { GoTestRequest } from './test-request.ts';
+import { uncompiledResults } from './uncompiled-tests.ts';
 
 /** The number of seeds in which a failure of another version of Go is searched. */
 const NEARBY_SEEDS = 200;
+
+/** The user's Go, and the packages that a request names. */
+export interface OpenedModule {
+  readonly go: Toolchain;
+  readonly packages: readonly TestPackage[];
+}
 
 /**
  * Builds and runs the tests of Go packages, one package after the other. Each gets an equal share of the time that is
  * left. `onPackage` receives each result as soon as it is known, and the results so far before an error.
  *
- * @throws {CommandError} of kind `system` if Go, the module or a package is missing; and as {@link testPackage} does
+ * @throws {CommandError} as {@link testPackage} does
  */
 export async function runGoTests(
   given: GoTestRequest,
+  { go, packages }: OpenedModule,
   host: Host,
   onPackage: (result: PackageResult) => void,
 ): Promise<void> {
   const began = host.clock();
-  const { go, packages } = openModule(given, host);
   const request = withSeedsFor(go.version, given, host);
   await interruptible(host, async (interrupt) => {
     const pool = await startTestPool(request.jobs ?? host.processors, host, interrupt);
     const resultOf = async (each: TestPackage, packagesLeft: number): Promise<PackageResult> => {
       const start = host.clock();
       const { importPath } = each;
-      if (!each.hasTests) return { kind: 'no-test-files', importPath, realMs: 0 };
-      const build = await buildTests(go, importPath, host);
+      const requested = { request, testPackage: each, target: targetOf(go, each), host, interrupt };
+      const nativeErrors = each.hasUncompiledFiles ? await compileNatively(go, importPath) : null;
+      const build = nativeErrors ?? (each.hasTests ? await buildTests(go, importPath, host) : null);
       await interrupt.yieldNow({ now: 0, events: 0 });
       if (typeof build === 'string')
         return { kind: 'not-built', importPath, errors: build, realMs: host.clock() - start };
+      if (build === null && each.nativeTests.length === 0)
+        return { kind: 'no-test-files', importPath, realMs: 0 };
+      if (build === null) {
+        const tests = await uncompiledResults(requested, []);
+        return { kind: 'tested', importPath, tests, realMs: host.clock() - start };
+      }
       const forMs =
         request.forMs === null ? null : Math.max(1, request.forMs - (host.clock() - began)) / packagesLeft;
-      const built = { request, testPackage: each, target: targetOf(go, each), build, pool, host, interrupt };
-      const tests = await testPackage(built, forMs, (soFar) => {
+      const tests = await testPackage({ ...requested, build, pool }, forMs, (soFar) => {
         onPackage({
           kind: 'tested',
           importPath,
@@ -80,15 +94,17 @@ function withSeedsFor(current: string, request: GoTestRequest, host: Host): GoTe
   return { ...request, seeds: { from: 1, to: NEARBY_SEEDS } };
 }
 
-function openModule(
-  { folder, tags, patterns }: GoTestRequest,
-  host: Host,
-): { readonly go: Toolchain; readonly packages: readonly TestPackage[] } {
+/**
+ * Finds Go and the packages of a request.
+ *
+ * @throws {CommandError} of kind `system` if Go, the module or a package is missing
+ */
+export function openModule({ folder, tags, patterns }: GoTestRequest, host: Host): OpenedModule {
   const path = resolve(host.directory, folder);
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new CommandError('usage', `-C takes a folder, and there is none at '${folder}'`);
   try {
-    const go = toolchainIn(path, host.environment, tags);
+    const go = toolchainIn(path, host.environment, tags, true);
     return { go, packages: listTestPackages(go, patterns) };
   } catch (error) {
     throw error instanceof ProgramError ? new CommandError('system', error.message) : error;

@@ -1,8 +1,7 @@
 import type { GoBuild } from '../../programs/go/compile/build.ts';
 import { RunningTest, TestBinary } from '../../programs/go/tests/running-test.ts';
-import type { TestInvocation } from '../../programs/go/tests/running-test.ts';
+import type { ProcessResult, TestInvocation } from '../../programs/go/tests/running-test.ts';
 import type { PackageFolders } from '../../programs/go/tests/test-packages.ts';
-import type { TestRun } from '../../reports/go-test/test-results.ts';
 import { STOP_GRACE_MS } from '../campaign/workers/campaign-threads.ts';
 import type { Host } from '../host/host.ts';
 import { interruptedAt } from '../host/interrupt.ts';
@@ -12,7 +11,7 @@ import { inSlices } from '../run/run-world.ts';
 import { startThreadPool } from '../threads/thread-pool.ts';
 import type { ThreadJob, ThreadPool } from '../threads/thread-pool.ts';
 
-/** One run of a test, as plain data. The build's module is in shared memory, so that a task does not copy it. */
+/** One process of a test binary, as plain data. The build's module is in shared memory, so that a task does not copy it. */
 export interface TestTask {
   readonly build: GoBuild;
   readonly folders: PackageFolders;
@@ -21,11 +20,16 @@ export interface TestTask {
   readonly keepsOutput: boolean;
 }
 
+/** The result of a task. */
+export interface TaskResult extends ProcessResult {
+  readonly realMs: number;
+}
+
 /** What executes the runs of tests. A run comes out the same with any number of workers. */
-export type TestPool = Pick<ThreadPool<TestTask, TestRun>, 'size' | 'run' | 'close'>;
+export type TestPool = Pick<ThreadPool<TestTask, TaskResult>, 'size' | 'run' | 'close'>;
 
 /** Runs tests in a worker thread. */
-export const GO_TEST_JOB: ThreadJob<null, TestTask, TestRun> = {
+export const GO_TEST_JOB: ThreadJob<null, TestTask, TaskResult> = {
   name: 'go test',
   start: (_setup, { host, isStopped }) =>
     Promise.resolve(
@@ -45,14 +49,16 @@ export async function startTestPool(jobs: number, host: Host, interrupt: Interru
 }
 
 /** Returns the function that executes tasks, one at a time. It keeps only the latest package compiled. */
-function testRunner(host: Host, yieldNow: YieldNow): (task: TestTask) => Promise<TestRun> {
+function testRunner(host: Host, yieldNow: YieldNow): (task: TestTask) => Promise<TaskResult> {
   let binary: TestBinary | null = null;
   return async ({ build, folders, invocation, keepsOutput }) => {
     if (binary?.build.digest !== build.digest)
       binary = new TestBinary({ ...build, wasm: new Uint8Array(build.wasm) }, folders);
     const start = host.clock();
-    const run = await new RunningTest(binary, invocation).run((test) => inSlices(test, yieldNow));
-    const output = keepsOutput ? run.output : [];
-    return { ...run, output, realMs: host.clock() - start };
+    const result = await new RunningTest(binary, invocation).run((test) => inSlices(test, yieldNow));
+    const runs = keepsOutput
+      ? result.runs
+      : result.runs.map((each) => ({ ...each, run: { ...each.run, output: [] } }));
+    return { ...result, runs, realMs: host.clock() - start };
   };
 }

@@ -5,7 +5,7 @@ import type { Progress, WorkDone, WorkPlan } from '../host/progress.ts';
 /** The time after which a run counts as slow, and between two lines about one. */
 const SLOW_MS = 20_000;
 
-/** A run that has started. `test` is null if it only lists the tests. */
+/** A run that has started. `test` is null if it lists the tests, or runs them all. */
 interface StartedRun {
   readonly test: string | null;
   readonly activity: string;

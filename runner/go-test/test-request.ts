@@ -6,7 +6,7 @@ import type { Micros } from '../../sim/index.ts';
 /** The default of `-timeout`, as in `go test`, but in virtual time. */
 export const DEFAULT_TIMEOUT: Micros = 600 * SECOND;
 
-/** The default of `-parallel`. Go's is the number of processors, of which the simulated machine has one. */
+/** The default of `-parallel`. Go's is the number of processors, but parallel tests should meet with every seed. */
 export const DEFAULT_PARALLEL = 4;
 
 /** The options of `lockstep go test` that decide what a seed does. */
@@ -54,11 +54,6 @@ export function sharedFlags({ tags, short, skip, parallel }: TestSettings): read
     ...(skip === null ? [] : [`-skip=${skip}`]),
     ...(parallel === DEFAULT_PARALLEL ? [] : [`-parallel=${parallel}`]),
   ];
-}
-
-/** The value of `-run` for the process of the test that `pattern` selects. */
-export function runPatternOf({ companions }: TestSettings, pattern: string): string {
-  return companions === null ? pattern : `${companions}|${pattern}`;
 }
 
 /** The arguments of a test binary, after the one that selects its tests. */

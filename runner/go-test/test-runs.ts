@@ -1,30 +1,36 @@
 import type { GoBuild } from '../../programs/go/compile/build.ts';
+import type { ProcessResult, Subjects } from '../../programs/go/tests/running-test.ts';
 import type { TestPackage } from '../../programs/go/tests/test-packages.ts';
 import type { TestRun } from '../../reports/go-test/test-results.ts';
 import type { Seed } from '../../reports/index.ts';
 import { asCommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
-import { patternOf } from './predecessors.ts';
+import { processorsOf } from './seed-environment.ts';
+import type { NamedRun } from './shared-process.ts';
 import type { TestPool } from './test-job.ts';
 import type { TestProgress } from './test-progress.ts';
-import { binaryArguments, runPatternOf } from './test-request.ts';
-import type { GoTestRequest, TestSettings } from './test-request.ts';
+import { binaryArguments } from './test-request.ts';
+import type { GoTestRequest } from './test-request.ts';
 import type { TestTally } from './test-tally.ts';
 
 /** The name under which a failure outside all tests is reported. */
 export const MAIN = 'TestMain';
 
-/** A package whose tests are built, and what runs them. */
-export interface BuiltPackage {
+/** A package that a request names. */
+export interface RequestedPackage {
   readonly request: GoTestRequest;
   readonly testPackage: TestPackage;
   /** How a command names the package. */
   readonly target: string;
-  readonly build: GoBuild;
-  readonly pool: TestPool;
   readonly host: Host;
   readonly interrupt: Interrupt;
+}
+
+/** A package whose tests are built, and what runs them. */
+export interface BuiltPackage extends RequestedPackage {
+  readonly build: GoBuild;
+  readonly pool: TestPool;
 }
 
 /** A package whose tests are running. */
@@ -37,58 +43,104 @@ export interface Test {
   readonly name: string;
   /** The value of `-run` that selects it alone. */
   readonly pattern: string;
-  /** The earlier tests that run in its process; null until it is known whether it needs any. */
-  predecessors: readonly Test[] | null;
+  /** The value of `-run` for its own process, which has the tests of `--with` too. */
+  readonly processPattern: string;
+  /** Whether it fails alone, so that it runs among the other tests with every seed. */
+  needsOthers: boolean;
   tally: TestTally;
   /** The number of seeds that have been started. */
   started: number;
 }
 
-/** Runs the test binary once. `name` is null if `selection` only lists the tests. */
-export function runOnce(
-  built: RunningPackage,
-  name: string | null,
-  selection: string,
-  seed: Seed,
-  keepsOutput: boolean,
-): Promise<TestRun> {
-  const { request, build, testPackage: folders, pool, progress } = built;
+/** One process of the test binary. */
+interface Start {
+  readonly subjects: Subjects;
+  readonly selection: TestRun['selection'];
+  /** The argument that selects or lists tests. */
+  readonly firstArgument?: string;
+  readonly seed: Seed;
+  readonly keepsOutput: boolean;
+  /** The positions of failures in an earlier run, before which the switches are wanted. */
+  readonly failures: readonly number[];
+}
+
+type Started = Omit<ProcessResult, 'runs'> & { readonly runs: readonly NamedRun[] };
+
+async function runProcess(built: RunningPackage, start: Start): Promise<Started> {
+  const { request, build, testPackage: folders, pool, progress, interrupt } = built;
   const { env, timeout, checksLeaks } = request;
-  const invocation = {
-    name,
+  const {
+    subjects,
+    selection,
+    firstArgument = `-test.run=${selection.run}`,
     seed,
-    args: [selection, ...binaryArguments(request)],
-    env,
-    timeout,
-    checksLeaks,
-  };
-  const activity = `${name ?? MAIN} of ${folders.importPath} with seed ${seed}`;
-  return progress
-    .watch({ test: name, activity }, () => pool.run({ build, folders, invocation, keepsOutput }, activity))
+    keepsOutput,
+    failures,
+  } = start;
+  const args = [firstArgument, ...binaryArguments({ ...request, skip: selection.skip })];
+  const processors = processorsOf(seed, env);
+  const invocation = { subjects, seed, args, env, processors, timeout, checksLeaks, failures };
+  const test = subjects.kind === 'one' ? subjects.name : null;
+  const activity = `${test ?? (subjects.kind === 'none' ? MAIN : 'The process for all tests')} of ${folders.importPath} with seed ${seed}`;
+  const { runs, realMs, ...names } = await progress
+    .watch({ test, activity }, () => pool.run({ build, folders, invocation, keepsOutput }, activity))
     .catch((error: unknown) => {
-      throw asCommandError(error).withNote(`That was in ${activity}.`);
+      throw asCommandError(error).withNote(`That was in ${activity.replace(/^The /, 'the ')}.`);
     });
+  await interrupt.yieldNow({ now: runs[0]?.run.virtualMicros ?? 0, events: 0 });
+  const share = { selection, realMs: realMs / runs.length };
+  return { ...names, runs: runs.map((each) => ({ ...each, run: { ...each.run, ...share } })) };
 }
 
-/** Runs a test with a seed, after its predecessors. */
-export function runTest(
+/** Starts the binary only to list the tests that match a pattern. */
+export function runListing(built: RunningPackage, pattern: string): Promise<Started> {
+  const { seeds, run, skip } = built.request;
+  return runProcess(built, {
+    subjects: { kind: 'none' },
+    selection: { run: run || '.', skip, isShared: false },
+    firstArgument: `-test.list=${pattern}`,
+    seed: 'only' in seeds ? seeds.only : seeds.from,
+    keepsOutput: true,
+    failures: [],
+  });
+}
+
+/** Runs a test in a process of its own, apart from the tests of `--with`. */
+export async function runAlone(
   built: RunningPackage,
-  test: Test,
+  { name, processPattern }: Test,
   seed: Seed,
   keepsOutput: boolean,
+  failures: readonly number[] = [],
 ): Promise<TestRun> {
-  const pattern = runPatternOf(settingsOf(built, test), test.pattern);
-  return runOnce(built, test.name, `-test.run=${pattern}`, seed, keepsOutput);
+  const selection = { run: processPattern, skip: built.request.skip, isShared: false };
+  const subjects = { kind: 'one', name } as const;
+  const [only] = (await runProcess(built, { subjects, selection, seed, keepsOutput, failures })).runs;
+  if (only === undefined) throw new Error(`the process of ${name} has no result`);
+  return only.run;
 }
 
-/** Whether a test itself passes with a seed, even if a flaky one before it fails. */
-export async function passes(built: RunningPackage, test: Test, seed: Seed): Promise<boolean> {
-  const run = await runTest(built, test, seed, true);
-  await built.interrupt.yieldNow({ now: run.virtualMicros, events: 0 });
-  return run.output.some((line) => line.includes(`--- PASS: ${test.name} (`));
+/** Runs the selected tests in one process, and returns the results that it has for `names`. */
+export async function runShared(
+  built: RunningPackage,
+  names: readonly string[],
+  selection: TestRun['selection'],
+  seed: Seed,
+  keepsOutput: boolean,
+  failures: readonly number[] = [],
+): Promise<readonly NamedRun[]> {
+  const subjects = { kind: 'several', names } as const;
+  return (await runProcess(built, { subjects, selection, seed, keepsOutput, failures })).runs;
 }
 
-/** The settings of the command that runs a test with its predecessors. */
-export function settingsOf({ request }: BuiltPackage, { predecessors }: Test): TestSettings {
-  return { ...request, companions: request.companions ?? (patternOf(predecessors ?? []) || null) };
+/** Whether a test itself passes alone with a seed. */
+export async function passesAlone(built: RunningPackage, test: Test, seed: Seed): Promise<boolean> {
+  return hasPassed(test.name, await runAlone(built, test, seed, true));
+}
+
+/** Whether a test itself has passed, even if it leaks or its process fails. The run must have its output. */
+export function hasPassed(name: string, run: TestRun | undefined): boolean {
+  return (
+    run?.outcome.kind === 'passed' || (run?.output ?? []).some((line) => line.includes(`--- PASS: ${name} (`))
+  );
 }

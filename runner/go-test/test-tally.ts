@@ -3,8 +3,8 @@ import type { TestFailureKind, TestResult, TestRun } from '../../reports/go-test
 /** The failures that cost so much CPU time that a test gets no further seeds. */
 const SLOW_FAILURES: readonly TestFailureKind[] = ['timeout', 'runaway'];
 
-/** The failures after which a test gets a try with its predecessors. Those would only hide a leak. */
-const SETUP_FAILURES: readonly TestFailureKind[] = ['check', 'panic', 'deadlock', 'exit'];
+/** The runs after which a test that has only skipped itself gets no more. It has then had every number of processors. */
+const MAX_SKIPS = 10;
 
 /** The causes that are clearer than the name of their system call. */
 const CAUSES: Readonly<Record<string, string>> = { 'the system call clone': 'another process' };
@@ -25,28 +25,10 @@ export class TestTally {
     this.failsFast = failsFast;
   }
 
-  /** Whether other tests can follow in its process: it has passed, and its first failure has not ended the process. */
-  get canPrecede(): boolean {
-    const { passed, failed } = this.first;
-    return (
-      passed !== undefined &&
-      (failed?.outcome.kind !== 'failed' || ['check', 'leak'].includes(failed.outcome.failure))
-    );
-  }
-
-  /** Whether every run has failed, in a way that the lack of an earlier test's setup can cause. */
-  get mayLackSetup(): boolean {
-    const result = this.result();
-    if (result?.status !== 'failed' || this.failedSeeds.length < this.runs) return false;
-    const { outcome } = result.shown;
-    return outcome.kind === 'failed' && SETUP_FAILURES.includes(outcome.failure);
-  }
-
   /** Whether the test counts as not run only because no seed has passed, and further seeds are affordable. */
   get mayBeFlaky(): boolean {
     const { failed } = this.first;
-    const isSlow = failed?.outcome.kind !== 'failed' || SLOW_FAILURES.includes(failed.outcome.failure);
-    return !isSlow && this.result()?.status === 'not-run';
+    return failed !== undefined && !isSlowFailure(failed) && this.result()?.status === 'not-run';
   }
 
   /** Adds the run at a position, counted from 0. */
@@ -66,11 +48,15 @@ export class TestTally {
       // What one run has lacked does not explain the failure of another.
       if (outcome.kind === 'failed' && next.lacks.length === 0 && this.first.failed?.lacks.length !== 0)
         this.first.failed = next;
-      this.isOver =
-        outcome.kind === 'failed'
-          ? (this.failsFast && lacksOf(next).length === 0) || SLOW_FAILURES.includes(outcome.failure)
-          : outcome.kind !== 'passed' && this.runs === 1;
+      this.isOver = this.isLast(next);
     }
+  }
+
+  private isLast(run: TestRun): boolean {
+    const { kind } = run.outcome;
+    if (kind === 'failed') return (this.failsFast && run.lacks.length === 0) || isSlowFailure(run);
+    if (kind === 'skipped') return this.runs === MAX_SKIPS && Object.keys(this.first).length === 1;
+    return kind !== 'passed' && this.runs === 1;
   }
 
   /** The result; null if the test is excluded, or has had no run. */
@@ -88,6 +74,11 @@ export class TestTally {
       return { ...common, status: 'not-run', cause: `needs ${lacks.slice(0, 3).join(', ')}` };
     return { ...common, status: shown === failed ? 'failed' : shown === passed ? 'passed' : 'skipped' };
   }
+}
+
+/** Whether a run has failed in a way that costs much CPU time. */
+export function isSlowFailure({ outcome }: TestRun): boolean {
+  return outcome.kind === 'failed' && SLOW_FAILURES.includes(outcome.failure);
 }
 
 function lacksOf({ lacks }: TestRun): readonly string[] {

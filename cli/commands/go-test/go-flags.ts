@@ -23,7 +23,8 @@ const SWITCHES: Readonly<Record<string, string>> = {
 const INSTEAD: readonly (readonly [flags: RegExp, hint: string])[] = [
   [/^race$/, 'the race detector does not run in WebAssembly, so use it with go test itself'],
   [/^(?:bench|fuzz|cover|.*profile)/, 'use it with go test itself'],
-  [/^(?:shuffle|cpu)$/, 'each test has its own process, and --seeds varies the order of its goroutines'],
+  [/^cpu$/, 'each seed chooses the number of processors, unless you set it with --env GOMAXPROCS=N'],
+  [/^shuffle$/, 'half of the seeds run each test alone, and the others all in their order'],
   [/^(?:mod|modfile|ldflags|gcflags)$/, 'put it into the variable GOFLAGS'],
 ];
 
@@ -45,7 +46,8 @@ export function withGoFlags(argv: readonly string[]): readonly string[] {
     const option = Object.hasOwn(WITH_VALUE, name) ? WITH_VALUE[name] : undefined;
     const flag = Object.hasOwn(SWITCHES, name) ? SWITCHES[name] : undefined;
     if (option !== undefined) words.push(...joined(option, value ?? rest.shift()));
-    else if (flag !== undefined) words.push(...(isOn(word, value) ? [flag] : []));
+    else if (flag !== undefined)
+      words.push(...(isOn(word, value) ? [flag] : name === 'short' ? ['--no-short'] : []));
     else if (OWN_WITH_VALUE.test(word)) words.push(...joined(word, rest.shift()));
     else if (dashes === '-' && name !== 'h') throw unknownFlag(name);
     else words.push(word);
@@ -59,7 +61,12 @@ function joined(option: string, value: string | undefined): readonly string[] {
   return option.startsWith('--') ? [`${option}=${value}`] : [option, value];
 }
 
-function isOn(word: string, value = 'true'): boolean {
+/**
+ * Reads the value of a switch as Go does.
+ *
+ * @throws {CommandError} of kind `usage` if it is invalid
+ */
+export function isOn(word: string, value = 'true'): boolean {
   if (/^(?:1|t|true|0|f|false)$/i.test(value)) return /^[1t]/i.test(value);
   throw new CommandError('usage', `${word} must have the value true or false`);
 }

@@ -4,11 +4,12 @@ import { isUnbuilt, testVerdict } from '../../../reports/go-test/test-verdict.ts
 import type { PackageResult } from '../../../reports/go-test/test-results.ts';
 import { packageSuite } from '../../../reports/go-test/test-suite.ts';
 import { emptySuite, withActualCommand } from '../../../reports/index.ts';
-import { runGoTests } from '../../../runner/go-test/run-go-tests.ts';
+import { openModule, runGoTests } from '../../../runner/go-test/run-go-tests.ts';
 import { DEFAULT_PARALLEL } from '../../../runner/go-test/test-request.ts';
 import { EXIT, exitCodeOfVerdict } from '../../exit-code.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import { withGoFlags } from './go-flags.ts';
+import { withGoflags } from './goflags-defaults.ts';
 import { DEFAULT_SEEDS, readGoTest } from './read-go-test.ts';
 import type { GoTestCommand } from './read-go-test.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
@@ -28,10 +29,11 @@ export const GO_TEST: Subcommand<GoTestCommand> = {
     ['--skip <REGEXP>', 'leave out the tests and subtests that match'],
     ['--with <REGEXP>', 'also run the tests that match in the process of each test'],
     ['--short', 'tell long tests to shorten their run'],
+    ['--no-short', 'override -short in GOFLAGS, like -short=false'],
     ['--tags <TAG,TAG>', 'build tags'],
     ['--timeout <TIME>', 'the virtual time that one test may take (default: 10m)'],
     ['--count <N>', 'run each test N times in each process (default: 1)'],
-    ['--parallel <N>', `the subtests that may run at once (default: ${DEFAULT_PARALLEL})`],
+    ['--parallel <N>', `the parallel tests that may run at once (default: ${DEFAULT_PARALLEL})`],
     ['--failfast', 'start no run after the first failure'],
     ['-C <DIR>', 'change to this folder first'],
     ['--failed-with <GO>', 'the Go with which --seed has failed; another tries more seeds'],
@@ -63,13 +65,16 @@ or one is undecided with --require-complete.
 `),
   rewrite: withGoFlags,
   read: readGoTest,
-  async execute(request, show, host) {
+  async execute(given, show, host) {
+    const module = openModule(given, host);
+    const { request, notes } = withGoflags(given, module.go.testFlags);
+    show.notes(notes);
     const results: PackageResult[] = [];
     const { requiresComplete } = show;
     const showVerdict = (): void => {
       if (!show.json) show.lines(verdictLines(results, show.paint).slice(show.quiet ? 1 : 0));
     };
-    await runGoTests(request, host, (result) => {
+    await runGoTests(request, module, host, (result) => {
       const earlier = results.map((each) => packageSuite(each, requiresComplete));
       results.push(result);
       show.suite(() => packageSuite(result, requiresComplete), earlier);

@@ -9,15 +9,16 @@ import type { TestEvent } from '../../../reports/go-test/test-events.ts';
 const LAUNCH = `"${process.execPath}" "${resolve('cli/launch.mjs')}" sim`;
 
 /** Runs a command line in the folder of the suite, in the form in which Lockstep prints its commands. */
-function shell(command: string) {
+function shell(command: string, variables = {}) {
   return spawnSync(command.replace('npm run sim --', LAUNCH), {
     cwd: resolve('programs/go/testing/suite'),
+    env: { ...process.env, ...variables },
     shell: true,
     encoding: 'utf8',
   });
 }
 
-const goTest = (args: string) => shell(`npm run sim -- go test ${args}`);
+const goTest = (args: string, variables = {}) => shell(`npm run sim -- go test ${args}`, variables);
 
 /** The result and the output of each test, by name. */
 function testsIn(stdout: string) {
@@ -32,6 +33,15 @@ function testsIn(stdout: string) {
       Lockstep ? [[Test, { ...Lockstep, output: outputOf(Test) }]] : [],
     ),
   ) as Record<string, NonNullable<TestEvent['Lockstep']> & { output: string }>;
+}
+
+/** The status of each test that has a result in the events of `go test -json`, without subtests. */
+function statusesIn(stdout: string) {
+  const events = stdout.split('\n').flatMap((line) => (line === '' ? [] : (JSON.parse(line) as TestEvent)));
+  const ends = events.filter(
+    ({ Action, Test = '/' }) => /^(?:pass|fail|skip)$/.test(Action) && !Test.includes('/'),
+  );
+  return Object.fromEntries(ends.map(({ Test, Action }) => [String(Test), Action] as const));
 }
 
 describe('go test', { timeout: 600_000 }, () => {
@@ -65,7 +75,7 @@ describe('go test', { timeout: 600_000 }, () => {
   it.each([
     [
       'TestDeadlock',
-      /Deadlock: .*\n +suite\.\(\*Account\)\.Balance \(suite\/account\.go:12\) in sync\.Mutex\.Lock.*\n +it holds that lock itself, since suite\.\(\*Account\)\.Close \(suite\/account\.go:27\)/,
+      /Deadlock: .*\n +suite\.\(\*Account\)\.Balance \(suite\/account\.go:12\) in sync\.Mutex\.Lock.*, called from suite\/account_test\.go:29\n +it holds that lock itself, since suite\.\(\*Account\)\.Close \(suite\/account\.go:27\)/,
     ],
     [
       'TestTimeout',
@@ -91,16 +101,28 @@ describe('go test', { timeout: 600_000 }, () => {
 
     expect(failedSeeds).not.toHaveLength(20);
     expect(status).toBe(1);
-    expect(stdout).toMatch(/--- FAIL: TestFlaky \(seed \d+\)\n +account_test\.go:\d+: the balance is 1\n\n/);
+    expect(stdout).toMatch(/--- FAIL: TestFlaky \(seed \d+\)\n +account_test\.go:\d+: the balance is 1\n/);
     expect(stdout).toContain(`hash ${hash}`);
+  });
+
+  it('shows the switches that have led to a race, with the lines of the code and of the test', () => {
+    const switches = /last switches:\n((?: +goroutine .*\n)+)/.exec(tests['TestFlaky'].output)?.[1] ?? '';
+    const inAccount = switches.matchAll(
+      /goroutine (\d+) .*account\.go:\d+\), called from suite\/account_test\.go:20/g,
+    );
+
+    expect([...inAccount].length).toBeGreaterThan(0);
+    expect(new Set(switches.match(/goroutine \d+/g)).size).toBeGreaterThan(1);
   });
 
   it('searches other seeds for a failure that another version of Go has found', () => {
     const { failedSeeds, replay } = tests['TestFlaky'];
     const passing = Array.from({ length: 20 }, (_, at) => at + 1).find(
-      (seed) => !(failedSeeds as number[]).includes(seed),
+      (seed) => seed % 2 === 1 && !(failedSeeds as number[]).includes(seed),
     );
-    const command = String(replay).replace(/--seed \d+/, `--seed ${passing} --jobs 1`);
+    const command = String(replay)
+      .replace(/--seed \d+/, `--seed ${passing} --jobs 1`)
+      .replace(/ --with \S+/, '');
     const withOther = shell(command.replace(/--failed-with \S+/, '--failed-with go1.25.0'));
 
     expect(shell(command).status).toBe(0);
@@ -112,11 +134,19 @@ describe('go test', { timeout: 600_000 }, () => {
     expect(shell(tests['TestFlakyWithLookup'].replay).status).toBe(1);
   });
 
-  it('runs a test after the earlier one that it needs, and prints a command that replays both', () => {
+  it('runs a test among the others if it fails alone, and prints a command that replays both', () => {
     const { replay, hash } = tests['TestAfterOpen'];
 
-    expect(tests['TestAfterOpen']).toMatchObject({ after: ['TestOpen'], runs: 20 });
+    expect(tests['TestAfterOpen']).toMatchObject({
+      after: expect.arrayContaining(['TestOpen']) as unknown,
+      runs: 20,
+    });
     expect(shell(`${replay} --jobs 1`).stdout).toMatch(new RegExp(`PASS: TestOpen [^]*hash ${hash}`));
+  });
+
+  it('runs a test after those of --with', () => {
+    expect(goTest('-run AfterOpen --seed 1').status).toBe(1);
+    expect(goTest("-run AfterOpen --with '^TestOpen$' --seed 1").status).toBe(0);
   });
 
   it('continues with -failfast after a test that has only lacked an earlier one', () => {
@@ -131,6 +161,61 @@ describe('go test', { timeout: 600_000 }, () => {
       TestAbandoned: { status: 'failed' },
     });
   });
+
+  it('finds a blocked goroutine beside an unrelated timer, and waits for one that a timer wakes', () => {
+    expect(statusesIn(goTest('./leaks --leaks --seeds 1..2 -json --jobs 1').stdout)).toEqual({
+      TestBlocked: 'fail',
+      TestBlockedLater: 'fail',
+      TestWokenByTimer: 'pass',
+      TestHourly: 'pass',
+    });
+  });
+
+  it('has the same tests and results as the real go test, and replays a failure among other tests', () => {
+    const native = statusesIn(shell('go test ./together -json', { GOMAXPROCS: '4' }).stdout);
+    const { stdout } = goTest('./together -json --seeds 1..2 --jobs 1');
+    const { replay, hash, failedSeeds } = testsIn(stdout)['TestExclusiveUser'];
+
+    expect(Object.keys(native)).toHaveLength(9);
+    expect(statusesIn(stdout)).toEqual(native);
+    expect(failedSeeds).toEqual([2]);
+    expect(shell(String(replay)).stdout).toMatch(
+      new RegExp(`FAIL: TestExclusiveUser[^]*of TestTolerantUser[^]*hash ${hash}`),
+    );
+  });
+
+  it('gives a test the processors of GOMAXPROCS', () => {
+    const { stdout } = goTest('./together -run Workers --seed 1 --env GOMAXPROCS=6');
+
+    expect(stdout).toMatch(/6 workers have met[^]*seed 1: 6 processors/);
+  });
+
+  it('knows the tests whatever TestMain prints, gives each the whole timeout, and reports a failure after all', () => {
+    const listed = testsIn(goTest('./listed -json --seeds 1..2 --jobs 1 --env SLOW=yes').stdout);
+
+    expect(Object.entries(listed).map(([name, { failedSeeds }]) => [name, failedSeeds])).toEqual([
+      ['TestFirst', []],
+      ['TestSecond', []],
+      ['TestMain', [2]],
+    ]);
+    expect(shell(listed['TestMain'].replay).stdout).toContain(`hash ${listed['TestMain'].hash}`);
+  });
+
+  it('applies a test flag of GOFLAGS, and names those that it cannot apply', () => {
+    const { stdout } = goTest('./listed --seed 1', { GOFLAGS: '-short -race -json' });
+
+    expect(stdout).toMatch(/^Using -short from GOFLAGS\.\nIgnoring -race -json in GOFLAGS\.\n[^]* 2 skipped/);
+  });
+
+  it.skipIf(process.platform === 'linux' && process.arch === 'arm64')(
+    'names a test that only the real machine compiles, and runs it with --native',
+    () => {
+      expect(goTest('./native').stdout).toMatch(/NOT RUN .*: TestOnThisProcessor/);
+      expect(goTest('./native --native').stdout).toMatch(
+        /FAIL: TestOnThisProcessor \(with go test\)[^]*fails natively/,
+      );
+    },
+  );
 
   it('passes a leak unless asked, and selects by subtest, -skip and a build tag', () => {
     const { status, stdout } = goTest(
@@ -191,7 +276,7 @@ describe('go test', { timeout: 600_000 }, () => {
   it('has a line and a JUnit suite for each package, and says what fails natively', () => {
     const junit = join(temporaryProject({}), 'go.xml');
     const { status, stdout } = goTest(
-      `./... -run 'Arch|Cases' --seeds 1..2 --native --env REASON=why --junit ${junit}`,
+      `. ./broken ./counted ./empty ./unused -run 'Arch|Cases' --seeds 1..2 --native --env REASON=why --junit ${junit}`,
     );
 
     expect(status).toBe(1);
@@ -203,7 +288,8 @@ describe('go test', { timeout: 600_000 }, () => {
       'FAIL  example.com/suite/broken  cannot be',
       '?     example.com/suite/counted  no tests',
       '?     example.com/suite/empty  no test',
+      'FAIL  example.com/suite/unused  cannot be',
     ]);
-    expect(readFileSync(junit, 'utf8').match(/<testsuite |<failure|<error/g)).toHaveLength(7);
+    expect(readFileSync(junit, 'utf8').match(/<testsuite |<failure|<error/g)).toHaveLength(9);
   });
 });

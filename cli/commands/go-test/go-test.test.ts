@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { splitTestFlags } from '../../../programs/go/compile/go-flags.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { replayCommandOf } from '../../../runner/go-test/test-request.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
@@ -7,6 +8,7 @@ import { SECOND } from '../../../sim/index.ts';
 import { readArguments } from '../../testing/read-arguments.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 import { withGoFlags } from './go-flags.ts';
+import { withGoflags } from './goflags-defaults.ts';
 import type { GoTestCommand } from './read-go-test.ts';
 
 function requestOf(...words: readonly string[]): GoTestCommand {
@@ -73,7 +75,51 @@ describe('the arguments of go test', () => {
       failedWith: 'go1.27.3',
       verbose: true,
       keepsOutput: true,
+      givenFlags: expect.anything() as unknown,
     });
+  });
+});
+
+describe('the test flags in GOFLAGS', () => {
+  const withFlags = (goflags: string, ...words: readonly string[]) =>
+    withGoflags(requestOf(...words), splitTestFlags(goflags).forTests);
+
+  it('apply, or else are named', () => {
+    const { request, notes } = withFlags("-short -mod=mod --test.count=3 '-run=A B' -race -shuffle=on");
+
+    expect(request).toMatchObject({ short: true, count: 3, run: 'A B' });
+    expect(notes).toEqual([
+      "Using -short --test.count=3 '-run=A B' from GOFLAGS.",
+      'Ignoring -race -shuffle=on in GOFLAGS.',
+    ]);
+  });
+
+  it('yield to the command line, even where that gives a default', () => {
+    const { request, notes } = withFlags('-short -count=3 -run=A', '-short=false', '-count=1', '-run=');
+
+    expect(request).toMatchObject({ short: false, count: 1, run: '' });
+    expect(notes).toEqual([]);
+  });
+
+  it('do not change a replay', () => {
+    expect(withFlags('-count=3', '--seed', '1', '--failed-with', 'go1.26.8').request.count).toBe(1);
+  });
+
+  it.each(['-count=many', '-run', '-short=perhaps'])('refuse %s', (flag) => {
+    expect(() => withFlags(flag)).toThrow(CommandError);
+  });
+
+  it('are separated from the others, and no flag is lost', () => {
+    const flag = fc.oneof(
+      fc.stringMatching(/^[-=\w]+$/),
+      fc.constantFrom('-v', '-constructor', '"-skip=a b"'),
+    );
+    const property = fc.property(fc.array(flag), (flags) => {
+      const { forTests, others } = splitTestFlags(flags.join(' '));
+      const kept = [...forTests.map(({ text }) => text), ...others.split(' ').filter(Boolean)];
+      expect(kept.toSorted()).toEqual(flags.toSorted());
+    });
+    fc.assert(property, { seed: 1 });
   });
 });
 

@@ -18,7 +18,19 @@ const MAX_TIMEOUT = 24 * 3600 * SECOND;
 const MAX_COUNT = 1_000_000;
 
 /** The command line of `go test`. */
-export interface GoTestCommand extends GoTestRequest, JunitOptions, Request {}
+export interface GoTestCommand extends GoTestRequest, JunitOptions, Request {
+  /** The flags of `go test` that are given, and so take precedence over `GOFLAGS`. */
+  readonly givenFlags: readonly string[];
+}
+
+/** The flags with a value that `GOFLAGS` can have too, each with the function that reads it. */
+export const RUN_FLAGS: Readonly<Record<string, (text: string) => Partial<GoTestRequest>>> = {
+  run: (run) => ({ run }),
+  skip: (text) => ({ skip: text || null }),
+  count: (text) => ({ count: integerValue('-count', text, 1, MAX_COUNT) }),
+  parallel: (text) => ({ parallel: integerValue('-parallel', text, 1, MAX_COUNT) }),
+  timeout: (text) => ({ timeout: timeoutValue(text) }),
+};
 
 /**
  * Converts the arguments of `go test` to its request.
@@ -34,18 +46,17 @@ export function readGoTest({
   if (word !== 'test')
     throw new CommandError('usage', `go has only the command test, as in go test ./..., and not '${word}'`);
   const text = (name: string): string | undefined => (typeof own[name] === 'string' ? own[name] : undefined);
-  const timeout = text('timeout');
-  return {
+  const defaults = {
     patterns: patterns.length === 0 ? ['.'] : patterns,
     folder: pathValue('-C', text('C') ?? '.'),
-    run: text('run') ?? '',
-    skip: text('skip') || null,
+    run: '',
+    skip: null,
     companions: text('with') || null,
     short: own['short'] === true,
     tags: (text('tags') ?? '').split(/[,\s]+/).filter((tag) => tag !== ''),
-    count: integerValue('-count', text('count') ?? '1', 1, MAX_COUNT),
-    parallel: integerValue('-parallel', text('parallel') ?? String(DEFAULT_PARALLEL), 1, MAX_COUNT),
-    timeout: timeout === undefined ? DEFAULT_TIMEOUT : timeoutValue(timeout),
+    count: 1,
+    parallel: DEFAULT_PARALLEL,
+    timeout: DEFAULT_TIMEOUT,
     checksLeaks: own['leaks'] === true,
     env: Object.fromEntries((repeated['env'] ?? []).map(variableValue)),
     args: repeated['arg'] ?? [],
@@ -57,7 +68,16 @@ export function readGoTest({
     runsNatively: own['native'] === true,
     keepsOutput: raw.verbose === true || raw.json === true,
     junit: junitOf(raw),
+    givenFlags: [
+      ...Object.keys(own),
+      ...(raw.json === true ? ['json'] : []),
+      ...(raw.verbose === true ? ['v'] : []),
+    ],
   };
+  return Object.entries(RUN_FLAGS).reduce<ReturnType<typeof readGoTest>>((request, [name, read]) => {
+    const value = text(name);
+    return value === undefined ? request : { ...request, ...read(value) };
+  }, defaults);
 }
 
 function seedsOf({ seed, seeds, for: time }: RawOptions): GoTestRequest['seeds'] {

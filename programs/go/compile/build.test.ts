@@ -38,7 +38,7 @@ describe('the build of a Go program refuses', () => {
   });
 
   it('a standard library that its patches do not fit', () => {
-    expect(() => patched('net/interface_linux.go', '')).toThrow(
+    expect(() => patched('net/interface_linux.go', '', 'program')).toThrow(
       /patches "func interfaceTable\(", .* finds it 0 times/,
     );
   });

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { OVERLAY_SOURCES } from './overlay.generated.ts';
+import type { Target } from './packages.ts';
 
 /** What the compiler sees at a path: a text, another file, or nothing. */
 export type Source = { readonly text: string } | { readonly file: string } | 'hidden';
@@ -9,10 +10,11 @@ export type Source = { readonly text: string } | { readonly file: string } | 'hi
 export type Overlay = ReadonlyMap<string, Source>;
 
 /** The files of `overlay/` for a package, by the name that they get in its folder. */
-export function filesAddedTo(importPath: string): ReadonlyMap<string, Source> {
+export function filesAddedTo(importPath: string, kind: Target['kind']): ReadonlyMap<string, Source> {
+  const folders = [importPath, ...(kind === 'tests' ? [`for-tests/${importPath}`] : [])];
   return new Map(
     Object.entries(OVERLAY_SOURCES)
-      .filter(([file]) => dirname(file) === importPath)
+      .filter(([file]) => folders.includes(dirname(file)))
       .map(([file, text]) => [`lockstep_${basename(file)}`, { text }]),
   );
 }

@@ -1,4 +1,4 @@
-import type { Toolchain } from './toolchain.ts';
+import type { Environment, Toolchain } from './toolchain.ts';
 
 /** A module, as `go list -json` describes it. A vendored one has no folder. */
 export interface GoModule {
@@ -27,6 +27,8 @@ export interface GoPackage {
   readonly XTestGoFiles?: readonly string[];
   readonly TestImports?: readonly string[];
   readonly XTestImports?: readonly string[];
+  /** With `-test`, the package for whose tests this one is compiled again. */
+  readonly ForTest?: string;
   readonly Error?: { readonly Err: string };
 }
 
@@ -43,7 +45,7 @@ const FIELDS = [
     'EmbedFiles',
     'CgoFiles',
   ],
-  ...['IgnoredGoFiles', 'TestGoFiles', 'XTestGoFiles', 'TestImports', 'XTestImports', 'Error'],
+  ...['IgnoredGoFiles', 'TestGoFiles', 'XTestGoFiles', 'TestImports', 'XTestImports', 'ForTest', 'Error'],
 ].join(',');
 
 /** The platforms whose files a build uses. */
@@ -58,7 +60,7 @@ export const PLATFORMS = {
 /** Runs `go list` for a platform. With `-deps` among the arguments, a package follows its dependencies. */
 export function listPackages(
   go: Toolchain,
-  platform: Readonly<Record<string, string>>,
+  platform: Environment,
   args: readonly string[],
 ): readonly GoPackage[] {
   if (args.length === 0) return [];

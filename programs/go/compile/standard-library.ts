@@ -1,4 +1,8 @@
 import { ProgramError } from '../../runtime/program-error.ts';
+import type { Target } from './packages.ts';
+import { append, prepend, rename } from './source-edits.ts';
+import type { Edit, Edits } from './source-edits.ts';
+import { TEST_EDITS } from './test-edits.ts';
 import { SUPPORTED_GO } from './toolchain.ts';
 
 /** The packages of the standard library that use the operating system. The others keep their files for js/wasm. */
@@ -8,31 +12,13 @@ export const STANDARD_ON_LINUX: ReadonlySet<string> = new Set([
   ...['net/internal/socktest', 'vendor/golang.org/x/net/nettest'],
 ]);
 
-/** Replaces a text that occurs exactly once in a file. No edit adds a line, so stack traces stay true. */
-type Edit = readonly [find: string, replacement: string];
-
-/** Renames a function, so that a file of the overlay can define it. Go ignores functions named `_`. */
-function rename(declaration: string, name = '_'): Edit {
-  return [`${declaration}(`, `${declaration.replace(/\w+$/, name)}(`];
-}
-
-/** Inserts a statement at the start of a function or block. */
-function prepend(signature: string, statement: string): Edit {
-  return [`${signature} {`, `${signature} { ${statement};`];
-}
-
-/** Inserts a statement or declaration after another. */
-function append(statement: string, added: string): Edit {
-  return [statement, `${statement}; ${added}`];
-}
-
 /** Lets another goroutine run: see `overlay/runtime/schedule.go`. */
 const POINT = 'schedulingPoint()';
 
 const CALLER = 'sys.GetCallerPC()';
 
-/** The edits of the standard library, by path below `GOROOT/src`. */
-const EDITS: Readonly<Record<string, readonly Edit[]>> = {
+/** The edits that every build gets. */
+const EDITS: Edits = {
   'net/interface_linux.go': [rename('func interfaceTable'), rename('func interfaceAddrTable')],
   'net/lookup_unix.go': [
     rename('func (r *Resolver) lookupHost'),
@@ -114,11 +100,6 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
     prepend('func (rw *RWMutex) RUnlock()', 'noteReleased(&rw.w, true)'),
     ['rw.w.Lock()', `rw.w.mu.Lock(); noteHeld(&rw.w, ${CALLER}, false)`],
   ],
-  'testing/testing.go': [
-    prepend('func (m *M) Run() (code int)', 'defer settle()'),
-    prepend('func (c *common) Fail()', 'hostTestFailed()'),
-    ['\tfn(t)\n', '\thostTestBegins(); fn(t)\n'],
-  ],
   'syscall/syscall_linux.go': ['entersyscall', 'exitsyscall'].map((name) => [
     `runtime_${name} runtime.${name}`,
     `runtime_${name} runtime.noSystemCallTransition`,
@@ -149,9 +130,13 @@ function withAtomicBodies(declarations: string): string {
     );
 }
 
+function editsOf(path: string, kind: Target['kind']): readonly Edit[] {
+  return [...(EDITS[path] ?? []), ...(kind === 'tests' ? (TEST_EDITS[path] ?? []) : [])];
+}
+
 /** Whether {@link patched} may change a file of the standard library. `path` is below `GOROOT/src`. */
 export function mayBePatched(path: string): boolean {
-  return path in EDITS || ATOMICS.test(path) || /^runtime\/[^/]+\.go$/.test(path);
+  return path in EDITS || path in TEST_EDITS || ATOMICS.test(path) || /^runtime\/[^/]+\.go$/.test(path);
 }
 
 /**
@@ -159,12 +144,12 @@ export function mayBePatched(path: string): boolean {
  * itself must still see the system that it is compiled for.
  * @throws {ProgramError} if an edit does not fit
  */
-export function patched(path: string, original: string): string {
+export function patched(path: string, original: string, kind: Target['kind']): string {
   if (ATOMICS.test(path)) return path.endsWith('.s') ? '' : withAtomicBodies(original);
   let text = /^runtime\/(?!extern\.go)[^/]+$/.test(path)
     ? original.replace(/(?<![\w.])GOOS\b/g, 'hostGOOS')
     : original;
-  for (const [find, replacement] of EDITS[path] ?? []) {
+  for (const [find, replacement] of editsOf(path, kind)) {
     const parts = text.split(find);
     if (parts.length !== 2)
       throw new ProgramError(

@@ -21,6 +21,7 @@ export interface UnsimulatedNote {
 /** What the system calls need of a running Go program. */
 export interface ProcessOwner {
   readonly memory: GoMemory;
+  readonly processors?: number | undefined;
   /** Takes zeroed memory outside Go's heap. Returns its address, or null if there is not enough. */
   reserve(this: void, size: number): number | null;
   output(this: void, stream: Stream, bytes: Buffer): void;
@@ -32,6 +33,7 @@ export interface ProcessOwner {
 export class LinuxProcess {
   readonly running: RunningProgram;
   readonly memory: GoMemory;
+  readonly processors: number;
   readonly descriptors: Descriptors;
   readonly devices: ReadonlyMap<string, Behaviour>;
   readonly locks = new Locks();
@@ -47,6 +49,7 @@ export class LinuxProcess {
   constructor(running: RunningProgram, owner: ProcessOwner) {
     this.running = running;
     this.memory = owner.memory;
+    this.processors = owner.processors ?? 1;
     this.devices = devicesOf(owner.output);
     this.mappings = new Mappings(owner.memory, owner.reserve);
     this.ports = new BoundPorts(running.kernel);

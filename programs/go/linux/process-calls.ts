@@ -16,6 +16,8 @@ const WALL_CLOCKS = [0, 5];
 /** The clocks for the CPU time of a process and of a thread. Code takes no virtual time. */
 const CPU_CLOCKS = [2, 3];
 const MAX_SIGNAL = 64;
+/** The most processors in a mask, whose bits must fit into a number. */
+const MAX_MASK_BITS = 52;
 /** The size of each name in `struct utsname`. */
 const NAME_BYTES = 65;
 
@@ -76,7 +78,8 @@ export function processCalls(process: LinuxProcess): Calls {
     getrlimit: (resource, into) => limit(resource, 0, into),
     setrlimit: (resource, wanted) => limit(resource, wanted, 0),
     prlimit64: (_pid, resource, wanted, into) => limit(resource, wanted, into),
-    sched_getaffinity: (_pid, size, into) => memory.setStruct(into, [1], size) + 8,
+    sched_getaffinity: (_pid, size, into) =>
+      memory.setStruct(into, [2 ** Math.min(process.processors, MAX_MASK_BITS) - 1], size) + 8,
     getrandom: (into, size) => seededBytes(size).copy(memory.slice(into, size)),
     gettimeofday: (into) => setTime(into, wallClock(), 1),
     clock_gettime: (clock, into) =>

@@ -41,12 +41,14 @@ export interface ProcessOptions {
   readonly reached?: ReachedCode | undefined;
   /** Receives each line of output, in place of the log. */
   readonly onLine?: (stream: OutputStream, line: string) => void;
-  /** If set, a successful exit waits this long, and then lists the goroutines with their leaks marked. */
-  readonly leakGrace?: Micros;
-  /** Called before the function of a test or subtest. */
-  readonly onTestBegin?: () => void;
-  /** Called when a test is marked as failed. */
-  readonly onTestFailure?: () => void;
+  /** The imports that only a test binary has. */
+  readonly imports?: Imports;
+  /** The number of processors that the machine reports. Default: 1. */
+  readonly processors?: number;
+  /** Returns the shortest delay with which Go is resumed for a timer. */
+  readonly minTimerDelay?: () => Micros;
+  /** Receives the entry that Go has printed for a goroutine that stops. */
+  readonly onStop?: (listing: string) => void;
 }
 
 /**
@@ -66,7 +68,10 @@ export class GoProcess {
   private readonly memory: GoMemory;
   private readonly options: ProcessOptions;
   private readonly callStacks: CallStacks;
-  private readonly listings = new Listings((stack) => this.callStacks.learn(stack));
+  private readonly listings = new Listings({
+    callers: (stack) => this.callStacks.learn(stack),
+    stop: (listing) => this.options.onStop?.(listing),
+  });
   private readonly printedCalls = new PrintedCalls();
   /** The address of the probes of each initialized package, by its number. */
   private readonly probes = new Map<number, number>();
@@ -92,6 +97,7 @@ export class GoProcess {
     );
     this.linux = new LinuxProcess(running, {
       memory: this.memory,
+      processors: options.processors,
       reserve: (size) => this.reserve(size),
       output: (stream, bytes) => this.output.write(stream, bytes),
       handleSignal: (signal) => this.send(EVENTS.signal, signal),
@@ -137,12 +143,14 @@ export class GoProcess {
   private imports(): Imports {
     const { memory, running, listings, callStacks, steering } = this;
     return {
+      ...this.options.imports,
       gojs: runtimeImports(running.kernel, memory, {
         exit: (code) => this.exit(code),
         print: (bytes) => {
           if (!listings.take(bytes)) this.output.write('runtime', bytes);
         },
         timerFired: () => this.send(EVENTS.timer, 0),
+        minTimerDelay: () => this.options.minTimerDelay?.() ?? 0,
         inspectedAt: () => (this.state === 'inspected' ? this.inspectedAt : null),
       }),
       linux: linuxImports(this.linux, {
@@ -165,9 +173,7 @@ export class GoProcess {
         listing: (subject) => listings.setSubject(subject),
         wantsCallers: (number) => Number(callStacks.wants(number)),
         callers: (counters, count) => Number(callStacks.setCounters(memory.slice(counters >>> 0, 8 * count))),
-        testBegins: () => this.options.onTestBegin?.(),
-        testFailed: () => this.options.onTestFailure?.(),
-        leakGrace: () => (this.options.leakGrace ?? 0) * 1000,
+        leakGrace: () => 0,
         decide: (address, goroutine) =>
           Number(steering.decide(address >>> 0, () => this.send(EVENTS.call, goroutine >>> 0))),
         awaitsPause: (goroutine) =>

@@ -62,6 +62,20 @@ it.each([
   expect(lines[1]).toBe(line);
 });
 
+it("adds the test's own line, and keeps apart the goroutines that it has called differently", () => {
+  const gate: Frame = ['example.com/app.Pass', 'app/gate.go:5'];
+  const helper: Frame = ['example.com/app.visit', 'app/gate_test.go:3'];
+  const lines = describe(
+    goroutine(2, 2, 'chan receive', gate, helper, ['example.com/app.TestGate', 'app/gate_test.go:9']),
+    goroutine(3, 1, 'chan receive', gate, ['example.com/app.TestGate.func1', 'app/gate_test.go:7']),
+  );
+
+  expect(lines).toEqual([
+    'app.Pass (app/gate.go:5) in chan receive for 2 s, called from app/gate_test.go:9',
+    'app.Pass (app/gate.go:5) in chan receive for 1 s, called from app/gate_test.go:7',
+  ]);
+});
+
 it('formats the whole stack of a goroutine, with its creator and the holder of its lock', () => {
   const { goroutines } = parseGoroutines(goroutine(2, 2, 'sync.Mutex.Lock', ...LOCK) + heldBy(3), PACKAGES);
 

@@ -1,6 +1,6 @@
 import { count, durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { formatFrame, framesIn, ownFrames, shortFrame } from './frames.ts';
+import { formatFrame, framesIn, ownFrames, shortFrame, shortPlace } from './frames.ts';
 import type { Frame } from './frames.ts';
 
 /** A goroutine that does not run. */
@@ -64,7 +64,7 @@ export function parseGoroutines(listing: string, packages: ReadonlySet<string>):
 export function describeGoroutines(shown: readonly Goroutine[], all = shown): readonly string[] {
   const groups = new Map<string, { readonly first: Goroutine; size: number }>();
   for (const goroutine of shown.toSorted((a, b) => b.waited - a.waited)) {
-    const key = placeOf(goroutine);
+    const key = placeOf(goroutine) + formatTestLine(goroutine);
     const group = groups.get(key) ?? { first: goroutine, size: 0 };
     groups.set(key, group);
     group.size += 1;
@@ -75,7 +75,7 @@ export function describeGoroutines(shown: readonly Goroutine[], all = shown): re
     .flatMap(({ first, size }) => {
       const others = size === 1 ? '' : `, and ${count(size - 1)} more`;
       const holders = new Set(first.holders.map((holder) => `  ${describeHolder(first, holder, all)}`));
-      return [`${placeOf(first)}${formatWait(first)}${others}`, ...holders];
+      return [`${placeOf(first)}${formatWait(first)}${others}${formatTestLine(first)}`, ...holders];
     });
 }
 
@@ -89,6 +89,12 @@ export function formatGoroutines(goroutines: readonly Goroutine[]): readonly str
       ...(goroutine.createdBy === null ? [] : [`  created by ${formatFrame(goroutine.createdBy)}`]),
       ...goroutine.holders.map(({ id, frame }) => `  goroutine ${id} took the lock in ${formatFrame(frame)}`),
     ]);
+}
+
+/** Names the outermost line of a test file on a goroutine's stack, after a comma; empty if that is its innermost own one. */
+export function formatTestLine({ frames, own }: Goroutine): string {
+  const frame = frames.findLast(({ place }) => /_test\.go:\d+$/.test(place));
+  return frame === undefined || frame === own ? '' : `, called from ${shortPlace(frame.place)}`;
 }
 
 function placeOf({ own, frames, reason }: Goroutine): string {
@@ -107,6 +113,6 @@ function describeHolder(
 ): string {
   if (id === waiter.id) return `it holds that lock itself, since ${shortFrame(frame)}`;
   const holder = all.find((each) => each.id === id);
-  const now = holder === undefined ? 'has ended' : `is now at ${placeOf(holder)}`;
+  const now = holder === undefined ? 'has ended' : `is now at ${placeOf(holder)}${formatTestLine(holder)}`;
   return `the lock was taken in ${shortFrame(frame)} by a goroutine that ${now}`;
 }

@@ -30,7 +30,10 @@ export function pendingTimers(memory: GoMemory, layout: Layout): readonly Server
 }
 
 /** What the runtime prints, as `overlay/runtime/inspect.go` numbers it. */
-const SUBJECTS = ['output', 'goroutines', 'callers'] as const;
+const SUBJECTS = ['output', 'goroutines', 'callers', 'stop'] as const;
+
+/** The functions that receive the lists which are not kept. */
+type Receivers = Readonly<Record<'callers' | 'stop', (text: string) => void>>;
 
 /** Separates the lists that the runtime prints for the host from the program's own output. */
 export class Listings {
@@ -38,16 +41,16 @@ export class Listings {
   goroutines = '';
   private subject: (typeof SUBJECTS)[number] = 'output';
   private text = '';
-  private readonly onCallers: (stack: string) => void;
+  private readonly receivers: Receivers;
 
-  constructor(onCallers: (stack: string) => void) {
-    this.onCallers = onCallers;
+  constructor(receivers: Receivers) {
+    this.receivers = receivers;
   }
 
   /** Ends the current list, and sets what is printed from now on. */
   setSubject(number: number): void {
     if (this.subject === 'goroutines') this.goroutines = this.text;
-    if (this.subject === 'callers') this.onCallers(this.text);
+    else if (this.subject !== 'output') this.receivers[this.subject](this.text);
     this.subject = SUBJECTS[number] ?? 'output';
     this.text = '';
   }

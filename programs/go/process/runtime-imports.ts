@@ -12,6 +12,7 @@ export interface RuntimeOwner {
   exit(code: number): void;
   print(bytes: Buffer): void;
   timerFired(): void;
+  minTimerDelay(): Micros;
   /** The time while the program runs only to list its goroutines, which must not affect its clock; otherwise null. */
   inspectedAt(): Micros | null;
 }
@@ -53,9 +54,10 @@ export function runtimeImports(kernel: Kernel, memory: GoMemory, owner: RuntimeO
     'runtime.scheduleTimeoutEvent': withArguments((at) => {
       lastTimer += 1;
       // The extra microsecond covers the nanoseconds that readings have added to the clock.
+      const delay = Math.max(memory.int64(at) * MILLISECOND + 1, owner.minTimerDelay());
       timers.set(
         lastTimer,
-        kernel.after(memory.int64(at) * MILLISECOND + 1, () => owner.timerFired()),
+        kernel.after(delay, () => owner.timerFired()),
       );
       memory.setInt32(at + 8, lastTimer);
     }),

@@ -9,7 +9,6 @@ const FIELDS = {
   untilDecision: 0,
   switchPeriod: 8,
   demotes: 16,
-  lastGoroutine: 24,
   untilSwitch: 32,
   redraws: 40,
   skipsGosched: 48,
@@ -20,6 +19,8 @@ const YIELDS_BEFORE_SPIN = 8;
 
 /** Connects Go's runtime to the {@link Scheduler} of its process. */
 export class Steering {
+  /** The number of points up to the last decision. */
+  points = 0;
   private readonly kernel: Kernel;
   private readonly memory: GoMemory;
   private readonly scheduler: Scheduler;
@@ -48,17 +49,13 @@ export class Steering {
     return this.scheduler.strategy;
   }
 
-  /** The id of the newest goroutine. */
-  get lastGoroutine(): number {
-    return this.address === null ? 0 : this.memory.int64(this.address + FIELDS.lastGoroutine);
-  }
-
   /** Makes the decision that Go asks for. Returns whether its goroutine pauses, in which case `wake` is called later. */
   decide(address: number, wake: () => void): boolean {
     const { memory } = this;
     this.address = address;
     const passed = this.granted - memory.int64(address + FIELDS.untilDecision);
     const { points, switchPeriod, demotes, pause } = this.scheduler.decide(passed);
+    this.points += passed;
     this.granted = points;
     memory.setInt64(address + FIELDS.untilDecision, points);
     memory.setInt64(address + FIELDS.switchPeriod, switchPeriod);

@@ -1,27 +1,22 @@
 import { createHash } from 'node:crypto';
-import type { TestOutcome, TestRun } from '../../../reports/go-test/test-results.ts';
-import { ImpureProcessError, SECOND, createWorld } from '../../../sim/index.ts';
-import type { Micros, ProcessTypes, World } from '../../../sim/index.ts';
+import type { TestRun } from '../../../reports/go-test/test-results.ts';
+import { ImpureProcessError, createWorld } from '../../../sim/index.ts';
+import type { ProcessTypes, World } from '../../../sim/index.ts';
 import { BoundaryError } from '../../runtime/boundary-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import type { UnsettledRun } from '../../runtime/settle.ts';
 import type { GoBuild } from '../compile/build.ts';
-import { withOriginalNames } from '../compile/linux-overlay.ts';
-import type { GoProcess } from '../process/go-process.ts';
 import type { GoroutineList } from '../process/goroutines.ts';
 import { GoPanic } from '../process/output.ts';
 import { processesOf } from '../process/processes.ts';
-import { formatStrategy } from '../process/scheduler.ts';
 import { ModuleFiles } from './module-files.ts';
+import { sharedOutcomes, soleOutcome } from './process-outcomes.ts';
+import type { TrackedOutcome } from './process-outcomes.ts';
 import { SYSTEM_FILES, TEST_BINARY, TEST_ENVIRONMENT, testSpec } from './test-machine.ts';
-import { outcomeOf } from './test-outcome.ts';
+import type { ProcessEnd } from './test-outcome.ts';
 import type { PackageFolders } from './test-packages.ts';
-
-/** The time that goroutines get to end after a test, before they count as leaked. */
-const LEAK_GRACE = 5 * SECOND;
-
-/** The time that `TestMain` has beside the timeout of the test. */
-const TIME_OF_MAIN = 60 * SECOND;
+import { TestProcess } from './test-process.ts';
+import type { TestProcessOptions } from './test-process.ts';
 
 /** The compiled tests of a package. */
 export class TestBinary {
@@ -36,16 +31,34 @@ export class TestBinary {
   }
 }
 
-/** Everything beside the binary that determines a run. */
-export interface TestInvocation {
-  /** The test that `args` select; null if they list the tests. */
-  readonly name: string | null;
+/** The tests whose results are wanted of a process. They do not affect its run. */
+export type Subjects =
+  /** The arguments list the tests. */
+  | { readonly kind: 'none' }
+  /** The process runs for one test, perhaps with companions. */
+  | { readonly kind: 'one'; readonly name: string }
+  | { readonly kind: 'several'; readonly names: readonly string[] };
+
+/** Everything beside the binary that determines a run and its results. */
+export interface TestInvocation extends TestProcessOptions {
+  readonly subjects: Subjects;
   readonly seed: number | string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  /** The timeout that `args` give the test. */
-  readonly timeout: Micros;
-  readonly checksLeaks: boolean;
+}
+
+/** What one process of a test binary has shown. */
+export interface ProcessResult {
+  /** The results of its subjects, and under the name null that of what has happened outside them. */
+  readonly runs: readonly {
+    readonly name: string | null;
+    /** Whether the test has ended the process before the others were done. */
+    readonly endsProcess: boolean;
+    readonly run: Omit<TestRun, 'realMs' | 'selection'>;
+  }[];
+  /** All tests of the binary, and those that `-test.list` selects. */
+  readonly compiled: readonly string[];
+  readonly listed: readonly string[];
 }
 
 /** One process of a test binary, as the only node of a run. The run ends when it exits. */
@@ -55,16 +68,8 @@ export class RunningTest implements UnsettledRun {
   private readonly invocation: TestInvocation;
   private readonly node: ReturnType<typeof createProgramProcess>;
   private readonly world: World<ProcessTypes>;
-  private readonly output: string[] = [];
-  private readonly failedAt: number[] = [];
   /** Null until the first step. */
-  private process: GoProcess | null = null;
-  /** The last goroutine that had been created when the test began; null until then. */
-  private lastBefore: number | null = null;
-  /** What the process has been refused before the test began, which cannot excuse a failure of the test. */
-  private refusedBefore: readonly string[] = [];
-  /** See {@link TestRun.lacks}. It is null until the test has failed. */
-  private lacks: readonly string[] | null = null;
+  private process: TestProcess | null = null;
   private list: GoroutineList = { goroutines: [], hasTimers: true };
 
   constructor(binary: TestBinary, invocation: TestInvocation) {
@@ -72,7 +77,7 @@ export class RunningTest implements UnsettledRun {
     this.invocation = invocation;
     const { files: view, build } = binary;
     const { directory } = view;
-    const { seed, args, timeout } = invocation;
+    const { seed, args } = invocation;
     const code = { digest: build.digest, directory, view, hasAssertions: true, start: () => this.start() };
     const env = { ...TEST_ENVIRONMENT, PWD: directory, ...invocation.env };
     this.node = createProgramProcess(
@@ -80,7 +85,7 @@ export class RunningTest implements UnsettledRun {
       { file: TEST_BINARY, args, env, files: SYSTEM_FILES, restart: false },
       null,
     );
-    this.world = createWorld(testSpec(this.node, seed, timeout + TIME_OF_MAIN));
+    this.world = createWorld(testSpec(this.node, seed));
   }
 
   get view(): World<ProcessTypes>['view'] {
@@ -96,87 +101,98 @@ export class RunningTest implements UnsettledRun {
   }
 
   step(): boolean {
-    if (this.process?.linux.running.hasTerminated !== true && this.world.step()) return true;
-    this.list = this.process?.goroutines(this.view.localClock(0)) ?? this.list;
+    const { process } = this;
+    const isOver = process !== null && (process.isOverdue || process.go.linux.running.hasTerminated);
+    if (!isOver && this.world.step()) return true;
+    this.list = this.process?.go.goroutines(this.view.localClock(0)) ?? this.list;
     return false;
   }
 
-  /** Runs the test. `drive` steps it to its end. */
-  async run(drive: (test: this) => Promise<void>): Promise<Omit<TestRun, 'realMs'>> {
+  /** Runs the process. `drive` steps it to its end. */
+  async run(drive: (test: this) => Promise<void>): Promise<ProcessResult> {
     await this.node.load();
-    const outcome = this.outcome(await drive(this).then(() => null, causeOfStop));
-    const { process } = this;
-    const output = [...this.output, ...(process?.output.crash ?? [])];
+    const stoppedBy = await drive(this).then(() => null, causeOfStop);
+    const { process, invocation } = this;
+    if (process === null) throw new Error(`the test binary has not started: ${stoppedBy}`);
+    process.collectLacks();
+    const { tracker, listed } = process;
     const hash = createHash('sha256').update(this.world.result().hash);
-    for (const line of output) hash.update(`${line}\n`);
-    return {
-      seed: this.invocation.seed,
-      outcome,
-      output,
-      refused: [...new Set([...this.refusedBefore, ...(process?.linux.refused ?? [])])],
-      lacks: this.lacks ?? this.lacksSoFar(),
-      schedule: process === null ? '' : formatStrategy(process.steering.strategy),
+    for (const line of [...tracker.output, ...process.go.output.crash]) hash.update(`${line}\n`);
+    const common = {
+      seed: invocation.seed,
+      processors: invocation.processors,
       virtualMicros: this.view.now,
       hash: hash.digest('hex').slice(0, 16),
     };
+    const runs = this.outcomes(process, stoppedBy).map((each) => ({
+      name: each.test === tracker.outside ? null : each.test.name,
+      endsProcess: each.endsProcess,
+      run: { ...common, ...this.detailsOf(process, each) },
+    }));
+    return { runs, compiled: [...tracker.tests.keys()], listed };
   }
 
   private start(): object {
-    const announcement = `=== RUN   ${this.invocation.name}`;
-    let isAnnounced = false;
-    const process = this.binary.createProcess({
-      ...(this.invocation.checksLeaks && { leakGrace: LEAK_GRACE }),
-      onTestFailure: () => {
-        this.failedAt.push(this.output.length);
-        this.lacks ??= this.lacksSoFar();
-      },
-      // Package testing passes dozens of points after its announcement. An example has only the announcement.
-      onTestBegin: () => {
-        if (isAnnounced) process.steering.beginTest();
-        isAnnounced = false;
-      },
-      onLine: (_stream, line) => {
-        this.output.push(withOriginalNames(line));
-        if (this.lastBefore !== null || !line.endsWith(announcement)) return;
-        isAnnounced = true;
-        this.begin(process);
-      },
-    });
-    this.process = process;
-    process.start();
+    const { createProcess, build } = this.binary;
+    this.process = new TestProcess(createProcess, build.packages, this.invocation);
+    this.process.start();
     return {};
   }
 
-  /** Separates the test from what its process has done before. */
-  private begin({ steering, linux }: GoProcess): void {
-    this.lastBefore = steering.lastGoroutine;
-    this.lacks = null;
-    this.refusedBefore = [...linux.refused];
-    linux.refused.clear();
-    linux.missing.clear();
-    steering.beginTest();
+  private outcomes(process: TestProcess, stoppedBy: string | null): readonly TrackedOutcome[] {
+    const { tracker, leaks } = process;
+    const { subjects } = this.invocation;
+    const ended = { tracker, leaks, end: this.endOf(process, stoppedBy) };
+    if (subjects.kind === 'none') return [soleOutcome(ended, tracker.outside)];
+    // A process that fails in `init` has not announced its tests.
+    if (subjects.kind === 'one') return [soleOutcome(ended, tracker.addTest(subjects.name))];
+    return sharedOutcomes(
+      ended,
+      subjects.names.map((name) => tracker.addTest(name)),
+    );
   }
 
-  private lacksSoFar(): readonly string[] {
-    return this.process === null ? [] : [...this.process.linux.refused, ...this.process.linux.missing];
-  }
-
-  private outcome(stoppedBy: string | null): TestOutcome {
-    const { output, failedAt, list, process } = this;
-    const crash = process?.output.crash ?? [];
-    return outcomeOf({
-      name: this.invocation.name,
-      output,
-      failedAt,
+  private endOf({ go, leaks, pendingExitCode }: TestProcess, stoppedBy: string | null): ProcessEnd {
+    const common = { list: this.list, packages: this.binary.build.packages };
+    const virtualMicros = this.view.now - (this.process?.progressAt ?? 0);
+    if (leaks.isBeyondFirstRound)
+      return {
+        ...common,
+        virtualMicros,
+        stoppedBy: null,
+        exitCode: pendingExitCode,
+        panic: null,
+        violation: null,
+      };
+    const { crash } = go.output;
+    return {
+      ...common,
+      virtualMicros,
       stoppedBy,
-      exitCode: process?.linux.running.termination.exitCode ?? null,
+      exitCode: go.linux.running.termination.exitCode ?? null,
       panic: crash.length === 0 ? null : new GoPanic(crash),
       violation: this.world.result().violation,
-      list,
-      lastBefore: this.lastBefore ?? 0,
-      virtualMicros: this.view.now,
-      packages: this.binary.build.packages,
-    });
+    };
+  }
+
+  private detailsOf(
+    process: TestProcess,
+    { test, outcome, endsProcess, moment }: TrackedOutcome,
+  ): Omit<ProcessResult['runs'][number]['run'], 'seed' | 'processors' | 'virtualMicros' | 'hash'> {
+    const { tracker, switches, go } = process;
+    const { outside } = tracker;
+    const isShared = this.invocation.subjects.kind === 'several' && test !== outside;
+    const hasFailed = outcome.kind === 'failed';
+    return {
+      outcome,
+      output: [...(isShared ? test : tracker).output, ...(isShared && !endsProcess ? [] : go.output.crash)],
+      refused: [...new Set([...outside.refused, ...test.refused])],
+      lacks: [...(test.state === 'waiting' ? outside : test).lacks],
+      schedule: process.scheduleOf(test),
+      companions: tracker.begun - Number(test.state !== 'waiting'),
+      failurePosition: hasFailed ? moment.stops : null,
+      switches: hasFailed ? switches.describe(test.beganAt, moment, test.name) : [],
+    };
   }
 }
 

@@ -1,5 +1,5 @@
-import { MILLISECOND } from '../../../sim/index.ts';
-import type { Micros, ProcessTypes, RunSpec } from '../../../sim/index.ts';
+import { MILLISECOND, SECOND } from '../../../sim/index.ts';
+import type { ProcessTypes, RunSpec } from '../../../sim/index.ts';
 import { USER_ID } from '../../node/process/process-users.ts';
 import { digestOfSegment } from '../../os/tcp/digest.ts';
 import { assertionsHold } from '../../properties/assertions.ts';
@@ -7,6 +7,9 @@ import type { ProgramProcess } from '../../runtime/loadable-process.ts';
 
 const NAME = 'test';
 const HOME = '/home/node';
+
+/** A time that no run reaches, because a test process keeps its own deadline. */
+const FOREVER = 10 * 365 * 24 * 3600 * SECOND;
 
 /** The variables that a test finds on every Linux. */
 export const TEST_ENVIRONMENT = { HOME, USER: 'node', PATH: '/usr/local/bin:/usr/bin:/bin' } as const;
@@ -22,12 +25,8 @@ export const SYSTEM_FILES = {
   '/etc/group': `root:x:0:\nnode:x:${USER_ID}:\n`,
 } as const;
 
-/** A run of one process on a fast machine without faults, which ends after `limit` at the latest. */
-export function testSpec(
-  process: ProgramProcess,
-  seed: number | string,
-  limit: Micros,
-): RunSpec<ProcessTypes> {
+/** A run of one process on a fast machine without faults. */
+export function testSpec(process: ProgramProcess, seed: number | string): RunSpec<ProcessTypes> {
   return {
     seed,
     system: {
@@ -45,7 +44,7 @@ export function testSpec(
     },
     plan: { faults: [], requests: [] },
     // A test may use loopback as fast as it can, and its timeout ends a loop.
-    span: { chaos: limit, recovery: 0, eventsPerSecond: Number.MAX_SAFE_INTEGER },
+    span: { chaos: FOREVER, recovery: 0, eventsPerSecond: Number.MAX_SAFE_INTEGER },
     families: [assertionsHold],
   };
 }

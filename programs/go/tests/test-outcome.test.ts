@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import type { Goroutine } from '../process/goroutines.ts';
 import { GoPanic } from '../process/output.ts';
@@ -11,7 +11,8 @@ const ended = (verdict: string): string => `--- ${verdict}: TestA (0.00s)`;
 
 function outcomeWith(changes: Partial<EndedTest>): ReturnType<typeof outcomeOf> {
   return outcomeOf({
-    name: 'TestA',
+    state: 'passed',
+    hasRunAll: true,
     output: [RUN, ended('PASS'), 'PASS'],
     failedAt: [],
     stoppedBy: null,
@@ -19,7 +20,9 @@ function outcomeWith(changes: Partial<EndedTest>): ReturnType<typeof outcomeOf> 
     panic: null,
     violation: null,
     list: { goroutines: [], hasTimers: false },
-    lastBefore: 5,
+    owns: () => true,
+    leaked: [],
+    mayLeak: false,
     virtualMicros: 600 * SECOND,
     packages: new Set(),
     ...changes,
@@ -44,17 +47,20 @@ function goroutine(changes: Partial<Goroutine> = {}): Goroutine {
 
 it.each([
   ['passed', {}],
-  ['skipped', { output: [RUN, ended('SKIP'), 'PASS'] }],
-  ['excluded', { output: ['testing: warning: no tests to run', 'PASS'] }],
-  ['excluded', { output: [RUN, ended('PASS'), 'testing: warning: no tests to run', 'PASS'] }],
-  ['stopped', { output: [] }],
+  ['skipped', { state: 'skipped' }],
+  ['excluded', { state: 'waiting' }],
+  ['excluded', { state: 'excluded' }],
+  ['stopped', { state: 'waiting', hasRunAll: false }],
+  ['stopped', { mayLeak: true }],
+  ['leak', { leaked: [goroutine()], mayLeak: true }],
   ['stopped', { output: [RUN], stoppedBy: 'needs a deep recursion', exitCode: null }],
   ['check', { output: [RUN], failedAt: [1], stoppedBy: 'needs a deep recursion', exitCode: null }],
-  ['passed', { name: null, output: ['TestA'] }],
-  ['exit', { output: [RUN] }],
+  ['passed', { state: 'outside' }],
+  ['exit', { state: 'outside', exitCode: 1 }],
+  ['exit', { state: 'running' }],
+  ['exit', { state: 'paused' }],
   ['exit', { exitCode: 1 }],
-  ['exit', { output: [RUN, '    --- PASS: TestA/sub (0.00s)'] }],
-  ['check', { output: [RUN, ended('PASS'), RUN, ended('FAIL')], exitCode: 1 }],
+  ['check', { state: 'failed' }],
   ['panic', { panic: new GoPanic(['panic: late']), exitCode: 2 }],
   ['assertion', { violation: { property: 'assertions-hold', message: 'it is false' } }],
   ['runaway', { violation: { property: 'no-crash', message: 'it computes forever' }, exitCode: 1 }],
@@ -74,7 +80,9 @@ it('shows the message of each failure, and not what is logged after it', () => {
     '    a_test.go:3: ends',
   ];
 
-  expect(outcomeWith({ output: [...output, ended('FAIL')], failedAt: [4, 4], exitCode: 1 })).toMatchObject({
+  expect(
+    outcomeWith({ output: [...output, ended('FAIL')], failedAt: [4, 4], state: 'failed' }),
+  ).toMatchObject({
     summary: 'a_test.go:2: wrong:',
     details: ['a_test.go:1: begins', 'a_test.go:2: wrong:', '    1 is not 2'],
   });
@@ -87,20 +95,6 @@ it.each([
 ])('takes the end of the time for a %s', (failure, list) => {
   expect(outcomeWith({ panic: new GoPanic(['panic: test timed out after 10m0s']), list })).toMatchObject({
     failure,
-  });
-});
-
-describe('a goroutine after the test', () => {
-  it.each([
-    ['that the collector has marked', [goroutine({ isLeaked: true })], true, 'failed'],
-    ['that nothing is left to wake', [goroutine()], false, 'failed'],
-    ['that a timer may wake', [goroutine()], true, 'passed'],
-    ['that another one may wake', [goroutine(), goroutine({ reason: 'runnable' })], false, 'passed'],
-    ['that listens', [goroutine({ reason: 'IO wait' })], false, 'passed'],
-    ['from before the test', [goroutine({ id: 5 })], false, 'passed'],
-    ['of the standard library', [goroutine({ own: null })], false, 'passed'],
-  ])('%s', (_, goroutines, hasTimers, kind) => {
-    expect(outcomeWith({ list: { goroutines, hasTimers } }).kind).toBe(kind);
   });
 });
 

@@ -6,14 +6,10 @@ import { formatFrame, ownFrames } from '../process/frames.ts';
 import { describeGoroutines } from '../process/goroutines.ts';
 import type { Goroutine, GoroutineList } from '../process/goroutines.ts';
 import type { GoPanic } from '../process/output.ts';
+import type { TestState } from './test-tracker.ts';
 
-/** What is known of a test's process after its run. */
-export interface EndedTest {
-  /** The test; null if the process has only listed the tests. */
-  readonly name: string | null;
-  readonly output: readonly string[];
-  /** For each call of `t.Fail`, the number of lines that had been printed. */
-  readonly failedAt: readonly number[];
+/** How the process of a test binary has ended. */
+export interface ProcessEnd {
   /** Why the simulation could not go on; null if it could. */
   readonly stoppedBy: string | null;
   /** Null if the process still ran when its time was over. */
@@ -22,10 +18,25 @@ export interface EndedTest {
   readonly violation: Violation | null;
   /** The goroutines at the panic, at the end of the time, or after the check for leaks. */
   readonly list: GoroutineList;
-  /** The id of the last goroutine that had been created when the test began. */
-  readonly lastBefore: number;
+  /** The time since the timeout last began. */
   readonly virtualMicros: Micros;
   readonly packages: ReadonlySet<string>;
+}
+
+/** What is known of a test after the run of its process. */
+export interface EndedTest extends ProcessEnd {
+  /** `outside` stands for all that the process has done outside its tests. */
+  readonly state: TestState | 'outside';
+  /** Whether `M.Run` has run all selected tests. */
+  readonly hasRunAll: boolean;
+  readonly output: readonly string[];
+  /** For each call of `t.Fail`, the number of lines that had been printed. */
+  readonly failedAt: readonly number[];
+  /** Whether the test has started a goroutine. */
+  readonly owns: (goroutine: number) => boolean;
+  /** Its goroutines that are blocked forever, and whether that is unknown of another. */
+  readonly leaked: readonly Goroutine[];
+  readonly mayLeak: boolean;
 }
 
 /** The limits of what a failure shows: lines before it, its messages, the lines of each, and frames or goroutines. */
@@ -37,17 +48,17 @@ const MESSAGE = /^\s+\S+\.go:\d+: /;
 /** The lines with which package testing frames the output of tests. */
 const FRAMING = /^(?:=== [A-Z]+ |\s*--- (?:PASS|SKIP|FAIL): |(?:PASS|FAIL)$)/;
 
-/** The waits that only another goroutine or a timer can end. */
-const INTERNAL_WAIT = /^(?:chan |select|sync\.)/;
+/** Whether a process has not ended in its time. */
+export function isTimeout({ stoppedBy, exitCode, panic, violation }: ProcessEnd): boolean {
+  if (panic !== null) return panic.message.startsWith('test timed out');
+  return exitCode === null && stoppedBy === null && violation === null;
+}
 
 /** Decides how a run of a test has ended. */
 export function outcomeOf(ended: EndedTest): TestOutcome {
-  const { name, output, stoppedBy, exitCode, panic, violation } = ended;
-  const says = (verdict: string): boolean =>
-    output.some((line) => line.includes(`--- ${verdict}: ${name} (`));
+  const { state, hasRunAll, stoppedBy, exitCode, panic, violation } = ended;
   if (stoppedBy !== null)
     return ended.failedAt.length > 0 ? failedCheck(ended) : { kind: 'stopped', cause: stoppedBy };
-  const isTimeout = exitCode === null || panic?.message.startsWith('test timed out') === true;
   if (violation !== null && panic === null) {
     const kind = violation.property === 'assertions-hold' ? 'assertion' : 'runaway';
     const clues = (violation.clues ?? []).flatMap(({ label, lines }) =>
@@ -58,7 +69,7 @@ export function outcomeOf(ended: EndedTest): TestOutcome {
       ...(violation.remedy === undefined ? [] : [violation.remedy]),
     ]);
   }
-  if (isTimeout) return timeoutOf(ended);
+  if (isTimeout(ended)) return timeoutOf(ended);
   if (panic !== null) {
     const own = ownFrames(panic.frames, ended.packages);
     const frames = limited((own.length > 0 ? own : panic.frames).map(formatFrame));
@@ -70,19 +81,18 @@ export function outcomeOf(ended: EndedTest): TestOutcome {
       ...titled('output:', excerptOf(ended)),
     ]);
   }
-  if (says('FAIL')) return failedCheck(ended);
-  const hasEnded = says('PASS') || says('SKIP');
-  const hasBegun = output.some((line) => line.startsWith('=== RUN'));
-  if (exitCode !== 0 || (hasBegun && !hasEnded)) {
-    const when = hasEnded ? 'after' : hasBegun ? 'during' : 'before';
-    return failed('exit', `The process has exited with code ${exitCode} ${when} the test.`, excerptOf(ended));
+  if (state === 'failed') return failedCheck(ended);
+  const isUnfinished = state === 'running' || state === 'paused';
+  if (exitCode !== 0 || isUnfinished) {
+    const whenOutside = hasRunAll ? 'after the tests' : 'outside the tests';
+    const when = isUnfinished ? 'during the test' : `${state === 'waiting' ? 'before' : 'after'} the test`;
+    const summary = `The process has exited with code ${exitCode} ${state === 'outside' ? whenOutside : when}.`;
+    return failed('exit', summary, excerptOf(ended));
   }
-  if (name === null) return { kind: 'passed' };
-  // Go also warns after a test that has passed, if the patterns select none of its subtests.
-  const isExcluded = output.some((line) => line.endsWith('testing: warning: no tests to run'));
-  if (!hasEnded)
-    return isExcluded ? { kind: 'excluded' } : { kind: 'stopped', cause: 'TestMain does not run it' };
-  return leaksOf(ended) ?? { kind: isExcluded ? 'excluded' : says('PASS') ? 'passed' : 'skipped' };
+  if (state === 'outside') return { kind: 'passed' };
+  if (state === 'waiting')
+    return hasRunAll ? { kind: 'excluded' } : { kind: 'stopped', cause: 'TestMain does not run it' };
+  return leaksOf(ended) ?? { kind: state };
 }
 
 function failedCheck(ended: EndedTest): TestOutcome {
@@ -97,15 +107,18 @@ function failed(failure: TestFailureKind, summary: string, details: readonly str
 
 /** A timeout is a deadlock if nothing has happened for most of the time, and no goroutine sleeps. */
 function timeoutOf(ended: EndedTest): TestOutcome {
-  const { list, virtualMicros, lastBefore } = ended;
-  const own = list.goroutines.filter((each) => each.own !== null);
+  const { list, virtualMicros, owns } = ended;
+  // A parallel test that has yet to continue only waits for the one that hangs.
+  const own = list.goroutines.filter(
+    (each) => each.own !== null && !each.frames.some(({ name }) => name === 'testing.(*T).Parallel'),
+  );
   const quiet = Math.min(virtualMicros, ...own.map(({ waited }) => waited));
   const isDeadlock = own.length > 0 && !list.hasTimers && quiet > Math.min(SECOND, virtualMicros / 2);
   const summary = isDeadlock
     ? `Deadlock: all goroutines are blocked after ${durationOfMicros(virtualMicros - quiet)}.`
     : `The test has not ended within ${durationOfMicros(virtualMicros)} of virtual time.`;
   // The test's own goroutines come first.
-  const groups = [own.filter(({ id }) => id > lastBefore), own.filter(({ id }) => id <= lastBefore)];
+  const groups = [own.filter(({ id }) => owns(id)), own.filter(({ id }) => !owns(id))];
   const places = limited(groups.flatMap((group) => describeGoroutines(group, list.goroutines)));
   return failed(isDeadlock ? 'deadlock' : 'timeout', summary, [
     ...indented(places),
@@ -113,15 +126,9 @@ function timeoutOf(ended: EndedTest): TestOutcome {
   ]);
 }
 
-/** A goroutine of the test has leaked if the collector proves that, or if nothing at all can happen any more. */
-function leaksOf({ list: { goroutines, hasTimers }, lastBefore }: EndedTest): TestOutcome | null {
-  const isWaiting = ({ reason }: Goroutine): boolean => reason !== 'runnable' && reason !== 'preempted';
-  const isStill = !hasTimers && goroutines.every(isWaiting);
-  const leaked = goroutines.filter(
-    ({ id, own, isLeaked, reason }) =>
-      id > lastBefore && own !== null && (isLeaked || (isStill && INTERNAL_WAIT.test(reason))),
-  );
-  if (leaked.length === 0) return null;
+function leaksOf({ list: { goroutines }, leaked, mayLeak }: EndedTest): TestOutcome | null {
+  if (leaked.length === 0)
+    return mayLeak ? { kind: 'stopped', cause: 'leaves a blocked goroutine, which may be a leak' } : null;
   const subject = leaked.length === 1 ? '1 goroutine stays' : `${count(leaked.length)} goroutines stay`;
   return failed(
     'leak',

@@ -11,7 +11,7 @@ import (
 const settleTime = 30 * time.Millisecond
 
 // settle is deferred by M.Run. It lets goroutines that are about to end do so before a TestMain looks for leaks.
-// Natively they have the time of the later tests, but here every test is the last.
+// Natively they have the time of the later tests, but here any test can be the last.
 func settle() {
 	if caller, _, _, _ := runtime.Caller(2); runtime.FuncForPC(caller).Name() != "main.main" {
 		time.Sleep(settleTime)

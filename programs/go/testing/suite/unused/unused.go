@@ -1,0 +1,4 @@
+// Package unused has no tests, and does not compile.
+package unused
+
+var _ = missing

@@ -1,0 +1,103 @@
+import type { TestFailureKind, TestOutcome } from '../../../reports/go-test/test-results.ts';
+import type { LeakWatch } from './leak-watch.ts';
+import { isTimeout, outcomeOf } from './test-outcome.ts';
+import type { EndedTest, ProcessEnd } from './test-outcome.ts';
+import type { Moment, TestTracker, TrackedTest } from './test-tracker.ts';
+
+/** What is known of a test binary's process after its run. */
+export interface EndedProcess {
+  readonly tracker: TestTracker;
+  readonly leaks: Pick<LeakWatch, 'leaked' | 'undecided'>;
+  readonly end: ProcessEnd;
+}
+
+/** The outcome of one test in a process. `test` is {@link TestTracker.outside} for what has happened outside all tests. */
+export interface TrackedOutcome {
+  readonly test: TrackedTest;
+  readonly outcome: TestOutcome;
+  /** Whether it has ended the process before the other tests were done. */
+  readonly endsProcess: boolean;
+  /** The moment of its failure, if it has failed. */
+  readonly moment: Moment;
+}
+
+/** The end of a process as a test sees it that is not to blame for it. */
+const CLEAN_EXIT = { stoppedBy: null, exitCode: 0, panic: null, violation: null } as const;
+
+/** The outcome of the one test for which a process has run. Whatever goes wrong in that process fails the test. */
+export function soleOutcome(ended: EndedProcess, test: TrackedTest): TrackedOutcome {
+  const hasCompany = ended.tracker.begun > Number(test.state !== 'waiting');
+  const own = hasCompany ? outcomeAmongOthers(ended, test) : null;
+  return own?.outcome.kind === 'failed' ? own : evaluate(ended, test, { isBlamed: true, hasAllOutput: true });
+}
+
+/**
+ * The outcomes of tests that have shared a process. A test has none if another has ended the process first. If the process
+ * has failed outside all tests, that is the last outcome.
+ */
+export function sharedOutcomes(
+  ended: EndedProcess,
+  tests: readonly TrackedTest[],
+): readonly TrackedOutcome[] {
+  const outcomes = tests.flatMap((test) => outcomeAmongOthers(ended, test) ?? []);
+  if (culpritsOf(ended)?.length !== 0) return outcomes;
+  const outside = soleOutcome(ended, ended.tracker.outside);
+  return outside.outcome.kind === 'passed' ? outcomes : [...outcomes, outside];
+}
+
+function outcomeAmongOthers(ended: EndedProcess, test: TrackedTest): TrackedOutcome | null {
+  if (test === ended.tracker.outside) return null;
+  const isBlamed = culpritsOf(ended)?.includes(test) === true;
+  const isDecided = test.state === 'waiting' ? ended.tracker.hasRunAll : !test.isUnfinished;
+  if (!isBlamed && !isDecided && test.firstFailure === null) return null;
+  return evaluate(ended, test, { isBlamed, hasAllOutput: false });
+}
+
+/** The tests that were at work when the process crashed or hung. Null if it has ended as its tests' results demand. */
+function culpritsOf({ tracker, end }: EndedProcess): readonly TrackedTest[] | null {
+  if (isTimeout(end)) return tracker.runningTests;
+  const hasCrashed = !tracker.hasRunAll || (end.stoppedBy ?? end.panic ?? end.violation) !== null;
+  if (hasCrashed) return tracker.activeTests;
+  return end.exitCode === 0 || [...tracker.tests.values()].some(({ hasFailed }) => hasFailed) ? null : [];
+}
+
+/** The moment whose last switches explain a failure. Only a check, a panic or an exit has a goroutine that fails. */
+function momentOf(
+  failure: TestFailureKind | null,
+  ended: EndedTest,
+  tracker: TestTracker,
+  test: TrackedTest,
+): Moment {
+  if (failure === 'leak')
+    return {
+      stops: ended.leaked.reduce((last, { id }) => Math.max(last, tracker.lastStopOf(id)), 0),
+      goroutine: 0,
+    };
+  // No switch explains the exit code that `TestMain` has chosen.
+  if (failure === 'exit' && tracker.hasRunAll) return { stops: 0, goroutine: 0 };
+  return test.firstFailure ?? (isTimeout(ended) ? { ...tracker.now, goroutine: 0 } : tracker.now);
+}
+
+function evaluate(
+  { tracker, leaks, end }: EndedProcess,
+  test: TrackedTest,
+  { isBlamed, hasAllOutput }: { readonly isBlamed: boolean; readonly hasAllOutput: boolean },
+): TrackedOutcome {
+  const owns = (goroutine: number): boolean => tracker.ownerOf(goroutine) === test;
+  const leaked = leaks.leaked.filter(({ id }) => owns(id));
+  const hasFailed = test.hasFailed || (!isBlamed && test.firstFailure !== null);
+  const view: EndedTest = {
+    ...end,
+    ...(!isBlamed && CLEAN_EXIT),
+    state: test === tracker.outside ? 'outside' : hasFailed ? 'failed' : test.state,
+    hasRunAll: tracker.hasRunAll,
+    output: hasAllOutput ? tracker.output : test.output,
+    failedAt: test.failedAt.map(({ all, own }) => (hasAllOutput ? all : own)),
+    owns,
+    leaked,
+    mayLeak: leaks.undecided.some(({ id }) => owns(id)),
+  };
+  const outcome = outcomeOf(view);
+  const moment = momentOf(outcome.kind === 'failed' ? outcome.failure : null, view, tracker, test);
+  return { test, outcome, endsProcess: isBlamed && !tracker.hasRunAll, moment };
+}

@@ -1,0 +1,174 @@
+import type { TestRun } from '../../reports/go-test/test-results.ts';
+import type { Seed } from '../../reports/index.ts';
+import type { Progress } from '../host/progress.ts';
+import { dependentTests } from './dependent-tests.ts';
+import { sharesProcess } from './seed-environment.ts';
+import { failsForLack, runTogether } from './shared-process.ts';
+import { hasPassed, passesAlone, runAlone, runShared } from './test-runs.ts';
+import type { RunningPackage, Test } from './test-runs.ts';
+import { TestTally, isSlowFailure } from './test-tally.ts';
+
+/** The work for one process: a test alone, or those whose results are wanted of the whole package. */
+interface Job {
+  readonly round: number;
+  readonly tests: readonly Test[];
+  readonly isShared: boolean;
+}
+
+/**
+ * Runs the tests of a package with each seed, which is one *round*. The opening, which ends with the first round of tests
+ * alone, shows which tests cannot share a process, and which need to. It ends before the other rounds begin, so the results
+ * do not depend on the number of threads.
+ */
+export class SeedRounds {
+  /** For each round with a shared process, its failure outside all tests, or null. */
+  readonly outside = new Map<number, TestRun | null>();
+  private readonly built: RunningPackage;
+  private readonly tests: readonly Test[];
+  /** The time after which no round but the first starts. */
+  private readonly deadline: number | null;
+  private readonly canShare: boolean;
+  /** The first run alone of each test, until it is known whether the test depends on others. */
+  private readonly firstRuns = new Map<Test, TestRun>();
+  /** The tests that always run alone, because they would end, slow down or disturb a shared process. */
+  private leftOut: readonly Test[] = [];
+  private readonly work = { done: 0, failures: 0 };
+
+  constructor(built: RunningPackage, tests: readonly Test[], deadline: number | null) {
+    this.built = built;
+    this.tests = tests;
+    this.deadline = deadline;
+    this.canShare = built.request.companions === null && tests.length > 1;
+  }
+
+  async run(): Promise<void> {
+    const { built, tests, deadline } = this;
+    const { seeds } = built.request;
+    const rounds = 'only' in seeds ? 1 : seeds.to - seeds.from + 1;
+    const began = built.host.clock();
+    const plan = {
+      total: Number.isFinite(rounds) ? rounds * tests.length : null,
+      forMs: deadline === null ? null : Math.max(1, deadline - began),
+      what: `runs of ${built.target}`,
+      atMost: true,
+    };
+    await built.progress.measure(plan, async (update: Progress['update']) => {
+      const report = (): void => update({ ...this.work, elapsedMs: built.host.clock() - began });
+      if (this.canShare) {
+        const opening = Math.min(rounds, sharesProcess(this.seedOf(0)) ? 2 : 1);
+        do await this.runRounds(opening, report);
+        while (await this.restartDependentTests());
+      }
+      await this.runRounds(rounds, report);
+    });
+  }
+
+  private seedOf(round: number): Seed {
+    const { seeds } = this.built.request;
+    return 'only' in seeds ? seeds.only : seeds.from + round;
+  }
+
+  /** Runs what the tests have not started yet of the first rounds. */
+  private async runRounds(rounds: number, report: () => void): Promise<void> {
+    const queue = this.pendingJobs(rounds);
+    // An error in one of these loops closes the queue for all.
+    const work = async (): Promise<void> => {
+      for (const job of queue) {
+        await this.runJob(job);
+        report();
+      }
+    };
+    await Promise.all(Array.from({ length: this.built.pool.size }, work));
+  }
+
+  private *pendingJobs(rounds: number): Generator<Job> {
+    const { tests, deadline, built } = this;
+    for (let round = 0; round < rounds && tests.some(({ tally }) => !tally.isOver); round += 1) {
+      const isOpen = ({ tally, started }: Test): boolean => !tally.isOver && started <= round;
+      const isSharedRound = this.canShare && sharesProcess(this.seedOf(round));
+      const sharing = new Set(
+        tests.filter((test) => test.needsOthers || (isSharedRound && !this.leftOut.includes(test))),
+      );
+      const groups = [[...sharing], ...tests.flatMap((test) => (sharing.has(test) ? [] : [[test]]))];
+      for (const [at, group] of groups.entries()) {
+        const isLate = round > 0 && deadline !== null && built.host.clock() >= deadline;
+        if (isLate || (built.request.failsFast && this.hasFinalFailure())) return;
+        const open = group.filter(isOpen);
+        for (const test of open) test.started += 1;
+        if (open.length > 0) yield { round, tests: open, isShared: at === 0 };
+      }
+    }
+  }
+
+  private hasFinalFailure(): boolean {
+    return (
+      [...this.outside.values()].some((run) => run !== null) ||
+      this.tests.some(({ tally }) => tally.isOver && tally.result()?.status === 'failed')
+    );
+  }
+
+  private async runJob({ round, tests, isShared }: Job): Promise<void> {
+    const { built, work } = this;
+    const seed = this.seedOf(round);
+    const keepsOutput = built.request.keepsOutput && round === 0;
+    const shared = isShared ? await this.runTogether(tests, seed, keepsOutput) : null;
+    if (shared !== null && sharesProcess(seed)) this.outside.set(round, shared.get(null) ?? null);
+    for (const test of tests) {
+      const run = shared?.get(test.name) ?? (await runAlone(built, test, seed, keepsOutput));
+      if (!isShared && round < 2 && this.canShare) this.firstRuns.set(test, run);
+      test.tally.add(round, run);
+      work.done += 1;
+      work.failures += Number(run.outcome.kind === 'failed');
+    }
+  }
+
+  private runTogether(
+    wanted: readonly Test[],
+    seed: Seed,
+    keepsOutput: boolean,
+  ): Promise<ReadonlyMap<string | null, TestRun>> {
+    const { built } = this;
+    const names = { all: namesOf(this.tests), wanted: namesOf(wanted), leftOut: namesOf(this.leftOut) };
+    return runTogether(names, (members, leftOut) => {
+      // Go takes the first alternative that matches even in part, so whole tests come first.
+      const skip = [leftOut, built.request.skip].filter((each) => each !== null).join('|') || null;
+      const selection = { run: built.request.run || '.', skip, isShared: true };
+      return runShared(built, members, selection, seed, keepsOutput);
+    });
+  }
+
+  /** Gives each test that fails only for lack of the others a new start among them. Returns whether there is one. */
+  private async restartDependentTests(): Promise<boolean> {
+    const { built, work } = this;
+    const inOrder = this.tests.flatMap((test) => {
+      const run = this.firstRuns.get(test);
+      return run === undefined ? [] : [[test, run] as const];
+    });
+    this.firstRuns.clear();
+    const unfit = inOrder.filter(([, run]) => !canShareProcess(run)).map(([test]) => test);
+    this.leftOut = [...this.leftOut, ...unfit];
+    const dependent = await dependentTests(new Map(inOrder), {
+      passesAlone: (test, seed) => passesAlone(built, test, seed),
+      passingTogether: async (tests, seed) => {
+        const runs = await this.runTogether(tests, seed, true);
+        return tests.filter(({ name }) => hasPassed(name, runs.get(name)));
+      },
+    });
+    for (const test of dependent) {
+      work.done -= test.started;
+      work.failures -= test.tally.result()?.failedSeeds.length ?? 0;
+      test.needsOthers = true;
+      test.tally = new TestTally(built.request.failsFast);
+      test.started = 0;
+    }
+    return dependent.length > 0;
+  }
+}
+
+function canShareProcess(run: TestRun): boolean {
+  return run.outcome.kind !== 'stopped' && !isSlowFailure(run) && !failsForLack(run);
+}
+
+function namesOf(tests: readonly Test[]): readonly string[] {
+  return tests.map(({ name }) => name);
+}
