@@ -53,7 +53,7 @@ it.each([
 it.each([
   ['a connection request', { kind: 'syn', connection: 'c' }, true],
   ['a connection reset', { kind: 'rst', connection: 'c' }],
-  ['a datagram "ping"', data('ping', { kind: 'datagram' }), true],
+  ['a datagram "ping"', data('ping', { kind: 'datagram' })],
   ['a part of a message', data(''), true],
   ['GET /items', data('GET /items HTTP/1.1\r\nhost: a\r\n\r\n')],
   [

@@ -62,7 +62,10 @@ export const programLabels: ReportFormatters = {
     return request === undefined ? undefined : `${isFetch(body) ? 'sends' : 'calls'} ${shorten(request)}`;
   },
   isRoutine(payload: unknown) {
-    if (isSegment(payload)) return payload.kind !== 'rst' && (payload.kind !== 'data' || payload.data === '');
+    if (isSegment(payload))
+      return payload.kind === 'data'
+        ? payload.data === ''
+        : payload.kind !== 'rst' && payload.kind !== 'datagram';
     return isPassedCheck(payload) || (payload as Partial<SyncNote> | null)?.isRoutine === true;
   },
   isAnswer: (payload: unknown) =>
