@@ -28,12 +28,16 @@ it.each([7, 7n, '7'])('reads the term and the index %o', (value) => {
   expect(member).toMatchObject({ term: 7n, applied: [{ index: 7n }] });
 });
 
-it.each([undefined, {}, { exitCode: 1 }, { role: 'leader' }, { role: null, term: 1 }])(
-  'finds no member in %j',
-  (state) => {
-    expect(read(state)).toBeNull();
-  },
-);
+it.each([
+  undefined,
+  {},
+  { exitCode: 1 },
+  { role: 'leader' },
+  { role: null, term: 1 },
+  { role: 'follower', term: -1 },
+])('finds no member in %j', (state) => {
+  expect(read(state)).toBeNull();
+});
 
 it.each([null, [], { index: undefined, sum: undefined }, { index: -1, sum: 0 }])(
   'takes %j for no applied entry',
@@ -42,10 +46,14 @@ it.each([null, [], { index: undefined, sum: undefined }, { index: -1, sum: 0 }])
   },
 );
 
+it.each([null, '', -1])('takes %j for no vote', (vote) => {
+  expect(read({ role: 'follower', term: 1, vote }).vote).toBeNull();
+});
+
 it.each([
   [{ role: 2 }, "consensus.role: returns 2 for a, and must return 'leader'"],
   [{ role: 'master' }, 'consensus.role: returns "master"'],
-  [{ term: -1 }, 'consensus.term: returns -1'],
+  [{ term: -2 }, 'consensus.term: returns -2'],
   [{ term: 2 ** 53 }, 'consensus.term: returns 9007199254740992'],
   [{ applied: 5 }, 'consensus.applied: returns 5 for a, and must return an entry such as'],
   [{ applied: { index: 5 } }, 'consensus.applied: returns {"index":5}'],

@@ -83,7 +83,7 @@ export class MemberReader {
   /** Returns the error for a member that has never been readable. */
   silenceError(view: WorldView<ProcessTypes>, node: NodeIndex): SpecError {
     const state = view.state(node);
-    const hasRole = !isEmpty(state) && (this.declared.role(state) ?? null) !== null;
+    const hasRole = !isEmpty(state) && !isUnset(this.declared.role(state));
     const found = `returns nothing for ${view.name(node)} in the whole run, whose last state is ${shown(state)}`;
     return new SpecError(
       `consensus.${hasRole ? 'term' : 'role'}`,
@@ -118,7 +118,7 @@ export class MemberReader {
           `throws ${thrownText(error)}, for the state ${shown(state)} of ${name}`,
         );
       }
-      const converted = value === undefined || value === null ? null : convert(value);
+      const converted = isUnset(value) ? null : convert(value);
       if (converted !== undefined) return converted;
       throw new SpecError(
         `consensus.${key}`,
@@ -167,6 +167,11 @@ export function shorten(text: string): string {
   return text.length > SHOWN_LENGTH ? `${text.slice(0, SHOWN_LENGTH)}…` : text;
 }
 
+/** Whether a value stands for none. Libraries also use -1 for that, and Go the empty string. */
+function isUnset(value: unknown): boolean {
+  return value === undefined || value === null || value === -1 || value === '';
+}
+
 /** A program's state is empty until it reports something. */
 function isEmpty(state: unknown): boolean {
   return typeof state === 'object' && state !== null && !isMap(state) && Reflect.ownKeys(state).length === 0;
@@ -201,14 +206,7 @@ function otherFields(entry: object): readonly (readonly [string, unknown])[] {
 
 function appliedOf(value: unknown): readonly AppliedEntry[] | undefined {
   const isList = Array.isArray(value);
-  // Libraries in which indexes begin at 0 have -1 before the first entry.
-  if (
-    !isList &&
-    typeof value === 'object' &&
-    value !== null &&
-    'index' in value &&
-    (value.index ?? -1) === -1
-  )
+  if (!isList && typeof value === 'object' && value !== null && 'index' in value && isUnset(value.index))
     return [];
   const entries: AppliedEntry[] = [];
   for (const fields of isList ? (value as readonly unknown[]) : [value]) {
