@@ -84,12 +84,9 @@ function deposedLeaders(stage: Stage): readonly TimedFault[] {
       [{ kind: 'partition', groups, for: length }, minority > 1 ? 3 : 0],
     ]);
     // Right after a commit, the followers do not know of it yet.
-    return waiting(
-      at,
-      showsCommits && stream.chance(0.3) ? 'committed' : 'leader-serving',
-      period / 2,
-      fault,
-    );
+    return showsCommits && stream.chance(0.3)
+      ? waiting(at, 'committed', period / 2, fault)
+      : afterServing(at, period, fault);
   });
 }
 
@@ -102,7 +99,7 @@ function restartedVoters(stage: Stage): readonly TimedFault[] {
     const within = 0.75 * period;
     const crash: Fault = { kind: 'crash', node: ACTOR, for: shortTime(stream) };
     return [
-      waiting(at, 'leader-serving', period / 4, crash),
+      afterServing(at, period, crash),
       waiting(at, 'election-begun', within, {
         kind: 'cut',
         link: { from: ACTOR, to: FOLLOWER },
@@ -126,7 +123,7 @@ function lateVotes(stage: Stage): readonly TimedFault[] {
     const length = between(stream, period / 20, period / stream.pick([2, 5]));
     const within = 0.75 * period;
     return [
-      waiting(at, 'leader-serving', period / 4, { kind: 'crash', node: ACTOR, for: shortTime(stream) }),
+      afterServing(at, period, { kind: 'crash', node: ACTOR, for: shortTime(stream) }),
       ...members.map((from) =>
         waiting(at, 'election-begun', within, { kind: 'clog', link: { from, to: ACTOR }, for: length }),
       ),
@@ -189,6 +186,15 @@ function waiting(
     after: { state, ...(delay !== undefined && { delay }), within: wholeMilliseconds(within) },
     fault,
   };
+}
+
+/**
+ * Begins an episode with a fault on the leader, once that has served for a while. If elections outlast the period, every leader
+ * would otherwise end at the instant at which the waiting requests reach it.
+ */
+function afterServing(at: Micros, period: Micros, fault: Fault): TimedFault {
+  const quarter = wholeMilliseconds(period / 4);
+  return waiting(at - quarter, 'leader-serving', quarter, fault, quarter);
 }
 
 /** Draws the time from one episode to the next. */

@@ -1,9 +1,11 @@
+import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import { ACTOR } from '../plan/awaited-state.ts';
 import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { Stream } from '../random/stream.ts';
 import { streams } from '../random/streams.ts';
+import type { ConsensusState } from './states.ts';
 import { DEPOSED, LEADER } from './symbols.ts';
 
 /** The members' names, and the request bodies that the system lists for each node. */
@@ -13,16 +15,19 @@ export interface Receivers {
 }
 
 /** The shares of requests that keep their member, of which a seed picks one. They test refusals, forwarding and local reads. */
-const UNCHANGED_SHARES = [0.05, 0.1, 0.2];
+const UNCHANGED_SHARES = [0.05, 0.1];
 
-/** The shares of requests that stay with a deposed leader, while there is one. */
-const DEPOSED_SHARES = [0.1, 0.3, 0.5];
+/** The shares of requests that stay with the leader that their client knows, even if it is cut off or deposed. */
+const DEPOSED_SHARES = [0.1, 0.2, 0.3];
+
+/** The other requests wait as a client does that retries, so that their fate depends little on the length of elections. */
+const RETRY = { state: 'leader-serving' satisfies ConsensusState, within: 5 * SECOND };
 
 /** Requests that already fill most of a run keep their times, and with them the gaps that their workload has chosen. */
 const MIN_STRETCH = 1.5;
 
 /**
- * Addresses most requests to the leader, as clients do. That applies to the kinds of request that every member gets. The final
+ * Addresses most requests to the leader, and lets them wait for one, as clients do. That applies to the kinds of request that every member gets. The final
  * requests of properties keep their members, because they compare them.
  */
 export function followingLeader(input: SystemInput, { members, requests }: Receivers): SystemInput {
@@ -47,7 +52,8 @@ export function followingLeader(input: SystemInput, { members, requests }: Recei
       members.includes(request.node) && members.every((node) => receivers.get(kind)?.has(node) === true);
     if (!isForAny || (request.at >= span.chaos && !listedTexts.has(kind)) || stream.chance(unchanged))
       return request;
-    return { ...request, node: stream.chance(deposed) ? DEPOSED : LEADER };
+    if (stream.chance(deposed)) return { ...request, node: DEPOSED };
+    return { ...(request.at < span.chaos && { after: RETRY }), ...request, node: LEADER };
   });
   return { ...input, plan: { ...plan, requests: addressed } };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../clock/micros.ts';
+import { MILLISECOND, SECOND } from '../clock/micros.ts';
 import { always } from '../invariants/always.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
@@ -64,6 +64,17 @@ describe('a plan', () => {
       expected,
     ]);
   });
+
+  it.each([
+    [{ kind: 'isolate', node: 'a' }, [6, 'b']],
+    [{ kind: 'partition', groups: [['b', 'c'], ['a']], oneWay: true }, [6, 'b']],
+    [{ kind: 'pause', node: 'a', for: 9 * SECOND }, [6, 'b']],
+    [{ kind: 'isolate', node: 'c' }, [3, 'a']],
+  ])('waits for a leader that reaches a majority, after the fault %j', (fault, expected) => {
+    const requests = [{ at: 3 * SECOND, after: { state: 'leader-serving' }, node: '@leader', body: 1 }];
+
+    expect(hitsOf({ faults: [{ at: 2.5 * SECOND, fault }], requests }).at(-1)).toEqual(expected);
+  });
 });
 
 describe('seeds', () => {
@@ -112,6 +123,23 @@ describe('seeds', () => {
     expect(timesOf(3)).toEqual([0, 1, 2, 3]);
   });
 
+  it.each([
+    ['5ms..20ms', 5 * MILLISECOND],
+    ['1s', 50 * MILLISECOND],
+  ])('with a latency of %s have disks that take at most %i µs', (latency, expected) => {
+    const system = declared({ network: { latency } });
+
+    expect(Math.max(...SEEDS.map((seed) => system.generate(seed).profile.disk.latency[1]))).toBe(expected);
+  });
+
+  it('let a leader serve for a while before an episode of faults begins', () => {
+    const faults = declared()
+      .generate(1)
+      .plan.faults.filter(({ after }) => after?.state === 'leader-serving');
+
+    expect(new Set(faults.map(({ after }) => after.delay > SECOND / 2))).toEqual(new Set([true]));
+  });
+
   it('keep the plans of scenario files', () => {
     const forFiles = (system: DefinedSystem) =>
       SEEDS.map((seed) => system.forFile(() => system.generate(seed)));
@@ -128,6 +156,33 @@ describe('seeds', () => {
     expect(new Set(writes)).toEqual(new Set(['@leader', '@deposed', 'a', 'b', 'c']));
     expect(writes.filter((node) => node.startsWith('@')).length / writes.length).toBeGreaterThan(0.8);
     expect(new Set(receiversOf('only a'))).toEqual(new Set(['a']));
+  });
+
+  it('send most requests to a serving leader, even if elections fill half of the run', () => {
+    const timelines = [
+      { 1: { role: 'leader', term: 2 }, 5: { role: 'follower' } },
+      { 9: { role: 'leader', term: 3 } },
+      {},
+    ];
+    const receivers = SEEDS.map((seed) => {
+      const { requests } = declared({
+        faults: [],
+        requests: { a: ['write'], b: ['write'], c: ['write'] },
+      }).generate(seed, 10 * SECOND).plan;
+      const roles: unknown[] = [];
+      const spy = {
+        ...always('spies', () => true),
+        monitor: () => ({ onRespond: (_node, _id, role) => void roles.push(role) }),
+      };
+      runCluster(timelines, {
+        requests: requests.filter(({ at }) => at < 10 * SECOND),
+        properties: [spy],
+        only: ['spies'],
+      });
+      return roles;
+    }).flat();
+
+    expect(receivers.filter((role) => role === 'leader').length / receivers.length).toBeGreaterThan(0.8);
   });
 });
 

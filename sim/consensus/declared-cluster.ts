@@ -18,6 +18,9 @@ import { statesOf } from './states.ts';
 import { LEADER, SYMBOLS, receiverOf, resolveSymbol } from './symbols.ts';
 import { voteLemmas } from './vote-lemmas.ts';
 
+/** The number of disk operations that may take as long as one message. A library needs several to save an entry. */
+const OPERATIONS_PER_MESSAGE = 4;
+
 /** All that follows from a system's option `consensus` and its nodes. */
 export class DeclaredCluster {
   /** The symbols that plans can use in place of a member's name. */
@@ -110,13 +113,24 @@ export class DeclaredCluster {
       others.every((listed) => listed.some((each) => JSON.stringify(each) === JSON.stringify(body))),
     );
     const showsCommits = reader.declared.applied !== undefined;
-    return withAimedFaults(followingLeader(input, { members, requests }), {
+    return withAimedFaults(followingLeader(withFittingDisks(input), { members, requests }), {
       kinds,
       members,
       bodies,
       showsCommits,
     });
   }
+}
+
+/**
+ * Raft needs both messages and saves to be far quicker than its election timeout. A system states only the network's latency, so
+ * that also limits the disks. Slower ones come as faults.
+ */
+function withFittingDisks(input: SystemInput): SystemInput {
+  const { network, disk } = input.profile;
+  const limit = Math.floor(network.latency[1] / OPERATIONS_PER_MESSAGE);
+  const latency = [Math.min(disk.latency[0], limit), Math.min(disk.latency[1], limit)] as const;
+  return { ...input, profile: { ...input.profile, disk: { ...disk, latency } } };
 }
 
 /** Databases, mocks, HTTP clients and programs without a state have the group `member` by default, too. */

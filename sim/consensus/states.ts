@@ -1,5 +1,6 @@
 import { ACTOR, PEER } from '../plan/awaited-state.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { WorldView } from '../property/world-view.ts';
 import type { StateDefinition } from '../world/spec/state-definition.ts';
 import { appliedIndexOf } from './member-reader.ts';
 import type { Member, MemberReader } from './member-reader.ts';
@@ -37,7 +38,7 @@ export function statesOf(reader: MemberReader): ReadonlyMap<ConsensusState, Stat
         label: `${ACTOR} serves as the leader`,
         holds(view) {
           const [actor] = resolveSymbol(reader, LEADER, view);
-          return actor === undefined || view.isPaused(actor) ? null : { actor };
+          return actor !== undefined && reachesMajority(reader, actor, view) ? { actor } : null;
         },
       },
     ],
@@ -53,6 +54,26 @@ export function statesOf(reader: MemberReader): ReadonlyMap<ConsensusState, Stat
   if (reader.declared.applied !== undefined)
     states.set('committed', step(`${ACTOR} has committed an entry`, commits));
   return states;
+}
+
+/** Whether a member can exchange messages with most voters, itself included. A member that is down counts as a voter. */
+function reachesMajority(reader: MemberReader, member: NodeIndex, view: WorldView<ProcessTypes>): boolean {
+  const isOpen = (from: NodeIndex, to: NodeIndex): boolean => {
+    const { cut, clogged } = view.link(from, to);
+    return !cut && !clogged;
+  };
+  const voters = reader.members.filter((node) => isVoter(reader.of(view, node)));
+  const reached = voters.filter(
+    (node) =>
+      reader.of(view, node) !== null &&
+      !view.isPaused(node) &&
+      (node === member || (isOpen(member, node) && isOpen(node, member))),
+  );
+  return reached.includes(member) && 2 * reached.length > voters.length;
+}
+
+function isVoter(member: Member | null): boolean {
+  return member?.role !== 'learner' && member?.role !== 'removed';
 }
 
 /** Without the votes, this is the best sign of one. */

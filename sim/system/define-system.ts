@@ -176,9 +176,10 @@ export function defineSystem(
     const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
     // A lagging replica has a pattern of faults of its own.
     const aimedKinds = isList(definition.faults) || lag !== null ? [] : faults;
+    const profile = { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) };
+    const cluster = isForFile ? null : system.cluster;
     return {
-      ...(isForFile ? whole : (system.cluster?.aim(whole, requests, aimedKinds) ?? whole)),
-      profile: { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) },
+      ...(cluster?.aim({ ...whole, profile }, requests, aimedKinds) ?? { ...whole, profile }),
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };

@@ -86,7 +86,12 @@ export class StateWaits<T extends ProcessTypes> {
   checkConditions(): void {
     if (this.waits.condition.length === 0 || !(this.hasChanged || this.checksEveryEvent)) return;
     this.hasChanged = false;
-    this.release('condition', (state) => (state.kind === 'condition' ? state.holds(this.view) : null));
+    // Hundreds of requests can wait for the same condition.
+    const results = new Map<StateDefinition<T>, Participants | null>();
+    this.release('condition', (state) => {
+      if (state.kind === 'condition' && !results.has(state)) results.set(state, state.holds(this.view));
+      return results.get(state) ?? null;
+    });
   }
 
   /** The items whose state has not come in time. */
