@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND, defineSystem, goProgram, keyValueStore, linearizable, program } from 'lockstep';
-import type { DefinedSystem, GoProgramOptions, ProgramNode, RandomSource } from 'lockstep';
+import type { Consensus, DefinedSystem, GoProgramOptions, ProgramNode, RandomSource } from 'lockstep';
 import { configurationOf } from './configuration.ts';
 
 const CLIENTS = ['client1', 'client2'];
@@ -14,6 +14,19 @@ interface Options {
   readonly settings?: object;
   readonly hasFaults?: boolean;
 }
+
+/** What `server/report.go` has printed. The index of the applied entry is the revision of the data. */
+interface Member {
+  readonly role?: string;
+  readonly term?: number;
+  readonly applied?: { readonly index: number; readonly checksum: number };
+}
+
+const CONSENSUS: Consensus = {
+  role: ({ role }: Member) => role,
+  term: ({ term }: Member) => term,
+  applied: ({ applied }: Member) => applied,
+};
 
 /** What a run uses besides reads, writes and watches. Runs leave features out, so that one bug cannot hide all others. */
 interface Features {
@@ -42,7 +55,8 @@ export function etcd({
   const member = (name: string): ProgramNode => {
     const files = { '/etcd.yaml': configurationOf(name, members, settings) };
     // Garbage collection costs real time, and these heaps are small.
-    return server({ args: ['/etcd.yaml'], files, env: { GOGC: '400' }, restart: '1s' });
+    const env = { GOGC: '400' };
+    return server({ args: ['/etcd.yaml'], files, env, restart: '1s', state: (reported: Member) => reported });
   };
   // The group `service` keeps the clients from counting as members.
   const client = { process: program('./client.ts', { args: members }), group: 'service' } as const;
@@ -52,6 +66,8 @@ export function etcd({
       ...Object.fromEntries(members.map((name) => [name, member(name)])),
       ...Object.fromEntries(CLIENTS.map((name) => [name, client])),
     },
+    // A single member has no elections to aim at, and nobody to compare its data with.
+    ...(size > 1 && { consensus: CONSENSUS }),
     recovery: RECOVERY,
     ...(!hasFaults && { faults: [] }),
     generate(random, { chaos }) {

@@ -17,5 +17,7 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
+	go reportRole(member.Server)
+	go reportData(member.Server)
 	log.Fatal(<-member.Err())
 }

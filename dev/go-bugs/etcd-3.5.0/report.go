@@ -1,0 +1,1 @@
+../../../examples/etcd/server/report.go
