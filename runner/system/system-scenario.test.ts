@@ -44,3 +44,10 @@ it.each([
     found && expect.stringContaining(found),
   );
 });
+
+it('says which option gives a system a leader', () => {
+  const text = "name: some\nsummary: some\nsystem: ./system.ts\nfaults:\n  - { at: 1s, crash: '@leader' }\n";
+  const read = parseSystemScenario('some.yaml', text, { system, properties: [] });
+
+  expect('problems' in read && read.problems[0]?.expected).toContain('the option consensus');
+});

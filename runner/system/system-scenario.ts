@@ -245,6 +245,10 @@ export function parseSystemScenario(
     const checked = [...properties, ...objectiveProperties(promised).map(({ id }) => id)];
     for (const mention of references)
       if (mention.of === 'property') expectKnown(mention, checked);
+      else if (mention.name.startsWith('@') && !isParticipant(mention.name) && system.symbols === undefined)
+        mention.place.report(mention.node, {
+          expected: `one of ${nodes.join(', ')}; a role needs the option consensus of defineSystem`,
+        });
       else if (!isParticipant(mention.name) || scenario?.steps !== undefined) expectKnown(mention, nodes);
   });
 }
