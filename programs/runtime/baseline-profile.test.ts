@@ -19,6 +19,7 @@ it('combines what the running programs do, and counts delays from 50 ms to 20 s 
     ),
   ).toEqual({
     delays: [50_000, 20_000_000],
+    clockRereads: new Map(),
     syncing: ['a'],
     changing: ['b'],
     connecting: ['a'],

@@ -48,6 +48,7 @@ export function profileOfRun(
   const connecting: string[] = [];
   const listening: string[] = [];
   const functions = new Map<string, readonly string[]>();
+  const clockRereads = new Map<string, number>();
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
     const state = view.state(node);
     if (state === undefined || !isProgram(process)) continue;
@@ -58,6 +59,8 @@ export function profileOfRun(
     if (profile.connects === true) connecting.push(name);
     if (typeof profile.port === 'number') listening.push(name);
     if (profile.functions !== undefined) functions.set(name, profile.functions);
+    const { clockRereads: rereads = 0 } = profile;
+    if (process.pausesInStep === true && rereads > 0) clockRereads.set(name, rereads);
   }
   const silent = spec.system.nodes.filter((_, node) => !senders.has(node)).map(({ name }) => name);
   const timeouts = [...delays].filter((ms) => ms >= DELAYS_MS.min && ms <= DELAYS_MS.max);
@@ -69,5 +72,6 @@ export function profileOfRun(
     listening,
     silent,
     functions,
+    clockRereads,
   };
 }

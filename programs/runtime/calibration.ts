@@ -250,5 +250,6 @@ function mergeProfiles(a: ProgramProfile, b: ProgramProfile): ProgramProfile {
     connecting: union(a.connecting, b.connecting),
     silent: (a.silent ?? []).filter((node) => b.silent?.includes(node)),
     functions: new Map([...(b.functions ?? []), ...(a.functions ?? [])]),
+    clockRereads: new Map([...(a.clockRereads ?? []), ...(b.clockRereads ?? [])]),
   };
 }

@@ -6,6 +6,7 @@ import { Ports } from '../os/tcp/ports.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import { START_OF_RUN } from '../../sim/format/text/run-times.ts';
 
+import { currentLine } from './origins.ts';
 import { taps } from './tap.ts';
 import type { Tap } from './tap.ts';
 import { isFaultTimer } from './signals.ts';
@@ -73,7 +74,7 @@ export class Kernel {
    */
   isCrashing = false;
   losesPower = false;
-  /** The node's clock at the start of the step. */
+  /** The node's clock at the start of the step, plus the pauses within it. */
   private time: Micros;
   /**
    * The virtual time for which the program has been busy in this step. `reads` counts its clock reads in this
@@ -81,6 +82,8 @@ export class Kernel {
    */
   spent: Micros = 0;
   private reads = 0;
+  /** The most clock reads that one step has had after its first. A pause can begin before each of them. */
+  maxRereads = 0;
   /** Number of synchronous file operations in this step. */
   calls = 0;
   /** Whether programs on other nodes can see this program's file operations. */
@@ -149,7 +152,7 @@ export class Kernel {
     return (this.ownDiskRandom ??= streams(this.incarnation).stream('calls'));
   }
 
-  /** The node's local time. Within a step it advances only while the program is busy. */
+  /** The node's local time. Within a step it advances only while the program is busy or paused. */
   get now(): Micros {
     return this.time + this.spent;
   }
@@ -161,7 +164,27 @@ export class Kernel {
   read(): Micros {
     this.reads += 1;
     if (this.reads > FREE_CLOCK_READS) this.spend(this.reads / CLOCK_READS_PER_STEP_UP);
+    if (this.reads > 1 && !this.isObserved) {
+      this.maxRereads = Math.max(this.maxRereads, this.reads - 1);
+      const pause = this.out.takePause?.(currentLine) ?? 0;
+      if (pause > 0) this.skip(pause);
+    }
     return this.now;
+  }
+
+  /**
+   * Moves the clocks of the node's program and its children past a pause. Unlike for busy time, the world itself holds
+   * back the rest of the step, so the step continues as if it had begun that much later.
+   */
+  private skip(pause: Micros): void {
+    const main = this.host.programs.get(this.self);
+    const programs =
+      main === undefined ? [] : [main, ...main.childProcesses.all.map(({ program }) => program)];
+    for (const kernel of new Set([this, ...programs.map((program) => program.kernel)])) {
+      kernel.time += pause;
+      kernel.busyUntil = Math.max(kernel.busyUntil, kernel.now);
+    }
+    this.busy += pause;
   }
 
   /** Reads the clock like `read`, but returns Unix time in milliseconds. */

@@ -66,4 +66,6 @@ export interface ObservedBehaviour {
   readonly functions?: readonly string[];
   /** The first TCP port that the program listens on, or null if it listens on none. */
   readonly port?: number | null;
+  /** The most times that the program has read the clock again within one step. Default: 0. */
+  readonly clockRereads?: number;
 }

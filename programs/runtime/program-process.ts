@@ -37,6 +37,7 @@ import { checkHeap } from './watchdog/watchdog.ts';
 import { withAbandonedRequests } from './windows/abandoned-requests.ts';
 import { handlerMicros, withAckDelay, withLatencies } from './windows/latencies.ts';
 import { withLongOutage } from './windows/long-outage.ts';
+import { withPausesInCallbacks } from './windows/pauses-in-callbacks.ts';
 import { withPowerOutage } from './windows/power-outage.ts';
 import { withRestartOfAll } from './windows/restart-all.ts';
 import { withStallsUnderLoad } from './windows/stalls-under-load.ts';
@@ -188,6 +189,7 @@ export function createProgramProcess(
           withStallsUnderLoad,
           withLongOutage,
           withKillInGap,
+          withPausesInCallbacks,
           withLatencies,
           withAckDelay,
         ].reduce((before, stage) => stage(before, choices), input),
@@ -203,7 +205,8 @@ export function createProgramProcess(
       for (const each of [code, code?.next?.code]) await each?.measure?.(meter);
     },
     habits(state) {
-      const { timerLists, files, kernel, hasLoaded, exports, termination, loader } = runningOf(state);
+      const { timerLists, files, kernel, hasLoaded, exports, termination, loader, childProcesses } =
+        runningOf(state);
       // A module that awaits at its top level has declared its exports, but has not given them values yet.
       const declared = termination.exitCode === null && { functions: Object.keys(Object(exports) as object) };
       for (const each of [code, code?.next?.code]) each?.project?.hide(files.written);
@@ -214,7 +217,10 @@ export function createProgramProcess(
         // Lockstep's own servers and clients load no modules.
         connects: loader !== null && kernel.ports.activity.hasLeftMachine,
         port: kernel.ports.first,
-
+        clockRereads: Math.max(
+          kernel.maxRereads,
+          ...childProcesses.all.map(({ program }) => program.kernel.maxRereads),
+        ),
         ...(hasLoaded ? { functions: exportedFunctionNames(exports) } : declared),
       };
     },

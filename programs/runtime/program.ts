@@ -109,6 +109,8 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
   const node = {
     ...process,
     takesCalls: true,
+    // The rest of a paused callback runs ahead of the world, so it would miss what other programs write meanwhile.
+    pausesInStep: machine === undefined && Object.keys(mounts).length === 0,
     hasUserState: state !== undefined,
     instanceOf: file,
     properties: () => [...(process.properties?.() ?? []), programsRestart],

@@ -3,6 +3,7 @@ import type { Fault, Micros, TraceEvent } from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { duplicateOf } from './duplicates.ts';
+import { formatPauseIn } from './fired-faults.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isNote, sinceOf } from './trace-fields.ts';
 
@@ -52,7 +53,9 @@ function weightOf({ e }: TraceEvent, effects: readonly Effect[]): DescribedEvent
     case 'start':
       return 'fault';
     default:
-      return effects.some((effect) => isNote(effect) || 'down' in effect || 'isolated' in effect)
+      return effects.some(
+        (effect) => isNote(effect) || 'down' in effect || 'isolated' in effect || 'where' in effect,
+      )
         ? 'turn'
         : 'routine';
   }
@@ -156,6 +159,7 @@ export function describeEffects(
     else if ('save' in effect) lines.push('saves');
     else if ('down' in effect) lines.push(formatDown(effect, node));
     else if ('isolated' in effect) lines.push('is isolated');
+    else if ('where' in effect) lines.push(`FAULT ${formatPauseIn(effect)}`);
     else if ('skipped' in effect) lines.push(`skipped: ${formatSkipped(effect['skipped'])}`);
   }
   return lines;

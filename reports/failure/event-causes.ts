@@ -15,7 +15,7 @@ interface SentMessage {
 }
 
 /**
- * Finds the direct cause of each event: the event that sent the message, set the timer or started the save.
+ * Finds the direct cause of each event: the event that sent the message, set the timer, or began the save or the pause within a step.
  * Messages have no ids, but the simulator delivers the very object that was sent, so sender, receiver, time
  * and identity distinguish them.
  */
@@ -23,6 +23,7 @@ export class EventCauses {
   private readonly sent = new Map<string, SentMessage[]>();
   private readonly timers = new Map<string, number>();
   private readonly saves = new Map<string, number>();
+  private readonly pauses = new Map<string, number>();
 
   /**
    * Returns the number of the event that caused this one, or null if none did. It must be called for every
@@ -45,6 +46,8 @@ export class EventCauses {
         return sinceOf(event) ?? this.timers.get(keyOf(node, event['timer'])) ?? null;
       case 'durable':
         return this.saves.get(node) ?? null;
+      case 'resume':
+        return this.pauses.get(node) ?? null;
       default:
         return null;
     }
@@ -71,10 +74,12 @@ export class EventCauses {
   private remember(event: TraceEvent, effects: readonly Effect[]): void {
     const node = nodeOf(event);
     if (node === null) return;
+    if (event.e === 'resume' || event.e === 'start') this.pauses.delete(node);
     for (const effect of effects) {
       if ('send' in effect && !isLost(effect)) this.send(event, node, effect);
       else if ('timer' in effect) this.timers.set(keyOf(node, effect['timer']), event.n);
       else if ('save' in effect) this.saves.set(node, event.n);
+      else if ('where' in effect) this.pauses.set(node, event.n);
     }
   }
 

@@ -35,3 +35,9 @@ it('lists the periods of the faults that were not skipped', () => {
     '4-4',
   ]);
 });
+
+it('counts a pause within a callback from the reading that begins it, and omits one that never begins', () => {
+  const pause = (n: number): Fault => ({ kind: 'pause', node: 'a', for: 5, when: { on: 'clock', n } });
+  const events = traceOf([inject(pause(1)), inject(pause(2)), timer('a', { fired: pause(1), where: '' })]);
+  expect(injectedFaults(events).map(({ from, until }) => `${from}-${until}`)).toEqual(['2-7']);
+});

@@ -1,5 +1,6 @@
 import { effectOf, endsConnection, stoppedNode } from '../../sim/index.ts';
 import type { Fault, LinkCondition, Micros, NodeRef, TraceEvent } from '../../sim/index.ts';
+import { firingOf } from './fired-faults.ts';
 import { effectsOf, lostBy, nodeOf, senderOf } from './trace-fields.ts';
 
 /** A fault of the plan that took effect, with the period in which it was active. */
@@ -16,8 +17,11 @@ export function injectedFaults(events: readonly TraceEvent[]): readonly Injected
   return events.flatMap((event, at) => {
     if (event.e !== 'fault' || effectsOf(event).some((effect) => 'skipped' in effect)) return [];
     const fault = event['fault'] as Fault;
+    // A pause that waits for a reading of the clock may begin much later, or never.
+    const from = fault.kind === 'pause' && fault.when !== undefined ? firingOf(event, events)?.at : event.t;
+    if (from === undefined) return [];
     const lasting = endsConnection(fault) ? 0 : 'for' in fault ? (fault.for ?? Infinity) : Infinity;
-    return [{ at, fault, from: event.t, until: event.t + lasting }];
+    return [{ at, fault, from, until: from + lasting }];
   });
 }
 

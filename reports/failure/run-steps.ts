@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../sim/index.ts';
 import { EventCauses } from './event-causes.ts';
 import { effectsOf, isFromPlan, lostBy, nodeOf, sinceOf } from './trace-fields.ts';
 
-/** One step of a node. A step that saves spans several events: its input, and the end of each save. */
+/** One step of a node. A step that saves or pauses spans several events: its input, and the end of each wait. */
 export interface NodeStep {
   readonly node: string;
   readonly input: TraceEvent;
@@ -41,7 +41,8 @@ export class RunSteps {
         steps.push(started);
         current.set(node, started);
       }
-      const step = INPUTS.has(event.e) || event.e === 'durable' ? current.get(node) : undefined;
+      const isRest = event.e === 'durable' || (event.e === 'resume' && cause !== null);
+      const step = INPUTS.has(event.e) || isRest ? current.get(node) : undefined;
       if (step === undefined) continue;
       step.events.push(event);
       step.end = event;

@@ -62,6 +62,11 @@ describe('the story of a run', () => {
     expect(lines).toEqual(['ann: won', 'ann: went down (ann was the boss)']);
   });
 
+  it('passes a change of role to the narrator', () => {
+    const { lines } = storyOf([1, { e: 'timer', node: 'ann', effects: [{ role: 'boss', text: 'won' }] }]);
+    expect(lines).toEqual(['ann: won']);
+  });
+
   it('ends with what is unfinished at the last event', () => {
     const { lines } = storyOf(
       [1, noted('ann', { text: 'waits' })],
@@ -74,6 +79,13 @@ describe('the story of a run', () => {
     const entry = { text: 'warned' };
     const { lines } = storyOf([1, noted('ann', entry)], [4, noted('bob', entry)], [5, noted('eve', entry)]);
     expect(lines).toEqual(['ann,bob: warned', 'eve: warned']);
+  });
+
+  it('does not tell a restart before its crash', () => {
+    const start = (node: string) => ({ e: 'start', node, disk: 'durable' });
+    const crash = { e: 'fault', fault: { kind: 'crash', node: 'bob' } };
+    const { lines } = storyOf([1, start('ann')], [2, crash], [3, start('bob')]);
+    expect(lines).toEqual(['ann: restarted', 'bob: crash bob', 'bob: restarted']);
   });
 
   it('tells a fact that every node logs only once', () => {

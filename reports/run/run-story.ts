@@ -1,6 +1,7 @@
 import { SECOND, nodesOfFault } from '../../sim/index.ts';
 import type { Fault, Micros, Narrator, StoryEntry, TraceEvent } from '../../sim/index.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
+import { formatPauseIn } from '../failure/fired-faults.ts';
 import { effectsOf } from '../failure/trace-fields.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 
@@ -39,6 +40,8 @@ export class Storyteller {
   private readonly lines: OpenLine[] = [];
   /** The latest line with each text. */
   private readonly latest = new Map<string, OpenLine>();
+  /** The number of the last event in which a fault has named each node. */
+  private readonly lastHit = new Map<string, number>();
   private readonly told = new Set<string>();
   private last: TraceEvent | undefined;
 
@@ -54,14 +57,18 @@ export class Storyteller {
     const node = String(event['node']);
     const narrated: StoryEntry[] = [];
     if (!effects.some((effect) => 'skipped' in effect)) this.addInput(event);
-    for (const { note, did, down, reason, isolated } of effects) {
+    for (const effect of effects) {
+      const { note, did, down, reason, isolated } = effect;
+      const logged = 'role' in effect ? { kind: 'role-change', ...effect } : (note ?? did);
+      const pause = formatPauseIn(effect);
+      if (pause !== undefined) this.tellFault(event, [node], { text: this.withRoles(pause, [node]) });
       this.tellHit(event, down, typeof reason === 'string' ? `went down: ${reason}` : 'went down');
       this.tellHit(event, isolated, 'got isolated');
       if (typeof down === 'string') this.narrator?.onReset?.(down, event.t);
       if (note !== undefined && this.vocabulary.isFault?.(note) === true)
         this.tellFault(event, [node], { text: `${node} ${this.vocabulary.note(note)}` });
-      else if ((note ?? did) !== undefined)
-        for (const entry of this.narrator?.entries(note ?? did, node, event.t) ?? []) {
+      else if (logged !== undefined)
+        for (const entry of this.narrator?.entries(logged, node, event.t) ?? []) {
           this.tell(event, entry.node ?? node, entry);
           narrated.push(entry);
         }
@@ -93,6 +100,8 @@ export class Storyteller {
     // The node's own start follows.
     if (fault.kind === 'start') return;
     const isArmed = 'when' in fault && fault.when !== undefined;
+    // It is told when it begins.
+    if (isArmed && fault.kind === 'pause') return;
     const nodes = nodesOfFault(fault);
     const text = `${kind === 'fault' ? '' : 'end of: '}${formatFault(fault)}`;
     const isDetail = isArmed || kind === 'fault-end';
@@ -127,6 +136,7 @@ export class Storyteller {
     nodes: readonly string[],
     { text, isDetail = false }: StoryEntry,
   ): void {
+    for (const node of nodes) this.lastHit.set(node, n);
     this.lines.push({ event: n, at: t, isFault: true, nodes: [...nodes], text, isDetail });
   }
 
@@ -138,7 +148,10 @@ export class Storyteller {
       this.told.add(fact);
     }
     const same = this.latest.get(text);
-    if (same !== undefined && t - same.at <= SAME_TIME && !same.nodes.includes(node)) {
+    // A shared line must not come before the fault that has led to it.
+    const isRecent =
+      same !== undefined && t - same.at <= SAME_TIME && same.event >= (this.lastHit.get(node) ?? 0);
+    if (isRecent && !same.nodes.includes(node)) {
       same.nodes.push(node);
       return;
     }

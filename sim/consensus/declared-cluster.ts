@@ -13,6 +13,7 @@ import type { Receivers } from './aimed-requests.ts';
 import { liveness } from './liveness.ts';
 import { logLemmas } from './log-lemmas.ts';
 import { MemberReader } from './member-reader.ts';
+import { roleChangeOf, roleNarrator } from './role-story.ts';
 import { equalEntries, singleLeader } from './safety.ts';
 import { statesOf } from './states.ts';
 import { LEADER, SYMBOLS, receiverOf, resolveSymbol } from './symbols.ts';
@@ -53,9 +54,10 @@ export class DeclaredCluster {
     ];
   }
 
-  /** Formats members by their role, which colours the timeline, and by their progress. */
+  /** Formats members by their role, which colours the timeline and leads the story, and by their progress. */
   get formatters(): ReportFormatters {
     return {
+      story: roleNarrator,
       state: (state) => {
         const member = this.reader.ofAnyState(state);
         if (member === null) return undefined;
@@ -98,6 +100,10 @@ export class DeclaredCluster {
       symbols: this.symbols,
       roles: [LEADER],
       states: statesOf(reader),
+      roleChange: (node, before, after) =>
+        reader.members.includes(node)
+          ? roleChangeOf(reader.ofAnyState(before), reader.ofAnyState(after))
+          : undefined,
       resolve: (symbol, view) => resolveSymbol(reader, symbol, view),
       translate: (node, body, view) =>
         system.translate(names[receiverOf(reader, node, view) ?? -1] ?? node, body, view),

@@ -50,6 +50,7 @@ function samplesOf(key: FaultKey): readonly Fault[] {
       trigger: () => (isPlain ? undefined : { on: stream.pick(['save', 'saved', 'send'] as const), n: 2 }),
     });
     if (fault === null) throw new Error(`no ${key} was drawn`);
+    if (key === 'pause' && !isPlain) return Object.assign(fault, { when: { on: 'clock', n: 2 } });
     // A kill differs from a crash only by its phase.
     const hasPhase = FAULTS[key].fields['when']?.type === 'phase' && (key === 'kill' || !isPlain);
     return hasPhase ? Object.assign(fault, { when: { on: 'send', n: 2, phase: 'commit' } }) : fault;
@@ -97,7 +98,7 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
   });
 
   it('has a trigger field only if its effect can be delayed until a save or send', () => {
-    const hasTrigger = fieldsOf(key).some(([, { type }]) => type === 'trigger');
+    const hasTrigger = fieldsOf(key).some(([, { type, on }]) => type === 'trigger' && on !== 'clock');
     for (const fault of hasTrigger ? samples : []) expect(['links', 'crash']).toContain(effectOf(fault).kind);
   });
 
@@ -116,4 +117,13 @@ describe.each(FAULT_KEYS)('the fault %s', (key) => {
     expect(result.violation).toBeNull();
     if (FAULTS[key].isRepair !== true) expect(result.counts.faults[key]).toBeGreaterThan(0);
   });
+});
+
+it.each([
+  [{ kind: 'pause', for: 1, when: { on: 'save', n: 1 } }, "when.on: must be 'clock'"],
+  [{ kind: 'crash', when: { on: 'clock', n: 1 } }, 'only for a pause'],
+  [{ kind: 'pause', for: 1, when: { on: 'clock', n: 0 } }, 'when.n: must be a whole number'],
+  [{ kind: 'pause', for: 1, clock: 'stopped', when: { on: 'clock', n: 1 } }, 'a stopped clock'],
+])('refuses the trigger of %j', (fault, message) => {
+  expect(() => checkFault('fault', { ...fault, node: NODES[0] } as Fault, KNOWN)).toThrow(message);
 });

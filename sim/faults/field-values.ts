@@ -19,9 +19,9 @@ export type FieldValue = {
  */
 export type FieldDraws = { readonly [T in FieldType]: () => FieldValues[T] | undefined | null };
 
-/** Whether a field has one of the types that generators draw. */
+/** Whether a field has one of the types that generators draw. The trigger of a pause has a generator of its own. */
 export function isValueField(field: FaultField): field is ValueField {
-  return !['choice', 'phase', 'selector', 'constant'].includes(field.type);
+  return !['choice', 'phase', 'selector', 'constant'].includes(field.type) && !('on' in field);
 }
 
 /** Returns a fault as a record, so that its fields can be read by name. */

@@ -22,11 +22,11 @@ export class ArmedFaultTracker {
   private armedAtStop: readonly Entry[] = [];
 
   /**
-   * Starts tracking an armed fault. Faults that wait for a specific kind of message or for a file change are
-   * ignored, because only the system can count those events.
+   * Starts tracking an armed fault. Faults that wait for a specific kind of message, a file change or a reading
+   * of the clock are ignored, because only the system can count those events.
    */
   arm(fault: ArmableFault): void {
-    if (fault.when === undefined) return;
+    if (fault.when === undefined || fault.when.on === 'clock') return;
     if (fault.when.on === 'send' && fault.when.message !== undefined) return;
     if (fault.when.on === 'save' && fault.when.of !== undefined) return;
     this.entries.push({ fault, on: fault.when.on, n: fault.when.n, seen: 0 });

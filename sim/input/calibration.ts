@@ -22,6 +22,8 @@ export interface ProgramProfile {
   readonly connecting?: readonly string[];
   /** The nodes whose programs listen on a TCP port. Default: unknown. */
   readonly listening?: readonly string[];
+  /** For each node that can pause within a step, the most times that one step has read the clock again. Default: none. */
+  readonly clockRereads?: ReadonlyMap<string, number>;
 }
 
 /** Measurements from a fault-free run of a service, which is a system with a database or an HTTP client. */

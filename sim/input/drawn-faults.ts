@@ -10,18 +10,19 @@ import type { FaultLimits } from '../world/spec/fault-limits.ts';
 export type FaultOption = FaultKey | 'clientCrash' | 'startup';
 
 /**
- * A {@link FaultOption}, or one of two simultaneous crashes. `powerOutage` cuts the power of several machines with
- * disks, and `restartAll` ends all instances of one program.
+ * A {@link FaultOption}, or a pattern of faults. `powerOutage` cuts the power of several machines with disks,
+ * `restartAll` ends all instances of one program, and `pauseInCallback` pauses a Node program between two clock reads.
  */
-export type StatedFault = FaultOption | 'powerOutage' | 'restartAll';
+export type StatedFault = FaultOption | 'powerOutage' | 'restartAll' | 'pauseInCallback';
+
+const PATTERNS = ['powerOutage', 'restartAll', 'pauseInCallback'] as const;
 
 /** Every {@link StatedFault}, the default kinds first. */
 export const FAULT_OPTIONS: readonly StatedFault[] = [
   ...new Set([...FAULT_KINDS, ...FAULT_KEYS]),
   'clientCrash',
   'startup',
-  'powerOutage',
-  'restartAll',
+  ...PATTERNS,
 ];
 
 /**
@@ -84,6 +85,13 @@ export function hasRestartsOfAll(stated: StatedFaults = {}): boolean {
   return !isExcluded || namesFault(stated, 'restartAll');
 }
 
+/** Whether generated runs may pause a program within a callback. That is a default wherever pauses are. */
+export function hasPausesInCallbacks(stated: StatedFaults = {}): boolean {
+  const isExcluded =
+    isList(stated) || stated.except?.some((kind) => kind === 'pause' || kind === 'pauseInCallback') === true;
+  return !isExcluded || namesFault(stated, 'pauseInCallback');
+}
+
 /** Returns the general kinds of fault that seeds draw from, without those that are specific to services. */
 export function drawnFaults(
   stated: StatedFaults = {},
@@ -97,7 +105,7 @@ export function drawnFaults(
     : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
   const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
   const general = kinds
-    .filter((kind) => kind !== 'powerOutage' && kind !== 'restartAll')
+    .filter((kind) => kind !== 'powerOutage' && kind !== 'restartAll' && kind !== 'pauseInCallback')
     .filter((kind) => !SERVICE_FAULTS.includes(kind) && !PROGRAM_FAULTS.includes(kind));
   return addsClients ? [...general, 'clientCrash'] : general;
 }

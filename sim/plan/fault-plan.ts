@@ -137,9 +137,16 @@ export type Fault =
   | { readonly kind: 'start'; readonly node: NodeRef }
   /**
    * Stalls the node; its inputs queue up. Its clock keeps running, unless `clock` stops it as in a suspended virtual
-   * machine, whose timers resume with their remaining time.
+   * machine, whose timers resume with their remaining time. With `when`, it begins as a Node program reads the clock
+   * again within one callback, for the n-th time from now, and no `heal` ends it early.
    */
-  | { readonly kind: 'pause'; readonly node: NodeRef; readonly for: Micros; readonly clock?: 'stopped' }
+  | {
+      readonly kind: 'pause';
+      readonly node: NodeRef;
+      readonly for: Micros;
+      readonly clock?: 'stopped';
+      readonly when?: { readonly on: 'clock'; readonly n: number };
+    }
   /** From now on the node's clock runs `ppm` parts per million too fast (or too slow, if negative). */
   | { readonly kind: 'drift'; readonly node: NodeRef; readonly ppm: number }
   | {
@@ -159,6 +166,9 @@ export type Fault =
 
 /** A fault that can wait for a trigger. */
 export type ArmableFault = WithTrigger<Fault>;
+
+/** The trigger of any kind of fault. */
+export type AnyTrigger = NonNullable<ArmableFault['when']>;
 
 type WithTrigger<F> = F extends unknown ? ('when' extends keyof F ? F : never) : never;
 

@@ -106,6 +106,12 @@ export interface HostServices<T extends ProcessTypes> {
     client: NodeIndex,
     matches?: (pattern: string) => boolean,
   ): 'connection' | 'session' | null;
+  /**
+   * Reports that the program reads the clock again within its step. Returns the length of the pause that begins here, or
+   * 0. The process must move its clocks ahead by that time. Its state, its messages and its later effects wait for the
+   * end of the pause. `where` returns the source line of the reading.
+   */
+  takePause(where: () => string): Micros;
   /** Whether a fault currently makes the node's name lookups fail. */
   isDnsDown(): boolean;
   /** The number of the event that the process is handling. */

@@ -73,7 +73,7 @@ export interface ReportFormatters {
 
 /** Writes a system's part of the story of one run. It gets the run's events in order, so it can refer to earlier ones. */
 export interface Narrator {
-  /** What the story says about a note or a local action of a node. */
+  /** What the story says about a note or a local action of a node. With `consensus`, it also gets `{ kind: 'role-change', role, term }`. */
   entries(logged: unknown, node: string, at: Micros): readonly StoryEntry[];
   /** Records that a node has lost its memory, because it has gone down or starts again. */
   onReset?(node: string, at: Micros): void;

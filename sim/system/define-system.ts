@@ -6,6 +6,7 @@ import { mapNodes } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../input/calibration.ts';
 import {
   drawnFaults,
+  hasPausesInCallbacks,
   hasPowerOutages,
   hasRestartsOfAll,
   isList,
@@ -152,6 +153,9 @@ export function defineSystem(
     const restartsAll = isForFile
       ? namesFault(definition.faults, 'restartAll')
       : hasRestartsOfAll(definition.faults);
+    const pausesInCallbacks = isForFile
+      ? namesFault(definition.faults, 'pauseInCallback')
+      : hasPausesInCallbacks(definition.faults);
     const ofService = {
       servers,
       databases,
@@ -160,6 +164,7 @@ export function defineSystem(
       connecting: known.connecting ?? [],
       outageTargets: hasPowerOutages(definition.faults) ? [...known.syncing, ...(known.changing ?? [])] : [],
       instances: restartsAll ? system.instances : [],
+      ...(pausesInCallbacks && { clockRereads: known.clockRereads }),
       delays: known.delays,
       hasFinalFaults: !isForFile && !isList(definition.faults),
       kinds: serviceFaults(definition.faults, calibration !== null),

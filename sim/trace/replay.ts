@@ -132,7 +132,7 @@ const EVENT_FIELDS: ReadonlySet<string> = new Set([
 ]);
 
 /** The keys of the effects that only inform a reader, and that earlier versions did not write. */
-const INFORMATIONAL_KEYS = ['did', 'since', 'stack', 'discarded'];
+const INFORMATIONAL_KEYS = ['did', 'since', 'stack', 'where', 'role', 'discarded'];
 
 /**
  * Returns the part of an event that a replay compares. It omits informational effects, and fields that a later

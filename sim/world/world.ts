@@ -120,6 +120,7 @@ export class World<T extends ProcessTypes> {
     outbox.profile = profile;
     outbox.followsFault = () => world.counts.faults.size > 0;
     outbox.isRecovering = () => world.now >= spec.span.chaos;
+    outbox.chaosLeft = () => spec.span.chaos - world.now;
     outbox.armedAt = (node) => world.machine(node).armed;
     outbox.isDnsDown = () => network.link(outbox.node, outbox.node).cut;
     const readyList = new ReadyList<T>();
@@ -127,7 +128,16 @@ export class World<T extends ProcessTypes> {
     const isolate = (fault: ArmableFault): void => {
       this.injector.isolate(fault);
     };
-    const executor = new EffectExecutor<T>({ world, network, power, readyList, lists, outbox, isolate });
+    const executor = new EffectExecutor<T>({
+      world,
+      network,
+      power,
+      readyList,
+      lists,
+      outbox,
+      isolate,
+      pause: (machine, { fault }) => this.injector.pauseInStep(machine, fault),
+    });
     this.dispatcher = new EventDispatcher<T>({
       world,
       network,

@@ -1,5 +1,5 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { Fault, LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
+import type { AnyTrigger, Fault, LinkRef, MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
 import type { FaultEffect } from './fault-effect.ts';
 import type { FaultField, FieldsOf } from './fault-field.ts';
 import type { FaultKey, FaultOf, StoredKinds } from './fault-key.ts';
@@ -19,7 +19,7 @@ export interface FaultText {
   /** Formats the optional time until a restart: `, back after 8 s`. */
   downtime(micros: Micros | undefined): string;
   /** Formats a fault's optional trigger: ` as it starts its next save`. */
-  trigger(when: FaultTrigger | undefined): string;
+  trigger(when: AnyTrigger | undefined): string;
 }
 
 /** An invalid part of a fault: its path within the fault, and what is wrong with it. */

@@ -28,7 +28,7 @@ export interface FieldValues {
   readonly ppm: number;
   /** An option that is off unless it is present. */
   readonly flag: boolean;
-  /** The save or send that triggers the fault. Only crashes and link faults can have a trigger. */
+  /** The save or send that triggers a crash or a link fault. */
   readonly trigger: FaultTrigger;
 }
 
@@ -41,6 +41,8 @@ export interface ValueField<T extends FieldType = FieldType> {
   /** One sentence for the JSON schema and the reference of scenario files. */
   readonly doc: string;
   readonly optional?: boolean;
+  /** Marks the trigger that waits for a reading of the clock, which generators do not draw. Default: a save or send. */
+  readonly on?: 'clock';
 }
 
 /**
@@ -75,6 +77,7 @@ type TypesOf<V> = {
 type FieldFor<V> =
   | (ValueField<TypesOf<NonNullable<V>>> &
       (undefined extends V ? { readonly optional: true } : { readonly optional?: false }))
+  | (NonNullable<V> extends { readonly on: 'clock' } ? typeof CLOCK_TRIGGER : never)
   | SpecialField<NonNullable<V>>;
 
 /** A field for each property of the fault `F`, in the order in which faults of that kind are built and drawn. */
@@ -98,3 +101,11 @@ export const OPTIONAL_DURATION = {
 
 /** The description of the optional `when` field, which makes a fault wait until its node saves or sends. */
 export const TRIGGER = { type: 'trigger', doc: 'What the fault waits for.', optional: true } as const;
+
+/** The description of the optional `when` field of a pause, which then begins between two readings of the clock. */
+export const CLOCK_TRIGGER = {
+  type: 'trigger',
+  on: 'clock',
+  doc: 'Begins when a Node program reads the clock again within one callback, for the n-th time from now. No `heal` ends it, so it begins only if it ends before the recovery.',
+  optional: true,
+} as const;

@@ -1,6 +1,6 @@
 import { smallerNumbers } from '../../plan/simpler-number.ts';
 import type { FaultDescriptor } from '../descriptor/fault-descriptor.ts';
-import { DURATION, NODE, TRIGGER } from '../descriptor/fault-field.ts';
+import { CLOCK_TRIGGER, DURATION, NODE, TRIGGER } from '../descriptor/fault-field.ts';
 import { simplerTriggers } from './simpler-fields.ts';
 
 /** A power loss, or a signal to a program. */
@@ -47,14 +47,19 @@ export const crash: FaultDescriptor<'crash'> = {
 export const pause: FaultDescriptor<'pause'> = {
   kind: 'pause',
   scope: 'any',
-  fields: { node: NODE, for: DURATION, clock: { type: 'selector', values: ['stopped'] } },
+  fields: {
+    node: NODE,
+    for: DURATION,
+    clock: { type: 'selector', values: ['stopped'] },
+    when: CLOCK_TRIGGER,
+  },
   syntax: 'nested',
   doc: 'Stalls a member: its clock keeps running, nothing is processed, incoming messages are queued.',
   noun: ['pause', 'pauses'],
   label: 'pause',
-  describe: (fault, text) => `pause ${fault.node}${text.lasting(fault.for)}`,
+  describe: (fault, text) => `pause ${fault.node}${text.lasting(fault.for)}${text.trigger(fault.when)}`,
   effect: (fault) => ({ kind: 'pause', node: fault.node, for: fault.for, stopsClock: false }),
-  simpler: () => [],
+  simpler: simplerTriggers,
 };
 
 /** A machine that is stalled together with its clock. */
@@ -69,6 +74,7 @@ export const suspend: FaultDescriptor<'suspend'> = {
   describe: (fault, text) => `suspend ${fault.node}${text.lasting(fault.for)}`,
   effect: (fault) => ({ kind: 'pause', node: fault.node, for: fault.for, stopsClock: true }),
   simpler: (fault) => [{ kind: 'pause', node: fault.node, for: fault.for }],
+  check: ({ when }) => (when === undefined ? null : ['when', 'cannot be combined with a stopped clock']),
 };
 
 /** A clock that runs too fast or too slow. */

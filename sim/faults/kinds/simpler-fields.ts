@@ -10,9 +10,9 @@ export function* simplerTriggers(fault: ArmableFault): Generator<Fault> {
   const { when, ...now } = fault;
   if (when === undefined) return;
   yield now;
-  if (when.on === 'send' && when.message !== undefined && when.phase === undefined)
+  if (fault.kind !== 'pause' && when.on === 'send' && when.message !== undefined && when.phase === undefined)
     yield { ...fault, when: { on: 'send', n: when.n } };
-  for (const n of smallerNumbers(when.n, 1)) yield { ...fault, when: { ...when, n } };
+  for (const n of smallerNumbers(when.n, 1)) yield { ...fault, when: { ...when, n } } as Fault;
 }
 
 /** Returns variants of the fault with a constant latency instead of a range, or with a rounder constant. */

@@ -69,7 +69,7 @@ export function fieldSyntax(key: string, field: FaultField, names: FaultNames): 
     case 'choice':
       return plain(oneOf(field.values), 'WORD');
     case 'trigger':
-      return triggerSyntax(names);
+      return field.on === 'clock' ? clockTriggerSyntax(field.doc) : triggerSyntax(names);
     case 'phase':
       return phaseSyntax();
     case 'selector':
@@ -170,6 +170,14 @@ function triggerSyntax({ message }: FaultNames): FieldSyntax {
       keys.filter(({ key }) => written[key] !== undefined).length <= 1
         ? null
         : { found: 'several triggers', expected: `one of ${keys.map(({ key }) => key).join(', ')}` },
+  });
+}
+
+/** Returns the syntax of the trigger of a pause. */
+function clockTriggerSyntax(doc: string): FieldSyntax {
+  return withKeys([optional('betweenClockReads', COUNT, doc)] as const, {
+    read: ({ betweenClockReads: n }) => (n === undefined ? undefined : { on: 'clock', n }),
+    write: ({ n }: { readonly n: number }) => ({ betweenClockReads: n }),
   });
 }
 

@@ -1,13 +1,5 @@
 import { descriptorOf } from '../../index.ts';
-import type {
-  ArmableFault,
-  Fault,
-  FaultText,
-  LinkRef,
-  MicrosRange,
-  NodeRef,
-  FaultTrigger,
-} from '../../index.ts';
+import type { ArmableFault, Fault, FaultText, LinkRef, MicrosRange, NodeRef } from '../../index.ts';
 import { durationOfMicros, percentage } from './number-format.ts';
 
 const TEXT: FaultText = {
@@ -28,6 +20,7 @@ export function formatFault(fault: Fault): string {
 /** Describes an armed fault at the time of its injection: `reset a connection of db at a COMMIT`. */
 export function formatFired(fault: ArmableFault): string {
   const { when, ...now } = fault;
+  if (when?.on === 'clock') return `${formatFault(now)} between two clock reads`;
   const phase = when?.on === 'send' ? when.phase : undefined;
   return `${formatFault(now)}${phase === undefined ? '' : ` at a ${PHASES[phase]}`}${statementOf(when)}`;
 }
@@ -53,7 +46,7 @@ function formatRange([min, max]: MicrosRange): string {
   return min === max ? durationOfMicros(min) : `${durationOfMicros(min)} to ${durationOfMicros(max)}`;
 }
 
-function formatWhen(when: FaultTrigger | undefined): string {
+function formatWhen(when: ArmableFault['when']): string {
   switch (when?.on) {
     case undefined:
       return '';
@@ -62,6 +55,8 @@ function formatWhen(when: FaultTrigger | undefined): string {
       return ` as it starts its ${nth(when.n, 'save')}`;
     case 'saved':
       return ` as its ${nth(when.n, 'save')} becomes durable`;
+    case 'clock':
+      return ` between its ${nth(when.n, 'pair of clock reads')}`;
     case 'send':
       if (when.phase !== undefined) return ` at its ${nth(when.n, PHASES[when.phase])}${statementOf(when)}`;
       return ` right after its ${nth(when.n, when.message === undefined ? 'send' : `send of ${when.message}`)}`;

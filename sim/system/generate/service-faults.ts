@@ -1,5 +1,5 @@
 import type { Micros } from '../../clock/micros.ts';
-import type { Calibration } from '../../input/calibration.ts';
+import type { Calibration, ProgramProfile } from '../../input/calibration.ts';
 import type { FaultOption } from '../../input/drawn-faults.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { TimedRequest } from '../../plan/fault-plan.ts';
@@ -23,6 +23,8 @@ export interface ServiceChoices {
   readonly outageTargets?: readonly string[];
   /** The groups of nodes that run the same program and may restart together. Default: none. */
   readonly instances?: readonly (readonly string[])[];
+  /** The nodes that may pause between two clock reads, as in {@link ProgramProfile.clockRereads}. Default: none. */
+  readonly clockRereads?: ProgramProfile['clockRereads'];
   /** The delays of the programs' timers that may be timeouts. Default: none. */
   readonly delays?: readonly Micros[];
   /** Whether the faults may end with stalls or a long outage. Those of a list or a scenario file do not. Default: false. */

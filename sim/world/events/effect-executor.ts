@@ -16,6 +16,7 @@ import {
   KEEP,
   LOCAL_ACTION,
   NOTE,
+  PAUSE,
   PHASE,
   RESPOND,
   SAVE,
@@ -25,7 +26,7 @@ import {
   SET_TIMER,
   WAKE,
 } from '../state/effects.ts';
-import type { EffectList, EffectListPool, RecordingOutbox } from '../state/effects.ts';
+import type { EffectList, EffectListPool, PauseInStep, RecordingOutbox } from '../state/effects.ts';
 import { diskLatency, durableOf } from '../state/simulated-node.ts';
 import type { ArmedFault, SimulatedNode } from '../state/simulated-node.ts';
 import { DURABLE } from '../state/world-event.ts';
@@ -41,9 +42,10 @@ export interface EffectExecutorParts<T extends ProcessTypes> {
   readonly lists: EffectListPool<T>;
   readonly outbox: RecordingOutbox<T>;
   readonly isolate: (fault: ArmableFault) => void;
+  readonly pause: (machine: SimulatedNode<T>, pause: PauseInStep) => void;
 }
 
-/** Performs the effects of steps in order, and holds back those after a save until the save is durable. */
+/** Performs the effects of steps in order, and holds back those after a save or a pause until it is over. */
 export class EffectExecutor<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly network: Network<T>;
@@ -52,8 +54,9 @@ export class EffectExecutor<T extends ProcessTypes> {
   private readonly lists: EffectListPool<T>;
   private readonly outbox: RecordingOutbox<T>;
   private readonly isolate: (fault: ArmableFault) => void;
+  private readonly pause: EffectExecutorParts<T>['pause'];
 
-  constructor({ world, network, power, readyList, lists, outbox, isolate }: EffectExecutorParts<T>) {
+  constructor({ world, network, power, readyList, lists, outbox, isolate, pause }: EffectExecutorParts<T>) {
     this.world = world;
     this.network = network;
     this.power = power;
@@ -61,20 +64,21 @@ export class EffectExecutor<T extends ProcessTypes> {
     this.lists = lists;
     this.outbox = outbox;
     this.isolate = isolate;
+    this.pause = pause;
   }
 
   /**
-   * Handles the result of a step. Its state is released to monitors immediately, or once its saves are
-   * durable.
+   * Handles the result of a step. Its state is released to monitors immediately, or once its saves and
+   * pauses are over.
    */
   completeStep(machine: SimulatedNode<T>, state: T['State'], input: Input<T> | null): void {
     const { list } = this.outbox;
     machine.state = state;
-    if (list.saves === 0) {
+    if (list.waits === 0) {
       this.release(machine, input);
       if (list.length === 0) return;
     }
-    this.perform(machine, list, 0, list.saves, input);
+    this.perform(machine, list, 0, list.waits, input);
     if (machine.held === list) {
       this.outbox.list = this.lists.take();
     } else {
@@ -84,13 +88,15 @@ export class EffectExecutor<T extends ProcessTypes> {
 
   /**
    * Discards the effects of a step that has thrown, which ends the run. The trace still gets what the step has logged,
-   * has done on its machine, and has tried to send.
+   * has done on its machine, and has tried to send, and where it has paused.
    */
   abandonStep(): void {
     const { list } = this.outbox;
     const { recorder } = this.world;
-    for (let i = 0; recorder !== null && i < list.length; i += 1) {
+    for (let i = 0; i < list.length; i += 1) {
       const [op, target = missing('operand'), body] = [list.op[i], list.target[i], list.body[i]];
+      if (op === PAUSE) this.recordPause(body as PauseInStep);
+      if (recorder === null) continue;
       if (op === NOTE) recorder.effect({ note: body, discarded: true });
       else if (op === LOCAL_ACTION) recorder.effect(body as TracedAction & Readonly<Record<string, unknown>>);
       else if (op === SEND)
@@ -122,8 +128,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   }
 
   /**
-   * Ends a node's pause. The node then performs the effects that were waiting behind a save, or handles its
-   * queued inputs.
+   * Ends a node's pause. The node then performs the effects that were held back, or handles its queued inputs.
    */
   resume(machine: SimulatedNode<T>): void {
     machine.paused = false;
@@ -134,33 +139,33 @@ export class EffectExecutor<T extends ProcessTypes> {
     }
   }
 
-  /** Performs the remaining effects of a step, which had to wait until the save before them was durable. */
+  /** Performs the remaining effects of a step, which had to wait for the save or pause before them. */
   private performHeld(machine: SimulatedNode<T>): void {
     const list = machine.held;
     if (list === null) return;
     const input = machine.heldInput;
-    const saves = machine.heldSaves;
+    const waits = machine.heldWaits;
     machine.held = null;
     machine.heldInput = null;
     const { run } = machine;
-    if (saves === 0) this.release(machine, input);
-    this.perform(machine, list, machine.heldAt, saves, input);
+    if (waits === 0) this.release(machine, input);
+    this.perform(machine, list, machine.heldAt, waits, input);
     if (machine.held !== list) this.lists.release(list);
     if (machine.run === run) this.readyList.update(machine);
   }
 
-  /** Performs effects from the index `start` on, until all are done, a save blocks, or the node goes down. */
+  /** Performs effects from the index `start` on, until all are done, a save or pause blocks, or the node goes down. */
   private perform(
     machine: SimulatedNode<T>,
     list: EffectList<T>,
     start: number,
-    saves: number,
+    waits: number,
     input: Input<T> | null,
   ): void {
     const { world } = this;
     const { recorder } = world;
     const { run } = machine;
-    let savesLeft = saves;
+    let waitsLeft = waits;
     for (let i = start; i < list.length; i += 1) {
       const target = list.target[i] ?? missing('operand');
       const body = list.body[i];
@@ -191,9 +196,9 @@ export class EffectExecutor<T extends ProcessTypes> {
         case SAVE: {
           const latency = this.beginSave(machine, body);
           if (machine.run !== run) return;
-          savesLeft -= 1;
+          waitsLeft -= 1;
           if (latency > 0) {
-            this.hold(machine, list, i + 1, savesLeft, input);
+            this.hold(machine, list, i + 1, waitsLeft, input);
             machine.pendingSave = body;
             machine.savingSince = world.now;
             scheduleSaved(world, machine, world.now + latency);
@@ -201,9 +206,14 @@ export class EffectExecutor<T extends ProcessTypes> {
           }
           this.becameDurable(machine, body);
           if (machine.run !== run) return;
-          if (savesLeft === 0) this.release(machine, input);
+          if (waitsLeft === 0) this.release(machine, input);
           break;
         }
+        case PAUSE:
+          this.hold(machine, list, i + 1, waitsLeft - 1, input);
+          this.recordPause(body as PauseInStep);
+          this.pause(machine, body as PauseInStep);
+          return;
         case KEEP:
           this.keep(machine, target, body);
           break;
@@ -233,14 +243,20 @@ export class EffectExecutor<T extends ProcessTypes> {
     machine: SimulatedNode<T>,
     list: EffectList<T>,
     at: number,
-    saves: number,
+    waits: number,
     input: Input<T> | null,
   ): void {
     machine.held = list;
     machine.heldAt = at;
-    machine.heldSaves = saves;
+    machine.heldWaits = waits;
     machine.heldInput = input;
     machine.busy = true;
+  }
+
+  private recordPause({ fault, where }: PauseInStep): void {
+    const { counts, recorder } = this.world;
+    counts.faults.set('pause', (counts.faults.get('pause') ?? 0) + 1);
+    recorder?.effect({ fired: fault, where });
   }
 
   /** Starts a save, and returns its latency. An armed fault or a full disk may take the node down instead. */
@@ -285,6 +301,10 @@ export class EffectExecutor<T extends ProcessTypes> {
     const before = machine.released;
     const after = machine.state;
     machine.released = after;
+    if (this.world.recorder !== null && before !== after) {
+      const change = this.world.system.roleChange?.(machine.index, before, after);
+      if (change !== undefined) this.world.recorder.effect(change);
+    }
     this.world.hooks.step(machine.index, before, after, input);
   }
 

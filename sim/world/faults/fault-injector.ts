@@ -3,13 +3,14 @@ import type { FaultEffect, LinksEffect } from '../../faults/descriptor/fault-eff
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import { descriptorOf, effectOf, stoppedNode } from '../../faults/fault-table.ts';
 import type { ReachedState } from '../../plan/awaited-state.ts';
-import type { ArmableFault, Fault, FaultTrigger, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
+import type { AnyTrigger, ArmableFault, Fault, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
 import type { Disk, ProcessTypes } from '../../process/process.ts';
 import { digestOfText } from '../../values/rolling-hash.ts';
 import { traceLine } from '../../values/trace-line.ts';
 import { holdDown, releaseHeld } from '../nodes/held-programs.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';
+import type { PauseInStep } from '../state/effects.ts';
 import { durableOf } from '../state/simulated-node.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
 import { FAULT, FAULT_END, FLAP, RECOVERY, RESUME } from '../state/world-event.ts';
@@ -117,6 +118,17 @@ export class FaultInjector<T extends ProcessTypes> {
     this.announce(fault);
   }
 
+  /** Injects an armed pause that has begun within a step. It is measured by the node's clock, which the program has read. */
+  pauseInStep(machine: SimulatedNode<T>, fault: PauseInStep['fault']): void {
+    const { world } = this;
+    const fired = machine.armed.find((armed) => armed.fault === fault && armed.isTaken === true);
+    machine.armed = machine.armed.filter((armed) => armed !== fired);
+    machine.resumesAtReading = machine.clock.read(world.now) + fault.for;
+    this.hold(machine, fault, machine.clock.trueTimeOf(machine.resumesAtReading));
+    world.hooks.fault(fault, false);
+    world.conditionsChanged();
+  }
+
   /** Ends a fault whose duration has elapsed. Returns whether it was still active. */
   end(event: WorldEvent<T>): boolean {
     const { number: serial } = event;
@@ -160,7 +172,7 @@ export class FaultInjector<T extends ProcessTypes> {
     const machine = this.world.machine(event.node);
     const due = machine.paused && machine.run === event.number && machine.pausedUntil <= this.world.now;
     this.world.pool.release(event);
-    if (!due) return false;
+    if (!due || this.extendPause(machine)) return false;
     this.world.handle(RESUME, machine.index, 0, 0);
     if (this.world.recorder !== null) this.world.recorder.begin('resume', { node: machine.name });
     this.endPause(machine);
@@ -285,14 +297,14 @@ export class FaultInjector<T extends ProcessTypes> {
   }
 
   private arm(machine: SimulatedNode<T>, fault: Armed): boolean {
-    if (!machine.up) return false;
     const { when } = fault;
+    if (!machine.up || (when.on === 'clock' && machine.program?.pausesInStep !== true)) return false;
     const on = (when.on === 'save' ? when.of : when.on === 'send' ? when.phase : undefined) ?? when.on;
     machine.armed.push({ fault, on, messageKind: this.messageKind(when), left: when.n });
     return true;
   }
 
-  private messageKind(when: FaultTrigger): number {
+  private messageKind(when: AnyTrigger): number {
     if (when.on !== 'send' || when.message === undefined) return -1;
     const kind = this.world.system.messageKinds.indexOf(when.message);
     if (kind < 0) throw new Error(`the plan names a kind of message that does not exist: ${when.message}`);
@@ -326,13 +338,22 @@ export class FaultInjector<T extends ProcessTypes> {
     this.world.queue.push(event);
   }
 
+  /** Keeps a node paused whose program has read a time that its clock has not reached yet. Returns whether it did. */
+  private extendPause(machine: SimulatedNode<T>): boolean {
+    const { clock, pause, resumesAtReading } = machine;
+    if (pause === null || clock.read(this.world.now) >= resumesAtReading) return false;
+    this.hold(machine, pause, clock.trueTimeOf(resumesAtReading));
+    return true;
+  }
+
   private endPause(machine: SimulatedNode<T>): void {
+    if (machine.clock.isStopped(this.world.now)) stopClock(this.world, machine, this.world.now);
+    if (this.extendPause(machine)) return;
     // Report the end before the node resumes, so that no monitor sees a step of a paused node.
     const { pause, host } = machine;
     const isLast = !host.nodes.some((each) => each !== machine && each.pause === pause);
     if (pause !== null && isLast) this.world.hooks.fault(pause, true);
     machine.pause = null;
-    if (machine.clock.isStopped(this.world.now)) stopClock(this.world, machine, this.world.now);
     this.executor.resume(machine);
   }
 
@@ -374,7 +395,7 @@ function corruptDisk<T extends ProcessTypes>(machine: SimulatedNode<T>): Disk<T>
   return { kind: 'corrupt', ...(machine.program === null ? {} : { damaged: durableOf(machine.disk) }) };
 }
 
-type Armed = ArmableFault & { readonly when: FaultTrigger };
+type Armed = ArmableFault & { readonly when: AnyTrigger };
 
 /** Whether a fault waits for a trigger instead of being injected immediately. */
 function isArmed(fault: Fault): fault is Armed {

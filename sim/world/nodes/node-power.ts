@@ -37,6 +37,7 @@ export class NodePower<T extends ProcessTypes> {
     if (machine.clock.isStopped(world.now)) machine.clock.stop(world.now, world.now);
     machine.paused = false;
     machine.pausedUntil = 0;
+    machine.resumesAtReading = -Infinity;
     machine.heldUntil = 0;
     machine.pause = null;
     machine.saving = null;

@@ -34,6 +34,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly instanceOf?: string;
   /** Whether it runs a user's program that has the option `state`. Default: false. */
   readonly hasUserState?: boolean;
+  /** Whether the process calls {@link HostOutbox.takePause}, so that a pause can begin within its step. Default: false. */
+  readonly pausesInStep?: boolean;
   /** Whether the process is a database server. Default: false. */
   readonly isDatabase?: boolean;
   /** Returns the properties for a system that declares none. */

@@ -122,6 +122,10 @@ export function checkFault(path: string, fault: Fault, known: KnownNames): void 
     if ('values' in field) checkChoice(`${path}.${name}`, propertiesOf(fault)[name], field.values);
   for (const field of valuesOf(fault)) checkField(`${path}.${field.name}`, field, known);
   const descriptor = descriptorOf(fault);
+  const when = 'when' in fault ? fault.when : undefined;
+  if (when !== undefined && (when.on === 'clock') !== (fault.kind === 'pause'))
+    throw new SpecError(`${path}.when.on`, "must be 'clock' for a pause, and only for a pause");
+  if (when?.on === 'clock') checkInteger(`${path}.when.n`, when.n, 1);
   const hasMisplacedPhase = phaseOf(fault) !== undefined && descriptor.fields['when']?.type !== 'phase';
   const problem = descriptor.check?.(fault) ?? (hasMisplacedPhase ? MISPLACED_PHASE : null);
   if (problem !== null) throw new SpecError(`${path}.${problem[0]}`, problem[1]);

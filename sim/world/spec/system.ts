@@ -107,6 +107,15 @@ export interface System<T extends ProcessTypes> {
   readonly faultModel?: FaultModel<T['State']>;
   /** The symbols that stand for one node at a time, such as `@leader`. Default: none. */
   readonly roles?: readonly NodeRef[];
+  /**
+   * Returns what the trace records if a step has changed a node's role, or undefined. `before` is undefined at a start.
+   * Default: the trace has no roles.
+   */
+  roleChange?(
+    node: NodeIndex,
+    before: T['State'] | undefined,
+    after: T['State'],
+  ): { readonly role: string | null; readonly term?: string } | undefined;
   /** Maps a request of the plan to its receiver and body at this moment. Null skips the request. */
   translate(
     node: NodeRef,

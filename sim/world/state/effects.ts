@@ -10,7 +10,7 @@ import type {
 } from '../../process/host-outbox.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { ArmedFault } from './simulated-node.ts';
-import type { SessionPhase } from '../../plan/fault-plan.ts';
+import type { Fault, SessionPhase } from '../../plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { WorldProfile } from '../spec/system.ts';
 
@@ -31,6 +31,15 @@ export const WAKE = 11;
  * which a fault on the target node is waiting.
  */
 export const PHASE = 12;
+/** The opcode of a pause that begins within a step. Like a save, it holds back the effects after it. */
+export const PAUSE = 13;
+
+/** The body of a {@link PAUSE} effect. */
+export interface PauseInStep {
+  readonly fault: Extract<Fault, { readonly kind: 'pause' }>;
+  /** The source line at which the program stands meanwhile. */
+  readonly where: string;
+}
 
 /**
  * The values of the `target` operand of a {@link KEEP} effect (a write to the disk that does not block). They
@@ -45,6 +54,7 @@ type Body<T extends ProcessTypes> =
   | T['Response']
   | T['Note']
   | TracedAction
+  | PauseInStep
   | string
   | undefined;
 
@@ -54,8 +64,8 @@ type Body<T extends ProcessTypes> =
  */
 export class EffectList<T extends ProcessTypes> {
   length = 0;
-  /** The number of `SAVE` effects in the list. `KEEP` effects do not count. */
-  saves = 0;
+  /** The number of `SAVE` and `PAUSE` effects in the list, for which the step's new state must wait. */
+  waits = 0;
   readonly op: number[] = [];
   /** The operand of each effect: a receiver, a timer, a request id, or the start or end of a save. */
   readonly target: number[] = [];
@@ -81,20 +91,39 @@ export class EffectList<T extends ProcessTypes> {
     this.length = at + 1;
   }
 
+  /**
+   * Adds a pause, and moves the messages and responses so far behind it. Otherwise other nodes could react to a step
+   * whose state the monitors have not yet seen. The data of a paused machine can wait in its buffers.
+   */
+  addPause(pause: PauseInStep): void {
+    this.add(PAUSE, 0, pause);
+    this.waits += 1;
+    const isOutput = (at: number): number => Number(this.op[at] === SEND || this.op[at] === RESPOND);
+    const order = Array.from({ length: this.length }, (_, at) => at).sort(
+      (a, b) => isOutput(a) - isOutput(b),
+    );
+    for (const column of [this.op, this.target, this.min, this.max, this.body] as unknown[][])
+      Object.assign(
+        column,
+        order.map((at) => column[at]),
+      );
+  }
+
   /** Counts the disk events of the given kind in the step so far. */
   count(moment: DiskMoment): number {
     const kept = moment === 'save' ? SAVE_BEGINS : SAVE_ENDS;
-    let count = moment === 'change' ? 0 : this.saves;
+    let count = 0;
     for (let at = 0; at < this.length; at += 1) {
       const op = this.op[at];
-      if (moment === 'change' ? op === CHANGED : op === KEEP && this.target[at] === kept) count += 1;
+      if (moment === 'change' ? op === CHANGED : op === SAVE || (op === KEEP && this.target[at] === kept))
+        count += 1;
     }
     return count;
   }
 
   clear(): void {
     this.length = 0;
-    this.saves = 0;
+    this.waits = 0;
   }
 }
 
@@ -147,6 +176,8 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, H
   profile: Partial<WorldProfile> = {};
   followsFault = (): boolean => false;
   isRecovering = (): boolean => false;
+  /** Returns the time until the recovery begins. */
+  chaosLeft = (): Micros => Infinity;
   isDnsDown = (): boolean => false;
   /** Returns the faults that are waiting for a trigger, such as a save or a send, at the given node. */
   armedAt = (_node: NodeIndex): readonly ArmedFault[] => [];
@@ -168,7 +199,7 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, H
   }
 
   save(durable: T['Durable']): void {
-    this.list.saves += 1;
+    this.list.waits += 1;
     this.list.add(SAVE, 0, durable);
   }
 
@@ -225,6 +256,23 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, H
       return fault;
     }
     return null;
+  }
+
+  /** A pause that would last into the recovery does not begin, because nothing could end it there. */
+  takePause(where: () => string): Micros {
+    let due: ArmedFault | undefined;
+    /** The time for which the step has paused so far. */
+    let paused = 0;
+    for (const armed of this.armed) {
+      if (armed.fault.kind !== 'pause') continue;
+      if (armed.isTaken === true) paused += armed.fault.for;
+      else if (armed.left > 1) armed.left -= 1;
+      else if (due === undefined || armed.fault.for < (due.fault.for ?? 0)) due = armed;
+    }
+    if (due?.fault.kind !== 'pause' || paused + due.fault.for >= this.chaosLeft()) return 0;
+    due.isTaken = true;
+    this.list.addPause({ fault: due.fault, where: where() });
+    return due.fault.for;
   }
 
   setTimer(timer: number | string, min: Micros, max: Micros): void {

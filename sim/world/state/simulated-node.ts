@@ -1,6 +1,6 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeClock } from '../../clock/node-clock.ts';
-import type { ArmableFault, Fault, MicrosRange, SessionPhase, FaultTrigger } from '../../plan/fault-plan.ts';
+import type { AnyTrigger, ArmableFault, Fault, MicrosRange, SessionPhase } from '../../plan/fault-plan.ts';
 import type { DiskCondition, NodeVersion } from '../../process/host-outbox.ts';
 import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
 import type { Stream } from '../../random/stream.ts';
@@ -36,12 +36,12 @@ export class TimerSlot<T extends ProcessTypes> {
 /** A fault that waits for a trigger at its node, such as a save or a send. */
 export interface ArmedFault {
   readonly fault: ArmableFault;
-  readonly on: FaultTrigger['on'] | 'change' | SessionPhase;
+  readonly on: AnyTrigger['on'] | 'change' | SessionPhase;
   /** The index of the message kind that triggers the fault, or -1 for any kind. */
   readonly messageKind: number;
   /** The number of triggers until the fault is injected, including the one that injects it. */
   left: number;
-  /** Whether the process has already terminated itself for this fault, and needs no signal. */
+  /** Whether the process has already acted on this fault: it has terminated itself, or moved its clocks past a pause. */
   isTaken?: boolean;
 }
 
@@ -98,6 +98,11 @@ export class SimulatedNode<T extends ProcessTypes> {
    * crash without a duration, and is unrelated to `held`.
    */
   heldUntil: Micros = 0;
+  /**
+   * The reading that `clock` must reach before a pause can end. After a pause within a step, the program has already
+   * seen that time.
+   */
+  resumesAtReading: Micros = -Infinity;
   /** The fault that paused the node, or null. */
   pause: Fault | null = null;
   /**
@@ -147,13 +152,13 @@ export class SimulatedNode<T extends ProcessTypes> {
   armed: ArmedFault[] = [];
 
   /**
-   * The effects of the last step that must wait until a save is durable, from the index `heldAt` on.
-   * `heldSaves` counts the saves among them, and `heldInput` is the step's input for the monitors, or null
+   * The effects of the last step that must wait for the end of a save or a pause, from the index `heldAt` on.
+   * `heldWaits` counts the saves and pauses among them, and `heldInput` is the step's input for the monitors, or null
    * for a start. These three are meaningless while `held` is null.
    */
   held: EffectList<T> | null = null;
   heldAt = 0;
-  heldSaves = 0;
+  heldWaits = 0;
   heldInput: Input<T> | null = null;
   /** The image of the save in progress. */
   pendingSave: T['Durable'] | undefined = undefined;
