@@ -1,5 +1,6 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { beat } from '../../runtime/watchdog/heartbeat.ts';
 import { withOriginalNames } from '../compile/linux-overlay.ts';
 import type { GoProcess, ProcessOptions } from '../process/go-process.ts';
 import { parseGoroutines } from '../process/goroutines.ts';
@@ -110,7 +111,11 @@ export class TestProcess {
     const [test, event] = [tracker.tests.get(name), TEST_EVENTS[number]];
     if (test === undefined || event === undefined) return false;
     this.collectLacks();
-    if (event === 'begins') go.steering.beginTest();
+    if (event === 'begins') {
+      go.steering.beginTest();
+      // Tests that never wait would otherwise add up to one step that is too long.
+      beat(true);
+    }
     if (event === 'begins' || event === 'continues') this.progressAt = go.linux.running.kernel.now;
     if (test.firstFailure === null) this.schedules.set(test, formatStrategy(go.steering.strategy));
     tracker.record(test, event);
