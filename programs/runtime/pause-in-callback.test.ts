@@ -13,7 +13,7 @@ if (existsSync('/after')) console.log('found the file');
 const socket = createSocket('udp4').on('message', () => console.log('message'));
 socket.bind(1);
 setTimeout(() => {
-  setTimeout(() => console.log('earlier timer'), 100);
+  if (process.argv[2] !== 'one-timer') setTimeout(() => console.log('earlier timer'), 100);
   const [wall, monotonic] = [Date.now(), performance.now()];
   console.log('before');
   socket.send('early', 1, 'peer');
@@ -110,6 +110,17 @@ it.each([
   const { seen, violation } = await runWith([pause(), { at: 2 * SECOND, fault }]);
 
   expect(seen).toContain(`${end} after 2000 2000`);
+  expect(violation).toBeNull();
+});
+
+it.each([
+  [1200, '3.5'],
+  [3000, '5.0'],
+])('keeps the deadline of a timer if a pause of %i ms prolongs it', async (ms, fired) => {
+  const longer = { at: 2 * SECOND, fault: { kind: 'pause', node: 'app', for: ms * MILLISECOND } };
+  const { seen, violation } = await runWith([pause(), longer], { args: ['one-timer'] });
+
+  expect(seen).toContain(`${fired} later timer`);
   expect(violation).toBeNull();
 });
 

@@ -148,6 +148,9 @@ export class EffectExecutor<T extends ProcessTypes> {
     machine.held = null;
     machine.heldInput = null;
     const { run } = machine;
+    // Another fault may have prolonged the pause. The program has computed its delays without that time.
+    if (list.op[machine.heldAt - 1] === PAUSE)
+      list.shortenTimers(machine.heldAt, machine.clock.read(this.world.now) - machine.resumesAtReading);
     if (waits === 0) this.release(machine, input);
     this.perform(machine, list, machine.heldAt, waits, input);
     if (machine.held !== list) this.lists.release(list);

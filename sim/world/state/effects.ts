@@ -109,6 +109,14 @@ export class EffectList<T extends ProcessTypes> {
       );
   }
 
+  /** Subtracts the time that has already elapsed from the delay of each timer from the index `start` on. */
+  shortenTimers(start: number, elapsed: Micros): void {
+    for (let at = start; at < this.length; at += 1) {
+      if (this.op[at] !== SET_TIMER) continue;
+      for (const delays of [this.min, this.max]) delays[at] = Math.max(0, (delays[at] ?? 0) - elapsed);
+    }
+  }
+
   /** Counts the disk events of the given kind in the step so far. */
   count(moment: DiskMoment): number {
     const kept = moment === 'save' ? SAVE_BEGINS : SAVE_ENDS;
