@@ -162,3 +162,8 @@ it('shows one request for a fault, and only the files that were written', () => 
     /replay x\.jsonl\n +html +x\.html/,
   );
 });
+
+it('names the other causes that have the same id', () => {
+  const finding = { ...raceWith([]), causeIds: ['race in close (rooms)', 'race in cancel (rooms)'] };
+  expect(findingLines(finding, plainPaint).join('\n')).toMatch(/other cause +race in cancel \(rooms\)\n/);
+});

@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 import { shortenContent } from '../../programs/api/simulation.ts';
 import { columns, formatCount, replayCommand } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
-import type { ConfirmedFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
+import type { ConfirmedFinding, MajorFinding, ProvenFinding, ReportedFinding } from '../check-report.ts';
 import { userOf } from '../../experiments/plan/variants.ts';
 import type { Subject } from '../../experiments/probes/probe.ts';
 import type { Mechanism } from '../../experiments/verdict/defect.ts';
@@ -63,6 +63,7 @@ export function findingLines(
   const isPair = finding.trigger === null || 'schedule' in finding.trigger;
   const [first, second] = subjects;
   const [, ...otherTitles] = new Set([finding, ...others].map((each) => each.title));
+  const otherCauses = new Set([finding, ...others].flatMap(otherCausesOf));
   const requests = [
     ...(first === undefined ? [] : [['A', requestText(first)]]),
     ...(isPair
@@ -89,6 +90,7 @@ export function findingLines(
     table(
       [
         ['cause', mechanismOf(finding) + where],
+        ...[...otherCauses].map((cause) => ['other cause', cause]),
         ...(otherTitles.length === 0 ? [] : [['also in', otherTitles.join(', ')]]),
         ['id', shownId(finding)],
         ...files,
@@ -101,6 +103,11 @@ export function findingLines(
     `${heading}  ${title}`,
     ...parts.filter((lines) => lines.length > 0).flatMap((lines) => [...lines, '']),
   ];
+}
+
+/** Several faults of one route may have the same id. Only the worst is shown in full. */
+function otherCausesOf(finding: ReportedFinding | MajorFinding): readonly string[] {
+  return 'causeIds' in finding ? finding.causeIds.slice(1) : [];
 }
 
 /** A remark has a line of its own, and does not widen the columns. */
