@@ -30,6 +30,8 @@ const RACY = [
 const LOCKING = ['/transfers', '/teams', '/budgets'];
 const ATOMIC = ['/members', '/photos', '/payouts'];
 
+const BOB = { authorization: 'Bearer token-of-bob' };
+
 const LOCK = `let last = Promise.resolve();
 const IS_ON = true;
 export function oneAtATime(req, res, next) {
@@ -182,10 +184,14 @@ export async function generatedChange(number: number): Promise<GeneratedChange> 
 }
 
 async function requestsOf(features: readonly string[]): Promise<readonly object[]> {
-  const requests: object[] = [];
+  // Some races need a second user.
+  const requests: object[] = [
+    { path: '/health' },
+    { path: '/guards', headers: BOB },
+    { path: '/labels', headers: BOB },
+  ];
   await useFeatures((credentials) => (_expected, method, path, json, extra) => {
     const headers = { 'content-type': 'application/json', ...credentials, ...extra };
-    if (requests.length === 0) requests.push({ path: '/health' }, { path: '/guards', headers });
     if (features.some((feature) => `${path}/`.startsWith(`${feature}/`)))
       requests.push({ method, path, headers, body: JSON.stringify(json) });
     return Promise.resolve();

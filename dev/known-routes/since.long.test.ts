@@ -30,9 +30,9 @@ async function findingsIn(directory: string, ...options: string[]): Promise<read
   return findings.map(({ id, alias }) => alias ?? id);
 }
 
-it.each(changes)(
-  'reports with --since what the full check does, after a branch $title',
-  async ({ before, after }) => {
+it.each(changes.map((change) => [change.title, change] as const))(
+  'reports with --since what the full check does, after a branch %s',
+  async (_title, { before, after }) => {
     const directory = projectWith(before);
     commitAll(directory);
     for (const name of Object.keys(before)) rmSync(join(directory, name));
