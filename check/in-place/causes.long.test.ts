@@ -79,9 +79,9 @@ it('prefers the routes that run a changed file, even one that makes no call, and
       await query("update items set stock = $1 where name = 'desk'", require('../step.cjs').next(stock));
     };`,
   });
-  writeTree(directory, { 'step.cjs': 'exports.next = () => 5;' });
+  writeTree(directory, { 'step.cjs': 'exports.next = (stock) => {\n  return 5;\n};' });
   commitAll(directory);
-  writeTree(directory, { 'step.cjs': 'exports.next = (stock) => stock + 1;' });
+  writeTree(directory, { 'step.cjs': 'exports.next = (stock) => {\n  return stock + 1;\n};' });
   expect(await servers.check(directory, 'node test.cjs', '--since', 'HEAD')).toMatchObject({
     complete: true,
     changes: { routes: ['POST /restock'] },
