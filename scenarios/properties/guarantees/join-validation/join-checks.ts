@@ -36,6 +36,11 @@ export class JoinChecks {
     return progress?.target === target ? progress.ticket : -1;
   }
 
+  /** Forgets the last join of a node that has started in no cluster. Its next cluster numbers its joins anew. */
+  onBlankStart(node: number): void {
+    this.joins[node] = undefined;
+  }
+
   /** Checks that a check request that a leader sends is for the next step of its join. */
   onCheckSent(leader: number, target: number, { join, layer }: Check): void {
     const progress = this.progressOf(leader, join, target);

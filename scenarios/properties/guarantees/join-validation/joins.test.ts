@@ -40,6 +40,15 @@ describe('the property join-order (S2.4)', () => {
     expect(b.exchangeCheck('state').violated).toEqual(['join-order']);
   });
 
+  it.each([
+    ['with its disk', 3, ['join-order']],
+    ['blank', 0, []],
+  ])('judges a join whose number the leader has used before it started %s', (_how, voters, violated) => {
+    const b = fixture().exchangeCheck('network').logAudit('network');
+    b.stop(LEADER).startController(LEADER, voters).exchangeCheck('network');
+    expect(b.violated.filter((id) => id === 'join-order')).toEqual(violated);
+  });
+
   it('fails if a member is added without a join, or with a check missing', () => {
     expect(fixture().addMember().violated).toEqual(['join-order']);
     const b = fixture();

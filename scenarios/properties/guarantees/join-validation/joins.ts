@@ -209,6 +209,7 @@ class JoinsMonitor implements ClusterMonitor {
     const now = asController(after);
     const started = was === undefined ? (now ?? asForeign(after)) : undefined;
     if (started !== undefined) this.consistency.onStart(node, started);
+    if (started?.cluster === 0) this.checks.onBlankStart(node);
     if (now === undefined) return;
     const { raft, cluster } = now;
     const before = asController(was)?.raft;
