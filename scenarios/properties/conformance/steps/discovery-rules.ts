@@ -53,7 +53,8 @@ export const DISCOVERY_RULES: readonly Rule<ControllerStep>[] = [
     on: ['discovery timer'],
     when: ({ was, before }) => was.cluster !== 0 && before.leader >= 0,
     check(step) {
-      if (step.sent.some(({ message }) => message.kind !== 'register'))
+      // Any step can end a forwarded request whose time is up, and so refuse a client.
+      if (step.sent.some(({ message }) => message.kind !== 'register' && message.kind !== 'refused'))
         return 'searches, although it knows a leader';
       const { services } = step.is.fixed.settings.discovery;
       const forgotten = services.find((service) => sentTo(step, service, 'register') === undefined);
