@@ -111,11 +111,9 @@ export class TestProcess {
     const [test, event] = [tracker.tests.get(name), TEST_EVENTS[number]];
     if (test === undefined || event === undefined) return false;
     this.collectLacks();
-    if (event === 'begins') {
-      go.steering.beginTest();
-      // Tests that never wait would otherwise add up to one step that is too long.
-      beat(true);
-    }
+    if (event === 'begins') go.steering.beginTest();
+    // Tests that never wait would otherwise add up to one step that is too long. Only `fails` can repeat forever.
+    if (event !== 'fails') beat(true);
     if (event === 'begins' || event === 'continues') this.progressAt = go.linux.running.kernel.now;
     if (test.firstFailure === null) this.schedules.set(test, formatStrategy(go.steering.strategy));
     tracker.record(test, event);
