@@ -57,3 +57,12 @@ it.each([
     expect(kindOf(soleOutcome(ended, tests[0]))).toBe(expected);
   },
 );
+
+it('names the companions whose failures have failed the process of a test that has passed', () => {
+  const { ended, tests } = processAfter('A begins, A passed, B begins, B failed, main end', { exitCode: 1 });
+
+  expect(soleOutcome(ended, tests[0]).outcome).toMatchObject({
+    kind: 'failed',
+    summary: 'The test itself has not failed, but others in its process have: B.',
+  });
+});

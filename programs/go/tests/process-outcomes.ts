@@ -28,7 +28,17 @@ const CLEAN_EXIT = { stoppedBy: null, exitCode: 0, panic: null, violation: null 
 export function soleOutcome(ended: EndedProcess, test: TrackedTest): TrackedOutcome {
   const hasCompany = ended.tracker.begun > Number(test.state !== 'waiting');
   const own = hasCompany ? outcomeAmongOthers(ended, test) : null;
-  return own?.outcome.kind === 'failed' ? own : evaluate(ended, test, { isBlamed: true, hasAllOutput: true });
+  if (own?.outcome.kind === 'failed') return own;
+  const whole = evaluate(ended, test, { isBlamed: true, hasAllOutput: true });
+  return own === null ? whole : { ...whole, outcome: namingCompanions(whole.outcome, ended.tracker) };
+}
+
+/** Explains an exit code that is due to other tests. It would otherwise look like a failure of the test itself. */
+function namingCompanions(outcome: TestOutcome, tracker: TestTracker): TestOutcome {
+  const names = [...tracker.tests.values()].filter(({ hasFailed }) => hasFailed).map(({ name }) => name);
+  if (outcome.kind !== 'failed' || outcome.failure !== 'exit' || names.length === 0) return outcome;
+  const summary = `The test itself has not failed, but others in its process have: ${names.join(', ')}.`;
+  return { ...outcome, summary, details: [] };
 }
 
 /**
