@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { alternativesOf } from './run-patterns.ts';
+import { alternativesOf, patternFor } from './run-patterns.ts';
 
 it.each([
   ['', [['', '']]],
@@ -28,4 +28,15 @@ it('loses no character of any pattern', () => {
     ).toBe(pattern);
   });
   fc.assert(property, { seed: 1 });
+});
+
+it.each([
+  ['', null, '^TestSum$'],
+  ['Sum/big|Other', null, '^TestSum$/big'],
+  ['Other', null, null],
+  ['', 'Sum', null],
+  ['', 'Sum/big', '^TestSum$'],
+  ['(?P<name>Other)', '[[:upper:]]', '^TestSum$'],
+])('with -run %j and -skip %j, selects TestSum by %j', (run, skip, expected) => {
+  expect(patternFor('TestSum', { run, skip })).toBe(expected);
 });

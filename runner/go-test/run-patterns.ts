@@ -25,3 +25,23 @@ function splitAt(separator: string, pattern: string): readonly string[] {
   }
   return parts;
 }
+
+/**
+ * The value of `-run` for one test; null if the patterns leave it out. It needs no test binary, so a pattern
+ * that JavaScript cannot read leaves out nothing.
+ */
+export function patternFor(name: string, { run, skip }: { run: string; skip: string | null }): string | null {
+  const skipping = skip === null ? [] : alternativesOf(skip);
+  if (skipping.some(({ tests, subtests }) => subtests === '' && matches(tests, name) === true)) return null;
+  const selecting = alternativesOf(run).filter(({ tests }) => matches(tests, name) !== false);
+  return selecting.map(({ subtests }) => `^${name}$${subtests}`).join('|') || null;
+}
+
+/** Returns null for a syntax that only Go has. The flag `u` refuses such a pattern instead of misreading it. */
+function matches(pattern: string, name: string): boolean | null {
+  try {
+    return new RegExp(pattern, 'u').test(name);
+  } catch {
+    return null;
+  }
+}

@@ -3,6 +3,7 @@ import { CommandError } from '../host/command-error.ts';
 import { passesSometimes } from './dependent-tests.ts';
 import { listTests } from './list-tests.ts';
 import { withNativeRun } from './native-run.ts';
+import { patternFor } from './run-patterns.ts';
 import { SeedRounds } from './seed-rounds.ts';
 import type { NamedRun } from './shared-process.ts';
 import { TestProgress } from './test-progress.ts';
@@ -65,11 +66,15 @@ function talliedResults(built: BuiltPackage, tests: readonly Test[], rounds: See
       test.pattern,
       tallied.shown,
     );
-    const after = test.needsOthers && { after: tests.slice(0, at).map(({ name }) => name) };
+    const after = test.needsOthers && { after: selectedNames(tests.slice(0, at), selection) };
     return [{ test, result: { ...tallied, name: test.name, replay, ...after } }];
   });
   const failures = [...rounds.outside].sort(([a], [b]) => a - b).flatMap(([, run]) => run ?? []);
   return [...own, ...outsideResults(built, failures, rounds.outside.size)];
+}
+
+function selectedNames(tests: readonly Test[], selection: TestRun['selection']): readonly string[] {
+  return tests.map(({ name }) => name).filter((name) => patternFor(name, selection) !== null);
 }
 
 /** The result for what has gone wrong outside all tests in some of `runs` processes; none if nothing has. */

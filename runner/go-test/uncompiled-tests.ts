@@ -1,6 +1,6 @@
 import type { TestResult, TestRun } from '../../reports/go-test/test-results.ts';
 import { withNativeRun } from './native-run.ts';
-import { alternativesOf } from './run-patterns.ts';
+import { patternFor } from './run-patterns.ts';
 import { sharedFlags } from './test-request.ts';
 import type { RequestedPackage } from './test-runs.ts';
 import { shellQuote } from '../../reports/index.ts';
@@ -42,24 +42,4 @@ export async function uncompiledResults(
     results.push(await withNativeRun(requested, { ...result, status: 'not-run' }));
   }
   return results;
-}
-
-/**
- * The value of `-run` for one test; null if the patterns leave it out. There may be no binary that could apply them, so a
- * pattern that JavaScript cannot read leaves out nothing.
- */
-export function patternFor(name: string, { run, skip }: { run: string; skip: string | null }): string | null {
-  const skipping = skip === null ? [] : alternativesOf(skip);
-  if (skipping.some(({ tests, subtests }) => subtests === '' && matches(tests, name) === true)) return null;
-  const selecting = alternativesOf(run).filter(({ tests }) => matches(tests, name) !== false);
-  return selecting.map(({ subtests }) => `^${name}$${subtests}`).join('|') || null;
-}
-
-/** Returns null for a syntax that only Go has. The flag `u` refuses such a pattern instead of misreading it. */
-function matches(pattern: string, name: string): boolean | null {
-  try {
-    return new RegExp(pattern, 'u').test(name);
-  } catch {
-    return null;
-  }
 }

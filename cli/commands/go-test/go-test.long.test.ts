@@ -144,6 +144,14 @@ describe('go test', { timeout: 600_000 }, () => {
     expect(shell(`${replay} --jobs 1`).stdout).toMatch(new RegExp(`PASS: TestOpen [^]*hash ${hash}`));
   });
 
+  it('lists as earlier tests only those that have run in the same process', () => {
+    const { after } = tests['TestAfterOpen'];
+
+    expect(after).toContain('TestFiles');
+    expect(after).not.toContain('TestTimeout');
+    expect(after).not.toContain('TestPanic');
+  });
+
   it('runs a test after those of --with', () => {
     expect(goTest('-run AfterOpen --seed 1').status).toBe(1);
     expect(goTest("-run AfterOpen --with '^TestOpen$' --seed 1").status).toBe(0);
