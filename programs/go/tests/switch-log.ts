@@ -49,8 +49,8 @@ export class SwitchLog {
   }
 
   /**
-   * Describes the last switches between two moments, the oldest first. Goroutines of other tests than `test` have their
-   * test's name. The result is empty if only the failing goroutine has run.
+   * Describes the last switches between two moments, the oldest first, and then names the goroutine that fails. Goroutines
+   * of other tests than `test` have their test's name. The result is empty if only the failing goroutine has run.
    */
   describe(from: number, failure: Moment, test: string | null): readonly string[] {
     const start = Math.max(from, failure.stops - WINDOW);
@@ -68,7 +68,8 @@ export class SwitchLog {
         const owner = stop.test === null || stop.test === test ? '' : ` of ${stop.test}`;
         return `goroutine ${stop.goroutine.id}${owner} ${describeStop(stop.goroutine)}`;
       });
-    return withoutRepeats(lines).slice(-MAX_SHOWN);
+    const end = failure.goroutine === 0 ? [] : [`goroutine ${failure.goroutine} fails`];
+    return [...withoutRepeats(lines).slice(-MAX_SHOWN), ...end];
   }
 }
 
