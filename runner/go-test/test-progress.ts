@@ -51,7 +51,7 @@ export class TestProgress {
     const remedy =
       run.test === null
         ? ''
-        : ` Computing is slower here than natively. To leave the test out, use -short or -skip ${shellQuote(`^${run.test}$`)}.`;
+        : ` Computing is slower here than natively. A short -timeout ends an endless loop sooner. To leave the test out, use -short or -skip ${shellQuote(`^${run.test}$`)}.`;
     // A bar would share its line with the text.
     shown?.meter.end();
     host.progress.status(`${run.activity} has been running for ${duration(host.clock() - start)}.${remedy}`);
