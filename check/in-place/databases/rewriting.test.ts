@@ -96,6 +96,7 @@ describe('the statements of PostgreSQL', () => {
     "do $$ begin create trigger t after insert on a execute function run('alter database shop reset all'); end $$",
     "do $$ begin create trigger t after insert on a execute function f(); execute 'alter database ' || name; end $$",
     "do $$ begin for r in execute procedure || 'on database a' loop create trigger t after insert on a execute function f(); end loop; end $$",
+    "do $$ begin grant execute on function run to app; perform run('drop owned by app'); end $$",
     'drop role if exists guest, APP',
     "select dblink('a', 'b')",
     'create foreign table a () server s',

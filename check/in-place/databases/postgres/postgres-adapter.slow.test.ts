@@ -161,6 +161,20 @@ describe('a copy', () => {
     ]);
   });
 
+  it('runs a block that creates a trigger, unless that gets a statement on the original', async () => {
+    const hub = new OpenHub('postgres', port);
+    const client = await connect(await hub.port());
+    const withTrigger = (last: string): string => `do $$ begin
+      create or replace function run() returns trigger language plpgsql as $f$ begin execute new.text; return new; end $f$;
+      create or replace trigger runs after insert on notes for each row execute function run(); ${last}; end $$`;
+    await client.run(withTrigger("comment on table notes is 'in database order'"));
+    const changesOriginal = "insert into notes values ('alter database shop connection limit 77 --')";
+    await client.run(withTrigger(changesOriginal)).catch(() => undefined);
+    const messages = await hub.finish();
+    expect(await run(port, "select datconnlimit from pg_database where datname = 'shop'")).toBe('-1');
+    expect(messages).toEqual([expect.stringContaining('a string that contains ALTER DATABASE')]);
+  });
+
   it('is named if only its original keeps a role from being dropped', async () => {
     const hub = new OpenHub('postgres', port);
     const client = await connect(await hub.port(), { database: 'postgres' });

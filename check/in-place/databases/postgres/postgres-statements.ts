@@ -41,6 +41,8 @@ const SERVER_WIDE = ['create|alter|drop role|user|group|tablespace', 'alter syst
 const REMOTE_FUNCTION = /^dblink(?:_exec|_connect|_connect_u)?$/;
 /** The phrases that the name of a database follows in a fragment of dynamic SQL. */
 const BEFORE_DATABASE = 'alter|on|in database';
+/** The beginnings of the statements that can change another database. */
+const DATABASE_VERBS = ['alter|grant|revoke', 'comment|security on|label', 'drop|reassign owned by'];
 
 /**
  * Rewrites a batch so that it affects only copies.
@@ -255,10 +257,12 @@ function runsDynamicSql(statement: Statement): boolean {
 
 /**
  * Code may put a statement on a database together only if it takes the name from `current_database()`. Any of its
- * strings may become a part of that statement.
+ * strings may become a part of that statement. Code that only creates a trigger or grants `EXECUTE` may still pass a
+ * whole statement to that function.
  */
 function refuseDynamicNames(code: readonly Statement[]): void {
-  if (!code.some(runsDynamicSql)) return;
+  if (!code.some((statement) => statement.has('execute'))) return;
+  const isDynamic = code.some(runsDynamicSql);
   const usesCurrent = code.some((statement) => statement.has('current_database|current_catalog'));
   const fragments = code.flatMap((statement) =>
     statement
@@ -268,13 +272,14 @@ function refuseDynamicNames(code: readonly Statement[]): void {
       .flatMap((at) => statementsOf(statement.value(at), statement.syntax)),
   );
   for (const fragment of fragments) {
+    if (!isDynamic && !DATABASE_VERBS.some((verb) => fragment.hasVerb(verb))) continue;
     const namesDatabase = fragment
       .afterEach(BEFORE_DATABASE)
       .some((at) => !usesCurrent || /^[^%]/.test(fragment.name(at)));
     const words = fragment.spelling(namesDatabase ? BEFORE_DATABASE : 'drop|reassign owned');
     if (words !== '')
       throw new CopyRefusal(
-        `the tests use a block with dynamic SQL and a string that contains ${words}, which could change an original database`,
+        `the tests use a block with EXECUTE and a string that contains ${words}, which could change an original database`,
       );
   }
 }
