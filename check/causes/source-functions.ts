@@ -62,8 +62,15 @@ export function parseFunctions(file: string, text?: string): readonly SourceFunc
   return found;
 }
 
+/** Whether a name is that of a handler that is written into the registration of a route, such as `post /orders`. */
+export const isRegistration = (name: string): boolean =>
+  /^(?:get|post|put|patch|delete|del|all) \//.test(name);
+
+/** Drops the class or the object from the name of a function. */
+export const shortName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
+
 /** Returns the name of a function, or that of the variable, property or route that it is given to. */
-function functionName(node: Node, ancestors: readonly Node[]): string | undefined {
+export function functionName(node: Node, ancestors: readonly Node[]): string | undefined {
   if (node.type === 'FunctionDeclaration') return node.id?.name ?? 'default';
   // Only outside of functions does a variable hold the wrapped function itself, and not its result.
   let mayBeWrapped = true;

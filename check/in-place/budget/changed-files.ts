@@ -1,20 +1,20 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { relativePath } from '../../../reports/paths.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
-import { parseFunctions } from '../../causes/source-functions.ts';
+import { isRegistration, parseFunctions, shortName } from '../../causes/source-functions.ts';
 import type { SourceFunction } from '../../causes/source-functions.ts';
+import { Callers } from './callers.ts';
+import type { Caller } from './callers.ts';
+import { SOURCE_FILE, isOfService } from './file-roles.ts';
 
-/** Matches the files that Node can run. */
-export const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 /** Stands for the name of a function that is written into the registration of a route. V8 has no name for it. */
 export const INLINE_HANDLER = '(handler)';
-const REGISTRATION = /^(?:get|post|put|patch|delete|del|all) \//;
 
 /** How a file has changed. `functions` means that nothing outside of these has, and gives the names that V8 has for them. */
 export type FileChange =
-  | { readonly kind: 'functions'; readonly names: readonly string[] }
+  | { readonly kind: 'functions'; readonly names: readonly string[]; readonly callers: readonly Caller[] }
   | { readonly kind: 'deleted' | 'outside functions' | 'no source' };
 
 /** The changes by the path of their file. */
@@ -38,10 +38,14 @@ export function changedFiles(ref: string, directory: string, out: string): Chang
       git(root, 'ls-files', '--others', '--exclude-standard', '-z'),
     ];
     const here = realpathSync(directory);
+    const callers = new Callers(sourcesOf(root, here));
     return new Map(
       (lists.join('').match(/[^\0]+/g) ?? [])
         .filter((name) => !join(root, name).startsWith(join(resolve(here, out), '/')))
-        .map((name) => [relativePath(here, join(root, name)), changeOf(root, base, name)]),
+        .map((name) => {
+          const file = relativePath(here, join(root, name));
+          return [file, changeOf(root, base, name, (names) => callers.of(file, names))];
+        }),
     );
   } catch (error) {
     const { stderr, message } = error as Error & { readonly stderr?: string };
@@ -51,8 +55,25 @@ export function changedFiles(ref: string, directory: string, out: string): Chang
   }
 }
 
+/** Returns the text of each source file of the service, by its path from `directory`. */
+function sourcesOf(root: string, directory: string): ReadonlyMap<string, string> {
+  const names = git(root, 'ls-files', '--cached', '--others', '--exclude-standard', '-z').split('\0');
+  return new Map(
+    names
+      .filter((name) => SOURCE_FILE.test(name) && !name.includes('node_modules/'))
+      .map((name) => [relativePath(directory, join(root, name)), join(root, name)] as const)
+      .filter(([file, path]) => isOfService(file) && statSync(path, { throwIfNoEntry: false })?.isFile())
+      .map(([file, path]) => [file, readFileSync(path, 'utf8')]),
+  );
+}
+
 /** A hunk belongs to a function only if it is inside that function both before and after the change. */
-function changeOf(root: string, base: string, name: string): FileChange {
+function changeOf(
+  root: string,
+  base: string,
+  name: string,
+  callersOf: (names: readonly string[]) => readonly Caller[],
+): FileChange {
   const file = join(root, name);
   if (!existsSync(file)) return { kind: 'deleted' };
   if (!SOURCE_FILE.test(name)) return { kind: 'no source' };
@@ -75,7 +96,9 @@ function changeOf(root: string, base: string, name: string): FileChange {
     const enclosing = functionAround(after, added);
     return enclosing === functionAround(before, removed) ? enclosing : '';
   });
-  return names.includes('') ? { kind: 'outside functions' } : { kind: 'functions', names };
+  return names.includes('')
+    ? { kind: 'outside functions' }
+    : { kind: 'functions', names, callers: callersOf(names) };
 }
 
 /** Returns the name of the innermost function around a range of a diff, such as `12,3`, or an empty string. */
@@ -86,11 +109,8 @@ function functionAround(functions: readonly SourceFunction[], range: string): st
   const name = functions.findLast(
     ({ firstLine, lastLine }) => firstLine <= before && after <= lastLine,
   )?.name;
-  if (REGISTRATION.test(name ?? '')) return INLINE_HANDLER;
+  if (isRegistration(name ?? '')) return INLINE_HANDLER;
   const short = shortName(name ?? '');
   // Functions with one name cannot be told apart when they run.
   return functions.filter((each) => shortName(each.name ?? '') === short).length === 1 ? short : '';
 }
-
-/** Drops the class or the object from the name of a function. */
-export const shortName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);

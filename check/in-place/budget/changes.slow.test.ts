@@ -101,6 +101,31 @@ it.each([
   expect(EVERY_ROUTE.filter((route) => changes.affects(route))).toEqual(routes);
 });
 
+it('attributes a function to the routes that would call it only after an error', () => {
+  const directory = realpathSync(
+    temporaryProject({
+      'store.js': 'export function repair() {\n  lock();\n}',
+      'routes.js': `router.post('/repairs', () => repair());
+        router.post('/orders/:id', () => add().catch(repair));
+        router.put('/orders/:id', () => add());
+        router.post('/likes', () => add());`,
+      'test/routes.js': 'it(() => repair());',
+    }),
+  );
+  commitAll(directory);
+  writeTree(directory, { 'store.js': 'export function repair() {\n  unlock();\n}' });
+  const changes = new Changes(changedFiles('HEAD', directory, 'out'), directory);
+  const handlers = ['routes.js', 'test/routes.js'].map((file) => ({
+    path: join(directory, file),
+    functions: [''],
+  }));
+  const routes = ['POST /v1/repairs', 'POST /v1/orders/:order', 'PUT /v1/orders/:order', 'POST /v1/likes'];
+  for (const route of routes) changes.observe(route, handlers);
+  changes.observe('POST /v1/repairs', [{ path: join(directory, 'store.js'), functions: ['repair'] }]);
+  changes.conclude(true);
+  expect(routes.filter((route) => changes.affects(route))).toEqual(routes.slice(0, 2));
+});
+
 it.each([
   ['src/lock.js', 'deleted', true, ['src/lock.js was deleted']],
   ['src/docs/routes.js', 'outside functions', true, [expect.stringContaining('outside of')]],

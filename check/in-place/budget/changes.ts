@@ -1,14 +1,11 @@
 import { realpathSync } from 'node:fs';
 import { relativePath } from '../../../reports/paths.ts';
 import type { RunFile } from '../../agent/messages/messages.ts';
-import { INLINE_HANDLER, SOURCE_FILE, shortName } from './changed-files.ts';
+import { shortName } from '../../causes/source-functions.ts';
+import type { Caller } from './callers.ts';
+import { INLINE_HANDLER } from './changed-files.ts';
 import type { ChangedFiles, FileChange } from './changed-files.ts';
-
-const TEST =
-  /(?:^|\/)(?:(?:tests?|__tests__|spec|e2e)\/.*(?<!\.sql)|(?:.*[._-])?(?:test|spec)\.[cm]?[jt]sx?)$/;
-/** Matches documents and the settings of tools. A deeper folder named `docs` may be a feature of the service. */
-const DOCUMENT =
-  /^(?:\.\.\/)*docs?\/|(?:^|\/)(?:(?:lockstep|\.github|\.vscode)\/.*|\.git\w+|LICENSE|.*\.(?:md|png|jpe?g|gif|svg|d\.ts))$/;
+import { SOURCE_FILE, TEST, isOfService } from './file-roles.ts';
 
 const REASONS: Readonly<Record<Exclude<FileChange['kind'], 'functions'>, string>> = {
   deleted: 'was deleted',
@@ -16,19 +13,26 @@ const REASONS: Readonly<Record<Exclude<FileChange['kind'], 'functions'>, string>
   'no source': 'has changed',
 };
 
-/** The functions that have run, by the path of their changed file. */
+/** The functions that have run, by the path of their file. */
 type Run = Map<string, ReadonlySet<string>>;
-
-/** A test or a document changes only the routes that are seen to run it. */
-const isOfService = (file: string): boolean =>
-  !(TEST.test(file) || DOCUMENT.test(file)) || (/migrat/i.test(file) && SOURCE_FILE.test(file));
 
 const hasRun = (run: Run, file: string, name: string): boolean =>
   name === INLINE_HANDLER ? run.has(file) : run.get(file)?.has(name) === true;
 
+/** A route's name also has the paths at which its router is mounted, and may have other names for its parameters. */
+function mayServe(registration: string, route: string): boolean {
+  const [method = '', path = ''] = registration.split(' ');
+  const segments = route.toLowerCase().split('/');
+  return (
+    (method === 'all' || route.startsWith(method.toUpperCase())) &&
+    path.split('/').every((segment) => !/^[\w-]+$/.test(segment) || segments.includes(segment.toLowerCase()))
+  );
+}
+
 /**
  * Tells which routes count as changed. A change is attributed to some routes only if it is inside functions that their
- * requests run, and that do not run at the start. Any other change of the service counts for all routes.
+ * requests run, and that do not run at the start. Any other change of the service counts for all routes. A route that
+ * runs a caller of such a function counts too, because an experiment may make it take another branch.
  */
 export class Changes {
   /** For each file that has made all routes count as changed, a sentence that says why. */
@@ -37,12 +41,16 @@ export class Changes {
   hasWidenedLate = false;
   private readonly directory: string;
   private readonly files: ChangedFiles;
+  private readonly callers: readonly Caller[];
   /** What the requests of each observed route have run. */
   private readonly routes = new Map<string, Run>();
 
   constructor(files: ChangedFiles, directory: string) {
     this.directory = realpathSync(directory);
     this.files = files;
+    this.callers = [...files.values()].flatMap((change) =>
+      change.kind === 'functions' ? change.callers : [],
+    );
     for (const [file, { kind }] of files)
       if (kind !== 'functions' && isOfService(file)) this.widen(file, `${file} ${REASONS[kind]}`);
   }
@@ -83,13 +91,19 @@ export class Changes {
     return this.unattributed.size > 0 || !this.routes.has(route) || this.runsChange(route);
   }
 
-  /** Whether a route has been seen to run a changed function, or any function of a file that has other changes. */
+  /** Whether a route has been seen to run a changed function, a caller of one, or a file that has other changes. */
   runsChange(route: string): boolean {
     const run = this.routes.get(route) ?? new Map<string, never>();
-    return [...run.keys()].some((file) => {
+    const isChanged = (file: string): boolean => {
       const change = this.files.get(file);
-      return change?.kind !== 'functions' || change.names.some((name) => hasRun(run, file, name));
-    });
+      return change?.kind === 'functions'
+        ? change.names.some((name) => hasRun(run, file, name))
+        : change !== undefined;
+    };
+    const isRun = ({ file, name, registration }: Caller): boolean =>
+      hasRun(run, file, name ?? INLINE_HANDLER) &&
+      (registration === undefined || mayServe(registration, route));
+    return [...run.keys()].some(isChanged) || this.callers.some(isRun);
   }
 
   private get changedFunctions(): readonly (readonly [file: string, name: string])[] {
@@ -107,8 +121,7 @@ export class Changes {
   private withFiles(run: Run, files: readonly RunFile[]): Run {
     for (const { path, functions } of files) {
       const file = relativePath(this.directory, path);
-      if (this.files.has(file))
-        run.set(file, new Set([...(run.get(file) ?? []), ...functions.map(shortName)]));
+      run.set(file, new Set([...(run.get(file) ?? []), ...functions.map(shortName)]));
     }
     return run;
   }
