@@ -213,10 +213,10 @@ describe('a limit', () => {
     }),
   );
 
-  it(
-    'is only mentioned if the status may mean an invalid request',
-    inVirtualTime(async () => {
-      const report = await checkLimit({ stock: 9, sold: 1, status: 400 });
+  it.each([400, 410, 423])(
+    'is only mentioned if the status is %i, which no earlier request need have caused',
+    inVirtualTime(async (status) => {
+      const report = await checkLimit({ stock: 9, sold: 1, status });
       expect(report.possibleLimits).toEqual([{ route: 'POST /sell', reason: MISSING_TEST }]);
       expect(checkVerdict(report).outcome).toBe('passed');
     }),

@@ -1,9 +1,9 @@
 import type { Call } from '../lab/actor.ts';
 
 /** The statuses with which a service refuses a request because of its data. */
-const CONFLICTS = [402, 409, 410, 423, 429];
-/** These statuses may just as well mean that the request is invalid, or not allowed. */
-const AMBIGUOUS = [400, 403, 422];
+const CONFLICTS = [402, 409, 429];
+/** These statuses may just as well mean that the request is invalid or not allowed, or its row expired or locked. */
+const AMBIGUOUS = [400, 403, 410, 422, 423];
 const AGGREGATE = /\b(?:count|sum) ?\(/;
 
 /** A request that was refused after it had read data, as at a limit. */
