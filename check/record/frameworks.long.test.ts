@@ -7,6 +7,7 @@ import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { NO_PROGRESS } from '../../runner/host/progress.ts';
 import { setUpService } from '../setup/set-up-service.ts';
 import { recordTests } from './record-tests.ts';
+import { readTestRecording, recordingPathOf } from './recording-file.ts';
 
 /* Requests that reach an application without a socket, under each way of loading modules. */
 // Jest cannot load a dependency of Fastify 5.
@@ -20,11 +21,11 @@ const PACKAGES = [
 
 const TEST = `
 test('requests', async () => {
-  await Fastify().post('/fastify', ({ body }) => body).inject({ method: 'POST', url: '/fastify', payload: { a: 1 } });
+  await Fastify().post('/fastify', ({ body }) => body).delete('/fastify/:id', () => '').inject({ method: 'POST', url: '/fastify', payload: { a: 1 } });
   const server = Hapi.server();
   server.route({ method: 'PUT', path: '/hapi', handler: ({ payload }) => payload });
   await server.inject({ method: 'PUT', url: '/hapi', payload: { a: 2 } });
-  const app = new Hono().patch('/hono', async (context) => context.json(await context.req.json(), 202));
+  const app = new Hono().put('/hono', () => {}).patch('/hono', async (context) => context.json(await context.req.json(), 202));
   await app.request('/hono?b=1', { method: 'PATCH', body: '{"a":3}' });
 });`;
 
@@ -49,11 +50,15 @@ beforeAll(async () => {
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 it.each(['jest', 'node --test app.mjs'])(
-  'records Fastify, hapi and Hono under %s',
+  'records the requests and the untested routes of Fastify, hapi and Hono under %s',
   { timeout: 300_000 },
   async (command) => {
-    const { requests, notes } = await recordTests([command], loaded, host);
+    const { requests, notes, untestedRoutes } = await recordTests([command], loaded, host);
     expect(notes).toEqual([]);
+    expect(untestedRoutes).toEqual(['DELETE /fastify/:id', 'PUT /hono']);
+    expect(readTestRecording(recordingPathOf(join(directory, 'lockstep/system.ts')))).toMatchObject({
+      untestedRoutes,
+    });
     expect(
       requests.map(({ method, path, body, response }) => [
         method,
