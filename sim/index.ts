@@ -195,6 +195,7 @@ export { drawnFrom } from './input/settings.ts';
 export type { Setting, SettingValues, Settings, StatedSettings } from './input/settings.ts';
 export { REQUESTS_DELIVERED } from './invariants/delivery.ts';
 export type { PropertyWithWorkload, Workload, WorkloadRun } from './input/workload.ts';
+export { requestsForObjectives } from './consensus/aimed-requests.ts';
 export type { Consensus } from './consensus/declaration.ts';
 export { TermLeaders } from './consensus/term-leaders.ts';
 export type { StatedNetwork } from './input/stated-network.ts';

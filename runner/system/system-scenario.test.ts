@@ -45,6 +45,21 @@ it.each([
   );
 });
 
+it.each([
+  [{}, true],
+  [{ measures: { failoverMs: { max: 1000 } } }, true],
+  [{ outage: 1_000_000 }, false],
+])('with the objectives %j, generated requests wait for a leader: %s', (objectives, expected) => {
+  const asked = defineSystem({
+    nodes: { a: scriptedProcess({}) },
+    requests: { a: ['write'] },
+    consensus: { role: String, term: Number },
+  });
+  const { requests } = inputOf({ ...title, generate: ['all'], objectives }, 3, asked).plan;
+
+  expect(requests.some(({ after }) => after?.state === 'leader-serving')).toBe(expected);
+});
+
 it('says which option gives a system a leader', () => {
   const text = "name: some\nsummary: some\nsystem: ./system.ts\nfaults:\n  - { at: 1s, crash: '@leader' }\n";
   const read = parseSystemScenario('some.yaml', text, { system, properties: [] });

@@ -40,6 +40,7 @@ import {
   nodesOfFault,
   objectiveProperties,
   objectivesOf,
+  requestsForObjectives,
   streams,
 } from '../../sim/index.ts';
 import type {
@@ -390,7 +391,7 @@ export function inputOf(withSettings: SystemScenario, seed: Seed, system: Define
       ),
       requests: mergeByTime(
         requests,
-        from('requests', ({ plan }) => plan.requests),
+        from('requests', ({ plan }) => requestsForObjectives(plan.requests, objectives)),
       ),
     },
     span: {

@@ -1,10 +1,11 @@
-import { SECOND } from '../clock/micros.ts';
+import { MILLISECOND, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import { ACTOR } from '../plan/awaited-state.ts';
 import type { TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { Stream } from '../random/stream.ts';
 import { streams } from '../random/streams.ts';
+import type { Objectives } from '../service/objectives.ts';
 import type { ConsensusState } from './states.ts';
 import { DEPOSED, LEADER } from './symbols.ts';
 
@@ -21,17 +22,23 @@ const UNCHANGED_SHARES = [0.05, 0.1];
 const DEPOSED_SHARES = [0.1, 0.2, 0.3];
 
 /** The other requests wait as a client does that retries, so that their fate depends little on the length of elections. */
-const RETRY = { state: 'leader-serving' satisfies ConsensusState, within: 5 * SECOND };
+const WAIT_FOR_LEADER = { state: 'leader-serving' satisfies ConsensusState, within: 5 * SECOND };
+
+/** The number of requests that may exceed the sustained rate at once. Races need them, and a cluster can work them off. */
+const MAX_BURST = 32;
+
+/** However slow the network is, requests may follow each other at this mean interval. */
+const MAX_INTERVAL = 50 * MILLISECOND;
 
 /** Requests that already fill most of a run keep their times, and with them the gaps that their workload has chosen. */
 const MIN_STRETCH = 1.5;
 
 /**
- * Addresses most requests to the leader, and lets them wait for one, as clients do. That applies to the kinds of request that every member gets. The final
- * requests of properties keep their members, because they compare them.
+ * Addresses most requests to the leader, lets them wait for one, and limits their rate. That applies to the kinds of request that
+ * every member gets. The final requests of properties keep their members, because they compare them.
  */
 export function followingLeader(input: SystemInput, { members, requests }: Receivers): SystemInput {
-  const { seed, plan, span } = input;
+  const { seed, plan, span, profile, objectives } = input;
   const stream = streams(seed).stream('generate/consensus/requests');
   const [unchanged, deposed] = [stream.pick(UNCHANGED_SHARES), stream.pick(DEPOSED_SHARES)];
   const listed = members.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
@@ -46,16 +53,51 @@ export function followingLeader(input: SystemInput, { members, requests }: Recei
     const kind = kindOf(body);
     receivers.set(kind, (receivers.get(kind) ?? new Set<string>()).add(node));
   }
-  const addressed = plan.requests.map((request) => {
+  const isWithinRate = rateLimit(profile.network.latency[1]);
+  const addressed = plan.requests.flatMap((request) => {
     const kind = kindOf(request.body);
     const isForAny =
       members.includes(request.node) && members.every((node) => receivers.get(kind)?.has(node) === true);
-    if (!isForAny || (request.at >= span.chaos && !listedTexts.has(kind)) || stream.chance(unchanged))
-      return request;
+    const isInChaos = request.at < span.chaos;
+    if (!isForAny || (!isInChaos && !listedTexts.has(kind))) return request;
+    if (isInChaos && !isWithinRate(request.at)) return [];
+    if (stream.chance(unchanged)) return request;
     if (stream.chance(deposed)) return { ...request, node: DEPOSED };
-    return { ...(request.at < span.chaos && { after: RETRY }), ...request, node: LEADER };
+    return { ...(isInChaos && { after: WAIT_FOR_LEADER }), ...request, node: LEADER };
   });
-  return { ...input, plan: { ...plan, requests: addressed } };
+  return { ...input, plan: { ...plan, requests: requestsForObjectives(addressed, objectives) } };
+}
+
+/**
+ * Returns a token bucket that admits one request per round trip, and is called with ascending times. A workload does not wait for
+ * responses, and one leader gets it all. Many libraries resend their backlog with each new entry, so the cost of a faster one
+ * grows with its square.
+ */
+function rateLimit(latency: Micros): (at: Micros) => boolean {
+  const interval = Math.min(2 * latency, MAX_INTERVAL);
+  let fullAt = 0;
+  return (at) => {
+    if (fullAt - at > (MAX_BURST - 1) * interval) return false;
+    fullAt = Math.max(fullAt, at) + interval;
+    return true;
+  };
+}
+
+/**
+ * Returns generated requests as a run with these objectives needs them. A request counts only from when it is sent, so one that
+ * waited for a leader would hide the outages and the latency that an objective limits.
+ */
+export function requestsForObjectives(
+  requests: readonly TimedRequest[],
+  objectives: Objectives = {},
+): readonly TimedRequest[] {
+  if (Object.keys(objectives).every((key) => key === 'measures')) return requests;
+  return requests.map((request) => {
+    const { after, ...prompt } = request;
+    return after?.state === WAIT_FOR_LEADER.state && after.within === WAIT_FOR_LEADER.within
+      ? prompt
+      : request;
+  });
 }
 
 /** Stretches the requests between two times over that whole period. Fast clients would otherwise be done within one election. */

@@ -132,6 +132,52 @@ describe('seeds', () => {
     expect(Math.max(...SEEDS.map((seed) => system.generate(seed).profile.disk.latency[1]))).toBe(expected);
   });
 
+  it('keep the disks that the system generates', () => {
+    const disk = { latency: [0, SECOND] };
+    const system = declared({ network: { latency: '1ms' }, generate: () => ({ disk }) });
+
+    expect(system.generate(1).profile.disk).toEqual(disk);
+  });
+
+  it.each([
+    ['1ms', 600],
+    ['20ms', 32 + 74],
+    ['1s', 32 + 59],
+  ])('with a latency of %s keep %i of 600 requests that come within 3 s', (latency, expected) => {
+    const flood = Array.from({ length: 600 }, (_, count) => ({
+      at: count * 5 * MILLISECOND,
+      node: 'abc'[count % 3],
+      body: `value${count}`,
+    }));
+    const properties = [{ ...always('fine', () => true), workload: { key: 'flood', requests: () => flood } }];
+    const system = declared({ requests: {}, network: { latency }, properties });
+
+    expect(system.generate(3).plan.requests).toHaveLength(expected);
+  });
+
+  it('count the requests during elections against an objective', () => {
+    const timelines = [
+      { 1: { role: 'leader', term: 2 }, 5: { role: 'follower' } },
+      { 9: { role: 'leader', term: 3 } },
+      {},
+    ];
+    const steady = Array.from({ length: 60 }, (_, count) => ({
+      at: 2 * SECOND + count * 250 * MILLISECOND,
+      node: 'abc'[count % 3],
+      body: 'write',
+    }));
+    const missedWith = (served: string) =>
+      runCluster(timelines, {
+        generate: () => ({ faults: [] }),
+        properties: [{ ...always('fine', () => true), workload: { key: 'steady', requests: () => steady } }],
+        isServed: (role) => role === 'leader',
+        objectives: { served },
+        only: ['objective-served'],
+      }).violation?.property;
+
+    expect(['78 %', '60 %'].map(missedWith)).toEqual(['objective-served', undefined]);
+  });
+
   it('let a leader serve for a while before an episode of faults begins', () => {
     const faults = declared()
       .generate(1)

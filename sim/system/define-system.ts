@@ -182,12 +182,13 @@ export function defineSystem(
     // A lagging replica has a pattern of faults of its own.
     const aimedKinds = isList(definition.faults) || lag !== null ? [] : faults;
     const profile = { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) };
-    const cluster = isForFile ? null : system.cluster;
-    return {
-      ...(cluster?.aim({ ...whole, profile }, requests, aimedKinds) ?? { ...whole, profile }),
+    const input = {
+      ...whole,
+      profile,
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };
+    return isForFile ? input : (system.cluster?.aim(input, requests, aimedKinds) ?? input);
   };
   let isInFile = false;
   const generate: DefinedSystem['generate'] = (...given) =>
