@@ -55,6 +55,11 @@ const SHORT_AFTERMATH = 2 * MILLISECOND;
  */
 const SILENCE_MARGIN = 40 * MILLISECOND;
 
+/** A request that waits for such a lock would write after its experiment, into the data of the tests. */
+const SIBLING_MAY_BE_LOCKED: ProbeEnd = {
+  skipped: "another test's transaction may have locked the sibling row",
+  isInapplicable: true,
+};
 const ON_ONE_CONNECTION = inSharedTransaction('only some interleavings can be tried, and no interruption');
 const USED_UP =
   "the test's own request succeeded, so a stub may work only once (let it serve every call), or the service keeps state in its memory";
@@ -418,6 +423,10 @@ export class Explorer implements RequestListener {
     const queue = [...items];
     for (const item of queue) {
       if (!this.agenda.isOpen(item) || !this.mayRun(item)) continue;
+      if (item.probe.needsCompetition === true && lab.hasOtherTransaction) {
+        this.agenda.record(item, SIBLING_MAY_BE_LOCKED, []);
+        continue;
+      }
       this.options.budget.charge(this.workOf(item).cost);
       const { skipped } = await this.runProbe(lab, item);
       if (skipped === null) this.racedRoutes.add(item.after.route);

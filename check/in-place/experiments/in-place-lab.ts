@@ -158,6 +158,12 @@ export class InPlaceLab implements Lab {
     return this.options.data.shared !== null;
   }
 
+  /** Whether a transaction is open in which the copies do not run. Between experiments, it is that of another test. */
+  get hasOtherTransaction(): boolean {
+    const open = [...this.options.workspace.connections].filter(({ transaction }) => transaction !== null);
+    return open.length > (this.sharesTransaction ? 1 : 0);
+  }
+
   get traffic(): Traffic {
     return this.options.workspace.traffic;
   }
