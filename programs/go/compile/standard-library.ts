@@ -62,10 +62,9 @@ const EDITS: Edits = {
     prepend('func park_m(gp *g)', 'gp.waitsince = resumedAt'),
     prepend('func runqput(pp *p, gp *g, next bool)', 'becameRunnable()'),
     prepend('func Gosched()', 'if pointOfGosched() { return }'),
-    append('newg.goid = pp.goidcache', 'newg.priority, steering.lastGoroutine = 0, newg.goid'),
+    append('newg.goid = pp.goidcache', 'newg.priority = 0'),
     // This is the end of `newproc`, which the statement `go` calls.
     ['})\n}\n\n// Create a new g in state', `}); ${POINT}\n}\n\n// Create a new g in state`],
-    prepend('func os_beforeExit(exitCode int)', 'if exitCode == 0 { listLeaks() }'),
   ],
   'runtime/runtime2.go': [append('valgrindStackID uintptr', 'priority int32')],
   'runtime/select.go': [

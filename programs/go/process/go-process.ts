@@ -173,7 +173,6 @@ export class GoProcess {
         listing: (subject) => listings.setSubject(subject),
         wantsCallers: (number) => Number(callStacks.wants(number)),
         callers: (counters, count) => Number(callStacks.setCounters(memory.slice(counters >>> 0, 8 * count))),
-        leakGrace: () => 0,
         decide: (address, goroutine) =>
           Number(steering.decide(address >>> 0, () => this.send(EVENTS.call, goroutine >>> 0))),
         awaitsPause: (goroutine) =>

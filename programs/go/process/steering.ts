@@ -9,9 +9,9 @@ const FIELDS = {
   untilDecision: 0,
   switchPeriod: 8,
   demotes: 16,
-  untilSwitch: 32,
-  redraws: 40,
-  skipsGosched: 48,
+  untilSwitch: 24,
+  redraws: 32,
+  skipsGosched: 40,
 } as const;
 
 /** The calls of `Gosched` that a test makes during a pause before it counts as spinning. */

@@ -44,11 +44,6 @@ func hostWantsCallers(number uintptr) bool
 //go:noescape
 func hostCallers(counters unsafe.Pointer, count int32) bool
 
-// hostLeakGrace returns the nanoseconds that goroutines get to end before leaks are listed, or 0 for no such list.
-//
-//go:wasmimport process leakGrace
-func hostLeakGrace() float64
-
 func init() {
 	var t timer
 	timers := unsafe.Pointer(&allp[0].timers.heap)
@@ -96,15 +91,6 @@ func pendingTimers() (count int) {
 		}
 	}
 	return count
-}
-
-// listLeaks is called before a successful exit. Go's collector marks the goroutines that nothing can wake.
-func listLeaks() {
-	if grace := hostLeakGrace(); grace > 0 {
-		timeSleep(int64(grace))
-		goroutineLeakGC()
-		systemstack(listGoroutines)
-	}
 }
 
 var callerCounters [48]uintptr

@@ -14,7 +14,6 @@ var steering = struct {
 	untilDecision int64 // the points that remain until hostDecide is called
 	switchPeriod  int64 // the mean number of points between two switches, or 0 to switch by priorities
 	demotes       int64 // 1 if the last decision has given its goroutine the lowest priority
-	lastGoroutine uint64
 	untilSwitch   int64
 	redraws       int64 // 1 if a random switch gives its goroutine a new priority, and lets the priorities decide
 	skipsGosched  int64 // 1 if half of the calls of Gosched return at once
