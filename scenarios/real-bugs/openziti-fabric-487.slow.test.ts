@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { reproduce } from './testing/reproduce.ts';
 
 describe("OpenZiti fabric#487, #481: a follower responds before it has applied the leader's entries", () => {
-  it.each([1, 2, 3])(
+  // About a third of the seeds provoke the known bug, and these do.
+  it.each([5, 6, 9])(
     'clients read their own writes although entries are applied late and followers are slow (seed %i)',
     (seed) => {
       const run = reproduce(
