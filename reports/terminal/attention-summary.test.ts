@@ -3,7 +3,8 @@ import type { Finding } from '../../sim/index.ts';
 import { passedReport } from '../testing/sample.ts';
 import {
   campaignAttentionLines,
-  campaignClientLines,
+  campaignOutageLines,
+  unservedLines,
   findingLines,
   mostUsefulFirst,
 } from './attention-summary.ts';
@@ -27,7 +28,7 @@ describe('the warnings in a summary', () => {
     const outages = { runs: 2, longest: { from: 0, length: 15_500_000 }, seed: 1 };
     const attention = { refused: [], nonMembers: [], unserved, outages };
     expect(campaignAttentionLines(attention)).toEqual([]);
-    expect(campaignClientLines(attention)).toEqual([
+    expect([...unservedLines(attention), ...campaignOutageLines(attention)]).toEqual([
       '33 of 900 requests not served in 4 runs (first: seed 3)',
       'outages in 2 runs, longest 15.5 s (seed 1)',
     ]);

@@ -38,14 +38,16 @@ interface Entry {
   readonly details?: readonly string[];
 }
 
-/** Formats a campaign's unserved requests, outages and slowest recovery, with example seeds. */
-export function campaignClientLines({ unserved, outages, recovery }: AttentionSummary): string[] {
+/** Formats a campaign's unserved requests, with an example seed. */
+export function unservedLines({ unserved }: AttentionSummary): string[] {
+  if (unserved === undefined) return [];
+  const line = `${count(unserved.unserved)} of ${formatCount(unserved.asked, 'request')} not served in ${formatCount(unserved.runs, 'run')} (first: seed ${unserved.firstSeed})`;
+  return wrapHanging(line, SUMMARY_WIDTH);
+}
+
+/** Formats a campaign's outages and slowest recovery, with example seeds. */
+export function campaignOutageLines({ outages, recovery }: AttentionSummary): string[] {
   return [
-    ...(unserved === undefined
-      ? []
-      : [
-          `${count(unserved.unserved)} of ${formatCount(unserved.asked, 'request')} not served in ${formatCount(unserved.runs, 'run')} (first: seed ${unserved.firstSeed})`,
-        ]),
     ...(outages === undefined
       ? []
       : [

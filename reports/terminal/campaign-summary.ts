@@ -14,7 +14,7 @@ import {
 } from '../rerun.ts';
 import type { Rerun } from '../rerun.ts';
 import { responseLines } from './response-lines.ts';
-import { campaignAttentionLines, campaignClientLines } from './attention-summary.ts';
+import { campaignAttentionLines, campaignOutageLines, unservedLines } from './attention-summary.ts';
 import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { wrapAtCommas, wrapHanging, formatHeading, wrapped } from './columns.ts';
@@ -101,10 +101,10 @@ export function campaignSummary(
 
 /** The expected service replaces the general count of unserved requests, which includes those of deliberate outages. */
 function clientLines({ totals: { expectedService }, attention, isRoutine }: CampaignSummary): string[] {
-  if (expectedService === undefined) return campaignClientLines(attention);
-  const { unserved: _, ...outages } = attention;
+  const outages = campaignOutageLines(attention);
+  if (expectedService === undefined) return [...unservedLines(attention), ...outages];
   const served = formatExpectedService(expectedService).flatMap(listLines);
-  return isRoutine ? served : [...served, ...campaignClientLines(outages)];
+  return isRoutine ? served : [...served, ...outages];
 }
 
 /** Formats the count of reached states, for the `sometimes` properties that the checklist does not name. */
