@@ -36,7 +36,7 @@ export class JoinChecks {
     return progress?.target === target ? progress.ticket : -1;
   }
 
-  /** Forgets the last join of a node that has started in no cluster. Its next cluster numbers its joins anew. */
+  /** Forgets the last join of a node that has started blank. Join numbers are unique only within one cluster. */
   onBlankStart(node: number): void {
     this.joins[node] = undefined;
   }
