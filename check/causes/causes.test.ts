@@ -89,6 +89,21 @@ it.each([
   expect(causes.isCovered(cause, ['half-done in charge at shop.js (a, b)', ...others])).toBe(isCovered);
 });
 
+it.each([
+  ['omits the lock', 'charge', true],
+  ['holds the lock', 'handle', true],
+  ['has no part in the race', 'notify', false],
+])('accepts a race by the entry of a function that %s: $2', (_name, name, isAccepted) => {
+  const directory = temporaryProject({ 'shop.js': SHOP });
+  const between = (...stacks: number[][]) => ({
+    ...halfDone(join(directory, 'shop.js'), ['a'], ...stacks).defect,
+    mechanism: 'race',
+  });
+  const defect = { ...between([6], [7]), inLockHolder: between([10], [11]) };
+  const finding = findingOf('race POST /orders (a)', 60, { defect });
+  expect(new Causes(directory).isAccepted(finding, [`race in ${name} at shop.js (a)`])).toBe(isAccepted);
+});
+
 it('covers each cause by the entry that is written for it', () => {
   const word = fc.stringMatching(/^[\w./:*-]{1,8}$/);
   const name = fc.oneof(word, fc.constantFrom('post /a/:id(\\d+)', 'GET (middleware)', 'look at me'));

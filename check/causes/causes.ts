@@ -71,6 +71,13 @@ export class Causes {
     return { mechanism, tables, name: route ?? name, file: '', location };
   }
 
+  /** Whether entries of `check.yaml` accept a finding. Those of release 413a96f4 may blame the holder of an omitted lock. */
+  isAccepted(finding: CheckFinding, entries: readonly string[]): boolean {
+    return [finding.defect, finding.defect.inLockHolder].some(
+      (defect) => defect !== undefined && this.isCovered(this.of({ ...finding, defect }), entries),
+    );
+  }
+
   /** Whether entries of `check.yaml` cover a cause with all of its tables. A function may have left the file of its entry. */
   isCovered(cause: Cause, entries: readonly string[]): boolean {
     const prefix = nameOf(cause);

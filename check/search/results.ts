@@ -243,8 +243,7 @@ export class Results {
     return (candidate) => {
       const { finding } = candidate;
       return (
-        !listed.has(keyOf(candidate)) &&
-        (finding.harm === 0 || !this.causes.isCovered(this.causes.of(finding), accept))
+        !listed.has(keyOf(candidate)) && (finding.harm === 0 || !this.causes.isAccepted(finding, accept))
       );
     };
   }

@@ -16,6 +16,8 @@ export interface Defect {
   readonly calls: readonly Pick<Call, 'shape' | 'stack'>[];
   /** The route that makes these calls, if the id of the finding may name another. */
   readonly route?: string;
+  /** If these calls omit a lock: the same race as it appears in the request that holds the lock. */
+  readonly inLockHolder?: Defect;
 }
 
 /** Describes a defect. It has no calls unless both are known. */

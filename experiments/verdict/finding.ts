@@ -107,8 +107,9 @@ export function signatureOf(finding: CheckFinding): string {
   const major = majorFormOf(finding);
   if (major === undefined) return `minor ${shownId(finding)}`;
   if (!DATA_KINDS.includes(major.kind)) return shownId(major);
-  const { mechanism, tables, calls } = major.defect;
-  return `${shownId(major)} ${JSON.stringify([mechanism, tables, calls.map(({ shape }) => shape)])}`;
+  const { mechanism, tables, calls, inLockHolder } = major.defect;
+  const shapes = [...calls, ...(inLockHolder?.calls ?? [])].map(({ shape }) => shape);
+  return `${shownId(major)} ${JSON.stringify([mechanism, tables, shapes])}`;
 }
 
 /** The id that reports show for a finding. */

@@ -46,3 +46,10 @@ it('shows the lock, and names the route that omits it', () => {
   expect(defect.route).toBe('POST /board');
   expect(calls[0]).toMatchObject({ by: 'A', text: LOCKING, remark: 'takes a lock, which B does not' });
 });
+
+it('keeps the defect that the holder of the lock would have without it', () => {
+  const [locked, unlocked] = [LOCKING, PLAIN].map(
+    (first) => findingOf([first, COUNT], [PLAIN, COUNT]).defect,
+  );
+  expect(locked.inLockHolder).toEqual(unlocked);
+});

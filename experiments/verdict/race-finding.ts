@@ -69,23 +69,18 @@ export function raceFinding(
   const ofPaused = outcome.calls.filter(({ by }) => by === schedule.first);
   const suspect = ofPaused.find((call) => stale.has(call)) ?? paused ?? ofPaused.find(isWanted);
   const omitted = suspect && omittedLock(outcome.calls, suspect, (call) => stale.has(call));
-  const start = omitted?.read ?? suspect;
-  const own = outcome.calls.filter(({ by }) => by === start?.by);
-  const at = own.findIndex((call) => call === start);
-  // A last write cannot be relied on. It has come too early, such as before the commit of the call that precedes it.
-  const isLastWrite = at === own.findLastIndex(({ writes }) => writes.length > 0);
-  const read = isLastWrite
-    ? own.slice(0, at).findLast(({ reads, writes }) => reads.length + writes.length > 0)
-    : start;
-  const later = own.slice(isLastWrite ? at : at + 1).filter(({ writes }) => writes.length > 0);
-  const write = later.find(({ writes }) => writes.some((table) => differing.includes(table))) ?? later[0];
-  const wrong = differences?.map(({ table }) => table) ?? write?.writes;
-  const remarks = new Map([...stale].filter(([{ by }]) => by === (start?.by ?? schedule.first)));
-  if (omitted !== undefined) remarks.set(omitted.lock, `takes a lock, which ${omitted.read.by} does not`);
-  const defect = {
-    ...defectOf('race', wrong, read, write),
-    ...(omitted !== undefined && { route: routeNameOf(subjects[omitted.read.by]) }),
-  };
+  const blamed = omitted?.read.by ?? schedule.first;
+  const remarks = new Map([...stale].filter(([{ by }]) => by === blamed));
+  if (omitted !== undefined) remarks.set(omitted.lock, `takes a lock, which ${blamed} does not`);
+  const defectFrom = (start?: Call): Defect => raceDefect(outcome.calls, start, differing, differences);
+  const defect =
+    omitted === undefined
+      ? defectFrom(suspect)
+      : {
+          ...defectFrom(omitted.read),
+          route: routeNameOf(subjects[blamed]),
+          inLockHolder: defectFrom(suspect),
+        };
   return {
     defect: kind === 'race' ? (ignoredCommit(outcome) ?? defect) : defectOf(kind),
     id,
@@ -105,6 +100,25 @@ export function raceFinding(
     }),
     trigger: { schedule },
   };
+}
+
+/** Describes the defect between a read and the write of the same request that relies on it. */
+function raceDefect(
+  calls: readonly Call[],
+  start: Call | undefined,
+  differing: readonly string[],
+  differences: readonly Difference[] | undefined,
+): Defect {
+  const own = calls.filter(({ by }) => by === start?.by);
+  const at = own.findIndex((call) => call === start);
+  // A last write cannot be relied on. It has come too early, such as before the commit of the call that precedes it.
+  const isLastWrite = at === own.findLastIndex(({ writes }) => writes.length > 0);
+  const read = isLastWrite
+    ? own.slice(0, at).findLast(({ reads, writes }) => reads.length + writes.length > 0)
+    : start;
+  const later = own.slice(isLastWrite ? at : at + 1).filter(({ writes }) => writes.length > 0);
+  const write = later.find(({ writes }) => writes.some((table) => differing.includes(table))) ?? later[0];
+  return defectOf('race', differences?.map(({ table }) => table) ?? write?.writes, read, write);
 }
 
 /** Describes the defect of a request that has reported success although the server has rejected its last commit. */
