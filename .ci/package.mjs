@@ -1,7 +1,16 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  readdirSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { debugSession, documentIn } from '../dev/debugger/debug-session.mjs';
@@ -189,9 +198,16 @@ function pack() {
   const tarball = join(folder, filename);
   run('npx', ['publint', 'run', tarball, '--strict'], process.env, 0, ROOT);
   // attw takes half a minute, and its result does not depend on the Node that runs it.
-  if (isThorough)
-    run(fastNode(), ['node_modules/.bin/attw', tarball, '--profile', 'esm-only'], process.env, 0, ROOT);
+  if (isThorough) checkTypes(tarball);
   return tarball;
+}
+
+/** @param {string} tarball */
+function checkTypes(tarball) {
+  const attw = join(folder, 'attw');
+  cpSync('.ci/attw', attw, { recursive: true });
+  run('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], process.env, 0, attw);
+  run(fastNode(), ['node_modules/.bin/attw', tarball, '--profile', 'esm-only'], process.env, 0, attw);
 }
 
 /**
