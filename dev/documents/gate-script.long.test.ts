@@ -71,7 +71,8 @@ describe('the example gate script, docs/examples/gate.sh (C5),', () => {
       const file = regressions('# why it failed', '', '--seed 17 --scenario calm --duration 5s # and again');
       const settings = { COMMIT: '00000000000f1234', SCENARIOS: 'calm', SEEDS: '2', REGRESSIONS: file };
       const { code, stdout, stderr } = gate('commit', settings);
-      expect(stderr).toBe('');
+      // On a slow machine, a campaign reports its progress.
+      expect(stderr.replace(/^\d+ of \d+ runs, .*\n/gm, '')).toBe('');
       expect(code, stdout).toBe(0);
       expect(stdout).toMatch(/^0 +regression-3 +passed\n0 +fresh-calm +passed\n$/m);
       const folder = join(directory, 'results/junit');
