@@ -22,3 +22,27 @@ it.each([
   const callers = new Callers(sources).of('store.js', ['repair']);
   expect(callers.map(({ name, registration }) => registration ?? name)).toEqual(['recover', ...expected]);
 });
+
+it.each([
+  ['import', STORE, "import { repair as fix } from './store.js';"],
+  ['export', `${STORE} export { repair as fix };`, "import { fix } from './store.js';"],
+  ['destructuring', STORE, "const { repair: fix } = require('./store');"],
+  ['variable', STORE, "const fix = retrying(require('./store').repair);"],
+  ['property', `${STORE} module.exports = { fix: repair };`, "const { fix } = require('./store');"],
+  ['default export', 'export default function repair() {}', "import fix from './store.js';"],
+  ['default export that calls it', 'export default () => repair();', "import fix from '@/store';"],
+  ['assignment to module.exports', `${STORE} module.exports = repair;`, "const fix = require('./store');"],
+])('follows a function that has got another name by this means: %s', (_name, store, renaming) => {
+  const shop = `${renaming} import mail from './mail.js'; function sell() { fix(); } function greet() { mail(); }`;
+  const callers = new Callers(new Map(Object.entries({ 'store.js': store, 'shop.js': shop })));
+  expect(callers.of('store.js', ['repair']).filter(({ file }) => file === 'shop.js')).toEqual([
+    { file: 'shop.js', name: 'sell' },
+  ]);
+});
+
+it('does not take each user of a module for a caller of one of its functions', () => {
+  const store = 'function repair() {} function add() {} module.exports = { repair, add };';
+  const shop = "const store = require('./store'); function sell() { store.add(); }";
+  const callers = new Callers(new Map(Object.entries({ 'store.js': store, 'shop.js': shop })));
+  expect(callers.of('store.js', ['repair'])).toEqual([]);
+});

@@ -1,6 +1,6 @@
-import { basename, dirname, extname } from 'node:path';
 import { childrenOf, isFunction, nameOf, parseSource } from '../../../runner/coverage/syntax-tree.ts';
 import { functionName, isRegistration, shortName } from '../../causes/source-functions.ts';
+import { aliasOf, defaultExportOf, importedDefault, moduleNameOf } from './aliases.ts';
 
 type Node = Parameters<typeof childrenOf>[0];
 
@@ -13,13 +13,18 @@ export interface Caller {
   readonly registration?: string;
 }
 
-/** The use of a name inside a function. */
+/** Matches the names of `export default` and of `module.exports`. */
+const DEFAULT_EXPORT = /^(?:exports|default)$/;
+
+/** The use of a name. */
 interface Mention {
+  readonly file: string;
   readonly name: string;
   /** Whether it follows a dot, so that it may belong to any object. */
   readonly isProperty: boolean;
-  readonly caller: Caller;
-  /** The name by which others call the caller, if they can. */
+  /** The function around it, if there is one. */
+  readonly caller?: Caller;
+  /** The name by which others call the caller, if they can. Outside of functions, it is another name for this one. */
   readonly calledAs: string | undefined;
 }
 
@@ -40,18 +45,17 @@ export class Callers {
     const found = new Set<Caller>();
     const callees = new Map(names.map((name) => [`${name} ${file}`, { file, name }]));
     for (const callee of callees.values())
-      for (const { caller, calledAs } of this.mentionsOf(callee.file, callee.name)) {
-        found.add(caller);
-        if (calledAs !== undefined)
-          callees.set(`${calledAs} ${caller.file}`, { file: caller.file, name: calledAs });
+      for (const { file: user, caller, calledAs } of this.mentionsOf(callee.file, callee.name)) {
+        if (caller !== undefined) found.add(caller);
+        if (calledAs !== undefined) callees.set(`${calledAs} ${user}`, { file: user, name: calledAs });
       }
     return [...found];
   }
 
   /** A method such as `create` has many namesakes, so it counts only in its own file and in those that name that file. */
-  private mentionsOf(home: string, name: string): readonly Mention[] {
-    const stem = basename(home, extname(home));
-    const moduleName = stem === 'index' ? basename(dirname(home)) : stem;
+  private mentionsOf(home: string, ownName: string): readonly Mention[] {
+    const moduleName = moduleNameOf(home);
+    const name = DEFAULT_EXPORT.test(ownName) ? defaultExportOf(home) : ownName;
     return [...this.sources].flatMap(([file, text]) => {
       if (!text.includes(name)) return [];
       const mentions = this.mentions.get(file) ?? mentionsIn(file, text);
@@ -69,15 +73,19 @@ function mentionsIn(file: string, text: string): readonly Mention[] {
     ancestors: readonly Node[],
     outer?: Pick<Mention, 'caller' | 'calledAs'>,
   ): void => {
-    const [parent] = ancestors;
+    const [parent, grandparent] = ancestors;
     const isKey = parent !== undefined && 'key' in parent && parent.key === node;
     const isOwnName = parent !== undefined && 'id' in parent && parent.id === node;
-    const name = node.type.endsWith('Identifier') ? nameOf(node) : undefined;
-    if (outer !== undefined && name !== undefined && !isKey && !isOwnName)
+    // The key of a pattern reads a property, as in `const { repair: fix } = store`.
+    const isReadKey = isKey && grandparent?.type === 'ObjectPattern';
+    const isUse = isOwnName ? grandparent?.type === 'ExportDefaultDeclaration' : !isKey || isReadKey;
+    const name = node.type.endsWith('Identifier') ? nameOf(node) : importedDefault(node, parent);
+    if (name !== undefined && isUse)
       mentions.push({
+        file,
         name,
-        isProperty: parent?.type === 'MemberExpression' && parent.property === node,
-        ...outer,
+        isProperty: isReadKey || (parent?.type === 'MemberExpression' && parent.property === node),
+        ...(outer !== undefined && !isOwnName ? outer : { calledAs: aliasOf([node, ...ancestors]) }),
       });
     const inner = isFunction(node) ? (describe(file, node, ancestors, outer !== undefined) ?? outer) : outer;
     for (const child of childrenOf(node)) visit(child, [node, ...ancestors], inner);
@@ -98,8 +106,9 @@ function describe(
   isNested: boolean,
 ): Pick<Mention, 'caller' | 'calledAs'> | undefined {
   const name = functionName(node, ancestors);
-  if (name === undefined) return isNested ? undefined : { caller: { file, name: null }, calledAs: undefined };
+  if (name === undefined)
+    return isNested ? undefined : { caller: { file, name: null }, calledAs: aliasOf(ancestors) };
   if (isRegistration(name)) return { caller: { file, name: null, registration: name }, calledAs: undefined };
-  const isAnonymous = ancestors[0]?.type === 'CallExpression' || /^(?:exports|default)$/.test(name);
+  const isAnonymous = ancestors[0]?.type === 'CallExpression' || DEFAULT_EXPORT.test(name);
   return { caller: { file, name: isAnonymous ? null : shortName(name) }, calledAs: shortName(name) };
 }
