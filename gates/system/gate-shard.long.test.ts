@@ -13,7 +13,7 @@ import { runGate } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
 /** The location of a test in a user's file, which is bundled to compute its digest. */
-const WHERE = { file: 'examples/lock.test.ts', test: 'a gate in parts', id: '1_0' };
+const WHERE = { file: 'examples/lock.slow.test.ts', test: 'a gate in parts', id: '1_0' };
 
 const folder = directoryOf(WHERE);
 
@@ -132,7 +132,7 @@ describe('the shards of a gate', () => {
 
   it('name the test in their commands if only the test has the system', async () => {
     const problem = await said(counting(0), { seed: 5, runs: 3 }, 2, 3);
-    const test = "npx vitest run examples/lock.test.ts -t 'a gate in parts'";
+    const test = "npx vitest run examples/lock.slow.test.ts -t 'a gate in parts'";
     expect(problem).toContain(`retest     LOCKSTEP_GATE_SEED=7 LOCKSTEP_GATE_RUNS=3 ${test}\n`);
     expect(problem).toMatch(/^ {2}replay {5}LOCKSTEP_REPLAY=\S+\/shrunk\/trace\.jsonl npx vitest run /m);
   });
@@ -147,11 +147,11 @@ describe('the shards of a gate', () => {
     expect(parts).toHaveLength(6);
     const junit = join(folder, 'junit.xml');
     const { code, stdout } = await lockstep('merge', ...parts, '--quiet', '--junit', junit);
-    const name = 'examples/lock.test.ts > a gate in parts';
+    const name = 'examples/lock.slow.test.ts > a gate in parts';
     expect(stdout.split('\n').filter((line) => line.startsWith('examples/'))).toEqual([
       name,
       `${name} (2)`,
-      'examples/lock.test.ts > another gate',
+      'examples/lock.slow.test.ts > another gate',
     ]);
     expect(stdout.match(/^(PASSED|VIOLATED) /gm)).toHaveLength(3);
     expect(code).toBe(1);
