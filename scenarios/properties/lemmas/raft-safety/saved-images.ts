@@ -80,12 +80,12 @@ export class SavedImages {
 
   /**
    * Discards the monitor's record of the log entries that every member has compacted, so that its memory
-   * stays bounded.
+   * stays bounded. A follower may acknowledge a forwarded write after that, so pending requests keep their entries.
    */
   private forget(): void {
     const { checkers } = this;
     const { images, nodes } = checkers.safety;
-    let lowest = checkers.committed.last;
+    let lowest = Math.min(checkers.committed.last, checkers.guarantees.oldestFloor());
     for (let i = 0; i < nodes.length; i += 1) {
       const image = images[nodes[i] ?? missing('node')];
       // A removed member needs no history, and one with an empty log gets everything from the others.

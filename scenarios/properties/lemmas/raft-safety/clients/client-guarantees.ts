@@ -99,6 +99,11 @@ export class ClientGuarantees {
     this.pending[node]?.set(id, this.latest);
   }
 
+  /** Returns the highest commit index at the arrival of the oldest pending request, or Infinity if there is none. */
+  oldestFloor(): number {
+    return Math.min(...this.pending.map((requests) => requests.values().next().value?.floor ?? Infinity));
+  }
+
   /** Records that a follower forwards the request that it has just received. */
   onForward(copy: RaftRequest<Replicated>): void {
     if (this.latest !== undefined) this.forwarded.set(copy, this.latest);
