@@ -40,8 +40,7 @@ testRule(
   },
   [
     [SKIPPED, { 'was.cluster': 0 }, { 'before.leader': -1 }],
-    [HOLDS, { sent: [to(4, 'register'), to(7, 'refused')] }],
-    ['searches', { sent: [to(4, 'register'), to(1, 'hello')] }, { sent: [to(7, 'refused'), to(1, 'hello')] }],
+    ['searches', { sent: [to(4, 'register'), to(1, 'hello')] }],
     ['does not renew', { sent: [] }],
   ],
 );

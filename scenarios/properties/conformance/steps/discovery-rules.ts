@@ -53,8 +53,7 @@ export const DISCOVERY_RULES: readonly Rule<ControllerStep>[] = [
     on: ['discovery timer'],
     when: ({ was, before }) => was.cluster !== 0 && before.leader >= 0,
     check(step) {
-      // Any step can end a forwarded request whose time is up, and so refuse a client.
-      if (step.sent.some(({ message }) => message.kind !== 'register' && message.kind !== 'refused'))
+      if (step.sent.some(({ message }) => message.kind !== 'register'))
         return 'searches, although it knows a leader';
       const { services } = step.is.fixed.settings.discovery;
       const forgotten = services.find((service) => sentTo(step, service, 'register') === undefined);

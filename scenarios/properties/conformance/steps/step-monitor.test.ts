@@ -188,6 +188,18 @@ describe('the steps that a rule receives', () => {
     expect(seen).toEqual(['election timer', 'start', 'timeout-now']);
   });
 
+  it('lack the refusal of a request that an earlier step has forwarded', () => {
+    const member = new ControllerFixture({ name: 'none', properties: [], monitor: () => ({}) })
+      .startController(1)
+      .controller(1);
+    const waiting = { ...member, forwarded: { count: 1, pending: [{ tag: 4096, request: { tag: 5 } }] } };
+    const { monitor, take, seen } = recording(({ sent }) => sent.map(({ to }) => to));
+    monitor.onSend(1, 2, word(2));
+    monitor.onSend(1, 7, { kind: 'refused', tag: 5, reason: 'BUSY', leader: null });
+    take(1, waiting, member, RECEIVED);
+    expect(seen).toEqual([[2]]);
+  });
+
   it('are reported with their sender, their change of role and the property at risk', () => {
     const { take, details } = recording(() => null, { protects: () => 'safety' });
     take(1, LEADING, FOLLOWER, RECEIVED);

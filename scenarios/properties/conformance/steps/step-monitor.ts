@@ -8,6 +8,7 @@ import { isMembershipPayload } from '../../../raft-cluster/membership-kinds.ts';
 import { asController, asMember } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { ClusterMonitor, MemberState, Payload, Reporter, View } from '../../cluster.ts';
+import { ownMessages } from './own-messages.ts';
 import { routineOf, ROUTINES } from './routine.ts';
 import { TIMERS, TRAITS, traitsOf } from './step.ts';
 import type { Cause, ControllerStep, Rule, SentMessage, RaftStep } from './step.ts';
@@ -265,6 +266,7 @@ export class StepMonitor implements ClusterMonitor {
     const step = this.released;
     if (step === null) return;
     this.released = null;
+    if (this.isController && step.was.forwarded !== step.is.forwarded) step.sent = ownMessages(step);
     const applicable = this.rulesFor(step);
     let { raft } = applicable;
     if (this.isController) {
