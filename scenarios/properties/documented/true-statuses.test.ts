@@ -21,6 +21,10 @@ const wins =
   (node: number): Change =>
   (world) =>
     world.log(node, { kind: 'leadership-gained', term: 2 });
+const transfers =
+  (node: number): Change =>
+  (world) =>
+    world.log(node, { kind: 'transfer-started', term: 2, target: 1 });
 const cut =
   (a: number, b: number): Change =>
   (world) =>
@@ -49,6 +53,8 @@ describe('the true status of a member', () => {
     ['only the leader reaches it', true, cut(0, 1), leads(2)],
     ['only a new leader without a lease reaches it', true, cut(0, 1), wins(2)],
     ['a new leader without a lease does not reach it', false, cut(1, 2), wins(2)],
+    ['a leader that hands over without a lease does not reach it', true, cut(1, 2), wins(2), transfers(2)],
+    ['a leader that hands over with a lease does not reach it', false, cut(1, 2), leads(2), transfers(2)],
     [
       'only a leader that has lost its lease reaches it',
       false,

@@ -40,7 +40,10 @@ export class TrueStatuses {
   private readonly hasBeenMember: boolean[] = [];
   /** By node: the members of the configuration that it has last logged as uncommitted, or null after a restart. */
   private readonly proposed = new Map<number, readonly { readonly incarnation: number }[] | null>();
-  /** The nodes that have logged an election win, and have not held a lease since. They already send their view. */
+  /**
+   * The nodes that have logged an election win, and have not held a lease since. They already send their view. A
+   * transfer of leadership ends that, because it gives up a lease that may have been too brief to be observed.
+   */
   private readonly elected = new Set<number>();
 
   private constructor(world: Observation) {
@@ -96,7 +99,7 @@ export class TrueStatuses {
   private onLog(node: number, line: LogLine): void {
     if (line.kind === 'configuration' && !line.committed) this.proposed.set(node, line.configuration.members);
     else if (line.kind === 'leadership-gained') this.elected.add(node);
-    else if (line.kind === 'leadership-lost') this.elected.delete(node);
+    else if (line.kind === 'leadership-lost' || line.kind === 'transfer-started') this.elected.delete(node);
     else return;
     this.refresh();
   }
