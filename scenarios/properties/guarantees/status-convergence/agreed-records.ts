@@ -255,7 +255,7 @@ export class AgreedRecords {
     this.report.violate('record-converges', {
       node: a,
       others: [b, leader],
-      message: `The agreed status of ${view.name(b)}, as ${view.name(a)} has it, is not what the leader ${view.name(leader)} observes, although nothing has changed for ${this.bound} µs.`,
+      message: `The record of ${view.name(b)} on ${view.name(a)} differs from the view of the leader ${view.name(leader)}, although nothing has changed for ${this.bound} µs.`,
       expected: formatStatus(expected),
       seen: record === undefined ? 'no record' : formatStatus(record.online),
       since: view.now - this.bound,
