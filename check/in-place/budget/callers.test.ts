@@ -40,6 +40,51 @@ it.each([
   ]);
 });
 
+const DEFAULT_IMPORTS = [
+  "import fix from 'PATH';",
+  "import { default as fix } from 'PATH';",
+  "import * as all from 'PATH'; const fix = all.default;",
+  "const fix = require('PATH');",
+  "const { default: fix } = require('PATH');",
+  "const { default: fix } = await import('PATH');",
+  "const fix = lazy(import('PATH'));",
+];
+const PATHS_OF_THE_STORE = [
+  ['shop.js', './store/'],
+  ['shop.js', './store/index.js'],
+  ['store/shop.js', '.'],
+  ['store/shop.js', './index'],
+  ['store/routes/shop.js', '..'],
+  ['store/routes/shop.js', '../index.js'],
+];
+
+it.each(
+  PATHS_OF_THE_STORE.flatMap(([file, path]) =>
+    DEFAULT_IMPORTS.map((form) => [file, form.replace('PATH', path)]),
+  ),
+)('follows a default export into %s through %s', (file, importing) => {
+  const sources = new Map([
+    ['store/index.js', 'export default function repair() {}'],
+    [
+      file,
+      `${importing} import mail from './mail.js'; function sell() { fix(); } function greet() { mail(); }`,
+    ],
+  ]);
+  expect(new Callers(sources).of('store/index.js', ['repair'])).toEqual([{ file, name: 'sell' }]);
+});
+
+it.each([
+  ["export { default as fix } from './store.js';", "import { fix, mail } from './lib';"],
+  ["export { default } from './store.js';", "import fix, { mail } from './lib';"],
+])('follows a default export, and not its neighbour, through %s', (exporting, importing) => {
+  const sources = new Map([
+    ['lib/store.js', 'export default function repair() {}'],
+    ['lib/index.js', `${exporting} export { default as mail } from './mail.js';`],
+    ['shop.js', `${importing} function sell() { fix(); } function greet() { mail(); }`],
+  ]);
+  expect(new Callers(sources).of('lib/store.js', ['repair'])).toEqual([{ file: 'shop.js', name: 'sell' }]);
+});
+
 it('does not take each user of a module for a caller of one of its functions', () => {
   const store = 'function repair() {} function add() {} module.exports = { repair, add };';
   const shop = "const store = require('./store'); function sell() { store.add(); }";

@@ -1,6 +1,6 @@
 import { childrenOf, isFunction, nameOf, parseSource } from '../../../runner/coverage/syntax-tree.ts';
 import { functionName, isRegistration, shortName } from '../../causes/source-functions.ts';
-import { aliasOf, defaultExportOf, importedDefault, moduleNameOf } from './aliases.ts';
+import { aliasOf, defaultExportOf, importedDefault, namesModule } from './aliases.ts';
 
 type Node = Parameters<typeof childrenOf>[0];
 
@@ -54,14 +54,16 @@ export class Callers {
 
   /** A method such as `create` has many namesakes, so it counts only in its own file and in those that name that file. */
   private mentionsOf(home: string, ownName: string): readonly Mention[] {
-    const moduleName = moduleNameOf(home);
-    const name = DEFAULT_EXPORT.test(ownName) ? defaultExportOf(home) : ownName;
+    const isDefault = DEFAULT_EXPORT.test(ownName);
+    const isOfCallee = ({ name, isProperty }: Mention): boolean =>
+      isDefault ? name === defaultExportOf(home) || (name === 'default' && isProperty) : name === ownName;
     return [...this.sources].flatMap(([file, text]) => {
-      if (!text.includes(name)) return [];
+      if (!isDefault && !text.includes(ownName)) return [];
+      const isRelated = file === home || namesModule(file, text, home);
+      if (isDefault && !isRelated) return [];
       const mentions = this.mentions.get(file) ?? mentionsIn(file, text);
       this.mentions.set(file, mentions);
-      const isRelated = file === home || text.includes(moduleName);
-      return mentions.filter((each) => each.name === name && (isRelated || !each.isProperty));
+      return mentions.filter((each) => isOfCallee(each) && (isRelated || !each.isProperty));
     });
   }
 }
@@ -79,7 +81,7 @@ function mentionsIn(file: string, text: string): readonly Mention[] {
     // The key of a pattern reads a property, as in `const { repair: fix } = store`.
     const isReadKey = isKey && grandparent?.type === 'ObjectPattern';
     const isUse = isOwnName ? grandparent?.type === 'ExportDefaultDeclaration' : !isKey || isReadKey;
-    const name = node.type.endsWith('Identifier') ? nameOf(node) : importedDefault(node, parent);
+    const name = node.type.endsWith('Identifier') ? nameOf(node) : importedDefault(file, node, parent);
     if (name !== undefined && isUse)
       mentions.push({
         file,
