@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { FakeBackend, resultOf } from '../../cli/testing/fake-backend.ts';
 import { SpecError } from '../../sim/index.ts';
 import { UNKNOWN_CODE } from '../host/host.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -44,6 +45,21 @@ it.each([
   'describes the divergence %j from a trace with %j under the code %s',
   async (divergence, trace, code, expected) => {
     expect((await replayed(divergence, trace, code)).comparison).toMatch(expected);
+  },
+);
+
+it.each([
+  ['the same property', 'one-leader-per-term', 'The run still fails:'],
+  ['another property', 'log-matching', 'Current verdict:'],
+])(
+  'says whether it is the stored failure, if only the result differs, for %s',
+  async (_name, property, end) => {
+    const backend = new FakeBackend();
+    backend.outcome = (seed) => resultOf(seed, true);
+    backend.divergence = { ...DIVERGENCE, event: null, expected: '"violation": {}' };
+    const trace = { ...(await backend.openTrace('a.jsonl')), stored: { property } };
+    const { comparison } = await replayed(null, trace);
+    expect(comparison).toContain(`the result differs in "violation". ${end}`);
   },
 );
 

@@ -213,15 +213,15 @@ function comparisonOf(
         : `The trace was written by other code or with another --mutant (digest ${theirs}; this is ${ours}).`
       : `The code has changed since the trace was written: ${changed} or a file that it uses is different now.`;
   if (divergence === null) return `${other} Every event still matches the trace.`;
+  const stillFails = trace.stored !== undefined && result.violation?.property === trace.stored.property;
+  const verdict = stillFails ? 'The run still fails:' : 'Current verdict:';
   // A difference in the footer begins with the name of its field, such as "measures".
   const [field] = /^"\w+"/.exec(divergence.expected) ?? [];
   if (field !== undefined && !isRechecked)
-    return `${other} Every event still matches the trace, but the result differs in ${field}. Current verdict:`;
+    return `${other} Every event still matches the trace, but the result differs in ${field}. ${verdict}`;
   const event = divergence.event === null ? '' : `, event ${divergence.event}`;
   const diverges = `${other} Its plan was run again: the run diverges at line ${divergence.line} of the trace${event}.`;
-  if (isRechecked) return diverges;
-  const stillFails = trace.stored !== undefined && result.violation?.property === trace.stored.property;
-  return `${diverges} ${stillFails ? 'The run still fails:' : 'Current verdict:'}`;
+  return isRechecked ? diverges : `${diverges} ${verdict}`;
 }
 
 function divergenceError(file: string, { line, event, expected, seen }: Divergence): CommandError {
