@@ -5,6 +5,6 @@ it.each(sampledBugs('swarm', 18))(
   'the first screen of %s has its whole scenario, in at most 40 lines',
   { timeout: 600_000 },
   (bug) => {
-    expectWholeScreen(['--scenario', 'swarm', '--mutant', bug, '--seeds', '1..1000', '--shrink-for', '15s']);
+    expectWholeScreen(['--scenario', 'swarm', '--mutant', bug, '--seeds', '1..1000']);
   },
 );

@@ -14,11 +14,11 @@ const EXAMPLES = [
 
 describe('the first screen has the whole scenario, in at most 40 lines', { timeout: 600_000 }, () => {
   it.each(EXAMPLES)('%s', (system) => {
-    expectWholeScreen(['--system', system, '--seeds', '1..200', '--shrink-for', '15s']);
+    expectWholeScreen(['--system', system, '--seeds', '1..200']);
   });
 
   it.each(foundBugs())('$folder', (bug) => {
-    const options = ['--system', './system.ts', '--seeds', bug.seeds, '--shrink-for', '15s'];
+    const options = ['--system', './system.ts', '--seeds', bug.seeds];
     expectWholeScreen(options, installBug(bug, 'build/first-screen'));
   });
 });
