@@ -6,7 +6,7 @@ import { makeLeader, makeState, withProposals, withRole } from '../state/constru
 import { appendEntry, entryAt, lastIndex } from '../state/log-view.ts';
 import { configurationOfEntry } from '../state/members.ts';
 import { peersAfterChange } from '../state/peers.ts';
-import { quorumSentAt } from '../state/quorum.ts';
+import { quorumSentAt, quorumSize } from '../state/quorum.ts';
 import { refuse } from '../state/step-down.ts';
 import type { Configuration } from '../types/configuration.ts';
 import { NO_SESSION } from '../types/log.ts';
@@ -187,12 +187,14 @@ function replicateAndSave<M extends MachineTypes>(
   saveLog(before, durable, out);
   if (reconfigured) out.note({ kind: 'configuration', configuration, committed: false });
   // A new configuration has different quorums, so the quorum contact on which the lease rests is recomputed.
+  // The only voter renews it with each entry, because its heartbeat timer may wait behind many saves.
+  const hasNewContact = reconfigured || quorumSize(configuration) === 1;
   const nextRole = makeLeader({
     progress,
     firstIndex: role.firstIndex,
     electedAt: role.electedAt,
     round: role.round,
-    quorumSentAt: reconfigured ? quorumSentAt(configuration, progress, fixed.self, now) : role.quorumSentAt,
+    quorumSentAt: hasNewContact ? quorumSentAt(configuration, progress, fixed.self, now) : role.quorumSentAt,
     transfer: role.transfer,
     leaseForfeited: role.leaseForfeited,
     proposals,

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { leaseUntil } from '../state/observers.ts';
 import type { RaftOptions } from '../types/options.ts';
 import { acknowledgement, append, take } from '../testing/messages.ts';
 import { incarnationOf } from '../testing/test-disk.ts';
@@ -125,6 +126,17 @@ describe('lease reads (dissertation, 6.4.1)', () => {
     const request = c.request(0, read);
     expect(c.responses.has(request)).toBe(false);
     expect(c.awaitResponse(request)).toMatchObject({ kind: 'answer' });
+  });
+
+  it.each([
+    { nodes: 1, hasLease: true },
+    { nodes: 2, hasLease: false },
+  ])('appending an entry renews the lease of the only voter alone: %j', ({ nodes, hasLease }) => {
+    const c = new TestCluster({ nodes });
+    c.elect(0);
+    c.now += 999 * ms;
+    c.request(0, { kind: 'open-session', tag: 0 });
+    expect(leaseUntil(c.state(0)) > c.now).toBe(hasLease);
   });
 
   it("reads that wait for the leader's first commit in its term are confirmed by the lease at that commit", () => {
