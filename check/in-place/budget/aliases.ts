@@ -4,11 +4,11 @@ import type { childrenOf } from '../../../runner/coverage/syntax-tree.ts';
 
 type Node = Parameters<typeof childrenOf>[0];
 
-/** Matches a quoted path that refers to an index without the name of its folder. */
-const NAMELESS_PATH = /(?<=['"])\.[./]*(?:index[.\w]*)?(?=['"])/g;
+/** Matches quoted text that may be the path of a module. */
+const QUOTED_PATH = /(?<=['"])[^\s'"]+(?=['"])/g;
 
 /** Returns the name by which imports refer to a file: its own without the extension, or that of an index's folder. */
-function moduleNameOf(path: string): string {
+export function moduleNameOf(path: string): string {
   const stem = /\.[cm]?[jt]sx?$/.test(path) ? basename(path, extname(path)) : basename(path);
   return stem === 'index' ? basename(dirname(path)) : stem;
 }
@@ -16,14 +16,9 @@ function moduleNameOf(path: string): string {
 /** Returns a name for a module's default export, which each importer calls by a name of its own. */
 export const defaultExportOf = (path: string): string => `/${moduleNameOf(path)}`;
 
-/** Whether the text of a file has the name of a module, or a path such as `..` that leads to it. */
-export function namesModule(file: string, text: string, home: string): boolean {
-  const name = moduleNameOf(home);
-  return (
-    text.includes(name) ||
-    [...text.matchAll(NAMELESS_PATH)].some(([path]) => moduleNameOf(targetOf(file, path)) === name)
-  );
-}
+/** Returns the default exports that a file may import, judging by its text alone. */
+export const quotedDefaults = (file: string, text: string): readonly string[] =>
+  (text.match(QUOTED_PATH) ?? []).map((path) => defaultExportOf(targetOf(file, path)));
 
 /** Returns the name of the default export that a node of a file imports or exports again, if it does. */
 export function importedDefault(file: string, node: Node, parent: Node | undefined): string | undefined {
@@ -33,9 +28,11 @@ export function importedDefault(file: string, node: Node, parent: Node | undefin
 
 function sourceOfDefault(node: Node, parent: Node | undefined): Node | null | undefined {
   if (node.type === 'ImportExpression') return node.source;
+  if (node.type === 'TSExternalModuleReference') return node.expression;
   if (node.type === 'CallExpression') return nameOf(node.callee) === 'require' ? node.arguments[0] : null;
   const isDefault =
     node.type === 'ImportDefaultSpecifier' ||
+    node.type === 'ImportNamespaceSpecifier' ||
     (node.type === 'ImportSpecifier' && nameOf(node.imported) === 'default') ||
     (node.type === 'ExportSpecifier' && nameOf(node.local) === 'default');
   return isDefault && parent !== undefined && 'source' in parent ? parent.source : null;
@@ -50,14 +47,22 @@ const targetOf = (file: string, path: string): string =>
  */
 export function aliasOf(path: readonly Node[]): string | undefined {
   for (const [at, node] of path.entries()) {
-    if (node.type === 'ImportSpecifier' || node.type === 'ImportDefaultSpecifier') return node.local.name;
     if (node.type === 'ExportSpecifier') return nameOf(node.exported);
-    if (node.type === 'ExportDefaultDeclaration') return 'default';
-    if (node.type === 'VariableDeclarator') return nameOf(node.id);
+    if ('local' in node) return nameOf(node.local);
+    if (node.type === 'ExportDefaultDeclaration' || node.type === 'TSExportAssignment') return 'default';
+    if (node.type === 'VariableDeclarator' || node.type === 'TSImportEqualsDeclaration')
+      return boundName(node.id);
     if (node.type === 'AssignmentExpression') return nameOf(node.left);
     if (node.type === 'Property')
       return nameOf(path[at + 1]?.type === 'ObjectPattern' ? node.value : node.key);
     if (node.type === 'PropertyDefinition') return nameOf(node.key);
   }
   return undefined;
+}
+
+/** Returns the name of a variable, or the one that a pattern such as `{ default: fix }` gives to a default export. */
+function boundName(target: Node): string | undefined {
+  if (target.type !== 'ObjectPattern') return nameOf(target);
+  const found = target.properties.find((each) => each.type === 'Property' && nameOf(each.key) === 'default');
+  return found?.type === 'Property' ? nameOf(found.value) : undefined;
 }

@@ -32,6 +32,16 @@ it.each([
   ['default export', 'export default function repair() {}', "import fix from './store.js';"],
   ['default export that calls it', 'export default () => repair();', "import fix from '@/store';"],
   ['assignment to module.exports', `${STORE} module.exports = repair;`, "const fix = require('./store');"],
+  [
+    'function expression in module.exports',
+    'module.exports = function repair() {};',
+    "const fix = require('./store');",
+  ],
+  [
+    'function expression in a variable',
+    'export const fix = function repair() {};',
+    "import { fix } from './store.js';",
+  ],
 ])('follows a function that has got another name by this means: %s', (_name, store, renaming) => {
   const shop = `${renaming} import mail from './mail.js'; function sell() { fix(); } function greet() { mail(); }`;
   const callers = new Callers(new Map(Object.entries({ 'store.js': store, 'shop.js': shop })));
@@ -83,6 +93,23 @@ it.each([
     ['shop.js', `${importing} function sell() { fix(); } function greet() { mail(); }`],
   ]);
   expect(new Callers(sources).of('lib/store.js', ['repair'])).toEqual([{ file: 'shop.js', name: 'sell' }]);
+});
+
+it("follows TypeScript's export assignment", () => {
+  const sources = new Map([
+    ['store.ts', 'export = function repair() {};'],
+    ['shop.ts', "import fix = require('./store'); function sell() { fix(); }"],
+  ]);
+  expect(new Callers(sources).of('store.ts', ['repair'])).toEqual([{ file: 'shop.ts', name: 'sell' }]);
+});
+
+it('does not take the default of another module or object for the changed one', () => {
+  const shop = `import fix from './store.js'; const mail = require('./mail').default;
+    function greet() { mail(config.default); }`;
+  const sources = new Map(
+    Object.entries({ 'store.js': 'export default function repair() {}', 'shop.js': shop }),
+  );
+  expect(new Callers(sources).of('store.js', ['repair'])).toEqual([]);
 });
 
 it('does not take each user of a module for a caller of one of its functions', () => {

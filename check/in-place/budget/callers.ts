@@ -1,6 +1,6 @@
 import { childrenOf, isFunction, nameOf, parseSource } from '../../../runner/coverage/syntax-tree.ts';
 import { functionName, isRegistration, shortName } from '../../causes/source-functions.ts';
-import { aliasOf, defaultExportOf, importedDefault, namesModule } from './aliases.ts';
+import { aliasOf, defaultExportOf, importedDefault, moduleNameOf, quotedDefaults } from './aliases.ts';
 
 type Node = Parameters<typeof childrenOf>[0];
 
@@ -15,6 +15,8 @@ export interface Caller {
 
 /** Matches the names of `export default` and of `module.exports`. */
 const DEFAULT_EXPORT = /^(?:exports|default)$/;
+
+const WORD = /[\p{ID_Continue}$]+/gu;
 
 /** The use of a name. */
 interface Mention {
@@ -34,18 +36,28 @@ interface Mention {
  */
 export class Callers {
   private readonly sources: ReadonlyMap<string, string>;
-  private readonly mentions = new Map<string, readonly Mention[]>();
+  private readonly mentionsByFile = new Map<string, readonly Mention[]>();
+  private readonly mentionsByName = new Map<string, readonly Mention[]>();
+  /** The files whose text has each word or default export, so that only those are parsed. */
+  private readonly filesByName = new Map<string, Set<string>>();
 
   /** `sources` has the text of each file by its path. */
   constructor(sources: ReadonlyMap<string, string>) {
     this.sources = sources;
+    for (const [file, text] of sources)
+      for (const name of new Set([...(text.match(WORD) ?? []), ...quotedDefaults(file, text)]))
+        this.filesByName.set(name, (this.filesByName.get(name) ?? new Set<string>()).add(file));
   }
 
   of(file: string, names: readonly string[]): readonly Caller[] {
     const found = new Set<Caller>();
+    const followed = new Set<Mention>();
     const callees = new Map(names.map((name) => [`${name} ${file}`, { file, name }]));
     for (const callee of callees.values())
-      for (const { file: user, caller, calledAs } of this.mentionsOf(callee.file, callee.name)) {
+      for (const mention of this.mentionsOf(callee.file, callee.name)) {
+        if (followed.has(mention)) continue;
+        followed.add(mention);
+        const { file: user, caller, calledAs } = mention;
         if (caller !== undefined) found.add(caller);
         if (calledAs !== undefined) callees.set(`${calledAs} ${user}`, { file: user, name: calledAs });
       }
@@ -54,17 +66,26 @@ export class Callers {
 
   /** A method such as `create` has many namesakes, so it counts only in its own file and in those that name that file. */
   private mentionsOf(home: string, ownName: string): readonly Mention[] {
-    const isDefault = DEFAULT_EXPORT.test(ownName);
-    const isOfCallee = ({ name, isProperty }: Mention): boolean =>
-      isDefault ? name === defaultExportOf(home) || (name === 'default' && isProperty) : name === ownName;
-    return [...this.sources].flatMap(([file, text]) => {
-      if (!isDefault && !text.includes(ownName)) return [];
-      const isRelated = file === home || namesModule(file, text, home);
-      if (isDefault && !isRelated) return [];
-      const mentions = this.mentions.get(file) ?? mentionsIn(file, text);
-      this.mentions.set(file, mentions);
-      return mentions.filter((each) => isOfCallee(each) && (isRelated || !each.isProperty));
-    });
+    const importers = this.filesByName.get(defaultExportOf(home));
+    const moduleName = moduleNameOf(home);
+    const isRelated = (file: string): boolean =>
+      file === home || importers?.has(file) === true || this.sources.get(file)?.includes(moduleName) === true;
+    return this.named(DEFAULT_EXPORT.test(ownName) ? defaultExportOf(home) : ownName).filter(
+      ({ file, isProperty }) => !isProperty || isRelated(file),
+    );
+  }
+
+  private named(name: string): readonly Mention[] {
+    const files = this.filesByName.get(name) ?? [];
+    const found =
+      this.mentionsByName.get(name) ??
+      [...files].flatMap((file) => {
+        const all = this.mentionsByFile.get(file) ?? mentionsIn(file, this.sources.get(file) ?? '');
+        this.mentionsByFile.set(file, all);
+        return all.filter((each) => each.name === name);
+      });
+    this.mentionsByName.set(name, found);
+    return found;
   }
 }
 
@@ -80,7 +101,8 @@ function mentionsIn(file: string, text: string): readonly Mention[] {
     const isOwnName = parent !== undefined && 'id' in parent && parent.id === node;
     // The key of a pattern reads a property, as in `const { repair: fix } = store`.
     const isReadKey = isKey && grandparent?.type === 'ObjectPattern';
-    const isUse = isOwnName ? grandparent?.type === 'ExportDefaultDeclaration' : !isKey || isReadKey;
+    const isValue = parent?.type === 'FunctionExpression' || grandparent?.type === 'ExportDefaultDeclaration';
+    const isUse = isOwnName ? isValue : !isKey || isReadKey;
     const name = node.type.endsWith('Identifier') ? nameOf(node) : importedDefault(file, node, parent);
     if (name !== undefined && isUse)
       mentions.push({
