@@ -180,6 +180,22 @@ describe('the property lease-covered', () => {
     expect(withOther(false).violated).toEqual([]);
   });
 
+  it.each([
+    { name: 'passes if the same step commits the first', committed: 3, violated: [] },
+    { name: 'fails if the first is not committed', committed: 2, violated: ['lease-covered'] },
+  ])('with a lease after a second removal, $name', ({ committed, violated }) => {
+    const b = led();
+    for (const node of [1, 2]) write(b, node, ...entriesOf(b, 0));
+    commit(b, 0, 2);
+    const { term } = stateOf(b, 0).durable;
+    for (const node of [0, 1]) write(b, node, ...entriesOf(b, node), configure(term, voters(2)));
+    b.pass(options.heartbeatTimeout);
+    const state = stateOf(b, 0);
+    const alone = withImage(state, { ...state.durable, log: append(state, configure(term, voters(1))) });
+    b.step(0, { ...withLeaderRole(alone, { quorumSentAt: b.world.localClock(0) }), commit: committed });
+    expect(b.violated).toEqual(violated);
+  });
+
   it('uses the configuration on the disk of a member that is in the middle of a step', () => {
     expect(withOther(true, 7, 4).violated).toEqual([]);
     expect(withOther(true, 4, 7).violated).toEqual(['lease-covered']);

@@ -180,6 +180,8 @@ class LeadershipMonitor implements ClusterMonitor {
     const now = asMember(after);
     if (now === undefined || before === after) return;
     const was = asMember(before);
+    // The commit index decides who is electable, so it is recorded before the leases are checked.
+    if (was === undefined || was.commit !== now.commit) this.coverage.onCommit(now);
     if (was === undefined || was.configuration !== now.configuration) {
       this.coverage.onConfiguration(node, now.configuration);
       if (was !== undefined) this.backlog.onConfiguration(was, now);
@@ -187,7 +189,6 @@ class LeadershipMonitor implements ClusterMonitor {
       this.checkLeases();
     }
     if (was !== undefined && was.leader !== now.leader) this.forgottenLeader.onLeaderChange(node, now);
-    if (was === undefined || was.commit !== now.commit) this.coverage.onCommit(now);
     if (was !== undefined && (was.role !== now.role || was.durable !== now.durable)) {
       const hasVoteOrTermChanged =
         was.durable.vote !== now.durable.vote || was.durable.term !== now.durable.term;
