@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # A slow disk lets retries pile up at the only voter, and its heartbeat timer waits behind their saves. If only that timer
-# renews the lease, the leader commits all the time, but its leader endpoint returns 503 long after the disk has recovered.
+# renews the lease, the leader commits all the time, but has no lease until long after the disk has recovered.
 # npm run sim -- --scenario ./scenarios/regressions/busy-sole-voter.yaml --seed 1 --mutant busy-sole-voter-loses-lease
 name: busy-sole-voter
 summary: the only voter has more requests than it can save

@@ -48,6 +48,7 @@ const targetOf = (file: string, path: string): string =>
 export function aliasOf(path: readonly Node[]): string | undefined {
   for (const [at, node] of path.entries()) {
     if (node.type === 'ExportSpecifier') return nameOf(node.exported);
+    // Each kind of import specifier has a local name.
     if ('local' in node) return nameOf(node.local);
     if (node.type === 'ExportDefaultDeclaration' || node.type === 'TSExportAssignment') return 'default';
     if (node.type === 'VariableDeclarator' || node.type === 'TSImportEqualsDeclaration')
