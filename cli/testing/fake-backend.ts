@@ -84,6 +84,7 @@ export class FakeBackend implements SimulationBackend {
         throw new Error('a mock scenario cannot be searched');
       },
       prepare: (seed) => this.prepared(nameOrPath, seed),
+      isShrunk: nameOrPath.endsWith('-shrunk'),
       shrink: (seed) => new FakeShrinking(this.shrinks, () => this.prepared(`${nameOrPath}-shrunk`, seed)),
     };
   }

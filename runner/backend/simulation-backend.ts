@@ -136,6 +136,8 @@ export interface OpenScenario {
    * not store it.
    */
   readonly seeds?: readonly Seed[];
+  /** Whether shrinking or a search has written the scenario. Default: false. */
+  readonly isShrunk?: boolean;
   /** The failure that the scenario was shrunk from. Absent for other scenarios, and if options change its run. */
   readonly stored?: StoredFailure<OpenScenario>;
   /**

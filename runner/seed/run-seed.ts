@@ -9,7 +9,6 @@ import {
   shrunkFirstSummary,
 } from '../../reports/index.ts';
 import type { FailureContext, Paint, RunReport, Seed } from '../../reports/index.ts';
-import { isShrunk } from '../../sim/index.ts';
 import { DEFAULT_OUT } from '../backend/run-request.ts';
 import type { RunRequest } from '../backend/run-request.ts';
 import type { OpenScenario, SimulationBackend } from '../backend/simulation-backend.ts';
@@ -118,7 +117,7 @@ export async function runSeed(
     let result: SeedResult;
     if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {
       const next = nextAfterRun(report, rerun);
-      const alreadyShrunk = request.shrinkMs !== 0 && isShrunk(scenario.name);
+      const alreadyShrunk = request.shrinkMs !== 0 && scenario.isShrunk === true;
       const { required } = scenario;
       const kept = request.keeps === true && violation === null ? keepFixed(request.scenario, host) : null;
       result = {

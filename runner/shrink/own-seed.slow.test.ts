@@ -35,7 +35,7 @@ it('a shrunk scenario fails again without any option', async () => {
   await sandbox.run(backend, '--scenario', SHRUNK, '--seed', '99', '--quiet');
   expect(sandbox.stdout).toContain('tickets-shrunk, seed 99 ');
   // The scenario as the first release wrote it.
-  writeFileSync(join(sandbox.directory, SHRUNK), text.replace(/^seed: .*\n/m, ''));
+  writeFileSync(join(sandbox.directory, SHRUNK), text.replace(/^(seed|shrunkWith):.*\n( .*\n)*/gm, ''));
   await sandbox.run(backend, '--scenario', SHRUNK);
   expect(sandbox.stdout).toContain(`--seeds 1..60 --scenario ${SHRUNK}`);
   sandbox.remove();

@@ -40,7 +40,11 @@ describe('a stored failure that needs different timings with the current simulat
   it.each([
     ['records no simulator', RACE_SCENARIO, null],
     ['was renamed', RACE_SCENARIO.replace('race-shrunk', 'issue-7'), null],
-    ['has another summary', RACE_SCENARIO.replace(/summary: .*/, 'summary: a race'), null],
+    [
+      'has another summary',
+      RACE_SCENARIO.replace(/summary: .*/, 'summary: a race\nnetwork: {}\ndisk: {}'),
+      null,
+    ],
     ['records this simulator', shrunkWith('c0de00000000c0de'), 'c0de00000000c0de'],
     ['records another simulator', shrunkWith('0123456789012345'), '0123456789012345'],
   ])(

@@ -2,7 +2,6 @@ import { basename, resolve } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
 import { runDirectory, scenarioCommand } from '../../reports/index.ts';
 import type { RunReport, Seed, ShrunkReport } from '../../reports/index.ts';
-import { isShrunk } from '../../sim/index.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import type { OpenScenario, PreparedRun } from '../backend/simulation-backend.ts';
 import { setAside } from '../files/earlier-output.ts';
@@ -27,9 +26,9 @@ import type { FailedRun } from './smallest-run.ts';
  */
 export function isToBeShrunk(
   { shrinkMs, shrinksAgain = false }: Pick<RunOptions, 'shrinkMs' | 'shrinksAgain'>,
-  { name }: Pick<OpenScenario, 'name'>,
+  { isShrunk = false }: Pick<OpenScenario, 'isShrunk'>,
 ): boolean {
-  return shrinkMs !== 0 && (shrinksAgain || !isShrunk(name));
+  return shrinkMs !== 0 && (shrinksAgain || !isShrunk);
 }
 
 /**

@@ -10,7 +10,10 @@ it('names the scenario, the HTML report and the trace of a shrunk run in its sum
   onTestFinished(() => sandbox.remove());
   const { directory } = sandbox;
   writeFileSync(join(directory, 'race.ts'), raceSystem(0, 5000));
-  writeFileSync(join(directory, 'race.yaml'), RACE_SCENARIO.replace('race-shrunk', 'race'));
+  writeFileSync(
+    join(directory, 'race.yaml'),
+    RACE_SCENARIO.replace(/name: .*\n.*/, 'name: race\nsummary: a race'),
+  );
   const argv = ['--scenario', 'race.yaml', '--out', 'out', '--jobs', '1'];
   expect(await sandbox.run(createBackend(sandbox.host()), ...argv)).toBe(1);
 

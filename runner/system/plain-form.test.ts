@@ -176,10 +176,13 @@ describe('a service whose workload has fast clients in some seeds', () => {
   });
 });
 
+const OLD_SHRUNK = { name: 'own-shrunk', summary: 'holds as in own, seed 3: no', properties: ['holds'] };
+
 it.each([
-  [{ name: 'own-shrunk' }, true, 2],
-  [{ name: 'own-shrunk' }, false, 1],
-  [{ name: 'own-shrunk', seed: 1 }, true, 1],
+  [OLD_SHRUNK, true, 2],
+  [OLD_SHRUNK, false, 1],
+  [{ name: 'own-shrunk' }, true, 1],
+  [{ ...OLD_SHRUNK, seed: 1 }, true, 1],
   [{}, true, 1],
 ])('prolongs only an old shrunk scenario of programs: %j, %j', (keys, programs, seconds) => {
   expect(
@@ -280,8 +283,9 @@ it.each([
     { shrunkWith: { simulator: '0'.repeat(16), property: 'holds' } },
     undefined,
   ],
-  ['an older shrunk scenario', { name: 'own-shrunk' }, undefined],
-  ['an older one that was renamed', { summary: 'holds as in own, seed 3: it does not' }, undefined],
+  ['an older shrunk scenario', OLD_SHRUNK, undefined],
+  ['a handwritten one with a similar name', { name: 'own-shrunk' }, 'posix'],
+  ['an older one that was renamed', { ...OLD_SHRUNK, name: 'issue-7' }, undefined],
 ])('chooses the disk model of %s', (_name, keys, model) => {
   expect(inputOf(read(keys), 1, { ...system, diskModel: 'posix' }).profile.diskModel).toBe(model);
 });

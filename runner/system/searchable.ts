@@ -79,6 +79,10 @@ export function searchableOf(
           .slice(0, 300),
         system: pathFrom(folder, loaded.path, host.directory),
         properties: selected,
+        shrunkWith: {
+          simulator: host.computeCodeDigest?.() ?? host.codeDigest,
+          property: violation.property,
+        },
       });
       const checked = properties.filter(({ id }) => ['no-crash', 'no-storm', ...selected].includes(id));
       const chosen = {

@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { seedsOfScenario } from '../../sim/format/seed.ts';
-import { storedFailure } from '../../sim/format/scenario/shrunk-with.ts';
+import { seedsOfScenario, storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { selectProperties } from '../../sim/property/headline.ts';
 import { BUILT_IN, REQUESTS_DELIVERED, isObjective, nearbyInput } from '../../sim/index.ts';
 import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
@@ -140,7 +139,8 @@ export function openSystem(
       ? JSON.stringify(scenario, asFirstReleased('duration'))
       : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
   const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
-  const isHandWritten = original !== null && !generated.includes('faults') && !('shrunkWith' in scenario);
+  const failure = storedFailure(scenario);
+  const isHandWritten = original !== null && !generated.includes('faults') && failure === null;
   const opened = (inputOf: typeof statedInput, differences: Partial<RunRecipe> = {}): OpenScenario => ({
     name,
     ...substituteOf(named),
@@ -153,6 +153,7 @@ export function openSystem(
     ...(loaded.probes && { codePoints: loaded.probes.points }),
     required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),
     ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),
+    isShrunk: failure !== null,
     prepare(seed, quick) {
       loaded.probes?.prepareRun();
       return systemRun(
@@ -198,7 +199,7 @@ export function openSystem(
     changes.durationMicros !== null ||
     changes.config !== null ||
     keys !== undefined;
-  const stored = isChanged || 'steps' in scenario ? null : storedFailure(scenario);
+  const stored = isChanged || 'steps' in scenario ? null : failure;
   if (stored === null || !checked.has(stored.property)) return opened(statedInput);
   const { property, nearby: before } = stored;
   const go = otherGo(stored.go, loaded.go);

@@ -15,7 +15,8 @@ import {
 } from '../../sim/format/scenario/scenario-keys.ts';
 import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
 import { settingField, statedValue } from '../../sim/format/scenario/setting-schema.ts';
-import { SHRUNK_WITH, storedFailure } from '../../sim/format/scenario/shrunk-with.ts';
+import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
+import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { stepSchema } from '../../sim/format/scenario/step-schemas.ts';
 import type { Seed } from '../../sim/format/seed.ts';
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
@@ -36,7 +37,6 @@ import {
   drawnFrom,
   faultKey,
   isParticipant,
-  isShrunk,
   nodesOfFault,
   objectiveProperties,
   objectivesOf,
@@ -330,13 +330,13 @@ export function objectivesIn(scenario: SystemScenario, system: DefinedSystem): O
  * failure. If it has no seed, it comes from a release in which file operations took no time, so the failure
  * now comes later.
  */
-function extraDurationOf({ name, seed }: SystemScenario, { programs }: DefinedSystem): number {
-  return programs !== undefined && seed === undefined && isShrunk(name) ? SECOND : 0;
+function extraDurationOf(scenario: SystemScenario, { programs }: DefinedSystem): number {
+  return programs !== undefined && storedFailure(scenario)?.possibleSeeds !== undefined ? SECOND : 0;
 }
 
 /** A shrunk scenario that names no disk model is older than the models, and keeps the rules that it was shrunk with. */
 function diskModelOf(scenario: SystemScenario, system: DefinedSystem): DiskModel | undefined {
-  const wasShrunk = isShrunk(scenario.name) || storedFailure(scenario) !== null;
+  const wasShrunk = storedFailure(scenario) !== null;
   return scenario.diskModel ?? (wasShrunk ? undefined : system.diskModel);
 }
 

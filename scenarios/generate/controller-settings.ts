@@ -1,4 +1,4 @@
-import { storedFailure } from '../../sim/format/scenario/shrunk-with.ts';
+import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { SECOND, MILLISECOND } from '../../sim/index.ts';
 import type { Stream, Streams } from '../../sim/index.ts';
 import { CRITICAL_FACTOR } from '../configuration/defaults.ts';

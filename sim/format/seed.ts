@@ -1,4 +1,3 @@
-import { isShrunk } from '../index.ts';
 import { writtenText } from './yaml/yaml-location.ts';
 import { UNREADABLE } from './yaml/schema.ts';
 import type { Schema } from './yaml/schema.ts';
@@ -35,27 +34,3 @@ export const seedSchema: Schema<Seed> = {
     ],
   }),
 };
-
-/**
- * The first release tried the seeds from 1 to this number while shrinking, and did not store the one that
- * failed. Its shrunk scenarios are therefore run with all of them.
- */
-const LAST_SHORT_SEED = 60;
-
-/**
- * Returns the seeds that a scenario must be run with, or an empty list if any seed will do. A shrunk scenario
- * fails with its own seed and few others. Shrunk files of the first release do not store that seed: it is
- * either the original run's seed, which the summary names, or a small one.
- */
-export function seedsOfScenario(scenario: {
-  readonly name: string;
-  readonly summary: string;
-  readonly seed?: Seed;
-}): readonly Seed[] {
-  const { name, summary, seed } = scenario;
-  if (seed !== undefined) return [seed];
-  if (!isShrunk(name)) return [];
-  const [, original] = / as in .*?, seed (.+?): /.exec(summary) ?? [];
-  const short = Array.from({ length: LAST_SHORT_SEED }, (_, index) => index + 1);
-  return [...new Set([...(original === undefined ? [] : [parseSeed(original)]), ...short])];
-}
