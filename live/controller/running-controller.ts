@@ -161,8 +161,8 @@ export class RunningController {
         if (clock === undefined) return;
         this.runtime.receive(from, withCurrentEchoes(message, clock.startedAt, clock.now()));
       },
-      log: (message) => {
-        log.line('INFO', 'mesh', message);
+      log: (message, level) => {
+        log.line(level ?? 'INFO', 'mesh', message);
       },
     });
     let halted: (reason: string) => void = () => {};

@@ -1,6 +1,7 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { NodeIndex } from '../../sim/index.ts';
+import { PRIVATE_FILE } from '../storage/durable-folder.ts';
 import { nodeNumber } from './node-number.ts';
 
 /**
@@ -49,7 +50,7 @@ export class KnownControllers {
   }
 
   private async write(text: string): Promise<void> {
-    await writeFile(`${this.path}.new`, text);
+    await writeFile(`${this.path}.new`, text, { mode: PRIVATE_FILE });
     await rename(`${this.path}.new`, this.path);
   }
 }

@@ -126,7 +126,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       message: (from, message) => {
         this.receive(from, message as Message<M>);
       },
-      log,
+      log: (line) => {
+        log(line);
+      },
     });
     this.appends = new PacedAppends(this.network);
     this.fetches = new FetchChannel(

@@ -1,5 +1,5 @@
 import type { TLSSocket } from 'node:tls';
-import type { LoadedIdentity } from '../identity/identity-files.ts';
+import type { Caller } from '../identity/authenticator.ts';
 import { identityIn } from '../identity/peer-identity.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
 import type { Generation } from '../recovery/generation.ts';
@@ -55,12 +55,20 @@ const SILENCE_MS = 5_000;
  */
 const MAX_UNREAD = 64 * 1024 * 1024;
 
+/** A peer whose certificate was valid when its connection was opened. */
+export interface AuthenticatedPeer extends PeerIdentity {
+  /** The time at which that certificate expires, in milliseconds since 1970. */
+  readonly expiresAt: number;
+}
+
 /** The callbacks of a {@link PeerLink}. */
 export interface LinkEvents {
   /** Called when the peer's hello arrives. Returns whether the peer's messages should be accepted. */
   opened(link: PeerLink, hello: Hello): boolean;
   peers(addresses: readonly string[]): void;
   message(link: PeerLink, message: unknown): void;
+  /** Called once when the peer's certificate has expired. The connection stays open, or the quorum could be lost. */
+  expired(link: PeerLink): void;
   /**
    * Called once when the connection has closed. `reason` is a message for the log, or null if there is
    * nothing to log.
@@ -86,7 +94,7 @@ export class PeerLink {
   /** The first reason for closing, which `closed` receives when the socket has closed. */
   private reason: string | null = null;
 
-  constructor(socket: TLSSocket, peer: PeerIdentity, own: Hello, events: LinkEvents) {
+  constructor(socket: TLSSocket, peer: AuthenticatedPeer, own: Hello, events: LinkEvents) {
     this.socket = socket;
     this.peer = peer;
     this.events = events;
@@ -108,7 +116,12 @@ export class PeerLink {
       clearInterval(this.beat);
       events.closed(this, this.reason);
     });
+    let hasExpired = false;
     this.beat = setInterval(() => {
+      if (!hasExpired && Date.now() > peer.expiresAt) {
+        hasExpired = true;
+        events.expired(this);
+      }
       if (performance.now() - this.heardAt > SILENCE_MS) this.close(`${peer.id} has stopped sending`);
       else this.write({});
     }, BEAT_MS);
@@ -162,18 +175,12 @@ export class PeerLink {
   }
 }
 
-/**
- * Authenticates the other end of a TLS connection. Returns its identity, or the reason for rejecting it as a
- * string.
- */
-export function authenticatePeer(socket: TLSSocket, own: LoadedIdentity): PeerIdentity | string {
-  // `authorized` means that the certificate is currently valid, was issued by a trusted CA, and matches the
-  // peer's key.
-  if (!socket.authorized) return `its certificate is not valid here: ${String(socket.authorizationError)}`;
-  const certificate = socket.getPeerX509Certificate();
-  const peer = certificate === undefined ? null : identityIn(certificate);
+/** Returns a caller's identity if it may be a peer of `own`, or else the reason for rejecting it as a string. */
+export function authenticatePeer(caller: Caller, own: PeerIdentity): AuthenticatedPeer | string {
+  if (caller.kind !== 'verified') return `its certificate is not valid here: ${caller.reason}`;
+  const peer = identityIn(caller.certificate);
   if (peer?.role !== own.role) return `its certificate is not that of a ${own.role}`;
   if (peer.trustDomain !== own.trustDomain)
     return `${peer.uri} is in another trust domain than ${own.trustDomain}`;
-  return peer.id === own.id ? `it is ${own.id} as well` : peer;
+  return peer.id === own.id ? `it is ${own.id} as well` : { ...peer, expiresAt: caller.expiresAt };
 }

@@ -5,6 +5,7 @@ import { connect, createServer } from 'node:tls';
 import type { Server, TLSSocket } from 'node:tls';
 import { parseAddress } from '../../core/controller/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import { Authenticator } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { compareGenerations, generationText } from '../recovery/generation.ts';
@@ -36,7 +37,7 @@ export interface PeerEvents {
   onLaterGeneration(generation: Generation): void;
   connected(peer: ConnectedPeer): void;
   message(from: NodeIndex, message: unknown): void;
-  log(line: string): void;
+  log(line: string, level?: 'WARNING'): void;
 }
 
 /**
@@ -58,6 +59,7 @@ const REPLACEMENT_MS = 5_000;
  */
 export class PeerNetwork {
   private identity: LoadedIdentity;
+  private authenticator: Authenticator;
   private readonly address: string;
   private readonly events: PeerEvents;
   private readonly server: Server;
@@ -75,6 +77,7 @@ export class PeerNetwork {
 
   constructor(identity: LoadedIdentity, address: string, events: PeerEvents) {
     this.identity = identity;
+    this.authenticator = new Authenticator(identity.ca);
     this.address = address;
     this.events = events;
     const { server, ca } = identity;
@@ -109,6 +112,7 @@ export class PeerNetwork {
   renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
     this.server.setSecureContext({ ...identity.server, ...tlsOptions(identity.ca) });
     this.identity = identity;
+    this.authenticator = this.authenticator.renewed(identity.ca);
     if (!isTrustReduced) return;
     const before = [...this.sockets];
     // New connections are opened before the old ones close, because a leader without connections would lose
@@ -202,7 +206,7 @@ export class PeerNetwork {
    * peer is accepted.
    */
   private accept(socket: TLSSocket, at: string): boolean {
-    const peer = authenticatePeer(socket, this.identity);
+    const peer = authenticatePeer(this.authenticator.callerOf(socket), this.identity);
     if (typeof peer === 'string') {
       socket.on('error', () => undefined).destroy();
       this.logRefusal(at, peer);
@@ -276,6 +280,12 @@ export class PeerNetwork {
     },
     message: (link, message) => {
       this.events.message(nodeNumber(link.peer.id), message);
+    },
+    expired: ({ peer }) => {
+      this.events.log(
+        `the certificate with which ${peer.id} connected has expired: the connection stays open, but the next one needs a renewed certificate`,
+        'WARNING',
+      );
     },
     closed: (link, reason) => {
       this.open.delete(link);

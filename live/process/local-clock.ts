@@ -2,6 +2,7 @@ import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import type { Micros } from '../../sim/index.ts';
+import { PRIVATE_FILE } from '../storage/durable-folder.ts';
 
 /**
  * The maximum amount, in microseconds, by which the local clock can be ahead of the reading last saved in its
@@ -57,7 +58,7 @@ export class LocalClock {
    * since 1970.
    */
   static async open(path: string, timeOfDay = (): Micros => Date.now() * 1000): Promise<LocalClock> {
-    const file = await open(path, constants.O_RDWR | constants.O_CREAT);
+    const file = await open(path, constants.O_RDWR | constants.O_CREAT, PRIVATE_FILE);
     const last = Number((await file.readFile()).toString('latin1'));
     const clock = new LocalClock(file, Number.isSafeInteger(last) ? last : 0, timeOfDay);
     clock.renew();

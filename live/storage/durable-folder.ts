@@ -7,12 +7,19 @@ import { dirname } from 'node:path';
  */
 export const SYNC_BYTES = 4 * 1024 * 1024;
 
+/** The modes of new files and folders, which only their owner can read, because they hold the cluster's data. */
+export const PRIVATE_FILE = 0o600;
+const PRIVATE_FOLDER = 0o700;
+
 /**
- * Creates a folder and its missing parents, and syncs them so that they survive a power loss. `path` must be
- * absolute.
+ * Creates a private folder and its missing parents, and syncs them so that they survive a power loss. `path` must be
+ * absolute. An existing folder keeps its mode.
  */
 export async function makeDurableFolder(path: string): Promise<void> {
-  const first = await mkdir(path, { recursive: true });
+  // The parents get the usual mode, because they may also hold the folders of other users.
+  const firstParent = await mkdir(dirname(path), { recursive: true });
+  const own = await mkdir(path, { recursive: true, mode: PRIVATE_FOLDER });
+  const first = firstParent ?? own;
   if (first === undefined) return;
   const above = dirname(first);
   for (let folder = dirname(path); folder.length >= above.length; folder = dirname(folder)) {
@@ -37,7 +44,7 @@ export async function syncFolder(path: string): Promise<void> {
  * `EEXIST` if the name is taken.
  */
 export async function writeNewFile(path: string, content: Buffer | AsyncIterable<Buffer>): Promise<void> {
-  const file = await open(path, 'wx', 0o600);
+  const file = await open(path, 'wx', PRIVATE_FILE);
   try {
     let unsynced = 0;
     for await (const piece of Buffer.isBuffer(content) ? [content] : content) {

@@ -1,7 +1,7 @@
 import { readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StartError } from '../start-error.ts';
-import { makeDurableFolder } from './durable-folder.ts';
+import { PRIVATE_FILE, makeDurableFolder } from './durable-folder.ts';
 
 /** The name of the lock file, which identifies the process that uses a folder. */
 const FILE = 'process';
@@ -38,7 +38,7 @@ async function claim(folder: string, path: string): Promise<void> {
   const own = `${process.pid} ${await startTimeOf(process.pid)}`;
   for (;;) {
     try {
-      await writeFile(path, own, { flag: 'wx' });
+      await writeFile(path, own, { flag: 'wx', mode: PRIVATE_FILE });
       return;
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;

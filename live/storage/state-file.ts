@@ -3,7 +3,7 @@ import { open, readFile, rename, rm } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Generation } from '../recovery/generation.ts';
-import { makeDurableFolder, syncFolder } from './durable-folder.ts';
+import { PRIVATE_FILE, makeDurableFolder, syncFolder } from './durable-folder.ts';
 import { changeRecord, readState, wholeFile } from './state-format.ts';
 import type { StateFormat } from './state-format.ts';
 
@@ -151,7 +151,9 @@ export class StateFile<Image> {
   private async rewrite(image: Image): Promise<void> {
     const { path } = this.settings;
     const content = wholeFile(image, this.settings, this.ownGeneration);
-    const file = await open(unfinished(path), 'w');
+    // The new file takes over the mode of the old one, on which an operator's tools may rely.
+    const mode = (await this.file?.stat())?.mode ?? PRIVATE_FILE;
+    const file = await open(unfinished(path), 'w', mode & 0o777);
     try {
       await file.appendFile(content);
       await file.sync();

@@ -1,5 +1,5 @@
+import type { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import type { TLSSocket } from 'node:tls';
 import { apiErrorJson, healthJson, memberListJson, noLeaderError } from '../../core/controller/index.ts';
 import type { ControllerRequest, ControllerResponse } from '../../core/controller/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
@@ -50,50 +50,67 @@ export interface ControllerApi {
 /** The maximum size of a request body, in bytes. */
 const MAX_BODY_LENGTH = 1024;
 
+/** Matches the targets that need no certificate. As in OpenZiti, `/health-checks` is a prefix. */
+const OPEN_ROUTES = /^\/(health-checks|raft-checks(\?|$))/;
+
+/** Matches the targets of the API for clients and operators. */
+const API_ROUTES = /^\/(controllers|members|leader|sessions|store|init|metrics|backup)([/?]|$)/;
+
 /**
  * Returns the HTTP handler for a controller's API. It passes requests to the same controller process that
  * runs in the simulation.
  */
 export function controllerApi(api: ControllerApi): WebHandler {
-  const { request: requestController, isComplete, monitor } = api;
-  const handler: WebHandler = async (message, closed) => {
+  const { isComplete, monitor } = api;
+  const handler: WebHandler = async (message, closed, caller) => {
     const { method = 'GET', url: target = '/' } = message;
-    const path = target.split('?')[0] ?? '';
-    if (isComplete && /^\/(controllers|members|leader|sessions|store|init|metrics|backup)(\/|$)/.test(path)) {
-      const socket = message.socket as TLSSocket;
-      if (!socket.authorized)
-        return errorResponse(401, 'UNAUTHORIZED', 'a certificate of a trusted authority is needed');
-      if (path === '/metrics' && monitor !== undefined) return { status: 200, plain: await monitor.report() };
-      const operation = operatorRequestFor(method, target);
-      if (operation !== null) {
-        const certificate = socket.getPeerX509Certificate();
-        if (certificate === undefined || !isOperator(certificate, api.trustDomain))
-          return errorResponse(
-            403,
-            'FORBIDDEN',
-            `this needs the certificate spiffe://${api.trustDomain}/operator/NAME`,
-          );
-        const unknown = namedIn(target).find((id) => !api.knows(id));
-        return unknown === undefined
-          ? handleOperatorRequest(operation, closed, api)
-          : errorResponse(409, 'NOT_A_MEMBER', `${unknown} is not a member: name one that is listed`);
-      }
-      const body = await bodyOf(message);
-      if (body === null)
-        return errorResponse(400, 'COMMAND_TOO_LARGE', `a body has at most ${MAX_BODY_LENGTH} bytes`);
-      const request = requestFor(method, target, body);
-      if ('status' in request) return errorResponse(request.status, request.code, request.message);
-      return toWebResponse(await requestController(request, closed), api);
+    if (isComplete && !OPEN_ROUTES.test(target)) {
+      if (caller.kind !== 'verified')
+        return errorResponse(401, 'UNAUTHORIZED', 'a valid certificate of a trusted authority is needed');
+      if (API_ROUTES.test(target)) return handleApiRequest(message, caller.certificate, closed, api);
     }
-    return toWebResponse(await requestController({ kind: 'http', tag: 0, method, target }, closed), api);
+    // The controller responds to this kind of request with a health check or with 404.
+    return toWebResponse(await api.request({ kind: 'http', tag: 0, method, target }, closed), api);
   };
   if (monitor === undefined) return handler;
-  return async (message, closed) => {
+  return async (message, closed, caller) => {
     const startedAt = performance.now();
-    const response = await handler(message, closed);
+    const response = await handler(message, closed, caller);
     monitor.onResponse(message.method ?? '', response.status, (performance.now() - startedAt) / 1000);
     return response;
   };
+}
+
+/** Serves a request of a caller whose certificate is valid. */
+async function handleApiRequest(
+  message: IncomingMessage,
+  certificate: X509Certificate,
+  closed: AbortSignal,
+  api: ControllerApi,
+): Promise<WebResponse> {
+  const { method = 'GET', url: target = '/' } = message;
+  const { monitor, trustDomain } = api;
+  if (target.split('?')[0] === '/metrics' && monitor !== undefined)
+    return { status: 200, plain: await monitor.report() };
+  const operation = operatorRequestFor(method, target);
+  if (operation !== null) {
+    if (!isOperator(certificate, trustDomain))
+      return errorResponse(
+        403,
+        'FORBIDDEN',
+        `this needs the certificate spiffe://${trustDomain}/operator/NAME`,
+      );
+    const unknown = namedIn(target).find((id) => !api.knows(id));
+    return unknown === undefined
+      ? handleOperatorRequest(operation, closed, api)
+      : errorResponse(409, 'NOT_A_MEMBER', `${unknown} is not a member: name one that is listed`);
+  }
+  const body = await bodyOf(message);
+  if (body === null)
+    return errorResponse(400, 'COMMAND_TOO_LARGE', `a body has at most ${MAX_BODY_LENGTH} bytes`);
+  const request = requestFor(method, target, body);
+  if ('status' in request) return errorResponse(request.status, request.code, request.message);
+  return toWebResponse(await api.request(request, closed), api);
 }
 
 async function handleOperatorRequest(

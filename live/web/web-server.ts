@@ -3,7 +3,9 @@ import { createServer } from 'node:https';
 import type { Server } from 'node:https';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import type { SecureContextOptions } from 'node:tls';
+import type { SecureContextOptions, TLSSocket } from 'node:tls';
+import { Authenticator } from '../identity/authenticator.ts';
+import type { Caller } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 
 /** A network address, as a host and a TCP port. */
@@ -23,7 +25,11 @@ export interface WebResponse {
 }
 
 /** Handles an HTTP request. It may never resolve, and `closed` is aborted when the client disconnects. */
-export type WebHandler = (request: IncomingMessage, closed: AbortSignal) => Promise<WebResponse>;
+export type WebHandler = (
+  request: IncomingMessage,
+  closed: AbortSignal,
+  caller: Caller,
+) => Promise<WebResponse>;
 
 /**
  * The timeout for receiving a request's headers, in milliseconds. `REQUEST_MS` is the timeout for the whole
@@ -35,16 +41,20 @@ const REQUEST_MS = 10_000;
 /** The maximum number of open client connections. Further ones are refused. */
 const MAX_CONNECTIONS = 1_000;
 
-/**
- * An HTTPS listener for clients. A client certificate is optional, and the handler can check whether it is
- * from a trusted CA.
- */
+/** An HTTPS listener for clients. A client certificate is optional, so the handler must check its caller. */
 export class WebServer {
   private readonly server: Server;
   private readonly sockets = new Set<Socket>();
+  private authenticator: Authenticator;
 
-  private constructor(server: Server) {
+  private constructor(server: Server, ca: string, handler: WebHandler) {
     this.server = server;
+    this.authenticator = new Authenticator(ca);
+    server.on('request', (request, response) => {
+      void respond(response, async (closed) =>
+        handler(request, closed, this.authenticator.callerOf(request.socket as TLSSocket)),
+      );
+    });
     server.on('connection', (socket: Socket) => {
       this.sockets.add(socket);
       socket.on('close', () => this.sockets.delete(socket));
@@ -61,10 +71,10 @@ export class WebServer {
     const clients = { requestCert: true, rejectUnauthorized: false };
     const server = createServer({ ...contextOf(identity), ...clients, ...limits });
     server.maxConnections = MAX_CONNECTIONS;
-    server.on('request', (request, response) => void handleRequest(request, response, handler));
+    const web = new WebServer(server, identity.ca, handler);
     server.listen(port, host);
     await once(server, 'listening');
-    return new WebServer(server);
+    return web;
   }
 
   /** The port at which the server listens. */
@@ -79,6 +89,7 @@ export class WebServer {
    */
   renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
     this.server.setSecureContext(contextOf(identity));
+    this.authenticator = this.authenticator.renewed(identity.ca);
     if (isTrustReduced) for (const socket of this.sockets) socket.destroy();
   }
 
@@ -95,16 +106,15 @@ function contextOf({ server, ca }: Pick<LoadedIdentity, 'server' | 'ca'>): Secur
   return { ...server, ca, minVersion: 'TLSv1.2' };
 }
 
-async function handleRequest(
-  request: IncomingMessage,
+async function respond(
   response: ServerResponse,
-  handler: WebHandler,
+  handle: (closed: AbortSignal) => Promise<WebResponse>,
 ): Promise<void> {
   const closed = new AbortController();
   response.on('close', () => {
     closed.abort();
   });
-  const { status, headers, json, plain } = await handler(request, closed.signal).catch(failure);
+  const { status, headers, json, plain } = await handle(closed.signal).catch(failure);
   if (closed.signal.aborted) return;
   const type = json === undefined ? plain?.type : 'application/json';
   response.writeHead(status, { ...headers, ...(type === undefined ? {} : { 'content-type': type }) });

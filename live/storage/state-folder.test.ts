@@ -1,0 +1,53 @@
+import { chmod, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { StateFolder } from './state-folder.ts';
+
+const KIND = {
+  file: 'test.state',
+  changes: {
+    between: (_before: unknown, after: unknown) => after,
+    applyChange: (_before: unknown, change: unknown) => change,
+  },
+  isBlank: () => false,
+};
+const HAS_MODES = process.platform !== 'win32';
+
+let path: string;
+beforeEach(async () => {
+  path = join(await mkdtemp(join(tmpdir(), 'lockstep-folder-')), 'data');
+});
+afterEach(() => rm(join(path, '..'), { recursive: true }));
+
+const modeOf = async (name: string) => (await stat(join(path, name))).mode & 0o777;
+
+async function saved(image = { raft: { incarnation: 1 } }) {
+  const folder = await StateFolder.open(path, 'a', KIND);
+  await folder.state.save(image);
+  return folder;
+}
+
+it.runIf(HAS_MODES)('a new data directory and all its files are private to their owner', async () => {
+  const folder = await saved();
+  const modes = await Promise.all((await readdir(path)).map(modeOf));
+  await folder.close();
+  expect({ folder: await modeOf('.'), files: new Set(modes) }).toEqual({
+    folder: 0o700,
+    files: new Set([0o600]),
+  });
+});
+
+it.runIf(HAS_MODES)(
+  'an existing directory and its state file keep their modes when the file is rewritten',
+  async () => {
+    await (await saved()).close();
+    await chmod(path, 0o750);
+    await chmod(join(path, KIND.file), 0o700);
+    await (await saved({ raft: { incarnation: 1 }, large: 'x'.repeat(2 ** 21) })).close();
+    expect({ folder: await modeOf('.'), file: await modeOf(KIND.file) }).toEqual({
+      folder: 0o750,
+      file: 0o700,
+    });
+  },
+);
