@@ -18,3 +18,9 @@ it.each([
   for (const data of received) requests.received(data);
   expect(responses.map((data) => requests.matchResponse(data))).toEqual(expected);
 });
+
+it('keeps a bounded part of a connection that has no CRLF', () => {
+  const requests = new PendingRequests();
+  for (let line = 0; line < 500; line += 1) requests.received(`${'x'.repeat(2000)}\n`);
+  expect(JSON.stringify(requests).length).toBeLessThan(20_000);
+});

@@ -1,5 +1,7 @@
 const REQUEST = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
 const FINAL_RESPONSE = /^HTTP\/1\.[01] (?!1\d\d)\d{3}/;
+/** Node's limit for the head of a request. Without one, each segment of other protocols would copy all before it. */
+const MAX_LINE_LENGTH = 16_384;
 
 /** Matches HTTP responses to their requests, for reports. Ambiguous cases are left unmatched. */
 export class PendingRequests {
@@ -11,7 +13,7 @@ export class PendingRequests {
   /** Scans data from the client for a request line. */
   received(data: string): void {
     const line = this.partialLine + data;
-    this.partialLine = line.includes('\r\n') ? '' : line;
+    this.partialLine = line.length > MAX_LINE_LENGTH || line.includes('\r\n') ? '' : line;
     const request = (REQUEST.exec(line) ?? REQUEST.exec(data))?.[1];
     if (request !== undefined) this.open.push(request);
   }
