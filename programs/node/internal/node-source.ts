@@ -23,15 +23,17 @@ const CHANGED_HINT = `Node ${process.version} implements it in a way that this v
 let sources: Readonly<Record<string, string | undefined>> | undefined;
 const bodies = new Map<string, Body>();
 
+/** Returns the source of one of Node's modules, or undefined if the running Node has no such module. */
+export function nodeSource(id: string): string | undefined {
+  sources ??= (Reflect.get(process, 'binding') as (name: string) => typeof sources).call(process, 'natives');
+  return sources?.[id];
+}
+
 /** Runs one of Node's modules with these variables, whose names must be the same each time. Returns its exports. */
 function evaluate(id: string, variables: Variables): unknown {
   let body = bodies.get(id);
   if (body === undefined) {
-    sources ??= (Reflect.get(process, 'binding') as (name: string) => typeof sources).call(
-      process,
-      'natives',
-    );
-    const source = sources?.[id] ?? unsupported(`Node's module ${id}`, CHANGED_HINT, evaluate);
+    const source = nodeSource(id) ?? unsupported(`Node's module ${id}`, CHANGED_HINT, evaluate);
     body = compileFunction(source, ['module', 'exports', ...Object.keys(variables)], {
       filename: `node:${id}`,
     }) as Body;

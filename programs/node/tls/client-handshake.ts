@@ -3,10 +3,12 @@ import { program } from '../../runtime/current.ts';
 import type { NegotiatedParameters, HandshakeListener } from './negotiated-parameters.ts';
 import { TRUST_HINT } from './authorities.ts';
 import { chainError, chainProblem, parseCertificate } from './certificate-chain.ts';
+import type { ChainProblem } from './certificate-chain.ts';
 import type { TlsChannel, Negotiator } from './channel.ts';
 import { sslError, writeError } from './errors.ts';
 import type { Handshake, PskProof } from './handshake.ts';
 import { PROVIDED_CERTIFICATE } from './provided-certificate.ts';
+import type { ClientSession } from './resumable-session.ts';
 import { MAX_VERSION_INDEX, chainToSend } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
 
@@ -18,7 +20,7 @@ export interface ClientOptions {
   readonly servername: string | null;
   readonly protocols: readonly string[];
   /** The session to resume. */
-  readonly session: Buffer | null;
+  readonly session: ClientSession | null;
   readonly wantsStatus: boolean;
   /** Returns the pre-shared key (PSK); null if there is none, or the callback failed. */
   readonly sharedKey: ((hint: string | null) => PskProof | null) | null;
@@ -41,7 +43,7 @@ export class ClientHandshake implements Negotiator {
   sendClientHello(channel: TlsChannel): void {
     const { servername, protocols, session, wantsStatus, sharedKey } = this.options;
     const { versions, ciphers, curves } = this.context;
-    const ticket = session === null ? null : session.toString('base64');
+    const ticket = session?.ticket ?? null;
     const shared = versions[1] === MAX_VERSION_INDEX && sharedKey !== null ? sharedKey(null) : null;
     if (this.end.destroyed) return;
     if (versions[0] > versions[1]) {
@@ -102,7 +104,8 @@ export class ClientHandshake implements Negotiator {
     const { version, cipher, keyExchange, isContinued, text, protocol, status, wantsShared } = hello;
     const certificates = hello.certificates.map(parseCertificate);
     const isProvided = hello.certificates[0] === PROVIDED_CERTIFICATE;
-    const isKnown = isProvided || wantsShared || (isContinued && certificates.length === 0);
+    const problem = isProvided || wantsShared ? null : this.problemOf(certificates, isContinued);
+    const hint = problem !== null && this.context.trusted.length === 0 ? TRUST_HINT : '';
     return {
       version,
       cipher,
@@ -114,13 +117,13 @@ export class ClientHandshake implements Negotiator {
       servername: this.options.servername ?? false,
       protocol: protocol ?? false,
       status: status === null ? null : Buffer.from(status, 'base64'),
-      problem: isKnown ? null : this.verifyChain(certificates),
+      problem: problem === null ? null : chainError(problem, hint),
     };
   }
 
-  private verifyChain([own, ...issuers]: readonly X509Certificate[]): Error | null {
-    if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
-    const problem = chainProblem([own, ...issuers], this.context, 'server', program().kernel.milliseconds);
-    return problem === null ? null : chainError(problem, this.context.trusted.length === 0 ? TRUST_HINT : '');
+  private problemOf([own, ...issuers]: readonly X509Certificate[], isResumed: boolean): ChainProblem | null {
+    if (isResumed) return this.options.session?.problem ?? null;
+    if (own === undefined) return 'UNABLE_TO_GET_ISSUER_CERT';
+    return chainProblem([own, ...issuers], this.context, 'server', program().kernel.milliseconds);
   }
 }

@@ -2,6 +2,7 @@ import type { Socket } from '../net/socket.ts';
 import { ClientHandshake } from './client-handshake.ts';
 import type { HandshakeListener } from './negotiated-parameters.ts';
 import { parseAlpnProtocols } from './protocol-names.ts';
+import type { ClientSession } from './resumable-session.ts';
 import type { SecureContext } from './secure-context.ts';
 import { ServerHandshake } from './server-handshake.ts';
 import {
@@ -26,7 +27,7 @@ export function createClientHandshake(
   socket: HandshakingSocket,
   context: SecureContext,
   servername: string | null,
-  session: Buffer | null,
+  session: ClientSession | null,
 ): ClientHandshake {
   const { _tlsOptions: options } = socket;
   return new ClientHandshake(socket, context, {

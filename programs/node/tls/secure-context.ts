@@ -68,6 +68,8 @@ export class SecureContext {
   readonly primeBits: number;
   /** Seconds for which a session can be resumed. */
   readonly sessionTimeout: number;
+  /** A server resumes only sessions that began with the same value. It is empty by default. */
+  readonly sessionIdContext: string;
   private readonly options: SecureContextOptions;
   private native: Native | null;
 
@@ -109,6 +111,7 @@ export class SecureContext {
     this.hasTickets = ((options.secureOptions ?? 0) & constants.SSL_OP_NO_TICKET) === 0;
     this.versions = versionsIn(options);
     this.sessionTimeout = sessionTimeout ?? SESSION_TIMEOUT;
+    this.sessionIdContext = options.sessionIdContext ?? '';
     if (this.native !== null) this.adopt(this.native);
   }
 

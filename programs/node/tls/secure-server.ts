@@ -140,9 +140,11 @@ function setSecureContext(this: ServerInternals, options: SecureContextOptions):
   Reflect.apply(real('setSecureContext'), this, [given]);
   const { context } = this._sharedCreds;
   this.ca = options.ca || undefined;
-  this.sessionIdContext = options.sessionIdContext ?? defaultSessionIdContext();
+  this.sessionIdContext = options.sessionIdContext ?? '';
   if (!options.ticketKeys) context.setTicketKeys(deriveSecret(newNonce(), 'ticket keys'));
   contexts.set(this, new SecureContext(this as object, context as never));
+  // The default stays out of tickets, because the program's path must not change what a run sends.
+  this.sessionIdContext ||= defaultSessionIdContext();
 }
 
 function setOptions(this: ServerInternals, options: TlsOptions): void {

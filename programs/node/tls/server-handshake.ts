@@ -10,10 +10,12 @@ import type { Reason } from './errors.ts';
 import type { Alert, Handshake, PskProof } from './handshake.ts';
 import { commonCurve } from './key-exchange.ts';
 import type { KeyExchange } from './key-exchange.ts';
+import { authorizesAnonymousSessions } from './resumption-rules.ts';
 import { proofOf, deriveSecret, newNonce } from './secrets.ts';
 import { MAX_VERSION_INDEX, commonVersion, chainToSend } from './secure-context.ts';
 import type { SecureContext } from './secure-context.ts';
-import { canResume, newTicket } from './tickets.ts';
+import { newTicket, resumedClient } from './tickets.ts';
+import type { TicketScope, VerifiedClient } from './tickets.ts';
 import { NODE_VERSION } from '../process/version.ts';
 
 type ClientHello = Handshake & { readonly kind: 'client-hello' };
@@ -85,6 +87,8 @@ export class ServerHandshake implements Negotiator {
   /** The available certificate chains, one per key type. */
   private chains: readonly Chain[];
   private negotiated: Negotiated | null = null;
+  /** The client of the session that is resumed; null in a full handshake. */
+  private resumed: VerifiedClient | null = null;
 
   constructor(end: HandshakeListener, context: SecureContext, options: ServerOptions) {
     this.end = end;
@@ -105,7 +109,12 @@ export class ServerHandshake implements Negotiator {
           this.selectContext(hello, () => this.sendServerHello(hello, version, channel)),
         );
     } else if (message.kind === 'client-finished' && this.negotiated !== null) {
-      this.finish(this.negotiated, message.certificates.map(parseCertificate), message.shared, channel);
+      this.finish(
+        this.negotiated,
+        this.resumed ?? this.verify(message.certificates),
+        message.shared,
+        channel,
+      );
     } else if (message.kind === 'alert') {
       this.end.onHandshakeError(sslError(message.alert));
     }
@@ -205,10 +214,9 @@ export class ServerHandshake implements Negotiator {
     }
     const own = chains[keyTypes.findIndex((each) => supportsKeyType(chosen.cipher, each))];
     if (own?.[0] !== undefined) this.end.onOwnCertificate?.(own[0]);
-    const isTicketKnown =
-      hello.ticket !== null &&
-      options.ticketKeys !== null &&
-      canResume(hello.ticket, options.ticketKeys, version);
+    const scope = this.ticketScope(version, servername);
+    if (hello.ticket !== null && scope !== null) this.resumed = resumedClient(hello.ticket, scope);
+    const hasCertificates = !isAnonymous && this.resumed === null;
     const negotiated = {
       version,
       protocol,
@@ -216,7 +224,7 @@ export class ServerHandshake implements Negotiator {
       ...chosen,
       wantsShared,
       isAnonymous,
-      isContinued: isTicketKnown || isProven,
+      isContinued: this.resumed !== null || isProven,
       text: newNonce(),
     };
     const send = (status: Buffer | null): void => {
@@ -225,8 +233,8 @@ export class ServerHandshake implements Negotiator {
       channel.send({
         kind: 'server-hello',
         ...negotiated,
-        certificates: isAnonymous ? [] : chainToSend(context, own),
-        wantsCertificate: options.requestCert && !isAnonymous,
+        certificates: hasCertificates ? chainToSend(context, own) : [],
+        wantsCertificate: options.requestCert && hasCertificates,
         status: status?.toString('base64') ?? null,
         hint: options.hint,
       });
@@ -264,7 +272,7 @@ export class ServerHandshake implements Negotiator {
 
   private finish(
     negotiated: Negotiated,
-    certificates: readonly X509Certificate[],
+    client: VerifiedClient,
     shared: PskProof | null,
     channel: TlsChannel,
   ): void {
@@ -283,12 +291,16 @@ export class ServerHandshake implements Negotiator {
       }
     }
     const isChecked = requestCert && !negotiated.isAnonymous;
-    if (isChecked && rejectUnauthorized && certificates.length === 0) {
+    const isResumed = this.resumed !== null;
+    const hasNoCertificate = client.certificates.length === 0;
+    if (isChecked && rejectUnauthorized && hasNoCertificate && !isResumed) {
       const alert = isTls13 ? 'tlsv13 alert certificate required' : 'sslv3 alert handshake failure';
       this.failWithAlert(['peer did not return a certificate', alert], channel);
       return;
     }
-    const tickets = this.newTickets(negotiated);
+    const isExcused = isResumed && isTls13 && hasNoCertificate && authorizesAnonymousSessions();
+    const problem = isChecked && !isExcused ? client.problem : null;
+    const tickets = this.newTickets(negotiated, client);
     const secure = (): void => {
       channel.open();
       channel.deferFinished(() => channel.send({ kind: 'server-finished', tickets }));
@@ -296,8 +308,8 @@ export class ServerHandshake implements Negotiator {
         ...negotiated,
         protocol: negotiated.protocol ?? false,
         servername: negotiated.servername ?? false,
-        certificates,
-        problem: isChecked ? this.verifyChain(certificates) : null,
+        certificates: client.certificates.map(parseCertificate),
+        problem: problem === null ? null : chainError(problem),
         status: null,
       });
       // A rejected client only sees the connection close.
@@ -309,18 +321,28 @@ export class ServerHandshake implements Negotiator {
   }
 
   /** Issues as many session tickets as OpenSSL does. */
-  private newTickets({ version, isContinued: isKnown }: Negotiated): readonly string[] {
-    const { ticketKeys } = this.options;
-    const count = isKnown ? 0 : version === 'TLSv1.3' ? 2 : 1;
-    const { sessionTimeout } = this.context;
-    return ticketKeys === null
-      ? []
-      : Array.from({ length: count }, () => newTicket(ticketKeys, version, sessionTimeout));
+  private newTickets(
+    { version, servername, isContinued }: Negotiated,
+    client: VerifiedClient,
+  ): readonly string[] {
+    const scope = this.ticketScope(version, servername);
+    if (scope === null || isContinued) return [];
+    const length = version === 'TLSv1.3' ? 2 : 1;
+    return Array.from({ length }, () => newTicket(scope, this.context.sessionTimeout, client));
   }
 
-  private verifyChain([own, ...issuers]: readonly X509Certificate[]): Error | null {
-    if (own === undefined) return chainError('UNABLE_TO_GET_ISSUER_CERT');
-    const problem = chainProblem([own, ...issuers], this.context, 'client', program().kernel.milliseconds);
-    return problem === null ? null : chainError(problem);
+  /** Returns null if the server issues no tickets. */
+  private ticketScope(version: SecureVersion, servername: string | null): TicketScope | null {
+    const { ticketKeys: keys } = this.options;
+    return keys === null
+      ? null
+      : { keys, sessionIdContext: this.context.sessionIdContext, version, servername };
+  }
+
+  private verify(certificates: readonly string[]): VerifiedClient {
+    const [own, ...issuers] = certificates.map(parseCertificate);
+    if (own === undefined) return { certificates, problem: 'UNABLE_TO_GET_ISSUER_CERT' };
+    const now = program().kernel.milliseconds;
+    return { certificates, problem: chainProblem([own, ...issuers], this.context, 'client', now) };
   }
 }

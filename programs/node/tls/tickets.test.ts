@@ -1,18 +1,24 @@
 import { expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
-import { canResume, newTicket } from './tickets.ts';
+import { newTicket, resumedClient } from './tickets.ts';
 
 it('resumes a session only with a valid ticket of the same version, until it expires', () =>
   simulate(1, async (world) => {
-    const keys = Buffer.alloc(48);
-    const ticket = newTicket(keys, 'TLSv1.3', 2);
+    const scope = {
+      keys: Buffer.alloc(48),
+      sessionIdContext: '',
+      version: 'TLSv1.3',
+      servername: null,
+    } as const;
+    const client = { certificates: ['leaf'], problem: null };
+    const ticket = newTicket(scope, 2, client);
     await world.sleep(1999);
-    expect([ticket, 'other', btoa('null')].map((each) => canResume(each, keys, 'TLSv1.3'))).toEqual([
-      true,
-      false,
-      false,
+    expect([ticket, 'other', btoa('null')].map((each) => resumedClient(each, scope))).toEqual([
+      client,
+      null,
+      null,
     ]);
-    expect(canResume(ticket, keys, 'TLSv1.2')).toBe(false);
+    expect(resumedClient(ticket, { ...scope, version: 'TLSv1.2' })).toBeNull();
     await world.sleep(1);
-    expect(canResume(ticket, keys, 'TLSv1.3')).toBe(false);
+    expect(resumedClient(ticket, scope)).toBeNull();
   }));

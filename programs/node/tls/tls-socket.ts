@@ -67,7 +67,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
   #agreement: NegotiatedParameters | null = null;
   /** The server name that the client will request (SNI). */
   #requestedServername: string | null = null;
-  readonly #session = new ResumableSession(this);
+  readonly #session: ResumableSession = new ResumableSession(this);
   #selectedCertificate: X509Certificate | undefined;
   #hasSentHello = false;
 
@@ -170,7 +170,7 @@ export class TLSSocket extends Socket implements HandshakeListener {
     const channel = this.#channel;
     if (channel === null || this.#hasSentHello || this.destroyed || options.isServer === true) return;
     this.#hasSentHello = true;
-    const client = createClientHandshake(this, this.#context, this.#requestedServername, this.#session.data);
+    const client = createClientHandshake(this, this.#context, this.#requestedServername, this.#session.offer);
     client.sendClientHello(channel);
     channel.begin(client);
   }
@@ -210,6 +210,11 @@ export class TLSSocket extends Socket implements HandshakeListener {
 
   onTickets(tickets: readonly string[]): void {
     this.#session.onTickets(tickets);
+  }
+
+  /** Sets the host that the client wants to reach, to which its sessions belong. */
+  expectHost(host: string): void {
+    this.#session.host = host;
   }
 
   /** Marks the peer as verified, and emits any `session` event that was held back. */

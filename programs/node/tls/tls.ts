@@ -62,6 +62,10 @@ function normalizeConnectArgs(given: readonly unknown[]): readonly [options: obj
   return [{ ...options, ...more }, listener];
 }
 
+/** The host for which the server's certificate must be valid. */
+const hostOf = ({ servername, host, socket }: ConnectOptions): string =>
+  servername || host || socket?._host || 'localhost';
+
 function newContext(options: SecureContextOptions): SecureContext {
   const create = patchedFunction('tls', 'createSecureContext', createSecureContext);
   // A cipher list would make Node create a context to validate it, which is slow.
@@ -115,6 +119,7 @@ export function connect(...given: unknown[]): TLSSocket {
     onread: options.onread,
     signal: options.signal,
   });
+  socket.expectHost(hostOf(options));
   if (listener !== undefined && listener !== null) socket.once('secureConnect', listener as () => void);
   if (!below) {
     if (timeout) socket.setTimeout(timeout);
@@ -156,12 +161,11 @@ function verifyServer(socket: TLSSocket, options: ConnectOptions, isStrict: bool
     socket.destroy();
     return false;
   }
-  const host = options.servername || options.host || options.socket?._host || 'localhost';
   const problem =
     socket.verifyError ??
     (socket.skipsIdentityCheck
       ? undefined
-      : options.checkServerIdentity(host, socket.getPeerCertificate(true) as PeerCertificate));
+      : options.checkServerIdentity(hostOf(options), socket.getPeerCertificate(true) as PeerCertificate));
   socket.authorized = !problem;
   if (!problem) return true;
   socket.authorizationError = (problem as { code?: string }).code || problem.message;
