@@ -6,7 +6,12 @@ import { inRepository } from '../../live/testing/repository.ts';
 import { releasedProject } from './testing/released-project.ts';
 
 /** The second one is violated only if a crash loses the changes that were not synced, and the third only with its `diskModel`. */
-const PROPERTIES = ['no-two-customers-have-the-same-ticket', 'no-entry-is-lost', 'no-line-is-lost'];
+const PROPERTIES = [
+  'no-two-customers-have-the-same-ticket',
+  'no-entry-is-lost',
+  'no-line-is-lost',
+  'one-vote-per-term',
+];
 
 it('each test that --keep wrote runs its scenario, and finds its bug', () => {
   const sandbox = releasedProject();

@@ -1,9 +1,10 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { MergedTrace, readRecording } from '../../live/index.ts';
+import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';
 import { expectReplayed, expectSamePlan, expectShownWhole, linesOf } from './testing/stored-trace.ts';
 
@@ -31,6 +32,9 @@ describe('a scenario file', () => {
     ['stored/chaos/scenario.yaml', 'stored/chaos/trace.jsonl'],
     ['regressions/no-entry-is-lost-bb8702.yaml', 'stored/journals.jsonl.gz'],
     ['regressions/no-line-is-lost-82eaf4.yaml', 'stored/ledgers.jsonl.gz'],
+    ['regressions/one-vote-per-term-bf1266.yaml', 'stored/voters/shrunk/trace.jsonl'],
+    ['after-election.yaml', 'stored/after-election.jsonl.gz'],
+    ['after-join.yaml', 'stored/after-join.jsonl.gz'],
   ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
 
   it('from a search takes the same steps to the same violation', async () => {
@@ -44,6 +48,7 @@ describe('a scenario file', () => {
 
 it.each([
   ['a configuration', ['check-config', 'ctrl1.yaml'], 'check-config', ['verdict', 'settings', 'start']],
+  ['an haproxy.cfg', ['check-config', 'haproxy.cfg'], 'check-haproxy', ['verdict', 'settings']],
   [
     'a history',
     ['check-history', 'history.jsonl', '--model', 'register'],
@@ -65,6 +70,10 @@ const TRACES = [
   'stored/tickets/shrunk.jsonl',
   'stored/server/trace.jsonl',
   'stored/explored/trace.jsonl.gz',
+  'stored/voters/trace.jsonl',
+  'stored/voters/shrunk/trace.jsonl',
+  'stored/after-join.jsonl.gz',
+  'stored/balanced.jsonl.gz',
 ];
 
 describe('a trace', () => {
@@ -75,6 +84,12 @@ describe('a trace', () => {
   it.each([...TRACES, 'stored/script.jsonl'])('%s is shown in full', (name) =>
     expectShownWhole(sandbox, name),
   );
+
+  it('of a bug that has been fixed is checked in nearby runs', async () => {
+    writeFileSync(join(sandbox.directory, 'forgetful-voters.ts'), "export { default } from './voters.ts';");
+    expect(await run('replay', 'stored/voters/shrunk/trace.jsonl', '--nearby', '20', '--json')).toBe(0);
+    expect(missingOutput('documents/fixed-replay.json', sandbox.stdout)).toEqual([]);
+  });
 
   it('of a script names the script that repeats it', async () => {
     expect(await run('replay', 'stored/script.jsonl')).toBe(2);

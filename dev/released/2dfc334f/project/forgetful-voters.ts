@@ -1,0 +1,3 @@
+import { voters } from './voters.ts';
+
+export default voters(false);
