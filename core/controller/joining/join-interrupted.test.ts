@@ -50,6 +50,19 @@ describe('S2.5: interrupted joins', () => {
     expect(net.checker.requests.get(request)?.outcome?.kind).not.toBe('refused');
   });
 
+  it('a request does not share the success of a response that the node has sent before it', () => {
+    const net = oneCluster();
+    join(net, 0, 3);
+    const early = net.requestJoin(0, 3, 'voter');
+    for (const kind of ['join-check', 'join-finding', 'join-check']) deliverOnly(net, kind);
+    const late = net.requestJoin(0, 3, 'voter');
+    deliverOnly(net, 'join-finding');
+    net.wipe(3);
+    runWithoutFaults(net, 7);
+    expect(labelOf(outcomeOf(net, early))).toBe('repeated');
+    expect(outcomeOf(net, late).kind).toBe('refused');
+  });
+
   it('a new leader finishes a join whose configuration entry an earlier leader has committed', () => {
     const net = oneCluster();
     const cluster = net.cluster(0);

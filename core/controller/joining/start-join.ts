@@ -34,7 +34,7 @@ export function onJoinRequestAtLeader(
   if (job !== null && isSame(job.params, params)) {
     if (job.requesters.some((each) => each.from === requester.from && each.forwardId === requester.forwardId))
       return leading;
-    return job.requesters.length >= MAX_REQUESTERS
+    return job.requesters.length >= MAX_REQUESTERS || isTooLateToShare(job, context)
       ? leading
       : withJob(leading, { ...job, requesters: [...job.requesters, requester] });
   }
@@ -46,6 +46,14 @@ export function onJoinRequestAtLeader(
   const outcome = { kind: 'refused', refusal: why } as const;
   out.note(endNote(context, -1, params.node, outcome));
   return respondToRequesters(leading, [requester], outcome, context, sendOutcome);
+}
+
+/**
+ * Returns whether the join may succeed on a response that the node has already sent. A new request must not share
+ * that success, because the node may have been wiped and initialized since. Its retry gets a join of its own.
+ */
+function isTooLateToShare({ step, params }: JoinJob, context: JoinContext): boolean {
+  return step !== FIRST_STEP && memberOf(context.committed, params.node) !== undefined;
 }
 
 function isSame(one: JoinParams, other: JoinParams): boolean {
