@@ -1,7 +1,7 @@
 import type { Micros, NodeId } from '../process/process.ts';
 import { onPropose } from './clients/propose.ts';
 import { onRead, serveReads } from './clients/read.ts';
-import { onElectionTimer } from './election/election.ts';
+import { onElectionTimer, repeatVoteRequests } from './election/election.ts';
 import { onTimeoutNow, onTransfer, onTransferTimer } from './election/transfer.ts';
 import { onVote, onVoteResponse } from './election/vote.ts';
 import { onChange } from './membership/membership.ts';
@@ -73,7 +73,9 @@ function onTimer<M extends MachineTypes>(
     case ELECTION:
       return onElectionTimer(state, now, out);
     case HEARTBEAT:
-      return onHeartbeatTimer(state, now, out);
+      return state.role.kind === 'leader'
+        ? onHeartbeatTimer(state, now, out)
+        : repeatVoteRequests(state, out);
     case TRANSFER:
       return onTransferTimer(state, out);
     case APPLY:

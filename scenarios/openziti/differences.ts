@@ -118,6 +118,11 @@ const TABLE = {
     lockstep: "Lockstep's voters ignore candidates for only one `heartbeatTimeout`.",
     inRuns: 'the controllers have this setting',
   },
+  'repeated-vote-requests': {
+    subject: 'a vote request without a response',
+    openziti: "OpenZiti's candidate repeats it only after its election timeout.",
+    lockstep: "Lockstep's candidate repeats the request once that voter campaigns and cannot win.",
+  },
   connections: {
     subject: 'connections between members',
     openziti:

@@ -1,4 +1,4 @@
-import type { Micros } from '../../process/process.ts';
+import type { Micros, NodeId } from '../../process/process.ts';
 import { advanceCommit } from '../replication/commit.ts';
 import { probe } from '../replication/replicate.ts';
 import { saveLog, withLog } from '../replication/snapshot.ts';
@@ -59,7 +59,8 @@ function startPreVote<M extends MachineTypes>(
   const leaderless = forgetLeader(state, out);
   out.setTimer(ELECTION, options.electionTimeout, 2 * options.electionTimeout);
   out.note({ kind: 'pre-candidate', term });
-  requestVotes(leaderless, { term, preVote: true, transfer: false }, out);
+  const keptToLeader = options.voteGuard === 'known-leader' && state.leader !== NO_NODE;
+  requestVotes(leaderless, { term, preVote: true, transfer: false, keptToLeader }, out);
   const role: PreCandidate = { kind: 'pre-candidate', granted: [state.fixed.self] };
   return makeState({ ...leaderless, role, leader: NO_NODE });
 }
@@ -110,14 +111,39 @@ export function startElection<M extends MachineTypes>(
   });
 }
 
+/**
+ * Repeats a candidate's or pre-candidate's request to each voter that has not granted it (paper, 5.1). Otherwise a
+ * request that was lost, or ignored during a restarted voter's vote guard, would cost a whole election timeout.
+ * A candidate's term and log do not change, so a voter cannot tell a repeated request from a delayed duplicate.
+ */
+export function repeatVoteRequests<M extends MachineTypes>(
+  state: RaftState<M>,
+  out: RaftOutbox<M>,
+): RaftState<M> {
+  const { role, durable } = state;
+  if (role.kind === 'pre-candidate')
+    requestVotes(state, { term: durable.term + 1, preVote: true, transfer: false }, out, role.granted);
+  else if (role.kind === 'candidate')
+    requestVotes(state, { term: durable.term, preVote: false, transfer: role.transfer }, out, role.granted);
+  return state;
+}
+
+/** Sends a request to each other voter that is not in `granted`. */
 function requestVotes<M extends MachineTypes>(
   state: RaftState<M>,
-  { term, preVote, transfer }: Pick<VoteRequest, 'term' | 'preVote' | 'transfer'>,
+  {
+    term,
+    preVote,
+    transfer,
+    keptToLeader,
+  }: Pick<VoteRequest, 'term' | 'preVote' | 'transfer' | 'keptToLeader'>,
   out: RaftOutbox<M>,
+  granted: readonly NodeId[] = [],
 ): void {
   const { log, incarnation } = state.durable;
   for (const member of state.configuration.members) {
     if (member.suffrage !== 'voter' || member.id === state.fixed.self) continue;
+    if (granted.includes(member.id)) continue;
     out.send(member.id, {
       kind: 'vote',
       term,
@@ -127,6 +153,7 @@ function requestVotes<M extends MachineTypes>(
       transfer,
       lastIndex: lastIndex(log),
       lastTerm: lastTerm(log),
+      ...(keptToLeader === true && { keptToLeader }),
     });
   }
 }

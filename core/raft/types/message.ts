@@ -32,6 +32,11 @@ export interface VoteRequest {
   readonly transfer: boolean;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
+  /**
+   * Set in a pre-vote if its sender has ignored candidates until now because of `voteGuard: 'known-leader'`. In
+   * hashicorp/raft, that is a rejection, so those candidates do not repeat their requests.
+   */
+  readonly keptToLeader?: boolean;
 }
 
 /** The response to a vote request. */

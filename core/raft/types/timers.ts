@@ -7,7 +7,7 @@ import type { RaftOutbox } from './raft-process.ts';
  * with the leader.
  */
 export const ELECTION = 0;
-/** The id of the timer that triggers a leader's next heartbeat round. */
+/** The id of the timer that triggers a leader's next heartbeat round, or repeats a candidate's requests. */
 export const HEARTBEAT = 1;
 /** The id of the timer that ends a leadership transfer that has taken too long. */
 export const TRANSFER = 2;

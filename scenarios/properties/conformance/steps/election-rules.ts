@@ -1,5 +1,6 @@
+import type { MemberState } from '../../cluster.ts';
 import { entryOf, lastIndexOf, majorityOf, termOf, isVoterIn } from '../../tracking/log-reading.ts';
-import { hasNewRole, isAddressed, raftRule, sentTo } from './step.ts';
+import { BIT, hasNewRole, isAddressed, raftRule, sentTo } from './step.ts';
 import type { Rule, SentMessage, RaftStep } from './step.ts';
 import { isGuarded } from './term-rules.ts';
 
@@ -13,11 +14,11 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
     tier: 'lemma',
     subject: 'single-leader',
     sentence:
-      'A request for a pre-vote changes no state and sets no timer; nor does a vote request of an earlier term, or one that the guard ignores.',
+      'A request for a pre-vote changes no state and sets no timer; nor does a vote request of an earlier term, or one that the guard ignores. Only a candidate may schedule the repetition of its own requests.',
     on: ['vote'],
     when: (step) => step.message.preVote || step.message.term < step.before.durable.term || isGuarded(step),
     check: ({ message, before, after, set }) =>
-      after === before && set === 0
+      after === before && (set === 0 || (set === BIT.heartbeat && isCampaigning(before)))
         ? null
         : `${after === before ? 'sets a timer' : 'changes its state'} on ${message.preVote ? 'a request for a pre-vote' : 'a vote request that it has to ignore'}`,
     expected: 'no change',
@@ -80,6 +81,27 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
         : `becomes a ${role.kind}, although it is not a voter in its own configuration`;
     },
     expected: 'only voters start elections',
+  }),
+  raftRule({
+    id: 'candidates-ask-again',
+    subject: 'single-leader',
+    sentence:
+      'A candidate or pre-candidate that rejects the pre-vote of a voter whose vote it lacks repeats its own requests soon, unless that voter has kept to a known leader until then.',
+    on: ['vote', 'heartbeat timer'],
+    when: ({ before }) => isCampaigning(before) && !before.durable.removed,
+    check(step) {
+      const { cause, from, set, sent, before } = step;
+      if (cause === 'heartbeat timer')
+        return sent.some(isVoteRequest) ? null : 'does not repeat its requests';
+      if (step.message?.keptToLeader === true) return null;
+      const response = sentTo(step, from, 'vote-response');
+      const isRejected = response?.preVote === true && !response.granted && response.removedAt === 0;
+      const lacksVote = 'granted' in before.role && !before.role.granted.includes(from);
+      return isRejected && lacksVote && (set & BIT.heartbeat) === 0
+        ? `rejects the pre-vote of ${step.name(from)}, and does not ask it again`
+        : null;
+    },
+    expected: 'another request before the election times out',
   }),
   raftRule({
     id: 'candidacy-starts-alone',
@@ -226,9 +248,12 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
 
 /** Returns whether a step starts a candidacy or a pre-candidacy, possibly replacing the previous one. */
 export function startsCandidacy(step: Pick<RaftStep, 'before' | 'after' | 'sent'>): boolean {
-  const { kind } = step.after.role;
-  if (kind !== 'candidate' && kind !== 'pre-candidate') return false;
-  return hasNewRole(step) || step.sent.some(isVoteRequest);
+  return isCampaigning(step.after) && (hasNewRole(step) || step.sent.some(isVoteRequest));
+}
+
+/** Returns whether the member is a candidate or a pre-candidate. */
+export function isCampaigning({ role }: MemberState): boolean {
+  return role.kind === 'candidate' || role.kind === 'pre-candidate';
 }
 
 function isVoteRequest({ message }: SentMessage): boolean {

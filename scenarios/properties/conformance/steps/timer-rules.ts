@@ -2,7 +2,7 @@ import type { ControllerState } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { propertyServedBy } from '../../../raft-cluster/property-served-by.ts';
 import type { MemberState } from '../../cluster.ts';
-import { startsCandidacy } from './election-rules.ts';
+import { isCampaigning, startsCandidacy } from './election-rules.ts';
 import { BIT, controllerRule, raftRule, sentTo, TIMERS } from './step.ts';
 import type { ControllerStep, Rule, RaftStep } from './step.ts';
 
@@ -43,7 +43,7 @@ export const RAFT_TIMER_RULES: readonly Rule<RaftStep>[] = [
       const wait = startsCandidacy(step) ? electionTimeout : heartbeatTimeout;
       return (
         findWrongDelay(step, BIT.election, wait, 2 * wait) ??
-        findWrongDelay(step, BIT.heartbeat, heartbeatInterval) ??
+        (isCampaigning(after) ? null : findWrongDelay(step, BIT.heartbeat, heartbeatInterval)) ??
         findWrongDelay(step, BIT.transfer, electionTimeout) ??
         findWrongDelay(step, BIT.apply, applyDelay)
       );
