@@ -17,6 +17,7 @@ import type { IdentityFiles, LoadedIdentity } from '../identity/identity-files.t
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { IdentityWatcher } from '../identity/identity-watcher.ts';
+import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
@@ -33,6 +34,7 @@ import { CONTROLLER_STATE } from './controller-state.ts';
 import type { ControllerTypes } from './controller-types.ts';
 import { withCurrentEchoes } from './current-echoes.ts';
 import { durableChanges } from './durable-changes.ts';
+import { storedAddress } from './member-addresses.ts';
 
 /** The address of an HTTPS listener for clients, and which API it serves. */
 export interface WebListener extends HostAndPort {
@@ -187,7 +189,7 @@ export class RunningController {
       {
         save: async (image) => {
           const startedAt = performance.now();
-          await this.folder?.state.save(image);
+          await this.folder?.save(image);
           monitor?.onSave((performance.now() - startedAt) / 1000);
         },
         clock: () => this.folder?.clock.now() ?? 0,
@@ -196,8 +198,6 @@ export class RunningController {
         },
         note: (observation) => {
           log.note(observation);
-          if (observation.kind !== 'cluster-event') return;
-          for (const { addr } of observation.event.peers ?? []) this.network.reach(addr);
         },
         halted,
       },
@@ -265,6 +265,7 @@ export class RunningController {
         request: (request, closed) => this.request(request, closed),
         nameOf: (node) => this.known.nameOf(node),
         epoch: () => this.folder?.clock.epoch ?? 0,
+        addressOf: (node) => this.addressesOf(node)[0] ?? '',
         isComplete,
         find: (address, closed) => this.find(address, closed),
         backup: (closed) => this.backup(closed),
@@ -285,7 +286,13 @@ export class RunningController {
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(id), disk, randomInt(1, INCARNATIONS));
-    for (const seed of seeds) this.network.reach(seed, true);
+    this.network.stayConnected(this.folder.addresses, () => {
+      const raft = this.runtime.state?.raft;
+      return [
+        ...seeds,
+        ...(raft === undefined ? [] : neededPeers(raft)).flatMap((node) => this.addressesOf(node)),
+      ];
+    });
     this.certificates.start();
   }
 
@@ -331,6 +338,13 @@ export class RunningController {
       await new Promise((later) => setTimeout(later, SEARCH_EVERY_MS));
     }
     return null;
+  }
+
+  /** Returns the known addresses of a node. They differ if it has moved since it joined. */
+  private addressesOf(node: NodeIndex): readonly string[] {
+    const { state } = this.runtime;
+    const addresses = [this.folder?.addresses.get(node)?.address, state && storedAddress(state, node)];
+    return addresses.filter((address) => address !== undefined);
   }
 
   /** Returns whether the controller with this name is a member, or has connected before. */

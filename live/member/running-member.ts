@@ -14,6 +14,7 @@ import { PlainHost } from '../machines/plain-host.ts';
 import { StreamingHost } from '../machines/streaming/streaming-host.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import { statusOf } from '../metrics/controller-monitor.ts';
+import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
@@ -158,7 +159,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       clock: () => this.folder?.clock.now() ?? 0,
       save: async (image) => {
         const startedAt = performance.now();
-        this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.state.save(image));
+        this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.save(image));
         await this.saving;
         this.saved.saves += 1;
         this.saved.saveSeconds += (performance.now() - startedAt) / 1000;
@@ -233,7 +234,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       const base = state === null ? null : limit.exceeded(state.raft);
       if (base !== null) this.runtime.forget(this.runtime.request({ kind: 'compact', base }, () => {}));
     });
-    for (const address of this.checked.addresses.values()) this.network.reach(address, true);
+    const { addresses } = this.folder;
+    this.network.stayConnected(addresses, () => [
+      ...this.checked.addresses.values(),
+      ...neededPeers(this.raft).map((node) => addresses.get(node)?.address),
+    ]);
     this.certificates.start();
   }
 
@@ -431,7 +436,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { configuration, fixed, durable } = this.raft;
     return listedMembers(configuration.members, { id: fixed.self, incarnation: durable.incarnation })
       .filter(({ suffrage }) => (suffrage === 'voter') === areVoters)
-      .map(({ id }) => this.names.get(id) ?? `node ${id}`);
+      .map(({ id }) => this.nameOf(id));
+  }
+
+  private nameOf(node: NodeIndex): string {
+    return this.names.get(node) ?? this.folder?.addresses.get(node)?.id ?? `node ${node}`;
   }
 
   private receive(from: NodeIndex, message: Message<M>): void {
@@ -455,7 +464,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     }
     if (observation.kind === 'founding-mismatch') {
       const { from, expect } = observation;
-      this.logMismatch(this.names.get(from) ?? `node ${from}`, expect);
+      this.logMismatch(this.nameOf(from), expect);
     }
     const node = this.runtime.state?.raft.leader ?? -1;
     const leader = node < 0 ? null : (this.names.get(node) ?? null);

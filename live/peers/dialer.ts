@@ -8,13 +8,11 @@ import type { HostAndPort } from '../web/web-server.ts';
 const MIN_MS = 250;
 const MAX_MS = 5_000;
 
-/** The number of consecutive failed attempts after which an address that is not a seed is forgotten. */
+/** The number of consecutive failed attempts after which an address is forgotten, unless it is still needed. */
 const MAX_ATTEMPTS = 100;
 
 /** The retry state of an address that is dialed whenever there is no connection to it. */
 interface DialState {
-  /** Whether the address is in the configuration, and is therefore never forgotten. */
-  readonly isSeed: boolean;
   wait: number;
   attempts: number;
   timer: NodeJS.Timeout | undefined;
@@ -26,6 +24,8 @@ export class Dialer {
   private readonly isConnected: (address: string) => boolean;
   private readonly connect: (target: HostAndPort) => Promise<boolean>;
   private readonly dialled = new Map<string, DialState>();
+  private needed: () => readonly string[] = () => [];
+  private polling: NodeJS.Timeout | undefined;
   private stopped = false;
 
   /**
@@ -41,16 +41,28 @@ export class Dialer {
     this.connect = connect;
   }
 
-  add(address: string, isSeed: boolean): void {
+  /** Dials each address for as long as `needed` returns it. */
+  keep(needed: () => readonly string[]): void {
+    this.needed = needed;
+    const addAll = (): void => {
+      for (const address of needed()) this.add(address);
+    };
+    addAll();
+    this.polling = setInterval(addAll, MAX_MS);
+  }
+
+  /** Dials an address until it has been unreachable for several minutes. */
+  add(address: string): void {
     const parsed = parseAddress(address);
     if (parsed.kind === 'malformed' || address === this.own || this.dialled.has(address)) return;
-    const dialled = { isSeed, wait: MIN_MS, attempts: 0, timer: undefined };
+    const dialled = { wait: MIN_MS, attempts: 0, timer: undefined };
     this.dialled.set(address, dialled);
     void this.dial(address, parsed.address, dialled);
   }
 
   stop(): void {
     this.stopped = true;
+    clearInterval(this.polling);
     for (const { timer } of this.dialled.values()) clearTimeout(timer);
   }
 
@@ -59,7 +71,7 @@ export class Dialer {
     if (this.stopped) return;
     dialled.attempts = isConnected ? 0 : dialled.attempts + 1;
     dialled.wait = isConnected ? MIN_MS : Math.min(2 * dialled.wait, MAX_MS);
-    if (dialled.attempts >= MAX_ATTEMPTS && !dialled.isSeed) {
+    if (dialled.attempts >= MAX_ATTEMPTS && !this.needed().includes(address)) {
       this.dialled.delete(address);
       return;
     }

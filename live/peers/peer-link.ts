@@ -3,6 +3,7 @@ import type { Caller } from '../identity/authenticator.ts';
 import { identityIn } from '../identity/peer-identity.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
 import type { Generation } from '../recovery/generation.ts';
+import type { PeerAddress } from './address-book.ts';
 import { FrameReader, frameOf } from './frames.ts';
 
 /** The version of the peer protocol. Both ends of a connection must have the same one. */
@@ -21,7 +22,10 @@ export interface Hello {
   readonly isBlank?: boolean;
 }
 
-/** The content of one frame on a peer connection. An empty frame is a keep-alive. */
+/**
+ * The content of one frame on a peer connection. An empty frame is a keep-alive. A release ignores the fields that
+ * it does not know, whereas an unknown kind of `message` halts it.
+ */
 interface Frame {
   /** The sender's introduction, which is in the first frame. */
   readonly hello?: Hello & {
@@ -31,6 +35,8 @@ interface Frame {
   };
   /** The addresses of other nodes to which the sender is connected. */
   readonly peers?: readonly string[];
+  /** The sender's address book, which also has the nodes to which it is not connected. */
+  readonly book?: readonly PeerAddress[];
   readonly message?: unknown;
 }
 
@@ -66,6 +72,7 @@ export interface LinkEvents {
   /** Called when the peer's hello arrives. Returns whether the peer's messages should be accepted. */
   opened(link: PeerLink, hello: Hello): boolean;
   peers(addresses: readonly string[]): void;
+  book(peers: readonly PeerAddress[]): void;
   message(link: PeerLink, message: unknown): void;
   /** Called once when the peer's certificate has expired. The connection stays open, or the quorum could be lost. */
   expired(link: PeerLink): void;
@@ -146,6 +153,10 @@ export class PeerLink {
     this.write({ peers: addresses });
   }
 
+  sendBook(book: readonly PeerAddress[]): void {
+    this.write({ book });
+  }
+
   close(reason: string | null): void {
     this.reason ??= reason;
     this.socket.destroy();
@@ -157,7 +168,7 @@ export class PeerLink {
     if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} has stopped reading`);
   }
 
-  private take({ hello, peers, message }: Frame): void {
+  private take({ hello, peers, book, message }: Frame): void {
     if (this.socket.destroyed) return;
     if (hello !== undefined) {
       if (hello.protocol !== PROTOCOL) {
@@ -171,6 +182,7 @@ export class PeerLink {
     }
     if (!this.isAdmitted) return;
     if (peers !== undefined) this.events.peers(peers);
+    if (book !== undefined) this.events.book(book);
     if (message !== undefined) this.events.message(this, message);
   }
 }

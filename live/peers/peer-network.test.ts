@@ -76,8 +76,8 @@ it('connects all nodes that are reachable through one seed, and carries their me
     await listening('ctrl2'),
     await listening('ctrl3'),
   ];
-  second.network.reach(first.address, true);
-  third.network.reach(first.address, true);
+  second.network.reach(first.address);
+  third.network.reach(first.address);
   await soon(() => {
     expect(first.connected.toSorted()).toEqual(['ctrl2', 'ctrl3']);
     expect(second.connected.toSorted()).toEqual(['ctrl1', 'ctrl3']);
@@ -96,7 +96,7 @@ it('connects all nodes that are reachable through one seed, and carries their me
 
 it('reconnects after a peer was down', async () => {
   const [first, second] = [await listening('ctrl1'), await listening('ctrl2')];
-  second.network.reach(first.address, true);
+  second.network.reach(first.address);
   await soon(() => {
     expect(second.connected).toEqual(['ctrl1']);
   });

@@ -11,6 +11,7 @@ import { nodeNumber } from '../identity/node-number.ts';
 import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import type { HostAndPort } from '../web/web-server.ts';
+import type { AddressBook } from './address-book.ts';
 import { Dialer } from './dialer.ts';
 import { PeerLink, authenticatePeer } from './peer-link.ts';
 import type { Hello, LinkEvents } from './peer-link.ts';
@@ -64,6 +65,7 @@ export class PeerNetwork {
   private readonly events: PeerEvents;
   private readonly server: Server;
   private readonly dialer: Dialer;
+  private book: AddressBook | undefined;
   /**
    * For each peer, the connections on which its hello has been received and accepted, with the newest last.
    */
@@ -126,9 +128,15 @@ export class PeerNetwork {
     }, REPLACEMENT_MS).unref();
   }
 
-  /** Keeps a connection open to the node at an address. If `isSeed`, it retries forever. */
-  reach(address: string, isSeed = false): void {
-    this.dialer.add(address, isSeed);
+  /** Dials each address for as long as `needed` returns it, and records the addresses of all peers in `book`. */
+  stayConnected(book: AddressBook, needed: () => readonly (string | undefined)[]): void {
+    this.book = book;
+    this.dialer.keep(() => needed().filter((address) => address !== undefined));
+  }
+
+  /** Keeps a connection open to the node at an address, until that has been unreachable for several minutes. */
+  reach(address: string): void {
+    this.dialer.add(address);
   }
 
   /** Sends a message to a peer. The message may be lost. */
@@ -270,6 +278,8 @@ export class PeerNetwork {
         return false;
       }
       this.links.set(node, [...links, link]);
+      this.book?.set({ id: link.peer.id, address: link.address });
+      link.sendBook(this.book?.all() ?? []);
       if (links.length > 0) return true;
       this.exchangePeerAddresses(link);
       this.events.connected({ node, id: link.peer.id, address: link.address });
@@ -278,6 +288,7 @@ export class PeerNetwork {
     peers: (addresses) => {
       for (const address of addresses) this.reach(address);
     },
+    book: (peers) => this.book?.merge(peers.filter(({ id }) => id !== this.identity.id)),
     message: (link, message) => {
       this.events.message(nodeNumber(link.peer.id), message);
     },

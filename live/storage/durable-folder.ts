@@ -1,4 +1,4 @@
-import { mkdir, open, rm } from 'node:fs/promises';
+import { mkdir, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 
 /**
@@ -61,6 +61,19 @@ export async function writeNewFile(path: string, content: Buffer | AsyncIterable
   } finally {
     await file.close();
   }
+  await syncFolder(dirname(path));
+}
+
+/** Writes a small private file, in place of any old one. A crash leaves either the old or the new content. */
+export async function replaceFile(path: string, text: string): Promise<void> {
+  const file = await open(`${path}.new`, 'w', PRIVATE_FILE);
+  try {
+    await file.writeFile(text);
+    await file.sync();
+  } finally {
+    await file.close();
+  }
+  await rename(`${path}.new`, path);
   await syncFolder(dirname(path));
 }
 

@@ -1,10 +1,11 @@
-import { rename, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { AddressBook } from '../peers/address-book.ts';
 import { LocalClock } from '../process/local-clock.ts';
 import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { StartError } from '../start-error.ts';
-import { syncFolder, writeNewFile } from './durable-folder.ts';
+import { replaceFile } from './durable-folder.ts';
 import { lockFolder } from './folder-lock.ts';
 import { StateFile } from './state-file.ts';
 import type { ImageChanges } from './state-format.ts';
@@ -28,12 +29,13 @@ export interface StateKind<Image> {
 }
 
 /**
- * The data directory of a running controller or member, with its state file and its clock. It is locked
- * against other processes while it is open.
+ * The data directory of a running controller or member, with its state file, clock and address book. It is
+ * locked against other processes while it is open.
  */
 export class StateFolder<Image> {
   readonly state: StateFile<Image>;
   readonly clock: LocalClock;
+  readonly addresses: AddressBook;
   private readonly path: string;
   private readonly kind: StateKind<Image>;
   private readonly unlock: () => Promise<void>;
@@ -42,12 +44,18 @@ export class StateFolder<Image> {
   private constructor(
     path: string,
     kind: StateKind<Image>,
-    opened: { state: StateFile<Image>; clock: LocalClock; unlock: () => Promise<void> },
+    opened: {
+      state: StateFile<Image>;
+      clock: LocalClock;
+      addresses: AddressBook;
+      unlock: () => Promise<void>;
+    },
   ) {
     this.path = path;
     this.kind = kind;
     this.state = opened.state;
     this.clock = opened.clock;
+    this.addresses = opened.addresses;
     this.unlock = opened.unlock;
   }
 
@@ -68,6 +76,7 @@ export class StateFolder<Image> {
         throw new StartError(replacedText(path, successor));
       return new StateFolder(path, kind, {
         state,
+        addresses: await AddressBook.in(path),
         clock: await LocalClock.open(join(path, 'clock')),
         unlock,
       });
@@ -89,6 +98,12 @@ export class StateFolder<Image> {
     return image === null || this.kind.isBlank(image);
   }
 
+  /** Saves a persistent state, after the addresses of the members that it may name. Calls must not overlap. */
+  async save(image: Image): Promise<void> {
+    await this.addresses.written;
+    await this.state.save(image);
+  }
+
   /**
    * Handles contact with a peer whose cluster was created by a later recovery, `successor`. A node that
    * belongs to no cluster switches to that generation, unless its process is still handling earlier messages.
@@ -102,23 +117,20 @@ export class StateFolder<Image> {
       if (process.isIdle) this.state.adopt(successor);
       return;
     }
-    // A failure to write the marker is ignored, because the node then halts again when it next meets that
-    // peer.
-    this.marking = this.marking.then(() => this.mark(successor)).catch(() => undefined);
+    this.mark(SUCCESSOR_FILE, JSON.stringify(successor));
     process.halt(replacedText(this.path, successor));
   }
 
   async close(): Promise<void> {
+    // A save that waits for the addresses begins first, and the state file then waits for it.
+    await this.addresses.written;
     await Promise.all([this.state.close(), this.clock.close(), this.marking]);
     await this.unlock();
   }
 
-  private async mark(successor: Generation): Promise<void> {
-    const path = join(this.path, SUCCESSOR_FILE);
-    await rm(`${path}.new`, { force: true });
-    await writeNewFile(`${path}.new`, Buffer.from(JSON.stringify(successor)));
-    await rename(`${path}.new`, path);
-    await syncFolder(this.path);
+  /** Writes a marker file. A failure is ignored, because the node then halts again when it next meets that peer. */
+  private mark(name: string, text: string): void {
+    this.marking = this.marking.then(() => replaceFile(join(this.path, name), text)).catch(() => undefined);
   }
 }
 

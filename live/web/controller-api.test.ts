@@ -41,6 +41,7 @@ beforeAll(async () => {
         return Promise.resolve(response);
       },
       nameOf: (node) => `ctrl${node}`,
+      addressOf: (node) => `tls:ctrl${node}:6262`,
       epoch: () => 0,
       find: (address) => Promise.resolve(address === 'tls:ctrl4.example:6262' ? 4 : null),
       backup: () => Promise.resolve(null),

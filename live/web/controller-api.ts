@@ -38,6 +38,8 @@ export interface ControllerApi {
   readonly monitor?: ControllerMonitor;
   /** Returns a node's name, as operators know it. */
   readonly nameOf: (node: NodeIndex) => string;
+  /** Returns a member's address, also before the controller has applied its log, or else an empty string. */
+  readonly addressOf: (node: NodeIndex) => string;
   /** Returns the wall-clock time at which the controller's clock read 0, in microseconds since 1970. */
   readonly epoch: () => Micros;
   /**
@@ -149,7 +151,10 @@ async function bodyOf(message: IncomingMessage): Promise<string | null> {
   return Buffer.byteLength(body) > MAX_BODY_LENGTH ? null : body;
 }
 
-function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: ControllerApi): WebResponse {
+function toWebResponse(
+  response: ControllerResponse,
+  { nameOf, addressOf, epoch, hears }: ControllerApi,
+): WebResponse {
   const noLeader = noLeaderError(response);
   if (noLeader !== null) return { status: noLeader.status, json: apiErrorJson(noLeader) };
   const heardLeader = <Line extends { id: NodeIndex; isLeader: boolean }>(list: readonly Line[]): Line[] =>
@@ -162,8 +167,10 @@ function toWebResponse(response: ControllerResponse, { nameOf, epoch, hears }: C
     }
     case 'controllers':
       return okResponse(heardLeader(response.controllers).map((each) => ({ ...each, id: nameOf(each.id) })));
-    case 'members':
-      return okResponse(JSON.parse(memberListJson(heardLeader(response.members), nameOf)));
+    case 'members': {
+      const members = response.members.map((each) => ({ ...each, addr: each.addr || addressOf(each.id) }));
+      return okResponse(JSON.parse(memberListJson(heardLeader(members), nameOf)));
+    }
     case 'session':
       return okResponse({ session: response.session, cluster: response.cluster });
     case 'result':
