@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { DiskImage } from '../../programs/os/disk/journal.ts';
-import { afterPowerLoss } from '../../programs/os/disk/power-loss/disk-models.ts';
+import { FILE_SYSTEMS, afterPowerLoss } from '../../programs/os/disk/power-loss/disk-models.ts';
 import type { Volume } from '../../programs/os/disk/volume.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import { program } from '../../programs/runtime/program.ts';
@@ -65,23 +65,27 @@ function stateOn(volume: Volume): Buffer | null {
 }
 
 describe('the state file of a controller', () => {
-  it('contains every acknowledged save after a power loss at any moment', async () => {
-    const moments = await momentsOf(1, 300);
-    const random = streams('power').stream('loss');
-    const lost: string[] = [];
-    let torn = 0;
-    for (let cut = 0; cut < CUTS; cut += 1) {
-      const { disk, acknowledged } = random.pick(moments);
-      const content = stateOn(afterPowerLoss(disk, 'posix', random));
-      const state = content === null ? null : readState(content, FORMAT);
-      const last = state === null ? 0 : lastIndexOf(state.image);
-      if (last < acknowledged) lost.push(`${last} of ${acknowledged}`);
-      if (state !== null && state.size < (content?.length ?? 0)) torn += 1;
-    }
-    expect(lost).toEqual([]);
-    expect(moments.at(-1)?.acknowledged).toBeGreaterThan(300);
-    expect(torn).toBeGreaterThan(100);
-  });
+  it.each(['posix', ...FILE_SYSTEMS] as const)(
+    'opens with every acknowledged save after a power loss at any moment on %s',
+    async (rules) => {
+      const moments = await momentsOf(1, 300);
+      const random = streams('power').stream('loss');
+      const lost: string[] = [];
+      let torn = 0;
+      for (let cut = 0; cut < CUTS; cut += 1) {
+        const { disk, acknowledged } = random.pick(moments);
+        const content = stateOn(afterPowerLoss(disk, rules, random));
+        const state = content === null ? null : readState(content, FORMAT);
+        const last = state === null ? 0 : lastIndexOf(state.image);
+        if (last < acknowledged) lost.push(`${last} of ${acknowledged}`);
+        if (state !== null && state.size < (content?.length ?? 0)) torn += 1;
+      }
+      expect(lost).toEqual([]);
+      expect(moments.at(-1)?.acknowledged).toBeGreaterThan(300);
+      // The file systems allow a part of what POSIX does, and btrfs rarely tears a small record.
+      if (rules === 'posix') expect(torn).toBeGreaterThan(100);
+    },
+  );
 
   it('keeps what a restart has found after a kill, although its save never completed', async () => {
     const faults = Array.from({ length: 40 }, (_, kill): TimedFault => {

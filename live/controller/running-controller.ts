@@ -7,9 +7,11 @@ import type {
   ControllerSettings,
   DiscoverySettings,
   Hint,
+  Replicated,
 } from '../../core/controller/index.ts';
 import { isLeader } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import { DiskHealth } from '../health/disk-health.ts';
 import { statusOf } from '../metrics/controller-monitor.ts';
 import type { ControllerMonitor } from '../metrics/controller-monitor.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
@@ -101,6 +103,7 @@ export class RunningController {
   private readonly known: KnownControllers;
   private readonly runtime: ProcessRuntime<ControllerTypes>;
   private readonly network: PeerNetwork;
+  private readonly health: DiskHealth<Replicated>;
   private readonly certificates: IdentityWatcher;
   private readonly log: ControllerLog;
   private readonly monitor: ControllerMonitor | undefined;
@@ -159,12 +162,28 @@ export class RunningController {
       message: (from, received) => {
         const message = received as ControllerTypes['Message'];
         if (message.kind === 'append') this.lastAppend = message;
+        if (message.kind === 'append-response') this.health.onAppendResponse(from, message);
         const clock = this.folder?.clock;
         if (clock === undefined) return;
         this.runtime.receive(from, withCurrentEchoes(message, clock.startedAt, clock.now()));
       },
+      notice: (from, notice) => {
+        this.health.onNotice(from, notice);
+      },
       log: (message, level) => {
         log.line(level ?? 'INFO', 'mesh', message);
+      },
+    });
+    this.health = new DiskHealth({
+      raft: () => this.runtime.state?.raft,
+      notify: this.network.notify.bind(this.network),
+      transferLeadership: (to) => {
+        this.runtime.submit({ kind: 'operate', tag: 0, wish: { verb: 'transfer-leadership', to } });
+      },
+      onLostEntries: () => this.folder?.onLostEntries(this.runtime),
+      nameOf: (node) => known.nameOf(node),
+      log: (level, message) => {
+        log.line(level, 'storage', message);
       },
     });
     let halted: (reason: string) => void = () => {};
@@ -188,9 +207,8 @@ export class RunningController {
           }),
       {
         save: async (image) => {
-          const startedAt = performance.now();
-          await this.folder?.save(image);
-          monitor?.onSave((performance.now() - startedAt) / 1000);
+          const seconds = await this.health.timeSave(() => this.folder?.save(image));
+          monitor?.onSave(seconds);
         },
         clock: () => this.folder?.clock.now() ?? 0,
         send: (to, message) => {
@@ -281,7 +299,9 @@ export class RunningController {
   private async resume(): Promise<void> {
     const { dataDir, seeds } = this.config;
     const { uri: owner, id } = this.identity;
-    this.folder = await StateFolder.open(resolve(dataDir), owner, CONTROLLER_STATE);
+    this.folder = await StateFolder.open(resolve(dataDir), owner, CONTROLLER_STATE, (message) => {
+      this.log.line('WARNING', 'storage', message);
+    });
     const { image } = this.folder.state;
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
@@ -357,6 +377,9 @@ export class RunningController {
   private send(to: NodeIndex, message: ControllerTypes['Message']): void {
     if (to === DIRECTORY) {
       if (message.kind === 'lookup') this.announcePeers(this.network.peers());
+    } else if (message.kind === 'heartbeat' && this.health.saves.staysSlow) {
+      // Otherwise a preferred leader with a slow disk would get back the leadership that it has handed over.
+      this.network.send(to, { ...message, preferred: false });
     } else if (message.kind === 'forward' && !this.network.servesForwarded(to)) {
       this.runtime.receive(to, undelivered(message.request, to));
     } else if (message.kind !== 'forward-response' || this.network.servesForwarded(to)) {

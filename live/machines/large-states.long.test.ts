@@ -1,4 +1,4 @@
-import { appendFile, cp, readFile, readdir, rename, stat, writeFile } from 'node:fs/promises';
+import { appendFile, readFile, readdir, rename, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { RaftMember } from '../member/raft-member.ts';
@@ -157,24 +157,9 @@ it('a data directory and a cluster both reject a switch between a plain and a st
   expect(await readFile(local.path('a/member.state'), 'utf8')).toContain('"version":3');
 });
 
-it('the leader logs the name of a follower that runs on an outdated copy of its data directory', async () => {
-  const local = await LocalMembers.named('a', 'b');
-  const start = (name: string): Promise<RaftMember<List>> =>
-    local.startStreaming(name, listMachine(), withLearner);
-  const [a, b] = [await start('a'), await start('b')];
+it('a streaming machine refuses a command that is not plain data', async () => {
+  const a = await (await LocalMembers.named('a')).startStreaming('a', listMachine());
   await expect(a.propose(new Set() as never)).rejects.toThrow('an instance of Set is not plain data');
-  await hasNumbers(b, 0);
-  await b.stop();
-  await cp(local.path('b'), local.path('older'), { recursive: true });
-  const again = await start('b');
-  await fill(a, 0, 5, '');
-  await hasNumbers(again, 5);
-  await again.stop();
-  expect(local.lines.join()).not.toContain('lacks writes');
-  await local.startStreaming('b', listMachine(), { ...withLearner, folder: local.path('older') });
-  await eventually(() => {
-    expect(local.lines.join()).toContain('b lacks writes that it has acknowledged');
-  });
 });
 
 it('a member whose snapshot() throws halts with the reason', async () => {

@@ -30,7 +30,7 @@ export interface MemberSettings<M extends MachineTypes> {
   readonly timeout?: number;
   /** Called when the leader changes, with its name, or with null if there is none. */
   readonly onLeader?: (leader: string | null) => void;
-  /** Receives log lines about refused or lost connections, and about certificates. Default: no logging. */
+  /** Receives log lines about refused or lost connections, certificates and the disk. Default: no logging. */
   readonly log?: (line: string) => void;
   /** Overrides of {@link MEMBER_DEFAULTS}. Must be the same on all members. */
   readonly raft?: Partial<RaftOptions>;

@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import { DiskHealth } from '../health/disk-health.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { IdentityWatcher } from '../identity/identity-watcher.ts';
@@ -28,7 +29,8 @@ import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
 import { listedMembers } from './listed-members.ts';
 import { LogLimit } from './log-limit.ts';
-import { LostEntryDetector } from './lost-entries.ts';
+import { changeMember, transferLeadership } from './member-operations.ts';
+import type { OperationPort } from './member-operations.ts';
 import { MemberProcess } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
@@ -45,8 +47,6 @@ import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member
 import { watch } from './watch.ts';
 
 const TIMEOUT_MS = 10_000;
-
-const DONE = { remove: 'removed', promote: 'promoted', demote: 'demoted' } as const;
 
 /** How long a stopping member waits for its leadership transfer and pending requests, in milliseconds. */
 const HANDOVER_MS = 3_000;
@@ -73,7 +73,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
    * such.
    */
   private readonly mismatched = new Set<string>();
-  private readonly lost = new LostEntryDetector();
+  private readonly health: DiskHealth<Batched<M>>;
   private readonly network: PeerNetwork;
   private readonly appends: PacedAppends<Batched<M>>;
   private readonly host: MachineHost<M>;
@@ -127,7 +127,22 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       message: (from, message) => {
         this.receive(from, message as Message<M>);
       },
+      notice: (from, notice) => {
+        this.health.onNotice(from, notice);
+      },
       log: (line) => {
+        log(line);
+      },
+    });
+    this.health = new DiskHealth({
+      raft: () => this.runtime.state?.raft,
+      notify: this.network.notify.bind(this.network),
+      transferLeadership: (target) => {
+        this.runtime.submit({ kind: 'transfer', tag: 0, target });
+      },
+      onLostEntries: () => this.folder?.onLostEntries(this.runtime),
+      nameOf: (node) => this.nameOf(node),
+      log: (_level, line) => {
         log(line);
       },
     });
@@ -158,11 +173,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: async (image) => {
-        const startedAt = performance.now();
         this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.save(image));
-        await this.saving;
+        const seconds = await this.health.timeSave(() => this.saving);
         this.saved.saves += 1;
-        this.saved.saveSeconds += (performance.now() - startedAt) / 1000;
+        this.saved.saveSeconds += seconds;
       },
       send: (to, message) => {
         if (message.kind === 'append') this.appends.send(to, message);
@@ -232,7 +246,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const limit = new LogLimit(this.host.logBytes);
     this.runtime.observe((state) => {
       const base = state === null ? null : limit.exceeded(state.raft);
-      if (base !== null) this.runtime.forget(this.runtime.request({ kind: 'compact', base }, () => {}));
+      if (base !== null) this.runtime.submit({ kind: 'compact', base });
     });
     const { addresses } = this.folder;
     this.network.stayConnected(addresses, () => [
@@ -244,7 +258,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   private async openFolder(): Promise<StateFolder<MemberDurable<Batched<M>>>> {
     const path = resolve(this.settings.folder);
-    const folder = await StateFolder.open(path, this.identity.uri, memberState<Batched<M>>());
+    const folder = await StateFolder.open(path, this.identity.uri, memberState<Batched<M>>(), (line) =>
+      this.settings.log?.(line),
+    );
     const { image } = folder.state;
     try {
       await this.host.open(path, image === null ? null : { state: image.raft.snapshot.machine });
@@ -308,62 +324,34 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     );
   }
 
-  remove(name: string): Promise<void> {
-    return this.change('remove', name);
+  async remove(name: string): Promise<void> {
+    await changeMember(this.beginOperation(), 'remove', name);
   }
 
-  promote(name: string): Promise<void> {
-    return this.change('promote', name);
+  async promote(name: string): Promise<void> {
+    await changeMember(this.beginOperation(), 'promote', name);
   }
 
-  demote(name: string): Promise<void> {
-    return this.change('demote', name);
+  async demote(name: string): Promise<void> {
+    await changeMember(this.beginOperation(), 'demote', name);
   }
 
   async transferLeadership(name?: string): Promise<void> {
-    if (this.end !== null) throw this.end;
-    const isLate = this.deadline();
-    await this.readIndexes.add(null);
-    const first = this.raft.leader;
-    const target = name === undefined ? null : nodeNumber(name);
-    const isDone = ({ leader }: RaftState<Batched<M>>): boolean =>
-      target === null ? leader >= 0 && leader !== first : leader === target;
-    // Retries stop once leadership has moved, so that the new leader does not transfer it again.
-    const isOver = (): boolean => isDone(this.raft) || isLate();
-    const response = await this.requests.request({ kind: 'transfer', tag: 0, target }, { isOver, sent() {} });
-    if (response?.kind === 'transferred') await this.runtime.when(({ raft }) => isDone(raft), this.timeout);
-    if (isDone(this.raft)) return;
-    if (response?.kind !== 'refused') throw unknownOutcomeError();
-    const invalid = name === undefined ? 'there is no other voter' : 'it is not a voter';
-    const why = response.reason === 'INVALID_CHANGE' ? invalid : 'it has not taken over in time';
-    throw new RaftError('COMMAND_FAILED', `${name ?? 'another member'} cannot become the leader: ${why}`);
+    await transferLeadership(this.beginOperation(), name);
   }
 
-  private async change(kind: keyof typeof DONE, name: string): Promise<void> {
+  /** Starts the timeout of an operator's request, and returns the services that the request uses. */
+  private beginOperation(): OperationPort<Batched<M>> {
     if (this.end !== null) throw this.end;
-    const change = { kind, id: nodeNumber(name) };
-    const response = await this.requests.request(
-      { kind: 'change', tag: 0, change },
-      { isOver: this.deadline(), sent() {} },
-    );
-    if (response === null) throw unknownOutcomeError();
-    if (response.kind === 'changed') return;
-    const invalid =
-      kind === 'remove' || this.voters.includes(name) ? 'it is the last voter' : 'it is not a member';
-    const lagging =
-      kind === 'promote'
-        ? 'it has not caught up yet, and gets its vote when it has'
-        : 'no majority of the remaining voters responds: start them, or remove a lost one first';
-    const why = response.kind === 'refused' && response.reason === 'NOT_CAUGHT_UP' ? lagging : invalid;
-    throw new RaftError('COMMAND_FAILED', `${name} cannot be ${DONE[kind]}: ${why}`);
-  }
-
-  /**
-   * Returns a function that reports whether a request starting now has timed out, or the member has stopped.
-   */
-  private deadline(): () => boolean {
     const late = performance.now() + this.timeout;
-    return () => this.end !== null || performance.now() > late;
+    return {
+      requests: this.requests,
+      isLate: () => this.end !== null || performance.now() > late,
+      raft: () => this.raft,
+      voters: () => this.voters,
+      confirmLeader: () => this.readIndexes.add(null),
+      when: (holds) => this.runtime.when(({ raft }) => holds(raft), this.timeout),
+    };
   }
 
   async backup(file: string): Promise<void> {
@@ -446,10 +434,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private receive(from: NodeIndex, message: Message<M>): void {
     if (message.kind === 'append-response') {
       this.appends.onResponse(from, message);
-      if (this.lost.recordResponse(from, message, this.raft))
-        this.settings.log?.(
-          `${this.names.get(from) ?? `node ${from}`} lacks writes that it has acknowledged, as with an older copy of its folder, and gets no further ones: stop it, give its folder another name, and start it again`,
-        );
+      this.health.onAppendResponse(from, message);
     }
     if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
     else if (message.kind === 'fetch' || message.kind === 'fetched') this.fetches.receive(from, message);

@@ -1,4 +1,5 @@
 import type { TLSSocket } from 'node:tls';
+import type { HealthNotice } from '../health/health-notice.ts';
 import type { Caller } from '../identity/authenticator.ts';
 import { identityIn } from '../identity/peer-identity.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
@@ -37,6 +38,7 @@ interface Frame {
   readonly peers?: readonly string[];
   /** The sender's address book, which also has the nodes to which it is not connected. */
   readonly book?: readonly PeerAddress[];
+  readonly notice?: HealthNotice;
   readonly message?: unknown;
 }
 
@@ -73,6 +75,7 @@ export interface LinkEvents {
   opened(link: PeerLink, hello: Hello): boolean;
   peers(addresses: readonly string[]): void;
   book(peers: readonly PeerAddress[]): void;
+  notice(link: PeerLink, notice: HealthNotice): void;
   message(link: PeerLink, message: unknown): void;
   /** Called once when the peer's certificate has expired. The connection stays open, or the quorum could be lost. */
   expired(link: PeerLink): void;
@@ -149,6 +152,10 @@ export class PeerLink {
     this.write({ message });
   }
 
+  notify(notice: HealthNotice): void {
+    this.write({ notice });
+  }
+
   sendPeers(addresses: readonly string[]): void {
     this.write({ peers: addresses });
   }
@@ -168,7 +175,7 @@ export class PeerLink {
     if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} has stopped reading`);
   }
 
-  private take({ hello, peers, book, message }: Frame): void {
+  private take({ hello, peers, book, notice, message }: Frame): void {
     if (this.socket.destroyed) return;
     if (hello !== undefined) {
       if (hello.protocol !== PROTOCOL) {
@@ -183,6 +190,7 @@ export class PeerLink {
     if (!this.isAdmitted) return;
     if (peers !== undefined) this.events.peers(peers);
     if (book !== undefined) this.events.book(book);
+    if (notice !== undefined) this.events.notice(this, notice);
     if (message !== undefined) this.events.message(this, message);
   }
 }

@@ -5,6 +5,7 @@ import { connect, createServer } from 'node:tls';
 import type { Server, TLSSocket } from 'node:tls';
 import { parseAddress } from '../../core/controller/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import type { HealthNotice } from '../health/health-notice.ts';
 import { Authenticator } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
@@ -38,6 +39,7 @@ export interface PeerEvents {
   onLaterGeneration(generation: Generation): void;
   connected(peer: ConnectedPeer): void;
   message(from: NodeIndex, message: unknown): void;
+  notice(from: NodeIndex, notice: HealthNotice): void;
   log(line: string, level?: 'WARNING'): void;
 }
 
@@ -142,6 +144,11 @@ export class PeerNetwork {
   /** Sends a message to a peer. The message may be lost. */
   send(to: NodeIndex, message: unknown): void {
     this.links.get(to)?.at(-1)?.send(message);
+  }
+
+  /** Sends a notice to a peer. The notice may be lost. */
+  notify(to: NodeIndex, notice: HealthNotice): void {
+    this.links.get(to)?.at(-1)?.notify(notice);
   }
 
   /** Returns the number of bytes waiting to be sent to a peer. */
@@ -291,6 +298,9 @@ export class PeerNetwork {
     book: (peers) => this.book?.merge(peers.filter(({ id }) => id !== this.identity.id)),
     message: (link, message) => {
       this.events.message(nodeNumber(link.peer.id), message);
+    },
+    notice: (link, notice) => {
+      this.events.notice(nodeNumber(link.peer.id), notice);
     },
     expired: ({ peer }) => {
       this.events.log(

@@ -145,6 +145,12 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return this.requests;
   }
 
+  /** Submits a request whose response nobody needs. */
+  submit(body: T['Request']): void {
+    this.requests += 1;
+    this.take({ kind: 'request', id: this.requests, body });
+  }
+
   /** Stops waiting for the response to a request. */
   forget(request: number): void {
     this.responseHandlers.delete(request);

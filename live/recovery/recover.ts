@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { configurationAt, termAt } from '../../core/raft/index.ts';
 import type { Durable, Entry, MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
@@ -11,9 +11,9 @@ import { keptName, writeNewFile } from '../storage/durable-folder.ts';
 import { lockFolder } from '../storage/folder-lock.ts';
 import { DamagedStateFile, StateFileError } from '../storage/state-file-error.ts';
 import { StateFile } from '../storage/state-file.ts';
-import { INCARNATIONS, successorIn } from '../storage/state-folder.ts';
+import { INCARNATIONS, hasLostEntries, successorIn } from '../storage/state-folder.ts';
 import type { StateKind } from '../storage/state-folder.ts';
-import { readState } from '../storage/state-format.ts';
+import { readIntactPart } from '../storage/state-format.ts';
 import type { FoundState } from '../storage/state-format.ts';
 import { readBackup } from './backup-file.ts';
 import { generationAfter, generationText } from './generation.ts';
@@ -65,11 +65,11 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
   const unlock = await lockFolder(folder);
   try {
     const content = await StateFile.contentOf(format.path);
-    const read = (): FoundState<Image> | null => (content === null ? null : readState(content, format));
+    const read = (): FoundState<Image> | null => (content === null ? null : readIntactPart(content, format));
     const successor = await successorIn(folder);
     const source =
       backup === null
-        ? await ownSource<M>(format.path, read(), successor)
+        ? await ownSource<M>(format.path, unlessDamaged(read), successor)
         : await backupSource<M>(backup, identity, unlessDamaged(read));
     const plan = planOf(node, source);
     if (!(await confirm(plan))) return null;
@@ -93,7 +93,7 @@ async function ownSource<M extends MachineTypes>(
 ): Promise<Source<M>> {
   if (found === null || found.image.raft.snapshot.index === 0)
     throw new StateFileError(
-      `${path} holds no data of a cluster`,
+      `${path} holds no data of a cluster, or none that is intact`,
       'recover another member, or restore a backup',
     );
   const { raft } = found.image;
@@ -101,10 +101,17 @@ async function ownSource<M extends MachineTypes>(
     'Writes that only the other members have are lost, even if they were acknowledged.',
     'Writes that this member has and that were never acknowledged take effect.',
   ];
+  const { size, mtime } = await stat(path);
+  if (found.isDamaged)
+    losses.push(
+      `Its state is damaged at byte ${found.size} of ${size}: every write from there on is lost, even if it was acknowledged.`,
+    );
+  if (await hasLostEntries(dirname(path), found.image))
+    losses.push('A leader has found that it lacks writes that it has acknowledged.');
   if (raft.removed) losses.push('It was removed from its cluster: it lacks every write since then.');
   if (successor !== null && successor.at > (found.generation?.at ?? 0))
     losses.push(`Its cluster was replaced by ${generationText(successor)}: every write since then is lost.`);
-  const name = `its own state, last changed at ${(await stat(path)).mtime.toISOString()}`;
+  const name = `its own state, last changed at ${mtime.toISOString()}`;
   return { raft, known: [found.generation], name, losses };
 }
 
@@ -124,7 +131,7 @@ async function backupSource<M extends MachineTypes>(
 }
 
 /**
- * Calls `read`, and returns null if the state file is damaged, because a restore must work in that case.
+ * Calls `read`, and returns null if no part of the state file is intact, because a restore must work then.
  * Other errors, such as another node's state file, are still thrown.
  */
 function unlessDamaged<Found>(read: () => Found): Found | null {

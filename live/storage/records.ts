@@ -5,12 +5,12 @@ import { crc32 } from 'node:zlib';
  * The marker at the start of each record. Its first byte never occurs in UTF-8, so a record can be found
  * again after a damaged one.
  */
-const MARK = Buffer.from([0xff, 0x4c, 0x53, 0x0a]);
+export const MARK = Buffer.from([0xff, 0x4c, 0x53, 0x0a]);
 
 /**
  * The size of a record's header in bytes: the marker, the text's length, and a checksum of length and text.
  */
-const HEAD = 12;
+export const HEAD = 12;
 
 /**
  * Encodes a text as a record with a checksum, which {@link readRecords} returns only if all its bytes are
@@ -31,11 +31,6 @@ export interface FoundRecords {
   readonly texts: readonly string[];
   /** The byte offset at which each record ends. */
   readonly ends: readonly number[];
-  /**
-   * Whether a complete record follows an incomplete one, which means that the file is damaged rather than
-   * torn by a crash.
-   */
-  readonly isDamaged: boolean;
 }
 
 /** Reads a file's records, up to the first incomplete one. */
@@ -48,7 +43,7 @@ export function readRecords(file: Buffer): FoundRecords {
     ends.push(end);
     start = end;
   }
-  return { texts, ends, isDamaged: hasRecordAfter(file, start) };
+  return { texts, ends };
 }
 
 /** Yields the records of a file of any size, up to the first incomplete one. */
@@ -86,13 +81,6 @@ function endOfRecord(file: Buffer, start: number): number | null {
   const end = start + HEAD + length;
   if (end > file.length || file.readUInt32LE(start + 8) !== checksumOf(file, start, length)) return null;
   return end;
-}
-
-function hasRecordAfter(file: Buffer, position: number): boolean {
-  for (let at = file.indexOf(MARK, position); at >= 0; at = file.indexOf(MARK, at + 1)) {
-    if (endOfRecord(file, at) !== null) return true;
-  }
-  return false;
 }
 
 function checksumOf(file: Buffer, start: number, length: number): number {

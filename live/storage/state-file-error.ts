@@ -13,7 +13,7 @@ export class StateFileError extends Error {
 export class DamagedStateFile extends StateFileError {}
 
 const ADVICE =
-  "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins anew (a controller after `ctl remove`) and gets all data from them. If they have none, recover one of them or restore a backup (docs/live.md)";
+  "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins as a new member (a controller after `ctl remove`) and gets all data from them. If they cannot elect one, or there are none, recover the member with the most entries (`ctl recover` or recoverMember), which also reads the intact part of a damaged file, or restore a backup (docs/live.md)";
 
 /** Creates the error for a state file that is damaged at a byte position. */
 export function damagedFile(path: string, position: number, cause?: unknown): DamagedStateFile {
@@ -23,4 +23,12 @@ export function damagedFile(path: string, position: number, cause?: unknown): Da
 /** Creates the error for a file that a node's state needs, but that is missing. */
 export function missingFile(what: string, cause?: unknown): DamagedStateFile {
   return new DamagedStateFile(`${what} is missing`, ADVICE, { cause });
+}
+
+/** Creates the error for a data directory that looks intact, but lacks entries that its node has acknowledged. */
+export function lostEntries(folder: string): DamagedStateFile {
+  return new DamagedStateFile(
+    `${folder} lacks writes that it has acknowledged: it is an older copy, or the disk has lost data`,
+    ADVICE,
+  );
 }

@@ -26,6 +26,8 @@ export interface StateFileSettings<Image> extends StateFormat<Image> {
  * last state whose {@link save} completed.
  */
 export class StateFile<Image> {
+  /** The size in bytes of the torn record that was dropped when the file was opened, or 0. */
+  tornBytes = 0;
   private readonly settings: StateFileSettings<Image>;
   /** The open file. It is null before the first save of a new file, and after `close`. */
   private file: FileHandle | null = null;
@@ -136,7 +138,8 @@ export class StateFile<Image> {
     this.last = image;
     this.file = await open(this.settings.path, 'a');
     // A torn record is removed, because the next record would otherwise be written after it.
-    if (size < content.length) await this.file.truncate(size);
+    this.tornBytes = content.length - size;
+    if (this.tornBytes > 0) await this.file.truncate(size);
     // A killed process can leave a record or a rename in the page cache only, and the caller takes `image` to be
     // durable.
     await this.file.sync();

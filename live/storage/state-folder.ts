@@ -7,6 +7,7 @@ import type { Generation } from '../recovery/generation.ts';
 import { StartError } from '../start-error.ts';
 import { replaceFile } from './durable-folder.ts';
 import { lockFolder } from './folder-lock.ts';
+import { lostEntries } from './state-file-error.ts';
 import { StateFile } from './state-file.ts';
 import type { ImageChanges } from './state-format.ts';
 
@@ -18,6 +19,17 @@ export const INCARNATIONS = 2 ** 40;
  * has replaced its cluster. The file identifies that recovery.
  */
 const SUCCESSOR_FILE = 'replaced';
+
+/**
+ * The prefix of the marker file that says that a node has lost entries. The node's incarnation follows it, so the
+ * marker does not concern the state of a recovery or of a new member.
+ */
+const LOST_ENTRIES_FILE = 'lost-entries-';
+
+/** The part of a persistent state that the data directory itself reads. */
+interface MemberImage {
+  readonly raft: { readonly incarnation: number };
+}
 
 /** Describes how one kind of node, a controller or a member, stores its persistent state. */
 export interface StateKind<Image> {
@@ -32,7 +44,7 @@ export interface StateKind<Image> {
  * The data directory of a running controller or member, with its state file, clock and address book. It is
  * locked against other processes while it is open.
  */
-export class StateFolder<Image> {
+export class StateFolder<Image extends MemberImage> {
   readonly state: StateFile<Image>;
   readonly clock: LocalClock;
   readonly addresses: AddressBook;
@@ -64,11 +76,21 @@ export class StateFolder<Image> {
    *
    * @throws {StartError | StateFileError} with instructions for the operator
    */
-  static async open<Image>(path: string, owner: string, kind: StateKind<Image>): Promise<StateFolder<Image>> {
+  static async open<Image extends MemberImage>(
+    path: string,
+    owner: string,
+    kind: StateKind<Image>,
+    warn: (line: string) => void,
+  ): Promise<StateFolder<Image>> {
     const unlock = await lockFolder(path);
     let state: StateFile<Image> | undefined;
     try {
       state = await StateFile.open({ path: join(path, kind.file), owner, changes: kind.changes });
+      if (state.tornBytes > 0)
+        warn(
+          `dropped the last ${state.tornBytes} bytes of ${join(path, kind.file)}: a record that was not written completely, as after a power loss`,
+        );
+      if (state.image !== null && (await hasLostEntries(path, state.image))) throw lostEntries(path);
       // Without a state file, any marker refers to a state that has been moved away.
       if (state.image === null) await rm(join(path, SUCCESSOR_FILE), { force: true });
       const successor = await successorIn(path);
@@ -121,6 +143,16 @@ export class StateFolder<Image> {
     process.halt(replacedText(this.path, successor));
   }
 
+  /**
+   * Halts a node that has lost entries, and keeps it from starting from this folder again. It may have lost votes too,
+   * which nobody can give back, so it can return only as a new member.
+   */
+  onLostEntries(process: { halt(reason: string): void }): void {
+    const { message, advice } = lostEntries(this.path);
+    if (this.state.image !== null) this.mark(lostEntriesFile(this.state.image), `${message}\n`);
+    process.halt(`${message}: ${advice}`);
+  }
+
   async close(): Promise<void> {
     // A save that waits for the addresses begins first, and the state file then waits for it.
     await this.addresses.written;
@@ -132,6 +164,15 @@ export class StateFolder<Image> {
   private mark(name: string, text: string): void {
     this.marking = this.marking.then(() => replaceFile(join(this.path, name), text)).catch(() => undefined);
   }
+}
+
+/** Returns whether a leader has found that a folder's state lacks entries that were acknowledged. */
+export async function hasLostEntries(folder: string, image: MemberImage): Promise<boolean> {
+  return (await StateFile.contentOf(join(folder, lostEntriesFile(image)))) !== null;
+}
+
+function lostEntriesFile({ raft }: MemberImage): string {
+  return `${LOST_ENTRIES_FILE}${raft.incarnation}`;
 }
 
 /** Returns the latest generation that has replaced this folder's cluster, or null if there is none. */

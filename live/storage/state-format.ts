@@ -2,6 +2,7 @@ import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { readRecords, recordOf } from './records.ts';
 import { StateFileError, damagedFile } from './state-file-error.ts';
+import { isTornRecord } from './torn-record.ts';
 
 /** The first record of a state file, which identifies its format and owner. */
 interface FileHeader {
@@ -46,8 +47,10 @@ export interface FoundState<Image> {
   /** The last persistent state that the file holds completely. */
   readonly image: Image;
   readonly generation: Generation | null;
-  /** The size of the file's complete records in bytes. Anything after them is a torn record. */
+  /** The size of the file's complete records in bytes. */
   readonly size: number;
+  /** Whether the bytes after them are damaged records, rather than one that a crash has torn. */
+  readonly isDamaged: boolean;
   /** The size in bytes of the header record and the first, whole state. */
   readonly wholeSize: number;
 }
@@ -78,14 +81,25 @@ export function changeRecord<Image>(
  * @throws {StateFileError} if it is damaged in any other way, or belongs to another owner
  */
 export function readState<Image>(content: Buffer, format: StateFormat<Image>): FoundState<Image> {
+  const found = readIntactPart(content, format);
+  if (found.isDamaged) throw damagedFile(format.path, found.size);
+  return found;
+}
+
+/**
+ * Parses a state file up to its first torn or damaged record.
+ *
+ * @throws {StateFileError} if not even its first state is intact, or it belongs to another owner
+ */
+export function readIntactPart<Image>(content: Buffer, format: StateFormat<Image>): FoundState<Image> {
   const { path, owner, changes } = format;
-  const { texts, ends, isDamaged } = readRecords(content);
+  const { texts, ends } = readRecords(content);
   const [header, ...images] = texts;
   const [, wholeSize] = ends;
   const size = ends.at(-1) ?? 0;
   // The header and the first state cannot be torn, because they were synced before the file was renamed into
   // place.
-  if (isDamaged || header === undefined || wholeSize === undefined) throw damagedFile(path, size);
+  if (header === undefined || wholeSize === undefined) throw damagedFile(path, size);
   const found = fromExactJson(header) as FileHeader;
   validateHeader(path, owner, found);
   let image: Image | null = null;
@@ -94,7 +108,8 @@ export function readState<Image>(content: Buffer, format: StateFormat<Image>): F
   } catch (error) {
     throw damagedFile(path, size, error);
   }
-  return { image: image as Image, generation: found.generation ?? null, size, wholeSize };
+  const isDamaged = size < content.length && !isTornRecord(content, size);
+  return { image: image as Image, generation: found.generation ?? null, size, wholeSize, isDamaged };
 }
 
 /**
