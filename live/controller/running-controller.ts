@@ -399,6 +399,8 @@ export class RunningController {
   }
 
   private request(request: ControllerRequest, closed: AbortSignal): Promise<ControllerResponse> {
+    if (this.runtime.isFull || closed.aborted)
+      return Promise.resolve({ kind: 'refused', tag: 0, reason: 'BUSY', leader: null });
     return new Promise((resolveResponse) => {
       const id = this.runtime.request(request, resolveResponse);
       closed.addEventListener('abort', () => {

@@ -1,11 +1,13 @@
 import { MAX_COMMAND_BYTES } from './command-size.ts';
 import type { Outcome } from '../machines/batch-machine.ts';
+import { QueueLimit } from './queue-limit.ts';
 import { RaftError } from './raft-error.ts';
 
 /** A submitted item that is waiting for its result. */
 interface PendingItem<Item, Value> {
   readonly item: Item;
   readonly bytes: number;
+  readonly addedAt: number;
   readonly resolve: (value: Value) => void;
   readonly reject: (error: RaftError) => void;
   readonly late: NodeJS.Timeout;
@@ -21,7 +23,7 @@ const MAX_BATCH_ITEMS = 1_000;
 
 /** The handle through which the executor of a batch checks for cancellation and reports that it was sent. */
 export interface BatchProgress {
-  /** Returns whether the batch can be abandoned, because no caller is waiting for it any more. */
+  /** Returns whether the batch must be abandoned, because callers are no longer waiting for it. */
   isOver(): boolean;
   /** Marks the batch as sent. From then on, it may take effect even if no response arrives. */
   sent(): void;
@@ -35,13 +37,16 @@ export type Execute<Item, Value> = (
 
 /**
  * Groups submitted items into batches, and executes one batch at a time. Items that arrive while a batch is
- * running form the next one.
+ * running form the next one, unless the {@link QueueLimit} refuses them.
  */
 export class Batcher<Item, Value> {
   private readonly execute: Execute<Item, Value>;
   private readonly timeout: number;
   private readonly timeoutError: (isSent: boolean) => RaftError;
   private readonly waiting = new Set<PendingItem<Item, Value>>();
+  private readonly limit: QueueLimit;
+  /** The total size of the waiting items, including those of the running batch. */
+  private bytes = 0;
   private running: Promise<void> | null = null;
 
   /**
@@ -52,6 +57,7 @@ export class Batcher<Item, Value> {
     this.execute = execute;
     this.timeout = timeout;
     this.timeoutError = timeoutError;
+    this.limit = new QueueLimit(timeout);
   }
 
   /**
@@ -59,13 +65,16 @@ export class Batcher<Item, Value> {
    * single command.
    */
   add(item: Item, bytes = 0): Promise<Value> {
+    if (this.load >= this.limit.maxLoad) return Promise.reject(this.refusal());
     return new Promise((resolve, reject) => {
       const late = setTimeout(() => {
+        this.limit.onUnserved();
         this.end(each, this.timeoutError(each.isSent));
       }, this.timeout);
       const each: PendingItem<Item, Value> = {
         item,
         bytes,
+        addedAt: performance.now(),
         resolve,
         reject,
         late,
@@ -73,6 +82,7 @@ export class Batcher<Item, Value> {
         isOver: false,
       };
       this.waiting.add(each);
+      this.bytes += bytes;
       this.running ??= this.run();
     });
   }
@@ -91,22 +101,58 @@ export class Batcher<Item, Value> {
     // Waiting one turn of the event loop lets items that arrive together share a batch.
     await new Promise((turn) => setImmediate(turn));
     while (this.waiting.size > 0) {
-      const batch = this.nextBatch();
-      const outcomes = await this.execute(
-        batch.map(({ item }) => item),
-        {
-          isOver: () => batch.every(({ isOver }) => isOver),
-          sent() {
-            for (const each of batch) each.isSent = true;
-          },
-        },
-      );
-      for (const [position, each] of batch.entries()) {
-        if (outcomes instanceof RaftError) this.end(each, outcomes);
-        else this.end(each, outcomes[position] ?? { error: 'there is no result' });
-      }
+      await this.runBatch(this.nextBatch());
+      this.shed();
     }
+    this.limit.onEmpty();
     this.running = null;
+  }
+
+  private async runBatch(batch: readonly PendingItem<Item, Value>[]): Promise<void> {
+    const startedAt = performance.now();
+    // A caller that has been told that its item was not sent relies on that, so the others need a new batch.
+    const isOutdated = (): boolean => batch.some(({ isOver, isSent }) => isOver && !isSent);
+    const outcomes = await this.execute(
+      batch.map(({ item }) => item),
+      {
+        isOver: () => isOutdated() || batch.every(({ isOver }) => isOver),
+        sent() {
+          for (const each of batch) each.isSent = true;
+        },
+      },
+    );
+    if (outcomes instanceof RaftError) {
+      if (!isOutdated()) for (const each of batch) this.end(each, outcomes);
+      return;
+    }
+    this.limit.onServed(performance.now() - startedAt);
+    for (const [position, each] of batch.entries())
+      this.end(each, outcomes[position] ?? { error: 'there is no result' });
+  }
+
+  /** The amount of waiting work, in full batches. */
+  private get load(): number {
+    return Math.max(this.waiting.size / MAX_BATCH_ITEMS, this.bytes / MAX_COMMAND_BYTES);
+  }
+
+  /** Refuses what exceeds the limit, from the oldest item, which has the least time left. No batch may be running. */
+  private shed(): void {
+    const { maxLoad, maxWait } = this.limit;
+    const oldest = performance.now() - maxWait;
+    let refusal: RaftError | undefined;
+    for (const each of this.waiting) {
+      if (this.load <= maxLoad && each.addedAt >= oldest) return;
+      refusal ??= this.refusal();
+      this.end(each, refusal);
+    }
+  }
+
+  private refusal(): RaftError {
+    this.limit.onUnserved();
+    return new RaftError(
+      'NO_LEADER',
+      'the member is overloaded: more requests are waiting for the leader than can be served in time, and nothing was written: try again after a pause',
+    );
   }
 
   private nextBatch(): readonly PendingItem<Item, Value>[] {
@@ -125,6 +171,7 @@ export class Batcher<Item, Value> {
     each.isOver = true;
     clearTimeout(each.late);
     this.waiting.delete(each);
+    this.bytes -= each.bytes;
     if (outcome instanceof RaftError) each.reject(outcome);
     else if ('error' in outcome) each.reject(new RaftError('COMMAND_FAILED', outcome.error));
     else each.resolve(outcome.value);

@@ -436,6 +436,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       this.appends.onResponse(from, message);
       this.health.onAppendResponse(from, message);
     }
+    // The sender retries, as after a loss in the network.
+    if (message.kind === 'ask' && this.runtime.isFull) return;
     if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
     else if (message.kind === 'fetch' || message.kind === 'fetched') this.fetches.receive(from, message);
     else if (message.kind === 'snapshot') this.host.onOffer(from, message);

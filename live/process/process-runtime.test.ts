@@ -89,6 +89,38 @@ describe('a process on a real machine', () => {
     expect(done).toEqual(['2', 'sends before to 3', '3', 'sends before to 4', '4']);
   });
 
+  it('drops a queued request whose caller has given up, but not one that has no caller', async () => {
+    const { runtime, done, saves } = started();
+    const noting = (text: string) => (out: Outbox<Types>) => {
+      out.note(text);
+    };
+    runtime.submit((out) => {
+      out.save(1);
+    });
+    runtime.forget(runtime.request(noting('given up'), nothing));
+    runtime.request(noting('awaited'), nothing);
+    runtime.submit(noting('without a caller'));
+    saves[0]?.end();
+    await settled();
+    expect(done).toEqual(['saves 1', 'awaited', 'without a caller']);
+  });
+
+  it('still takes the messages of peers when it is full for clients', async () => {
+    const { runtime, done, saves } = started();
+    runtime.submit((out) => {
+      out.save(1);
+    });
+    for (let count = 0; count < 5_000; count += 1) runtime.request(nothing, nothing);
+    expect(runtime.isFull).toBe(true);
+    runtime.receive(2, 'a heartbeat');
+    saves[0]?.end();
+    await settled();
+    expect({ isFull: runtime.isFull, last: done.at(-1) }).toEqual({
+      isFull: false,
+      last: 'received a heartbeat',
+    });
+  });
+
   it('never releases an effect that follows a save before that save is durable, in any interleaving', async () => {
     const random = streams('runtime').stream('steps');
     for (let round = 0; round < 50; round += 1) {

@@ -19,6 +19,9 @@ export interface ProcessHost<T extends ProcessTypes> {
  */
 const MAX_WAITING = 10_000;
 
+/** The number of queued inputs from which clients are refused. The rest of the queue is left to peers. */
+const MAX_WAITING_FOR_CLIENTS = MAX_WAITING / 2;
+
 /** An effect of a step: a persistent state to save, or an action that completes immediately. */
 type Effect<T extends ProcessTypes> = { readonly image: T['Durable'] } | (() => void);
 
@@ -30,6 +33,8 @@ interface QueuedInput<T extends ProcessTypes> {
    * count has changed since, the firing is stale and is ignored.
    */
   readonly generation: number;
+  /** Whether the input is a request that is needed only while its caller waits for the response. */
+  readonly hasCaller: boolean;
 }
 
 /**
@@ -94,6 +99,11 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return !this.busy;
   }
 
+  /** Whether so many inputs are queued that the host must refuse further requests of clients. */
+  get isFull(): boolean {
+    return this.waiting.length >= MAX_WAITING_FOR_CLIENTS;
+  }
+
   /**
    * Calls `observer` with the state whenever all of it is durable, and with null when the process has
    * stopped. The first call is asynchronous. Returns a function that unsubscribes.
@@ -140,9 +150,10 @@ export class ProcessRuntime<T extends ProcessTypes> {
   /** Submits a request to the process, which may never respond. Returns the request's id. */
   request(body: T['Request'], onResponse: (response: T['Response']) => void): number {
     this.requests += 1;
-    this.responseHandlers.set(this.requests, onResponse);
-    this.take({ kind: 'request', id: this.requests, body });
-    return this.requests;
+    const id = this.requests;
+    this.responseHandlers.set(id, onResponse);
+    this.take({ kind: 'request', id, body });
+    return id;
   }
 
   /** Submits a request whose response nobody needs. */
@@ -151,7 +162,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     this.take({ kind: 'request', id: this.requests, body });
   }
 
-  /** Stops waiting for the response to a request. */
+  /** Stops waiting for the response to a request. If the request is still queued, the process never gets it. */
   forget(request: number): void {
     this.responseHandlers.delete(request);
   }
@@ -180,7 +191,8 @@ export class ProcessRuntime<T extends ProcessTypes> {
   private take(input: Input<T>): void {
     if (this.stopped) return;
     const generation = input.kind === 'timer' ? (this.armed[input.timer] ?? 0) : 0;
-    this.waiting.push({ input, generation });
+    const hasCaller = input.kind === 'request' && this.responseHandlers.has(input.id);
+    this.waiting.push({ input, generation, hasCaller });
     if (!this.busy) this.drain();
   }
 
@@ -203,9 +215,10 @@ export class ProcessRuntime<T extends ProcessTypes> {
   private takeWaiting(): void {
     const inputs = this.waiting;
     this.waiting = [];
-    for (const { input, generation } of inputs) {
+    for (const { input, generation, hasCaller } of inputs) {
       if (this.halting) return;
       if (input.kind === 'timer' && this.generations[input.timer] !== generation) continue;
+      if (input.kind === 'request' && hasCaller && !this.responseHandlers.has(input.id)) continue;
       this.step((now, out) => this.process.step(this.current, input, now, out));
     }
   }
