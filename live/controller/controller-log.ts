@@ -1,6 +1,7 @@
-import { clusterEventJson, leaderlessLine, logLineText } from '../../core/controller/index.ts';
+import { clusterEventJson, logLineText } from '../../core/controller/index.ts';
 import type { ControllerNote, LogLine } from '../../core/controller/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
+import { lineOf } from './note-lines.ts';
 
 /** The functions that convert node ids and local times for the log. */
 interface LogFormatters {
@@ -9,10 +10,7 @@ interface LogFormatters {
   readonly epoch: () => Micros;
 }
 
-/**
- * Writes a controller's log in OpenZiti's format: cluster events as JSON, and the leaderless warning as a
- * text line.
- */
+/** Writes a controller's log in OpenZiti's format: cluster events as JSON, and everything else as text lines. */
 export class ControllerLog {
   private readonly formatters: LogFormatters;
   private readonly write: (line: string) => void;
@@ -35,9 +33,9 @@ export class ControllerLog {
       // serve clients.
       const peers = event.peers?.map((peer) => ({ ...peer, apiAddresses: null }));
       this.write(clusterEventJson(peers === undefined ? event : { ...event, peers }, epoch(), nameOf));
-    } else if (observation.kind === 'leaderless') {
-      const { level, timeSinceLeader } = observation;
-      this.print(leaderlessLine(level, timeSinceLeader));
+    } else {
+      const line = lineOf(observation, this.formatters.nameOf);
+      if (line !== null) this.print(line);
     }
   }
 
@@ -46,6 +44,11 @@ export class ControllerLog {
    * prints the time since the start instead.
    */
   private print(line: LogLine): void {
-    this.write(`[${new Date().toISOString()}] ${logLineText(line)}`);
+    // A line can quote what another node or an operator has sent.
+    const text = logLineText(line).replace(
+      /\p{Cc}/gu,
+      (control) => `\\x${control.charCodeAt(0).toString(16).padStart(2, '0')}`,
+    );
+    this.write(`[${new Date().toISOString()}] ${text}`);
   }
 }
