@@ -137,7 +137,7 @@ const SIM_LAYERS = [
   ...['faults/descriptor', 'faults/kinds', 'faults'],
   ...['linearizability/spec', 'linearizability/models', 'linearizability/search', 'linearizability'],
   ...['property', 'world/spec', 'world/state', 'world/network', 'world/nodes', 'world/limits'],
-  ...['world/faults', 'world/events', 'world', 'fidelity', 'trace', 'branch', 'witness'],
+  ...['world/faults', 'world/events', 'world', 'fidelity', 'trace', 'branch', 'witness', 'acceptance'],
   ...['results', 'released', 'service', 'input', 'invariants', 'shrink', 'search', 'explain', 'consensus'],
   ...['system/definition', 'system/generate', 'system'],
 ].map((folder) => `sim/${folder}`);

@@ -1,3 +1,4 @@
+import { withQuietEnd } from '../scenarios/generate/acceptance-routine.ts';
 import { DEFAULT_SCENARIO, ONE_CLUSTER_SCENARIO } from '../scenarios/system/default-scenario.ts';
 import { withOwnProperties } from '../scenarios/system/own-properties.ts';
 import type { ClusterProperty, ControllerCluster } from '../scenarios/system/own-properties.ts';
@@ -34,7 +35,8 @@ export function controllerCluster(options: ControllerClusterOptions): Controller
   if (features && scenario !== DEFAULT_SCENARIO)
     throw new TypeError(`controllerCluster: only the scenario ${DEFAULT_SCENARIO} has features`);
   const source = scenario === DEFAULT_SCENARIO && !features ? ONE_CLUSTER_SCENARIO : scenario;
-  const cluster = withOwnProperties({ ...builtInScenario(source), name: scenario }, properties);
+  // A user's properties may assume that a run ends quietly.
+  const cluster = withOwnProperties({ ...withQuietEnd(builtInScenario(source)), name: scenario }, properties);
   // A gate finds the user's module by this stack.
   return Object.assign(cluster, { definedAt: new Error('defined here').stack ?? '' });
 }

@@ -5,6 +5,7 @@ import {
   DOCUMENTED_SCENARIO,
   clusterFormatters,
   documentedRuns,
+  withQuietEnd,
 } from '../runner/built-in/default-system.ts';
 import { configurationIn, scenarioIn } from '../runner/files/scenario-loader.ts';
 import type { FaultPlan, ProcessTypes } from '../sim/index.ts';
@@ -27,6 +28,8 @@ export interface DocumentedPropertiesOptions {
   readonly shrinkFor?: string;
   /** Whether to check the conformance rules too, which fail for intended changes of the controller. Default: false. */
   readonly conformance?: boolean;
+  /** Whether each run ends with an acceptance phase, in which the cluster must work. Otherwise it ends quietly. Default: true. */
+  readonly acceptance?: boolean;
 }
 
 /**
@@ -43,16 +46,27 @@ export interface DocumentedPropertiesOptions {
 export function documentedProperties(
   options: DocumentedPropertiesOptions = {},
 ): Gate<{ readonly seed: number; readonly plan: FaultPlan }, ProcessTypes> {
-  const { config, nodes = 3, runs = 16, conformance = false, shrinkFor, ...others } = options;
+  const {
+    config,
+    nodes = 3,
+    runs = 16,
+    conformance = false,
+    acceptance = true,
+    shrinkFor,
+    ...others
+  } = options;
   const [unknown] = Object.keys(others).sort();
   if (unknown !== undefined)
     throw new TypeError(
-      `documentedProperties: there is no option '${unknown}'; available: config, conformance, nodes, runs, shrinkFor`,
+      `documentedProperties: there is no option '${unknown}'; available: acceptance, config, conformance, nodes, runs, shrinkFor`,
     );
   if (!Number.isInteger(nodes) || nodes < 3 || nodes > 9)
     throw new TypeError('documentedProperties: nodes must be an integer from 3 to 9');
+  if (typeof acceptance !== 'boolean')
+    throw new TypeError('documentedProperties: acceptance must be true or false');
   const { form } = DEFAULT_SYSTEM;
-  const documented = scenarioIn('documented', DOCUMENTED_SCENARIO, form);
+  const complete = scenarioIn('documented', DOCUMENTED_SCENARIO, form);
+  const documented = acceptance ? complete : withQuietEnd(complete);
   const { value: scenario, ignored = [] } =
     config === undefined
       ? { value: documented }

@@ -18,7 +18,7 @@ cluster:
 network: { latency: 50ms..200ms, duplicate: 0%..2% }
 workload: { clients: 4, queue: 64, visits: 1/s, lists: 0.3/s }
 duration: 70s..110s
-recovery: 20s
+acceptance: drawn
 chaos:
   # These exercise the four documented properties in every run, before any other fault.
   episodes: [joinBlank, joinInitialized, partitionCluster, isolateLeader]
@@ -43,7 +43,8 @@ chaos:
     fewSessions: 10%
     perNode: 15%
     discovery: 35%
-    balancer: 20%
+    balancer: 22%
+    checkTimeout: 85%
     drift: 50%
     busyClients: 25%
     fallingLeaders: 30%
@@ -58,6 +59,7 @@ chaos:
   lasts: 500ms..12s
   armed: 40%
   absent: 30%
+  # Some properties need a long quiet period, which these seeds have before their acceptance phase.
   fullRecovery: 10%
   kinds:
     {
@@ -87,7 +89,7 @@ chaos:
 # prettier-ignore
 exercise: [
   documented, lemma, conformance, leaderless-warning, join-validation, replication, one-answer-200,
-  leader-stays, serves, leader-changed, leader-fell, candidacy-repeated, partition-healed,
+  accepts-work, recovers, serves, leader-stays, leader-changed, leader-fell, candidacy-repeated, partition-healed,
   snapshot-installed, configuration-changed, learner-promoted, dynamic-threshold, active-sync, status-audit,
   endpoint-exact, membership-events, leadership-events, events-are-changes, listed-members, wish-answered,
   suspicion-refuted, world-fidelity,

@@ -407,9 +407,10 @@ const RAFT_KEYS_OF_CONTROLLERS = [
  * Returns the controller settings of a scenario whose members are plain Raft members, in the order of the
  * schema.
  */
-export function ignoredSettingsOf({ system, cluster }: Scenario): readonly IgnoredSetting[] {
-  if (cluster === undefined || system === 'controllers' || system === 'either') return [];
+export function ignoredSettingsOf({ system, cluster = {}, acceptance }: Scenario): readonly IgnoredSetting[] {
+  if (system === 'controllers' || system === 'either') return [];
   const ignored: IgnoredSetting[] = [];
+  if (acceptance !== undefined) ignored.push({ path: ['acceptance'], found: 'an acceptance phase' });
   if (cluster.preferredLeaders !== undefined) {
     ignored.push({ path: ['cluster', 'preferredLeaders'], found: 'preferred leaders' });
   }

@@ -38,4 +38,6 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   hastyOperators:
     'Operators send concurrent, repeated and contradictory requests of every kind, some of them during elections.',
   lateMessages: 'Some messages arrive many seconds late, or twice.',
+  checkTimeout:
+    'With `balancer`: its health checks have their own timeout, so that frequent ones pass on a slow network.',
 };

@@ -111,6 +111,7 @@ export const FEATURE_NAMES = [
   'secondCluster',
   'hastyOperators',
   'lateMessages',
+  'checkTimeout',
 ] as const;
 
 /** One of {@link FEATURE_NAMES}. */
@@ -124,3 +125,17 @@ export const PARTITION_SHAPES = ['halves', 'minority', 'bridge', 'ring', 'oneWay
 
 /** One of {@link PARTITION_SHAPES}. */
 export type PartitionShape = (typeof PARTITION_SHAPES)[number];
+
+/** The steps that the routine of an acceptance phase can have. */
+export const ACCEPTANCE_STEPS = [
+  'minorityDown',
+  'serve',
+  'transfer',
+  'join',
+  'remove',
+  'changeSuffrage',
+  'crashLeader',
+] as const;
+
+/** One of {@link ACCEPTANCE_STEPS}. */
+export type AcceptanceStep = (typeof ACCEPTANCE_STEPS)[number];

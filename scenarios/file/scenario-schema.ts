@@ -23,6 +23,7 @@ import type { ScenarioAction, Scenario, SystemKind } from './scenario.ts';
 import { balancerSchema } from './balancer-schema.ts';
 import { FAULT_NAMES } from './node-schemas.ts';
 import { operatorVariants } from './operator-schemas.ts';
+import { ACCEPTANCE_STEPS } from './scenario-keywords.ts';
 import { requestSchema } from './request-schemas.ts';
 import {
   discoverySchema,
@@ -42,17 +43,23 @@ export const SCENARIO_DOCUMENT: DocumentKind = {
 /** The schema of a scenario's `system` key. */
 export const systemSchema: Schema<SystemKind> = oneOf(SYSTEM_KINDS);
 
-const properties: Schema<'all' | readonly string[]> = {
-  expected: `all, or ${propertyList.expected}`,
-  read(node, location) {
-    if ('items' in node) return propertyList.read(node, location);
-    if (node.value === 'all') return 'all';
-    location.report(node, { expected: this.expected });
-    return UNREADABLE;
-  },
-  print: (value) => (value === 'all' ? value : propertyList.print(value)),
-  jsonSchema: () => ({ anyOf: [{ const: 'all' }, propertyList.jsonSchema()] }),
-};
+/** Returns the schema of a value that is a list, or one word in its place. */
+function wordOrList<const Word extends string, Item>(
+  word: Word,
+  list: Schema<readonly Item[]>,
+): Schema<Word | readonly Item[]> {
+  return {
+    expected: `${word}, or ${list.expected}`,
+    read(node, location) {
+      if ('items' in node) return list.read(node, location);
+      if (node.value === word) return word;
+      location.report(node, { expected: this.expected });
+      return UNREADABLE;
+    },
+    print: (value) => (typeof value === 'string' ? value : list.print(value)),
+    jsonSchema: () => ({ anyOf: [{ const: word }, list.jsonSchema()] }),
+  };
+}
 
 /** The schema of one item of a scenario's `faults`. */
 export const actionSchema: Schema<ScenarioAction> = keyedUnion<ScenarioAction>({
@@ -113,7 +120,12 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   optional(
     'recovery',
     single(durations, [0, MAX_RUN]),
-    'Then everything is healed and restarted, and liveness properties have this long to hold. Default: `60s`, or longer where the timeouts need it.',
+    'Then everything is healed and restarted, and liveness properties have this long to hold. Default: `60s`, or longer where the timeouts need it; `0s` with `acceptance`.',
+  ),
+  optional(
+    'acceptance',
+    wordOrList('drawn', listOf(oneOf(ACCEPTANCE_STEPS), 'steps', { distinct: true })),
+    'The routine of an acceptance phase, for controllers. After `recovery`, the run waits until the cluster has recovered, and each step must then succeed in time. With `drawn`, each seed draws the steps and their order. Default: no such phase.',
   ),
   optional(
     'faults',
@@ -127,7 +139,11 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   ),
   optional('chaos', chaosSchema, 'The faults that are drawn from the seed. Without this key there are none.'),
   OBJECTIVES,
-  optional('properties', properties, 'The ids of the properties that are checked. Default all.'),
+  optional(
+    'properties',
+    wordOrList('all', propertyList),
+    'The ids of the properties that are checked. Default all.',
+  ),
   optional(
     'exercise',
     exerciseSchema,

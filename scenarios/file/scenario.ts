@@ -1,3 +1,4 @@
+import type { AcceptanceStep } from './scenario-keywords.ts';
 import { faultKey } from '../../sim/index.ts';
 import type {
   AwaitedState,
@@ -43,6 +44,8 @@ export interface Scenario {
   /** The duration of the chaos phase. Each seed draws a length from the range. */
   readonly duration?: Range;
   readonly recovery?: Micros;
+  /** The routine of the acceptance phase, which follows the recovery. Default: there is no such phase. */
+  readonly acceptance?: 'drawn' | readonly AcceptanceStep[];
   readonly faults?: readonly ScenarioAction[];
   readonly requests?: readonly ScenarioRequest[];
   readonly chaos?: ChaosSettings;

@@ -51,7 +51,8 @@ export function generateWorkload(
   if (clients === 0) return [];
   const end = span.chaos;
   const behaviour = generateBehaviour(scenario, streams, clients, end);
-  const requests = recoveryRequests(clients, behaviour.keys, span);
+  const startsAcceptance = scenario.acceptance !== undefined && span.recovery === 0;
+  const requests = startsAcceptance ? [] : recoveryRequests(clients, behaviour.keys, span);
   if (behaviour.rate <= 0) return requests;
   for (let client = 0; client < clients; client++) {
     const name = clientName(client);

@@ -14,8 +14,10 @@ import type {
 import { DEFAULTS } from '../file/defaults.ts';
 import { nodesOfAction } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
+import { isLivenessChecked } from '../properties/bounds.ts';
 import { OUTSIDERS } from '../raft-cluster/outsiders.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
+import { QUIET_END, generateRoutine } from './acceptance-routine.ts';
 import { generateBalancer } from './balancer-settings.ts';
 import { generateChaosActions } from './chaos-actions.ts';
 import { generateWorkload, simultaneousWrites } from './client-workload.ts';
@@ -70,7 +72,10 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const periods = generatePeriods(scenario, streams, episodes, overrides.duration);
   const chaos = periods.end;
   const discovery = generateDiscovery(scenario, streams, size, chaos);
-  const recovery = generateRecovery(scenario, streams, timing);
+  const acceptance = controller && generateRoutine(scenario, streams);
+  // The acceptance phase waits for the recovery itself, unless the settings rule it out.
+  const beforeAcceptance = acceptance && (isLivenessChecked({ options, profile }) ? 0 : QUIET_END);
+  const recovery = generateRecovery(scenario.recovery ?? beforeAcceptance, scenario, streams, timing);
   const settings = { size, timing, options, controller, profile };
   const drawn = [
     ...generateStarts(scenario, streams, size),
@@ -117,6 +122,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     profile,
     span: { chaos, recovery },
     plan,
+    ...ifDefined('acceptance', acceptance),
     ...(stated.length + statedWaits.length === 0 && drawn.length > 0 ? {} : { stated }),
     ...(statedWaits.length === 0 ? {} : { statedWaits }),
     clientSettings: generateClientSettings(scenario, streams, timing, size.voters + size.spares),
@@ -141,7 +147,12 @@ function generateStarts(
 }
 
 /** Draws the duration of the recovery phase: the stated one, unless this run gets a full recovery. */
-function generateRecovery({ recovery, chaos }: Scenario, streams: Streams, timing: Timing): Micros {
+function generateRecovery(
+  recovery: Micros | undefined,
+  { chaos }: Scenario,
+  streams: Streams,
+  timing: Timing,
+): Micros {
   if (recovery === undefined) return recoveryFor(timing);
   const share = chaos?.fullRecovery;
   const isFull = share !== undefined && streams.stream('draw/recovery').chance(share);

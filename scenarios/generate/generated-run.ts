@@ -1,6 +1,7 @@
 import type { FaultPlan, Micros, Objectives, RunSpan, WorldProfile } from '../../sim/index.ts';
 import type { RaftOptions } from '../../core/raft/index.ts';
 import type { BalancerSettings } from '../balancer/balancer-settings.ts';
+import type { AcceptanceStep } from '../file/scenario-keywords.ts';
 import type { ClientFixed } from '../raft-cluster/client-state.ts';
 import type { ControllerLayerSettings, NodeSettings, DiscoveryLayout } from '../raft-cluster/system.ts';
 
@@ -36,6 +37,8 @@ export interface GeneratedRun {
   readonly profile: WorldProfile;
   readonly span: RunSpan;
   readonly plan: FaultPlan;
+  /** The routine of the acceptance phase, which follows the recovery; absent: there is no such phase. */
+  readonly acceptance?: readonly AcceptanceStep[];
   /** Positions in the plan of the faults that the scenario's file states; absent: all that happens, the seed has drawn. */
   readonly stated?: readonly number[];
   /** Positions in the plan of the requests that the scenario's file states, and that wait for a state; absent: none. */

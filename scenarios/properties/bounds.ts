@@ -91,6 +91,18 @@ export function entryWithin(context: ClusterContext): Micros {
 }
 
 /**
+ * The time for a change, in units of the time for one entry. The longest has three entries and five round trips: a
+ * join, or the removal of the leader, which first hands over.
+ */
+export const ENTRIES_FOR_CHANGE = 10;
+
+/**
+ * The time to commit an entry that has overtaken its predecessor, in the same unit. It is refused, and is sent again only
+ * after a later heartbeat has been answered.
+ */
+export const ENTRIES_FOR_RESEND = 3;
+
+/**
  * Returns the time within which every member applies an entry. Followers learn of the commit from the
  * leader's next message.
  */

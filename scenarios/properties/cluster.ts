@@ -91,6 +91,12 @@ export interface ClusterContext {
    * to dissolve it, so it may lose its majority like that.
    */
   readonly isLaterCluster?: true;
+  /** Set if the run ends with an acceptance phase. */
+  readonly acceptance?: {
+    /** The true time at which the phase begins. */
+    readonly from: Micros;
+    readonly hasPreferredLeader: boolean;
+  };
   /** The settings of the load balancer in front of the members. Unset if there is none. */
   readonly balancer?: BalancerSettings;
   /** The time for which a client retries an operation before it gives up. Unset if there are no clients. */

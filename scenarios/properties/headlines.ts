@@ -1,5 +1,6 @@
 import type { Headline } from '../../sim/index.ts';
 import type { DeclaredProperty, Subject } from './declaration.ts';
+import { ACCEPTS_WORK } from './guarantees/recovery/accepts-work.ts';
 
 /** A line of a summary. It also fails when another property with the same subject does. */
 interface ClusterHeadline extends Omit<Headline, 'related'> {
@@ -57,6 +58,14 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     figure: '{checks} health check(s), only the leader claimed to lead',
   },
 ];
+
+/** The line that says what the acceptance phase has proved. Only a run with that phase has it. */
+export const ACCEPTANCE_HEADLINE: Headline = {
+  title: 'works after faults',
+  property: ACCEPTS_WORK,
+  figure:
+    '{acceptanceWriteMs.n} write(s), {acceptanceTransferMs.n} transfer(s), {acceptanceJoinMs.n} join(s), {acceptanceRemovalMs.n} removal(s), {acceptanceFailoverMs.n} failover(s)',
+};
 
 /** Returns the {@link HEADLINES}, each with the other properties of its subject. */
 export function headlinesOf(properties: readonly DeclaredProperty[]): readonly Headline[] {

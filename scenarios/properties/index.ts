@@ -22,6 +22,7 @@ import { operatorsView } from './conformance/operators-view/operators-view.ts';
 import { perCluster } from './per-cluster/per-cluster.ts';
 import { preferredLeader } from './guarantees/preferred-leader/preferred-leader.ts';
 import { raftSafety } from './lemmas/raft-safety/raft-safety.ts';
+import { acceptsWork } from './guarantees/recovery/accepts-work.ts';
 import { recovery } from './guarantees/recovery/recovery.ts';
 import { serving } from './guarantees/recovery/serving.ts';
 import { leadership } from './guarantees/single-leader/leadership.ts';
@@ -75,6 +76,7 @@ function controllerFamilies(
     perCluster(context, (own) => operating(own, controller)),
     loneRequests(context, controller),
     perCluster(context, (own) => preferredLeader(own, controller)),
+    acceptsWork(context),
     ...controllerCoverage(),
   ];
 }

@@ -10,7 +10,15 @@ import type { MembershipChange, Refusal } from '../../core/raft/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 
 /** An operation that the plan gives to a client, or to the operator. */
-export type ClientOperation =
+export type ClientOperation = OperationBody & {
+  /**
+   * The server that gets every attempt, which may be the balancer. With `followsHints`, a refusal that names the leader
+   * sends the next attempt there. Default: the client tries its servers in turn.
+   */
+  readonly route?: { readonly via: NodeIndex; readonly followsHints: boolean };
+};
+
+type OperationBody =
   | { readonly kind: 'operation'; readonly op: 'put'; readonly key: Key; readonly value: number }
   | {
       readonly kind: 'operation';

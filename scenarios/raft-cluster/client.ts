@@ -127,9 +127,9 @@ function begin(client: ClientState, now: Micros, out: Out): ClientState {
  * Sends the current request to the current server, or gives the operation up if it has timed out. An operator's action
  * is sent at least once.
  */
-function sendRequest(client: ClientState, now: Micros, out: Out): ClientState {
+function sendRequest(client: ClientState, now: Micros, out: Out, hint?: NodeIndex): ClientState {
   const first = client.operations[0];
-  const server = client.fixed.servers[client.server];
+  const server = hint ?? first?.operation.route?.via ?? client.fixed.servers[client.server];
   if (first === undefined || server === undefined) return client;
   const isUnsentAction = client.sends === 0 && isOperatorAction(first.operation);
   if (now - first.arrivedAt >= client.fixed.patience && !isUnsentAction)
@@ -246,6 +246,11 @@ function onRefusal(
   if (first === undefined) return client;
   switch (reason) {
     case 'NOT_LEADER': {
+      const { route } = first.operation;
+      if (route !== undefined)
+        return route.followsHints && leader !== null
+          ? sendRequest(client, now, out, leader)
+          : backOff(client, out);
       const hinted = leader === null ? -1 : client.fixed.servers.indexOf(leader);
       if (hinted >= 0 && hinted !== client.server) return sendRequest(withServer(client, hinted), now, out);
       const next = (client.server + 1) % client.fixed.servers.length;

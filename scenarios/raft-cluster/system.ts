@@ -102,6 +102,9 @@ export type ClusterRequest = ClientOperation | OperatorAction | Query | LieReque
 /** Name of the node that carries out operators' actions. */
 export const OPERATOR = 'operator';
 
+/** Name of the client that starts in the acceptance phase. */
+export const NEW_CLIENT = 'new-client';
+
 /** Name of the load balancer, if there is one. */
 export const BALANCER = 'balancer';
 

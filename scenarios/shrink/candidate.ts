@@ -51,13 +51,17 @@ export function otherSeeds(
   };
 }
 
+/** The usual duration of a step of the acceptance phase, and of its wait for the recovery. */
+const TYPICAL_STEP = 5 * SECOND;
+
 /**
  * Returns the cost of running a scenario in member-seconds: its number of members times its virtual duration
  * in seconds, and at least 1.
  */
-export function costOf({ cluster, duration, recovery = 0 }: Scenario): number {
+export function costOf({ cluster, duration, recovery = 0, acceptance }: Scenario): number {
   const members = (cluster?.nodes?.[0] ?? 1) + (cluster?.spares?.[0] ?? 0);
-  return Math.max(1, (members * ((duration?.[1] ?? 0) + recovery)) / SECOND);
+  const steps = acceptance === undefined ? 0 : 1 + acceptance.length;
+  return Math.max(1, (members * ((duration?.[1] ?? 0) + recovery + steps * TYPICAL_STEP)) / SECOND);
 }
 
 /**
@@ -71,7 +75,7 @@ export function withExtraTime(
   return (candidate) => {
     const { scenario, seed } = candidate;
     // A recovery already provides extra time, and a longer duration would delay it.
-    if (scenario.recovery !== 0) return draws(candidate);
+    if (scenario.recovery !== 0 || scenario.acceptance !== undefined) return draws(candidate);
     return draws({
       scenario: { ...scenario, duration: exactRange(Math.ceil(1.25 * (scenario.duration?.[1] ?? 0))) },
       seed,

@@ -68,6 +68,7 @@ export function freezeScenario(file: Scenario, generated: GeneratedRun, property
     discovery: scenario.discovery,
     duration: exactRange(generated.span.chaos),
     recovery: generated.span.recovery,
+    acceptance: generated.acceptance,
     faults: frozenActions(scenario, generated),
     requests: frozenRequests(generated),
     objectives: objectivesOf(generated.objectives, {}, [property]),

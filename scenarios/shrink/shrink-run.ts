@@ -16,6 +16,7 @@ import type { GeneratedRun } from '../generate/generated-run.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import type { Vocabulary } from '../file/check-scenario.ts';
+import type { AcceptanceStep } from '../file/scenario-keywords.ts';
 import { printScenario } from '../file/scenario-schema.ts';
 import { simplerSettings, rounderSettings } from './simpler-settings.ts';
 import { keyOf, otherSeeds, withExtraTime } from './candidate.ts';
@@ -39,6 +40,12 @@ const actions: ListOf<Candidate, ScenarioAction> = {
 };
 const fewerActions = fewerItems<Candidate, Violation, ScenarioAction>(actions);
 const farFewerActions = farFewerItems<Candidate, Violation, ScenarioAction>(actions);
+
+/** A pass that removes steps from the routine of the acceptance phase. */
+const fewerSteps = fewerItems<Candidate, Violation, AcceptanceStep>({
+  read: ({ scenario: { acceptance = [] } }) => (acceptance === 'drawn' ? [] : acceptance),
+  write: ({ scenario, seed }, acceptance) => ({ scenario: { ...scenario, acceptance }, seed }),
+});
 
 const thenTruncate = (pass: RunPass): RunPass => inTurn(pass, truncateAtFailure);
 
@@ -67,6 +74,7 @@ const largeCuts: RunPass = inTurn(
       thenTruncate(unlimitedWaits),
       thenTruncate(fewerNodes),
       thenTruncate(lessWork),
+      fewerSteps,
       simplerSettings,
     ),
     3,
@@ -83,6 +91,7 @@ const smallCuts: RunPass = repeated(
     thenTruncate(redrawn(farLessWork, manySeeds)),
     thenTruncate(lessWork),
     thenTruncate(redrawn(simplerSettings, fewSeeds)),
+    fewerSteps,
     thenTruncate(simplerActions),
     thenTruncate(redrawn(shorterGaps, someSeeds)),
   ),
@@ -103,7 +112,7 @@ const quickBudget = (faults: number): number => (faults > 1 ? QUICK_TRY : QUICK_
  * finally rounds the values to make the result easier to read.
  */
 const allPasses: RunPass = function* (from) {
-  const original = yield* inTurn(truncateAtFailure, thenTruncate(noWork))(from);
+  const original = yield* inTurn(truncateAtFailure, fewerSteps, thenTruncate(noWork))(from);
   // The first attempt stops at a few faults, because the large cuts make the remaining attempts much cheaper.
   const firstTry = thenTruncate(smallRuns(original, (faults) => (faults > FEW_FAULTS ? QUICK_TRY : 0)));
   const longTry = thenTruncate(

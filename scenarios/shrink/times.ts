@@ -100,17 +100,23 @@ export const roundLength: RunPass = tryScenarios(function* ({ candidate: { scena
 });
 
 /**
- * A pass that truncates the run after its violation. It drops later items, and the recovery if the violation
- * precedes it.
+ * A pass that truncates the run after its violation. It drops later items, and the recovery and the acceptance
+ * phase if the violation precedes them.
  */
-export const truncateAtFailure: RunPass = tryScenarios(function* ({ candidate: { scenario }, failure }) {
+export const truncateAtFailure: RunPass = tryScenarios(function* ({ candidate, failure }) {
+  const { acceptance, ...scenario } = candidate.scenario;
   const chaos = scenario.duration?.[1] ?? 0;
   const recovery = scenario.recovery ?? 0;
   const after = failure.atMicros + 1;
+  if (acceptance !== undefined && after > chaos + recovery) {
+    if (recovery > 0) yield { ...candidate.scenario, recovery: 0 };
+    return;
+  }
   if (after < chaos + recovery || recovery > 0) {
     if (after < chaos || recovery > 0) yield withDuration(scenario, after, 0);
     if (after > chaos && after < chaos + recovery) yield withDuration(scenario, chaos, after - chaos);
   }
+  if (acceptance !== undefined) yield scenario;
 });
 
 /**

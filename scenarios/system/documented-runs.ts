@@ -4,6 +4,8 @@ import type { Scenario } from '../file/scenario.ts';
 import { printScenario } from '../file/scenario-schema.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { PROTOCOLS } from '../generate/trials/protocols.ts';
+import { livenessExemptions } from '../properties/bounds.ts';
+import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { undocumentedSettings } from '../properties/observer/documented-conditions.ts';
 import { FOREIGN } from '../raft-cluster/outsiders.ts';
@@ -11,7 +13,7 @@ import { hasPeer } from '../raft-cluster/states.ts';
 import { OPERATOR, memberName } from '../raft-cluster/system.ts';
 import { plannedScenario, withOwnProperties } from './own-properties.ts';
 import type { PlannedRun } from './own-properties.ts';
-import { ALL_PROPERTIES } from './known-properties.ts';
+import { propertiesOf } from './known-properties.ts';
 
 /** The settings, the network and the clients under which the four properties are documented. It has no faults. */
 export const DOCUMENTED_SCENARIO = `
@@ -31,7 +33,7 @@ cluster:
 network: { latency: 50ms..200ms, duplicate: 0%..2% }
 clocks: { drift: 0ppm..500ppm }
 workload: { clients: 4, rate: 1.5/s, queue: 64, visits: 1/s }
-recovery: 20s
+acceptance: drawn
 `;
 
 const SPARES = 2;
@@ -68,7 +70,10 @@ export interface DocumentedRuns {
 export function documentedRuns(scenario: Scenario, size: number, checksConformance = false): DocumentedRuns {
   const names = Array.from({ length: size + SPARES }, (_, index) => memberName(index));
   const spares = names.slice(size);
-  const { controller } = generateRun(scenario, 0, { nodes: size, duration: SECOND });
+  const { controller, acceptance, options, profile } = generateRun(scenario, 0, {
+    nodes: size,
+    duration: SECOND,
+  });
   const undocumented = controller === undefined ? [] : undocumentedSettings(controller);
   const warnAfter = controller?.leaderless.warnAfter ?? 0;
   const isWarningReached = warnAfter <= MAX_WARNING;
@@ -77,15 +82,19 @@ export function documentedRuns(scenario: Scenario, size: number, checksConforman
     exempt.set('converges-in-3s', `its limit does not apply with ${undocumented.join(', ')}`);
   if (!isWarningReached)
     exempt.set('warns-when-leaderless', 'no run lasts long enough for warnWhenLeaderlessFor above 5 min');
+  const unworkable = livenessExemptions({ options, profile });
+  const hasAcceptance = acceptance !== undefined;
+  if (hasAcceptance && unworkable.length > 0)
+    exempt.set(ACCEPTS_WORK, `its bounds do not apply with ${unworkable.join(', ')}`);
   const timeout = isWarningReached ? Math.round(warnAfter / 2) : 5 * SECOND;
   const span = 16 * timeout;
   const starts = spares.map((node, index) => ({
     at: MILLISECOND + (index * span) / 2,
     fault: { kind: 'start', node } as const,
   }));
-  const properties = ALL_PROPERTIES.filter(
-    ({ headline, tier }) => headline !== undefined && (checksConformance || tier !== 'conformance'),
-  ).map(({ id }) => id);
+  const properties = propertiesOf('controllers', {}, hasAcceptance)
+    .filter(({ headline, tier }) => headline !== undefined && (checksConformance || tier !== 'conformance'))
+    .map(({ id }) => id);
   const cluster = withOwnProperties(scenario, []);
   const runOf = (seed: number, { faults, requests }: FaultPlan): PlannedRun => {
     const plan = { faults: [...starts, ...faults], requests };
@@ -99,7 +108,9 @@ export function documentedRuns(scenario: Scenario, size: number, checksConforman
     steps: [...PROTOCOLS.join, ...PROTOCOLS.transfer, ...PROTOCOLS.snapshot].map(({ state }) => state),
     span,
     timeout,
-    exercise: HEADLINES.map(({ property }) => property).filter((id) => !exempt.has(id)),
+    exercise: [...HEADLINES.map(({ property }) => property), ...(hasAcceptance ? [ACCEPTS_WORK] : [])].filter(
+      (id) => !exempt.has(id),
+    ),
     exemptions: [...exempt].map(([id, why]) => `${id} is not checked: ${why}.`),
     specOf: (seed, plan) => ({ ...cluster.specOf(runOf(seed, plan)), properties }),
     fileOf(seed, plan, property) {

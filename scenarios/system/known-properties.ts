@@ -6,7 +6,7 @@ import type { Vocabulary } from '../file/check-scenario.ts';
 import type { SystemKind } from '../file/scenario.ts';
 import { declared } from '../properties/declaration.ts';
 import type { DeclaredProperty, Subject } from '../properties/declaration.ts';
-import { headlinesOf } from '../properties/headlines.ts';
+import { ACCEPTANCE_HEADLINE, headlinesOf } from '../properties/headlines.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
@@ -30,6 +30,8 @@ const DECLARED: readonly DeclaredProperty[] = [
  * Their descriptions do not depend on any setting.
  */
 export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(DECLARED, headlinesOf(DECLARED));
+
+const WITH_ACCEPTANCE = withHeadlines(DECLARED, [...headlinesOf(DECLARED), ACCEPTANCE_HEADLINE]);
 
 /** Returns the subject of a built-in property, or undefined for any other id. */
 export function subjectOf(id: string): Subject | undefined {
@@ -58,8 +60,13 @@ export const VOCABULARY: Vocabulary = {
  * Returns the properties that can be checked for a kind of system, in checking order, including those of the
  * given objectives.
  */
-export function propertiesOf(system: SystemKind, objectives: Objectives = {}): readonly PropertyInfo[] {
-  return [...ALL_PROPERTIES.filter(({ id }) => appliesTo(system, id)), ...objectiveProperties(objectives)];
+export function propertiesOf(
+  system: SystemKind,
+  objectives: Objectives = {},
+  hasAcceptance = false,
+): readonly PropertyInfo[] {
+  const all = hasAcceptance ? WITH_ACCEPTANCE : ALL_PROPERTIES;
+  return [...all.filter(({ id }) => appliesTo(system, id)), ...objectiveProperties(objectives)];
 }
 
 /**

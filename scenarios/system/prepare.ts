@@ -1,6 +1,7 @@
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { BUILT_IN, objectiveFamily, worldFidelity } from '../../sim/index.ts';
 import type { PropertyFamily, RunSpec, System } from '../../sim/index.ts';
+import { withAcceptance } from '../acceptance/with-acceptance.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
@@ -37,7 +38,28 @@ export function contextOf(generated: GeneratedRun): ClusterContext {
     ...ifDefined('drawnSessionLimit', generated.drawnSessionLimit),
   };
   const hasInit = generated.plan.requests.some(({ body }) => (body as ClusterRequest).kind === 'init');
-  return { options, profile, ...(hasInit && { hasInit }), ...chance, ...above, ...before, ...clientTimeouts };
+  return {
+    options,
+    profile,
+    ...(hasInit && { hasInit }),
+    ...chance,
+    ...above,
+    ...before,
+    ...clientTimeouts,
+    ...ifDefined('acceptance', acceptanceOf(generated)),
+  };
+}
+
+function acceptanceOf({
+  acceptance,
+  span,
+  controller,
+  perNode = [],
+}: GeneratedRun): ClusterContext['acceptance'] {
+  if (acceptance === undefined || controller === undefined) return undefined;
+  const hasPreferredLeader =
+    controller.preferredLeaders > 0 || perNode.some(({ preferredLeader }) => preferredLeader === true);
+  return { from: span.chaos + span.recovery, hasPreferredLeader };
 }
 
 const clusters = new WeakMap<GeneratedRun, System<ClusterTypes>>();
@@ -58,7 +80,7 @@ export function clusterOf(generated: GeneratedRun): System<ClusterTypes> {
   };
   const staggered = generated.staggered === undefined ? {} : { staggered: generated.staggered };
   const layout = { voters, spares, clients, options, ...above, ...staggered, client: clientSettings };
-  const cluster = raftCluster(layout);
+  const cluster = withAcceptance(raftCluster(layout), generated, contextOf(generated));
   clusters.set(generated, cluster);
   return cluster;
 }

@@ -25,6 +25,7 @@ import { configurationFiles } from './configuration-files.ts';
 import { reviewConfiguration } from './review-configuration.ts';
 import { VOCABULARY, propertiesOf, subjectOf, validatePropertyIds } from './known-properties.ts';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
 import { requiredBy } from '../file/exercise.ts';
 
@@ -73,18 +74,23 @@ export function clusterForm(
       return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
     },
     complaintAbout: (scenario, options) => validateOptions(scenario, options, userProperties),
-    propertiesOf: ({ system = 'raft', objectives }) => [
-      ...propertiesOf(system, objectives),
+    propertiesOf: ({ system = 'raft', objectives, acceptance }) => [
+      ...propertiesOf(system, objectives, acceptance !== undefined),
       ...userProperties,
     ],
-    propertiesIn: ({ controller, objectives }) => [
-      ...propertiesOf(controller === undefined ? 'raft' : 'controllers', objectives),
+    propertiesIn: ({ controller, objectives, acceptance }) => [
+      ...propertiesOf(
+        controller === undefined ? 'raft' : 'controllers',
+        objectives,
+        acceptance !== undefined,
+      ),
       ...userProperties,
     ],
     // A campaign is vacuous unless it exercises every property that the scenario or the user has asked for.
-    required({ system = 'raft', properties = 'all', exercise = [], objectives = {} }, chosen) {
+    required({ system = 'raft', properties = 'all', exercise = [], objectives = {}, acceptance }, chosen) {
       const checked = [...propertiesOf(system), ...userProperties]
         .filter(({ id }) => properties === 'all' || properties.includes(id))
+        .filter(({ id }) => id !== ACCEPTS_WORK || acceptance !== undefined || exercise.includes(id))
         .map(({ id, tier }) => ({ id, groups: [tier, subjectOf(id)] }));
       const objectiveIds = objectiveProperties(objectives).map(({ id }) => id);
       return [...new Set([...requiredBy(exercise, checked), ...objectiveIds, ...userIds, ...(chosen ?? [])])];

@@ -1,3 +1,4 @@
+import { ACCEPTANCE_STEPS } from '../file/scenario-keywords.ts';
 const MILLION = 1_000_000;
 /** A thousand hours in microseconds, which is the longest run of a scenario. */
 const MAX_MICROS = 1000 * 3600 * MILLION;
@@ -106,6 +107,10 @@ function validateControllerBounds(generated: unknown): string | null {
   if (joinAs !== 'voter' && joinAs !== 'learner') {
     return mismatchMessage('controller.joinAs', joinAs, '"voter" or "learner"');
   }
+  const steps = at(generated, 'acceptance');
+  const isStep = (step: unknown): boolean => ACCEPTANCE_STEPS.some((known) => known === step);
+  if (steps !== undefined && !(Array.isArray(steps) && steps.every(isStep)))
+    return mismatchMessage('acceptance', steps, `a list of ${ACCEPTANCE_STEPS.join(', ')}`);
   const version = at(generated, 'controller.version');
   return typeof version === 'string' ? null : mismatchMessage('controller.version', version, 'a string');
 }

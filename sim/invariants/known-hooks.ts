@@ -24,6 +24,7 @@ const HOOKS: Readonly<Record<Hook, true>> = {
   onFaultSkipped: true,
   onWaitEnd: true,
   onStateMissed: true,
+  onAcceptance: true,
   onConditions: true,
   onWake: true,
   onEnd: true,

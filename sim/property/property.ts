@@ -2,6 +2,7 @@ import type { Micros } from '../clock/micros.ts';
 import type { ArmableFault, Fault, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import type { Clue } from '../process/clue.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { AcceptanceResult } from './acceptance-result.ts';
 import type { HeadlineRole } from './headline.ts';
 import type { Measure, MeasureLimits, MeasuredSoFar, Observation } from './measure.ts';
 import type { WorldView } from './world-view.ts';
@@ -120,6 +121,8 @@ export interface Monitor<T extends ProcessTypes> {
   onWaitEnd?(position: number, bound: TimedFault | TimedRequest): void;
   /** The run ends, and the state that this item of the plan has waited for has not come in time. */
   onStateMissed?(planned: TimedFault | TimedRequest): void;
+  /** The acceptance phase has reached or missed a goal, or has completed or skipped a step. */
+  onAcceptance?(result: AcceptanceResult): void;
   /** The condition of a link, a clock or a node has changed. */
   onConditions?(): void;
   /** A time requested with {@link Reporter.wakeAt} has come. */

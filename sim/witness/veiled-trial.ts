@@ -150,6 +150,7 @@ const HOOKS = {
   onFaultSkipped: null,
   onWaitEnd: null,
   onStateMissed: null,
+  onAcceptance: null,
   onConditions: null,
   onWake: null,
   onEnd: null,

@@ -6,6 +6,7 @@ import type { ProcessTypes } from '../process/process.ts';
 import type { Inspect, WorldView } from '../property/world-view.ts';
 import { streams } from '../random/streams.ts';
 import type { Streams } from '../random/streams.ts';
+import { AcceptanceDriver } from './events/acceptance-driver.ts';
 import { Additions } from './events/additions.ts';
 import { Agenda } from './events/agenda.ts';
 import type { KeptPlan } from './events/agenda.ts';
@@ -36,6 +37,7 @@ import { EventRecorder } from './state/event-recorder.ts';
 import { Hooks } from './state/hooks.ts';
 import type { SimulatedNode } from './state/simulated-node.ts';
 import {
+  ACCEPTANCE,
   CLIENT_REQUEST,
   DROP,
   DURABLE,
@@ -72,7 +74,7 @@ export class World<T extends ProcessTypes> {
   /** Replaces the view's {@link WorldView.inspect}, since only the host can hide code from the user. */
   readonly hideInspections: (hide: Inspect) => void;
   private readonly spec: RunSpec<T>;
-  /** The true time at which the run ends, which `prolong` may raise. It is Infinity for an explicit order. */
+  /** The true time at which the run ends, which may be raised. It is Infinity for an explicit order. */
   private end: Micros;
   private readonly world: WorldState<T>;
   private readonly checker: PropertyChecker<T>;
@@ -86,6 +88,7 @@ export class World<T extends ProcessTypes> {
   /** The state that each postponed fault has already reached, by its index in the plan. */
   private readonly postponed = new Map<number, ReachedState>();
   private readonly probes: Probes<T>;
+  private readonly acceptance: AcceptanceDriver<T> | undefined;
   private readonly stallWatch: StallWatch<T>;
   private readonly stormWatch: StormWatch<T>;
   private readonly timerLoopWatch: TimerLoopWatch<T>;
@@ -159,6 +162,8 @@ export class World<T extends ProcessTypes> {
     const { agenda } = this;
     this.additions = new Additions<T>({ world, machines, names, network, links, power, agenda });
     if (order !== undefined) hooks.attach(order.attach({ world, view, power, agenda }));
+    const phaseOf = order === undefined ? spec.system.acceptance?.bind(spec.system) : undefined;
+    this.acceptance = phaseOf && new AcceptanceDriver<T>(phaseOf, world, view, this.additions);
     this.view = view;
     this.hideInspections = (hide) => {
       view.inspect = hide;
@@ -318,6 +323,10 @@ export class World<T extends ProcessTypes> {
       case PROBES:
         this.probes.send(event, this.additions);
         return false;
+      case ACCEPTANCE:
+        this.end = Math.max(this.end, this.acceptance?.resume(event) ?? 0);
+        this.isOver = this.checker.endsRun;
+        return false;
       case OUTDATED:
         this.world.pool.release(event);
         return false;
@@ -436,5 +445,6 @@ export class World<T extends ProcessTypes> {
     });
     if (this.order === undefined) this.agenda.schedule(spec.span.chaos, this.end);
     if (this.view.latestEnd !== undefined) this.probes.startAt(spec.span.chaos);
+    this.acceptance?.startAt(this.end);
   }
 }

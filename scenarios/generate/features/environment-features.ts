@@ -28,6 +28,11 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
       ...(stream.chance(0.5) && { workload: { through: 'balancer' } }),
     }),
   },
+  checkTimeout: {
+    label: 'check timeout',
+    fits: (_nodes, earlier) => earlier.includes('balancer'),
+    keys: () => ({ balancer: { timeout: [500 * MILLISECOND, SECOND] } }),
+  },
   drift: { label: 'clock drift', keys: () => ({ clocks: { drift: [0, DEFAULTS.raft.clockDriftPpm] } }) },
   busyClients: {
     label: 'busy clients',

@@ -24,8 +24,8 @@ export interface AdditionsParts<T extends ProcessTypes> {
 }
 
 /**
- * Adds nodes, faults and requests to a run in progress, for scripted tests. Each takes effect at the current
- * time, after the events that are already due, and is an ordinary event like those of the plan.
+ * Adds nodes, faults and requests to a run in progress, for scripted tests and the acceptance phase. Each takes
+ * effect at the current time, after the events that are already due, and is an ordinary event like those of the plan.
  */
 export class Additions<T extends ProcessTypes> {
   private readonly parts: AdditionsParts<T>;
@@ -47,6 +47,12 @@ export class Additions<T extends ProcessTypes> {
     links.include(machine.index);
     power.scheduleStart(machine, world.now);
     return machine.index;
+  }
+
+  /** Powers on a node that is down. */
+  start(node: NodeIndex): void {
+    const { world, power } = this.parts;
+    power.scheduleStart(world.machine(node), world.now);
   }
 
   /**

@@ -3,6 +3,7 @@ import type { MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
 import type { ProgramTiming } from '../../process/host-outbox.ts';
 import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
 import type { WorldView } from '../../property/world-view.ts';
+import type { AcceptanceControls, AcceptancePhase } from './acceptance.ts';
 import type { FaultModel } from './fault-limits.ts';
 import type { StateDefinition } from './state-definition.ts';
 
@@ -122,6 +123,8 @@ export interface System<T extends ProcessTypes> {
     body: unknown,
     view: WorldView<T>,
   ): { readonly node: NodeIndex; readonly body: T['Request'] } | null;
+  /** Creates the phase after the recovery, in which the system must show that it works. Default: none. */
+  acceptance?(controls: AcceptanceControls<T>): AcceptancePhase<T>;
   /** A number that changes whenever the system makes progress, such as a commit. Used by {@link RunSpan.stall}. */
   progress?(view: WorldView<T>): number;
   /** Source texts of the nodes' code, if known. Reports use them to separate a message's fixed text from its values. */

@@ -1,6 +1,7 @@
 import type { Micros } from '../../clock/micros.ts';
 import type { ArmableFault, Fault, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
 import type { Disk, Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import type { Monitor } from '../../property/property.ts';
 import type { StateParts } from '../spec/system.ts';
 import type { Payload } from './world-event.ts';
@@ -64,6 +65,7 @@ export class Hooks<T extends ProcessTypes> {
   private readonly faultSkippedListeners: Listeners<T, 'onFaultSkipped'> = [];
   private readonly waitEndListeners: Listeners<T, 'onWaitEnd'> = [];
   private readonly stateMissedListeners: Listeners<T, 'onStateMissed'> = [];
+  private readonly acceptanceListeners: Listeners<T, 'onAcceptance'> = [];
   private readonly startListeners: Listeners<T, 'onStart'> = [];
   private readonly stopListeners: Listeners<T, 'onStop'> = [];
   private readonly faultListeners: Listeners<T, 'onFault'> = [];
@@ -110,6 +112,7 @@ export class Hooks<T extends ProcessTypes> {
     addListener(this.faultSkippedListeners, monitor, 'onFaultSkipped');
     addListener(this.waitEndListeners, monitor, 'onWaitEnd');
     addListener(this.stateMissedListeners, monitor, 'onStateMissed');
+    addListener(this.acceptanceListeners, monitor, 'onAcceptance');
     addListener(this.startListeners, monitor, 'onStart');
     addListener(this.stopListeners, monitor, 'onStop');
     addListener(this.faultListeners, monitor, 'onFault');
@@ -231,6 +234,10 @@ export class Hooks<T extends ProcessTypes> {
 
   stateMissed(planned: TimedFault | TimedRequest): void {
     for (const { monitor, hook } of this.stateMissedListeners) hook.call(monitor, planned);
+  }
+
+  acceptance(result: AcceptanceResult): void {
+    for (const { monitor, hook } of this.acceptanceListeners) hook.call(monitor, result);
   }
 
   start(node: NodeIndex, disk: Disk<T>): void {

@@ -52,6 +52,8 @@ export const STOP: EventKind = 13;
 export const OUTDATED: EventKind = 14;
 /** The requests of monitors are sent. This event is not a step, and is not mixed into the run's hash. */
 export const PROBES: EventKind = 15;
+/** The routine of the acceptance phase continues. This event is not a step, and is not mixed into the run's hash. */
+export const ACCEPTANCE: EventKind = 16;
 
 /**
  * An entry of the event queue. Its `kind` determines which fields are meaningful. Events are reused through

@@ -4,7 +4,13 @@ import type { Micros } from '../../../../sim/index.ts';
 import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { asController } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
-import { entryWithin, isLivenessChecked, leadersAreSteady } from '../../bounds.ts';
+import {
+  ENTRIES_FOR_CHANGE,
+  ENTRIES_FOR_RESEND,
+  entryWithin,
+  isLivenessChecked,
+  leadersAreSteady,
+} from '../../bounds.ts';
 import type {
   ClusterContext,
   ClusterFamily,
@@ -31,17 +37,8 @@ const LONE_REQUESTS = declared({ tier: 'guarantee', subject: 'membership-changes
   },
 ]);
 
-/**
- * The time for a request with and without a change, in units of the time for one entry. The longest has three
- * entries and five round trips: a join, or the removal of the leader, which first hands over.
- */
-const ENTRIES_FOR = { change: 10, none: 4 };
-
-/**
- * The time to commit an entry that has overtaken its predecessor, in the same unit. It is refused, and is sent again only
- * after a later heartbeat has been answered.
- */
-const ENTRIES_FOR_RESEND = 3;
+/** The time for a request with and without a change, in units of the time for one entry. */
+const ENTRIES_FOR = { change: ENTRIES_FOR_CHANGE, none: 4 };
 
 /** The step timeout of a join has expired before its entry could be sent a second time. */
 export const NO_TIME_TO_RESEND = defineExcuse({

@@ -21,8 +21,8 @@ import type {
 import { hasConnectedMajority } from '../single-leader/connected-majority.ts';
 import { Connectivity } from '../../tracking/connectivity.ts';
 import { UnservedOperations } from './unserved-operations.ts';
-import { LogGrowth, whyUnsettled } from './settled.ts';
-import type { Obstacle } from './settled.ts';
+import { LogGrowth, reachabilityIn, whyUnsettled } from './settled.ts';
+import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
 import { isUp } from '../../../balancer/server-health.ts';
 import { BALANCER } from '../../../raft-cluster/system.ts';
@@ -45,8 +45,14 @@ export function recovery(context: ClusterContext): ClusterFamily {
   return {
     name: 'recovery',
     properties: RECOVERY,
-    monitor: (view, report) => new RecoveryMonitor(context, view, report),
+    monitor: (view, report) =>
+      hasQuietPeriod(context, view) ? new RecoveryMonitor(context, view, report) : {},
   };
+}
+
+/** Without a quiet period before it, the acceptance phase alone decides the property. */
+function hasQuietPeriod({ acceptance }: ClusterContext, view: View): boolean {
+  return acceptance === undefined || acceptance.from > view.recoveryFrom;
 }
 
 /** The shortest interval between checks, which limits the precision of `recoveryMs`. */
@@ -69,7 +75,7 @@ const SETTLED_SLOWDOWN = 10;
  * cluster has recovered if the clients were served, and if it was settled (see {@link whyUnsettled}) at least
  * once after both the time limit and the start of the last client operation.
  *
- * The periodic checks only record what they find. `onEnd` alone reports a violation.
+ * The periodic checks only record what they find. A violation is reported at the end of the quiet period.
  */
 class RecoveryMonitor implements ClusterMonitor {
   readonly sendsOf = ['timeout-now'];
@@ -111,6 +117,8 @@ class RecoveryMonitor implements ClusterMonitor {
   private missing: Obstacle | null = { nodes: [], what: 'not checked yet' };
   /** The true time of the next check. */
   private nextCheckAt: number;
+  /** The last true time before the acceptance phase, or Infinity if the quiet period lasts until the run ends. */
+  private readonly quietUntil: Micros;
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     const { options, profile } = context;
@@ -133,6 +141,7 @@ class RecoveryMonitor implements ClusterMonitor {
     this.due = this.from + this.bound;
     this.unserved = new UnservedOperations(context, view, this.due);
     this.nextCheckAt = this.from;
+    this.quietUntil = (context.acceptance?.from ?? Infinity) - 1;
     if (this.isChecked) report.wakeAt(this.from);
   }
 
@@ -178,6 +187,11 @@ class RecoveryMonitor implements ClusterMonitor {
     const { now } = this.view;
     // An earlier check has replaced this wake-up.
     if (now < this.nextCheckAt) return;
+    if (now >= this.quietUntil) {
+      this.nextCheckAt = Infinity;
+      if (now === this.quietUntil) this.conclude();
+      return;
+    }
     const isPastBound = now >= this.due;
     if (isPastBound && this.term < 0) {
       this.term = this.highestTerm();
@@ -186,7 +200,7 @@ class RecoveryMonitor implements ClusterMonitor {
     const settled = this.checkSettled(isPastBound);
     const next = now + (settled ? SETTLED_SLOWDOWN * this.checkInterval : this.checkInterval);
     this.nextCheckAt = Infinity;
-    this.checkBy(isPastBound ? next : Math.min(next, this.due));
+    this.checkBy(Math.min(next, isPastBound ? Infinity : this.due, this.quietUntil));
   }
 
   private checkBy(at: number): void {
@@ -196,6 +210,10 @@ class RecoveryMonitor implements ClusterMonitor {
   }
 
   onEnd(): void {
+    if (this.quietUntil === Infinity) this.conclude();
+  }
+
+  private conclude(): void {
     const { view } = this;
     // Nothing can be checked if the run ends too early, or if no majority is connected.
     if (!this.isChecked || this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
@@ -237,7 +255,7 @@ class RecoveryMonitor implements ClusterMonitor {
    */
   private checkSettled(isPastBound: boolean): boolean {
     const { now } = this.view;
-    const missing = whyUnsettled(this.view, this.connectivity, this.growth);
+    const missing = whyUnsettled(this.view, reachabilityIn(this.view, this.connectivity), this.growth);
     this.time.record(now, missing === null, this.highestTerm(), this.handedOver);
     if (isPastBound && (this.settledAt < 0 || this.unserved.lastStartedAt > this.settledAt)) {
       this.missing = missing;

@@ -4,7 +4,7 @@ import type { Patch } from '../../../testing/patch.ts';
 import type { Connectivity } from '../../tracking/connectivity.ts';
 import { asLeader, follower, machineWith, noop, preparedDisk, withEntries } from '../../testing/builders.ts';
 import { FakeWorld } from '../../testing/fake-world.ts';
-import { LogGrowth, whyUnsettled } from './settled.ts';
+import { LogGrowth, reachabilityIn, whyUnsettled } from './settled.ts';
 
 const memberOf = (node: number) =>
   patched(follower(node, withEntries(preparedDisk(node), noop(2))), {
@@ -56,7 +56,11 @@ it.each<[string | null, Patch]>([
 ])('finds what keeps a cluster from being settled: %s (case %#)', (reason, patch) => {
   const world = new FakeWorld(3);
   patched(SETTLED, patch).forEach((state, node) => (world.node(node).state = state));
-  const obstacle = whyUnsettled(world, connectivity as Connectivity, new LogGrowth(10));
+  const obstacle = whyUnsettled(
+    world,
+    reachabilityIn(world, connectivity as Connectivity),
+    new LogGrowth(10),
+  );
   expect(obstacle?.what ?? null).toBe(reason);
   const named = Array.from(reason?.match(/ctrl\d/g) ?? []);
   expect(obstacle?.nodes.map((node) => world.name(node)) ?? []).toEqual(expect.arrayContaining(named));

@@ -8,12 +8,21 @@ import {
   digestOfMachine,
   digestOfSessions,
 } from '../../lemmas/raft-safety/replicas/reference-state-machine.ts';
+import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
 import type { Connectivity } from '../../tracking/connectivity.ts';
 
-/** What keeps a cluster from having recovered, and the nodes that this concerns. */
-export interface Obstacle {
-  readonly nodes: readonly number[];
-  readonly what: string;
+/** Tells which nodes must have settled. */
+export interface Reachability {
+  runs(node: number): boolean;
+  reaches(leader: number, node: number): boolean;
+}
+
+/** Returns the nodes that must have settled while faults may still have an effect. */
+export function reachabilityIn(view: View, connectivity: Connectivity): Reachability {
+  return {
+    runs: (node) => connectivity.keepsUp(node),
+    reaches: (leader, node) => connectivity.heldSince('works', leader, node, view.now),
+  };
 }
 
 /**
@@ -21,13 +30,13 @@ export interface Obstacle {
  * cluster has one leader with a lease, no change in flight, and equal members, except for entries that may
  * still be in flight.
  */
-export function whyUnsettled(view: View, connectivity: Connectivity, growth: LogGrowth): Obstacle | null {
+export function whyUnsettled(view: View, network: Reachability, growth: LogGrowth): Obstacle | null {
   const at = (nodes: readonly number[], what: string): Obstacle => ({ nodes, what });
   const leaders: number[] = [];
   for (let node = 0; node < view.nodeCount; node += 1) {
     // A leader that still waits for a save from the time of the faults counts as down; it learns of its
     // successor later.
-    if (connectivity.keepsUp(node) && asMember(view.state(node))?.role.kind === 'leader') leaders.push(node);
+    if (network.runs(node) && asMember(view.state(node))?.role.kind === 'leader') leaders.push(node);
   }
   const [leader] = leaders;
   if (leader === undefined) return at([], 'there is no leader');
@@ -50,7 +59,7 @@ export function whyUnsettled(view: View, connectivity: Connectivity, growth: Log
     return at([leader], `${view.name(leader)} has ${proposals.length} proposals left over`);
   if (reads.length > 0) return at([leader], `${view.name(leader)} has ${reads.length} reads left over`);
   for (const member of state.configuration.members) {
-    if (member.id === leader || !connectivity.heldSince('works', leader, member.id, view.now)) continue;
+    if (member.id === leader || !network.reaches(leader, member.id)) continue;
     const peer = asMember(view.state(member.id));
     if (peer !== undefined && peer.durable.incarnation === member.incarnation && peer.durable.removed) {
       return at([member.id, leader], `${view.name(member.id)} is a member and believes that it was removed`);

@@ -1,4 +1,4 @@
-import type { Obstacle } from './settled.ts';
+import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
 import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import { isKeptFromLeader } from '../../tracking/balancer-of.ts';

@@ -1,0 +1,143 @@
+import type { ControllerState } from '../../core/controller/index.ts';
+import type { Fault, NodeIndex } from '../../sim/index.ts';
+import type { Obstacle } from '../../sim/property/acceptance-result.ts';
+import { memberNodes } from '../facts/members.ts';
+import type { ClusterMonitor, Member, View } from '../properties/cluster.ts';
+import { whyUnsettled } from '../properties/guarantees/recovery/settled.ts';
+import type { LogGrowth } from '../properties/guarantees/recovery/settled.ts';
+import { hasRunningMajority } from '../properties/guarantees/single-leader/connected-majority.ts';
+import { isActiveAs, votersIn } from '../properties/tracking/log-reading.ts';
+import { asClient, asController } from '../raft-cluster/types.ts';
+
+/** What the acceptance phase knows about the run's first cluster. It reads the simulator's record, and changes nothing. */
+export class ClusterSurvey implements ClusterMonitor {
+  private readonly view: View;
+  /** All controllers, including the spares. */
+  readonly nodes: readonly NodeIndex[];
+  /** The id of the cluster, or 0 until it has formed. */
+  id = 0;
+  hasSeenOtherCluster = false;
+  hasLostDisks = false;
+  /** The leader and its members when the cluster was last found ready. */
+  leader = -1;
+  members: readonly Member[] = [];
+
+  constructor(view: View) {
+    this.view = view;
+    this.nodes = memberNodes(view);
+  }
+
+  onNote(node: NodeIndex): void {
+    const cluster = this.state(node)?.cluster ?? 0;
+    if (this.id === 0) this.id = cluster;
+    else if (cluster !== 0 && cluster !== this.id) this.hasSeenOtherCluster = true;
+  }
+
+  onFault({ kind }: Fault): void {
+    if (kind === 'diskWipe' || kind === 'diskCorrupt') this.hasLostDisks = true;
+  }
+
+  state(node: NodeIndex): ControllerState | undefined {
+    return asController(this.view.state(node));
+  }
+
+  /** Returns the running controllers of other clusters. */
+  rivals(): readonly NodeIndex[] {
+    return this.nodes.filter((node) => ![0, this.id].includes(this.state(node)?.cluster ?? 0));
+  }
+
+  /** Returns the members that run, with the disks with which they have joined. */
+  running(members = this.members): readonly Member[] {
+    return members.filter((member) => {
+      const state = this.state(member.id);
+      return state?.cluster === this.id && isActiveAs(state.raft, member);
+    });
+  }
+
+  /** Whether a majority of these members' voters runs, not counting the nodes in `without`. */
+  hasMajority(members: readonly Member[], without: readonly NodeIndex[] = []): boolean {
+    return 2 * votersIn(this.running(members).filter(({ id }) => !without.includes(id))) > votersIn(members);
+  }
+
+  canElectLeader(): boolean {
+    return hasRunningMajority(this.view, (node) => this.state(node)?.cluster === this.id);
+  }
+
+  /** Returns the membership in which each running node of the cluster believes. */
+  configurations(): readonly (readonly Member[])[] {
+    return this.nodes.flatMap((node) => {
+      const state = this.state(node);
+      if (state?.cluster !== this.id || state.raft.durable.removed) return [];
+      const { members } = state.raft.configuration;
+      return members.length === 0 ? [] : [members];
+    });
+  }
+
+  /** Returns the number of changes that the cluster may make by itself: blank nodes join, and lost members are evicted. */
+  ownChanges(): number {
+    const blank = this.nodes.filter((node) => this.state(node)?.cluster === 0);
+    const evicts = this.nodes.some(
+      (node) => (this.state(node)?.fixed.settings.eviction.after ?? null) !== null,
+    );
+    return blank.length + (evicts ? this.members.length - this.running().length : 0);
+  }
+
+  longestLog(): number {
+    return Math.max(...this.nodes.map((node) => this.state(node)?.raft.durable.log.length ?? 0));
+  }
+
+  /** Returns the node that leads in the highest term, or -1. */
+  currentLeader(): NodeIndex {
+    const termOf = (node: NodeIndex): number => this.state(node)?.raft.durable.term ?? 0;
+    const leaders = this.nodes.filter((node) => this.state(node)?.raft.role.kind === 'leader');
+    return leaders.toSorted((a, b) => termOf(b) - termOf(a))[0] ?? -1;
+  }
+
+  /** Returns why the cluster is not settled and idle. If it is, `leader` and `members` are brought up to date. */
+  whyNotReady(growth: LogGrowth): Obstacle | null {
+    const { view } = this;
+    const runs = (node: NodeIndex): boolean => view.isUp(node);
+    const obstacle =
+      whyUnsettled(view, { runs, reaches: (_leader, node) => runs(node) }, growth) ?? this.whyBusy();
+    if (obstacle !== null) return obstacle;
+    this.leader = this.currentLeader();
+    this.members = this.state(this.leader)?.raft.configuration.members ?? [];
+    return null;
+  }
+
+  /** Returns a client that still has operations. */
+  waitingClient(): Obstacle | null {
+    const { view } = this;
+    for (let node = 0; node < view.nodeCount; node += 1) {
+      if ((asClient(view.state(node))?.operations.length ?? 0) > 0)
+        return { nodes: [node], what: `${view.name(node)} still waits for a response` };
+    }
+    return null;
+  }
+
+  /** Whether an API is down. An outage outlasts the faults if it has waited in the inbox of a paused node. */
+  hasApiOutage(): boolean {
+    return this.nodes.some(
+      (node) => this.view.localClock(node) < (this.state(node)?.membership.apiDownUntil ?? 0),
+    );
+  }
+
+  private whyBusy(): Obstacle | null {
+    const { view } = this;
+    for (const node of this.nodes) {
+      const state = this.state(node);
+      if (state?.cluster !== this.id || state.raft.durable.removed) continue;
+      const { operating, joining } = state.membership;
+      const open = [operating.forwarding.pending, operating.serving.operations, joining.forwarding.pending];
+      if (open.some(({ length }) => length > 0))
+        return { nodes: [node], what: `${view.name(node)} has not finished an operator's request` };
+      const [unbound] = state.raft.role.kind === 'leader' ? joining.leading.unbound : [];
+      if (unbound !== undefined)
+        return {
+          nodes: [node, unbound.node],
+          what: `the join of ${view.name(unbound.node)} is not finished`,
+        };
+    }
+    return null;
+  }
+}

@@ -1,0 +1,67 @@
+import type { ProcessTypes } from '../process/process.ts';
+import type { Goal, Obstacle } from '../property/acceptance-result.ts';
+import type { AcceptanceControls, Routine } from '../world/spec/acceptance.ts';
+
+/** A step of a routine. */
+export interface RoutineStep {
+  readonly name: string;
+  /** Returns false if the system's state or its settings exclude the step. */
+  perform(): Routine<boolean>;
+}
+
+/** The part of an acceptance phase that knows no system: named steps, whose goals must be reached in time. */
+export class BoundedSteps<T extends ProcessTypes> {
+  private readonly controls: AcceptanceControls<T>;
+  private current = '';
+
+  constructor(controls: AcceptanceControls<T>) {
+    this.controls = controls;
+  }
+
+  /**
+   * Performs the steps in their order. Those that are excluded get a second chance at the end, because another step,
+   * such as a join, may have made them possible. Returns whether none was skipped.
+   */
+  *perform(steps: readonly RoutineStep[]): Routine<boolean> {
+    const postponed = yield* this.attempt(steps);
+    const skipped = postponed.length < steps.length ? yield* this.attempt(postponed) : postponed;
+    for (const { name } of skipped) this.controls.report({ kind: 'skipped', step: name });
+    return skipped.length === 0;
+  }
+
+  /** Waits until `obstacleOf` returns null. If the goal is missed, the phase ends, and this never returns. */
+  *reach(goal: Goal, obstacleOf: () => Obstacle | null): Routine {
+    const { controls, current: step } = this;
+    const since = controls.view.now;
+    for (let obstacle = obstacleOf(); obstacle !== null; obstacle = obstacleOf()) {
+      const isMissed = obstacle.isFinal === true || controls.view.now - since >= goal.within;
+      if (isMissed) controls.report({ kind: 'missed', step, goal, since, obstacle });
+      yield isMissed ? 'stop' : undefined;
+    }
+    controls.report({ kind: 'reached', step, goal, since });
+  }
+
+  /** Returns the steps that were excluded. */
+  private *attempt(steps: readonly RoutineStep[]): Routine<readonly RoutineStep[]> {
+    const excluded: RoutineStep[] = [];
+    for (const step of steps) {
+      this.current = step.name;
+      if (yield* step.perform()) this.controls.report({ kind: 'completed', step: step.name });
+      else excluded.push(step);
+    }
+    return excluded;
+  }
+}
+
+/** Runs several routines at the same time, until all have ended. */
+export function* concurrently(...routines: readonly Routine[]): Routine {
+  const running = new Set(routines);
+  while (running.size > 0) {
+    for (const routine of running) {
+      const { done, value } = routine.next();
+      if (done === true) running.delete(routine);
+      else if (value === 'stop') yield value;
+    }
+    if (running.size > 0) yield;
+  }
+}

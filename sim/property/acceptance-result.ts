@@ -1,0 +1,33 @@
+import type { Micros } from '../clock/micros.ts';
+import type { NodeIndex } from '../process/process.ts';
+
+/** What keeps a system from a goal, and the nodes that this concerns, the most important one first. */
+export interface Obstacle {
+  readonly nodes: readonly NodeIndex[];
+  readonly what: string;
+  /** Set if waiting cannot remove it, as with a refusal. */
+  readonly isFinal?: boolean;
+}
+
+/** Something that a system must achieve in its acceptance phase. */
+export interface Goal {
+  /** The kind of goal, such as `write`. */
+  readonly name: string;
+  /** A noun phrase for reports, such as `a write through ctrl2`. */
+  readonly description: string;
+  /** The bound, in microseconds. */
+  readonly within: Micros;
+}
+
+/** A result of an acceptance phase. `step` is the name of the routine's step, and `since` the start of the wait. */
+export type AcceptanceResult =
+  | { readonly kind: 'reached'; readonly step: string; readonly goal: Goal; readonly since: Micros }
+  /** The phase ends with its first missed goal. */
+  | {
+      readonly kind: 'missed';
+      readonly step: string;
+      readonly goal: Goal;
+      readonly since: Micros;
+      readonly obstacle: Obstacle;
+    }
+  | { readonly kind: 'completed' | 'skipped'; readonly step: string };
