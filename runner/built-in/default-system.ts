@@ -54,5 +54,5 @@ export type { ControllerFile } from '../../scenarios/configuration/read-controll
 
 // The runs of the gate for the documented properties.
 export { DOCUMENTED_SCENARIO, documentedRuns } from '../../scenarios/system/documented-runs.ts';
-export { withQuietEnd } from '../../scenarios/generate/acceptance-routine.ts';
+export { withQuietEnd } from '../../scenarios/generate/ending.ts';
 export type { DocumentedRuns } from '../../scenarios/system/documented-runs.ts';

@@ -131,7 +131,11 @@ export class ClusterSurvey implements ClusterMonitor {
       const open = [operating.forwarding.pending, operating.serving.operations, joining.forwarding.pending];
       if (open.some(({ length }) => length > 0))
         return { nodes: [node], what: `${view.name(node)} has not finished an operator's request` };
-      const [unbound] = state.raft.role.kind === 'leader' ? joining.leading.unbound : [];
+      if (state.raft.role.kind !== 'leader') continue;
+      // The leader keeps asking a lost voter for its address, which holds up nothing.
+      const { members } = state.raft.configuration;
+      const lost = members.filter((member) => member.suffrage === 'voter' && this.running([member]).length === 0);
+      const unbound = joining.leading.unbound.find((each) => !lost.some(({ id }) => id === each.node));
       if (unbound !== undefined)
         return {
           nodes: [node, unbound.node],

@@ -229,7 +229,7 @@ export const chaosSchema = record('chaos: { every, kinds, … }', [
   optional(
     'fullRecovery',
     share,
-    'Share of the runs in which a short `recovery` is extended to its default length, which the liveness properties need. Default 0%.',
+    'Share of the runs in which a short `recovery` is extended to the length that the liveness properties need. Default 0%.',
   ),
   optional('every', pace, 'Time from one fault to the next. Default 5s..40s.'),
   optional(

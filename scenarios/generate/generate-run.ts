@@ -17,7 +17,7 @@ import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { isLivenessChecked } from '../properties/bounds.ts';
 import { OUTSIDERS } from '../raft-cluster/outsiders.ts';
 import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
-import { QUIET_END, generateRoutine } from './acceptance-routine.ts';
+import { generateRecovery, generateRoutine } from './ending.ts';
 import { generateBalancer } from './balancer-settings.ts';
 import { generateChaosActions } from './chaos-actions.ts';
 import { generateWorkload, simultaneousWrites } from './client-workload.ts';
@@ -31,7 +31,7 @@ import type { ClientSettings, GeneratedRun, Overrides } from './generated-run.ts
 import { generatePeriods } from './periods.ts';
 import { generateQueries } from './queries.ts';
 import { generateRaftOptions } from './raft-options.ts';
-import { generateTiming, generatesTimeouts, leaderReturnsWithin } from './raft-timing.ts';
+import { generateTiming, generatesTimeouts } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 import { drawMultiple, intIn } from './random-values.ts';
 import { generateNodeSettings } from './settings-per-node.ts';
@@ -73,9 +73,8 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const chaos = periods.end;
   const discovery = generateDiscovery(scenario, streams, size, chaos);
   const acceptance = controller && generateRoutine(scenario, streams);
-  // The acceptance phase waits for the recovery itself, unless the settings rule it out.
-  const beforeAcceptance = acceptance && (isLivenessChecked({ options, profile }) ? 0 : QUIET_END);
-  const recovery = generateRecovery(scenario.recovery ?? beforeAcceptance, scenario, streams, timing);
+  const isAccepting = acceptance !== undefined && isLivenessChecked({ options, profile });
+  const recovery = generateRecovery(scenario, streams, timing, isAccepting);
   const settings = { size, timing, options, controller, profile };
   const drawn = [
     ...generateStarts(scenario, streams, size),
@@ -144,28 +143,6 @@ function generateStarts(
   return Array.from({ length: voters }, (_, index) => {
     return { at: intIn(stream, starts), fault: { kind: 'start', node: memberName(index) } };
   });
-}
-
-/** Draws the duration of the recovery phase: the stated one, unless this run gets a full recovery. */
-function generateRecovery(
-  recovery: Micros | undefined,
-  { chaos }: Scenario,
-  streams: Streams,
-  timing: Timing,
-): Micros {
-  if (recovery === undefined) return recoveryFor(timing);
-  const share = chaos?.fullRecovery;
-  const isFull = share !== undefined && streams.stream('draw/recovery').chance(share);
-  return isFull ? Math.max(recovery, recoveryFor(timing)) : recovery;
-}
-
-/**
- * Returns the default duration of the recovery phase, which follows the faults. It is a minute, or twice the
- * time within which a leader must be elected with these timeouts if that is longer. Its second half shows
- * that clients are served again.
- */
-function recoveryFor(timing: Timing): Micros {
-  return Math.max(DEFAULTS.recovery, Math.ceil((leaderReturnsWithin(timing) * 2) / SECOND) * SECOND);
 }
 
 function generateClientSettings(
