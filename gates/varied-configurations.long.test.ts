@@ -24,11 +24,23 @@ const CONFIGURATIONS = [
   ['slow applying', 'raft: { maxApplyBatch: 1, applyDelay: 100ms }'],
   ['a preferred leader', 'raft: { preferredLeader: true, warnWhenLeaderlessFor: 10s }'],
   ['no forwarding', 'controller: { forwarding: false }'],
-  ['a slow status', 'controller: { heartbeat: { base_timeout: 15s, interval: 5s }, state_sync_interval: 1m }'],
-  ['hasty joins', 'controller: { join: { timeout: 5s, stepTimeout: 700ms, bindTimeout: 1s, reservationTime: 6s } }'],
-  ['patient joins', 'controller: { join: { timeout: 2m, stepTimeout: 30s, bindTimeout: 1m, reservationTime: 10m } }'],
+  [
+    'a slow status',
+    'controller: { heartbeat: { base_timeout: 15s, interval: 5s }, state_sync_interval: 1m }',
+  ],
+  [
+    'hasty joins',
+    'controller: { join: { timeout: 5s, stepTimeout: 700ms, bindTimeout: 1s, reservationTime: 6s } }',
+  ],
+  [
+    'patient joins',
+    'controller: { join: { timeout: 2m, stepTimeout: 30s, bindTimeout: 1m, reservationTime: 10m } }',
+  ],
   ['early eviction', 'eviction: { after: 4s, minVoters: 1 }'],
-  ['late eviction', 'eviction: { after: 30s }\nraft: { reads: read-index }\ncontroller: { forwarding: false }'],
+  [
+    'late eviction',
+    'eviction: { after: 30s }\nraft: { reads: read-index }\ncontroller: { forwarding: false }',
+  ],
 ] as const;
 
 const SEEDS = 5;
@@ -36,24 +48,39 @@ const LAUNCHER = join(import.meta.dirname, '../cli/launch.mjs');
 const directory = mkdtempSync(join(tmpdir(), 'lockstep-configurations-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-describe.each(CONFIGURATIONS.map(([name, text], index) => ({ name, text, index })))('with $name', ({ text, index }) => {
-  const config = join(directory, `ctrl-${index}.yaml`);
-  writeFileSync(config, text);
+describe.each(CONFIGURATIONS.map(([name, text], index) => ({ name, text, index })))(
+  'with $name',
+  ({ text, index }) => {
+    const config = join(directory, `ctrl-${index}.yaml`);
+    writeFileSync(config, text);
 
-  it('default seeds pass their acceptance phase', () => {
-    const seeds = `${index * SEEDS + 1}..${(index + 1) * SEEDS}`;
-    const options = ['--config', config, '--seeds', seeds, '--jobs', '1', '--no-shrink', '--out', join(directory, 'out')];
-    const { stdout, stderr } = spawnSync(process.execPath, [LAUNCHER, 'sim', ...options], { encoding: 'utf8' });
-    expect(stdout + stderr).toContain('✓ works after faults');
-    expect(stdout).not.toContain('FAILED');
-  });
+    it('default seeds pass their acceptance phase', () => {
+      const seeds = `${index * SEEDS + 1}..${(index + 1) * SEEDS}`;
+      const options = [
+        '--config',
+        config,
+        '--seeds',
+        seeds,
+        '--jobs',
+        '1',
+        '--no-shrink',
+        '--out',
+        join(directory, 'out'),
+      ];
+      const { stdout, stderr } = spawnSync(process.execPath, [LAUNCHER, 'sim', ...options], {
+        encoding: 'utf8',
+      });
+      expect(stdout + stderr).toContain('✓ works after faults');
+      expect(stdout).not.toContain('FAILED');
+    });
 
-  it('the plans of documentedProperties pass theirs', () => {
-    const documented = documentedProperties({ config, nodes: 3 + (index % 3) });
-    for (const input of fc.sample(documented.of, { seed: index, numRuns: 2 })) {
-      const { violation, properties } = run(documented.spec(input));
-      expect(violation).toBeNull();
-      expect(properties.find(({ id }) => id === 'accepts-work')?.status).toBe('held');
-    }
-  });
-});
+    it('the plans of documentedProperties pass theirs', () => {
+      const documented = documentedProperties({ config, nodes: 3 + (index % 3) });
+      for (const input of fc.sample(documented.of, { seed: index, numRuns: 2 })) {
+        const { violation, properties } = run(documented.spec(input));
+        expect(violation).toBeNull();
+        expect(properties.find(({ id }) => id === 'accepts-work')?.status).toBe('held');
+      }
+    });
+  },
+);

@@ -37,7 +37,11 @@ function outcomeOf(keys: object, sabotage: Sabotage = () => ({})) {
   const spec = prepare(generateRun(scenarioWith(keys), 1), ['accepts-work', 'recovers', 'serves']);
   const watch = () => ({ onAcceptance: (each: AcceptanceResult) => results.push(each) });
   const steps = (kind: string) => results.filter((each) => each.kind === kind).map(({ step }) => step);
-  return { ...runWithSabotage({ ...spec, watch }, sabotage), completed: steps('completed'), skipped: steps('skipped') };
+  return {
+    ...runWithSabotage({ ...spec, watch }, sabotage),
+    completed: steps('completed'),
+    skipped: steps('skipped'),
+  };
 }
 
 const dropping =
@@ -50,7 +54,10 @@ const dropping =
 
 describe('a correct cluster', () => {
   it.each(ACCEPTANCE_STEPS)('completes the step %s', (step) => {
-    expect(outcomeOf({ acceptance: [step] })).toMatchObject({ violation: null, completed: ['recover', step] });
+    expect(outcomeOf({ acceptance: [step] })).toMatchObject({
+      violation: null,
+      completed: ['recover', step],
+    });
   });
 
   it('serves a write and a read through each member, also without forwarding', () => {
@@ -81,17 +88,25 @@ describe('a step is skipped and counted', () => {
 
   it('if a timeout of joins is too short for the network', () => {
     const cluster = { ...BASE.cluster, config: { controller: { join: { stepTimeout: '300ms' } } } };
-    expect(outcomeOf({ cluster, acceptance: ['join', 'serve'] })).toMatchObject({ violation: null, skipped: ['join'] });
+    expect(outcomeOf({ cluster, acceptance: ['join', 'serve'] })).toMatchObject({
+      violation: null,
+      skipped: ['join'],
+    });
   });
 
   it('if a majority has lost its disks', () => {
     const faults = ['ctrl1', 'ctrl2'].map((node) => ({ at: '8s', diskWipe: { node, for: '1s' } }));
-    expect(outcomeOf({ faults, acceptance: ['serve'] })).toMatchObject({ violation: null, skipped: ['recover', 'serve'] });
+    expect(outcomeOf({ faults, acceptance: ['serve'] })).toMatchObject({
+      violation: null,
+      skipped: ['recover', 'serve'],
+    });
   });
 
   it('with the name of a setting that rules liveness out', () => {
     const cluster = { nodes: 3, config: { raft: { electionTimeout: '1s', heartbeatTimeout: '1s' } } };
-    const result = outcomeOf({ cluster, acceptance: 'drawn' }).properties.find(({ id }) => id === 'accepts-work');
+    const result = outcomeOf({ cluster, acceptance: 'drawn' }).properties.find(
+      ({ id }) => id === 'accepts-work',
+    );
     expect(result?.exemption).toContain('electionTimeout 1 s');
   });
 });
@@ -99,14 +114,27 @@ describe('a step is skipped and counted', () => {
 describe('a failure', () => {
   it.each([
     ['vote', 'serve', 'recovers', /the recovery takes more than \d+ µs: there is no leader/],
-    ['forward', 'serve', 'serves', /a write through ctrl\d takes more than \d+ µs: ctrl\d (does not respond|refuses)/],
-    ['timeout-now', 'transfer', 'accepts-work', /a transfer of leadership.* through ctrl\d (fails|takes more)/],
+    [
+      'forward',
+      'serve',
+      'serves',
+      /a write through ctrl\d takes more than \d+ µs: ctrl\d (does not respond|refuses)/,
+    ],
+    [
+      'timeout-now',
+      'transfer',
+      'accepts-work',
+      /a transfer of leadership.* through ctrl\d (fails|takes more)/,
+    ],
     ['join-finding', 'join', 'accepts-work', /the join of ctrl4 through ctrl\d fails: .* with UNREACHABLE/],
-  ])('without any %s message names the operation, and the refusal or the bound', (kind, step, property, message) => {
-    const { violation } = outcomeOf({ acceptance: [step] }, dropping(kind));
-    expect(violation?.property).toBe(property);
-    expect(violation?.message).toMatch(message);
-  });
+  ])(
+    'without any %s message names the operation, and the refusal or the bound',
+    (kind, step, property, message) => {
+      const { violation } = outcomeOf({ acceptance: [step] }, dropping(kind));
+      expect(violation?.property).toBe(property);
+      expect(violation?.message).toMatch(message);
+    },
+  );
 
   it('is not hidden by the lost disk of a minority', () => {
     const faults = [{ at: '8s', diskWipe: { node: 'ctrl1', for: '1s' } }];
@@ -114,7 +142,11 @@ describe('a failure', () => {
   });
 
   it('is not hidden by the retries that a preferred leader and short timeouts allow', () => {
-    const cluster = { ...BASE.cluster, preferredLeaders: 1, config: { controller: { join: { stepTimeout: '1s' } } } };
+    const cluster = {
+      ...BASE.cluster,
+      preferredLeaders: 1,
+      config: { controller: { join: { stepTimeout: '1s' } } },
+    };
     const { violation } = outcomeOf({ cluster, acceptance: ['join'] }, dropping('join-bind'));
     expect(violation?.message).toContain('the join of ctrl4');
   });
@@ -123,9 +155,15 @@ describe('a failure', () => {
     const scenario = scenarioWith({ acceptance: ['serve', 'transfer', 'join', 'remove'] });
     const frozen = freezeScenario(scenario, generateRun(scenario, 1), 'accepts-work');
     const violationOf = (candidate: { scenario: typeof frozen; seed: number | string }) =>
-      runWithSabotage(prepare(generateRun(candidate.scenario, candidate.seed)), dropping('join-finding')).violation;
-    const shrinker = runShrinker(frozen, 1, violationOf({ scenario: frozen, seed: 1 }) ?? expect.unreachable());
-    for (let tries = 0; tries < 12 && shrinker.next !== null; tries += 1) shrinker.tell(violationOf(shrinker.next));
+      runWithSabotage(prepare(generateRun(candidate.scenario, candidate.seed)), dropping('join-finding'))
+        .violation;
+    const shrinker = runShrinker(
+      frozen,
+      1,
+      violationOf({ scenario: frozen, seed: 1 }) ?? expect.unreachable(),
+    );
+    for (let tries = 0; tries < 12 && shrinker.next !== null; tries += 1)
+      shrinker.tell(violationOf(shrinker.next));
     expect(shrinker.best.candidate.scenario.acceptance).toEqual(['join']);
   });
 });
@@ -137,21 +175,35 @@ describe('the phase', () => {
   });
 
   it('is part of the default scenario alone', () => {
-    expect(SCENARIO_NAMES.filter((name) => parsed(scenarioText(name)).acceptance !== undefined)).toEqual(['chaos']);
+    expect(SCENARIO_NAMES.filter((name) => parsed(scenarioText(name)).acceptance !== undefined)).toEqual([
+      'chaos',
+    ]);
   });
 
   it("is not part of the runs for a user's properties", () => {
     const cluster = controllerCluster({ properties: [], features: true });
-    const { system, span } = cluster.specOf({ seed: 1, nodes: 3, duration: SECOND, plan: { faults: [], requests: [] } });
-    expect({ hasPhase: 'acceptance' in system, recovery: span.recovery }).toEqual({ hasPhase: false, recovery: 20 * SECOND });
+    const { system, span } = cluster.specOf({
+      seed: 1,
+      nodes: 3,
+      duration: SECOND,
+      plan: { faults: [], requests: [] },
+    });
+    expect({ hasPhase: 'acceptance' in system, recovery: span.recovery }).toEqual({
+      hasPhase: false,
+      recovery: 20 * SECOND,
+    });
   });
 
   it('is not required by a group of properties in a scenario without it', () => {
-    expect(scenarioForm.required(scenarioWith({ exercise: ['cluster'] }), null)).not.toContain('accepts-work');
+    expect(scenarioForm.required(scenarioWith({ exercise: ['cluster'] }), null)).not.toContain(
+      'accepts-work',
+    );
   });
 
   it('is refused for plain Raft members', () => {
     const text = JSON.stringify({ ...BASE, system: 'raft', acceptance: 'drawn' });
-    expect(parseScenario('test.yaml', text, VOCABULARY)).toMatchObject({ problems: [{ found: 'an acceptance phase' }] });
+    expect(parseScenario('test.yaml', text, VOCABULARY)).toMatchObject({
+      problems: [{ found: 'an acceptance phase' }],
+    });
   });
 });

@@ -1,3 +1,4 @@
+import { isInitialIncarnation } from '../../core/controller/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
 import type { Fault, NodeIndex } from '../../sim/index.ts';
 import type { Obstacle } from '../../sim/property/acceptance-result.ts';
@@ -132,9 +133,10 @@ export class ClusterSurvey implements ClusterMonitor {
       if (open.some(({ length }) => length > 0))
         return { nodes: [node], what: `${view.name(node)} has not finished an operator's request` };
       if (state.raft.role.kind !== 'leader') continue;
-      // The leader keeps asking a lost voter for its address, which holds up nothing.
-      const { members } = state.raft.configuration;
-      const lost = members.filter((member) => member.suffrage === 'voter' && this.running([member]).length === 0);
+      // The leader keeps asking a lost voter or initial member for its address, which holds up nothing.
+      const lost = state.raft.configuration.members
+        .filter(({ suffrage, incarnation }) => suffrage === 'voter' || isInitialIncarnation(incarnation))
+        .filter((member) => this.running([member]).length === 0);
       const unbound = joining.leading.unbound.find((each) => !lost.some(({ id }) => id === each.node));
       if (unbound !== undefined)
         return {

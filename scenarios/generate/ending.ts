@@ -36,7 +36,12 @@ export function generateRoutine(
  *
  * @param isAccepting whether an acceptance phase follows, which waits for the cluster by itself
  */
-export function generateRecovery({ recovery, acceptance, chaos }: Scenario, streams: Streams, timing: Timing, isAccepting: boolean): Micros {
+export function generateRecovery(
+  { recovery, acceptance, chaos }: Scenario,
+  streams: Streams,
+  timing: Timing,
+  isAccepting: boolean,
+): Micros {
   const election = leaderReturnsWithin(timing);
   // Once a leader is due, a full recovery shows that it stays. Without an acceptance phase, it must also serve clients.
   const needed = election + (isAccepting ? Math.min(election, STEADY_PERIOD) : election);

@@ -11,7 +11,9 @@ const GOAL = { name: 'goal', description: 'the goal', within: SECOND };
 const STUCK = { nodes: [0], what: 'it is stuck' };
 
 /** Runs a routine from 2 s on, on nodes that respond to each request with its double. */
-function runRoutine(routineOf: (steps: BoundedSteps<ScriptTypes>, controls: AcceptanceControls<ScriptTypes>) => Routine) {
+function runRoutine(
+  routineOf: (steps: BoundedSteps<ScriptTypes>, controls: AcceptanceControls<ScriptTypes>) => Routine,
+) {
   const results: AcceptanceResult[] = [];
   const { result } = runScripted({
     recovery: SECOND,
@@ -29,7 +31,9 @@ function runRoutine(routineOf: (steps: BoundedSteps<ScriptTypes>, controls: Acce
 describe('an acceptance phase', () => {
   it('begins after the recovery, and extends the run until its goal is reached', () => {
     const reachedAt = 2500 * MILLISECOND;
-    const outcome = runRoutine((steps, { view }) => steps.reach(GOAL, () => (view.now < reachedAt ? STUCK : null)));
+    const outcome = runRoutine((steps, { view }) =>
+      steps.reach(GOAL, () => (view.now < reachedAt ? STUCK : null)),
+    );
     expect(outcome).toMatchObject({ results: [{ kind: 'reached', since: 2 * SECOND }], end: reachedAt });
   });
 
@@ -43,7 +47,10 @@ describe('an acceptance phase', () => {
 
   it('ends at once at a final obstacle, even beside another routine', () => {
     const outcome = runRoutine((steps) =>
-      concurrently(steps.reach(GOAL, () => STUCK), steps.reach(GOAL, () => ({ ...STUCK, isFinal: true }))),
+      concurrently(
+        steps.reach(GOAL, () => STUCK),
+        steps.reach(GOAL, () => ({ ...STUCK, isFinal: true })),
+      ),
     );
     expect(outcome).toMatchObject({ results: [{ kind: 'missed' }], end: 2 * SECOND });
   });

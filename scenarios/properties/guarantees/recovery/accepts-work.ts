@@ -40,7 +40,15 @@ export function acceptsWork(context: ClusterContext): ClusterFamily {
       if (context.acceptance === undefined) return {};
       const exemptions = livenessExemptions(context);
       if (exemptions.length > 0) report.exempt?.(ACCEPTS_WORK, exemptions.join(', '));
-      return { onAcceptance: (result) => judge(result, view, report) };
+      let completedSteps = 0;
+      return {
+        onAcceptance(result) {
+          if (result.kind === 'completed') completedSteps += 1;
+          judge(result, view, report);
+        },
+        // A routine that another violation has cut short earns no tick.
+        onEnd: () => report.exercise(ACCEPTS_WORK, completedSteps),
+      };
     },
   };
 }
@@ -54,9 +62,9 @@ function judge(result: AcceptanceResult, view: View, report: Reporter): void {
     return;
   }
   const { measure, property } = GOALS.get(result.goal.name) ?? {};
-  report.exercise(ACCEPTS_WORK);
   if (property !== undefined) report.exercise(property);
   if (result.kind === 'missed') {
+    report.exercise(ACCEPTS_WORK);
     // The first of the two that is selected fails.
     if (property !== undefined) report.violate(property, { ...violationOf(result), protects: ACCEPTS_WORK });
     report.violate(ACCEPTS_WORK, violationOf(result));
