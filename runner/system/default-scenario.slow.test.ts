@@ -35,7 +35,7 @@ describe('the default scenario', () => {
       ['join validation', 'held'],
       ['membership changes', 'held'],
       ['leader endpoint', 'held'],
-['works after faults', 'held'],
+      ['works after faults', 'held'],
     ]);
   });
 
