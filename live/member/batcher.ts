@@ -21,6 +21,12 @@ interface PendingItem<Item, Value> {
  */
 const MAX_BATCH_ITEMS = 1_000;
 
+/**
+ * The number of items by which a queue that is too long is shortened between two batches. Their callers all resume in
+ * one turn of the event loop, and must not delay the heartbeats.
+ */
+const MAX_SHED_ITEMS = 10_000;
+
 /** The handle through which the executor of a batch checks for cancellation and reports that it was sent. */
 export interface BatchProgress {
   /** Returns whether the batch must be abandoned, because callers are no longer waiting for it. */
@@ -47,6 +53,8 @@ export class Batcher<Item, Value> {
   private readonly limit: QueueLimit;
   /** The total size of the waiting items, including those of the running batch. */
   private bytes = 0;
+  /** The error that refusals share until the next batch, because a stack trace costs more than serving an item. */
+  private overloadError: RaftError | null = null;
   private running: Promise<void> | null = null;
 
   /**
@@ -102,6 +110,7 @@ export class Batcher<Item, Value> {
     await new Promise((turn) => setImmediate(turn));
     while (this.waiting.size > 0) {
       await this.runBatch(this.nextBatch());
+      this.overloadError = null;
       this.shed();
     }
     this.limit.onEmpty();
@@ -139,20 +148,20 @@ export class Batcher<Item, Value> {
   private shed(): void {
     const { maxLoad, maxWait } = this.limit;
     const oldest = performance.now() - maxWait;
-    let refusal: RaftError | undefined;
+    const minSize = this.waiting.size - MAX_SHED_ITEMS;
     for (const each of this.waiting) {
-      if (this.load <= maxLoad && each.addedAt >= oldest) return;
-      refusal ??= this.refusal();
-      this.end(each, refusal);
+      if (each.addedAt >= oldest && (this.load <= maxLoad || this.waiting.size <= minSize)) return;
+      this.end(each, this.refusal());
     }
   }
 
   private refusal(): RaftError {
     this.limit.onUnserved();
-    return new RaftError(
+    this.overloadError ??= new RaftError(
       'NO_LEADER',
       'the member is overloaded: more requests are waiting for the leader than can be served in time, and nothing was written: try again after a pause',
     );
+    return this.overloadError;
   }
 
   private nextBatch(): readonly PendingItem<Item, Value>[] {

@@ -21,6 +21,7 @@ import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/index.ts';
 import { MemberPort } from './member-port.ts';
 import type { BlankMember, MemberState, MemberTypes } from './member-types.ts';
+import { withQuorumTimeout } from './quorum-grace.ts';
 
 /** The minimum and maximum delay between two bootstrap attempts. */
 const RETRY = { min: 100 * MILLISECOND, max: 2 * SECOND };
@@ -103,6 +104,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     if (input.kind === 'request') {
       const { id, body } = input;
       if (body.kind === 'compact') return withRaft(state, compact(state.raft, body.base, port));
+      if (body.kind === 'quorum-timeout') return withRaft(state, withQuorumTimeout(state.raft, body.timeout));
       return withRaft(state, this.raft.step(state.raft, { kind: 'request', id, body }, now, port));
     }
     const { from, message } = input;

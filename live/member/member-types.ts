@@ -15,7 +15,7 @@ import type {
   RaftState,
 } from '../../core/raft/index.ts';
 
-import type { NodeIndex } from '../../sim/index.ts';
+import type { Micros, NodeIndex } from '../../sim/index.ts';
 
 /**
  * The state, message, request, response and note types of a member process, which combines Raft with cluster
@@ -25,7 +25,7 @@ export interface MemberTypes<M extends MachineTypes> {
   readonly State: MemberState<M>;
   readonly Durable: MemberDurable<M>;
   readonly Message: RaftMessage<M> | BootstrapMessage | BlankMember;
-  readonly Request: RaftRequest<M> | Compaction;
+  readonly Request: RaftRequest<M> | Compaction | QuorumTimeout;
   readonly Response: RaftResponse<M>;
   readonly Note: RaftNote | BootstrapNote;
 }
@@ -34,6 +34,12 @@ export interface MemberTypes<M extends MachineTypes> {
 export interface Compaction {
   readonly kind: 'compact';
   readonly base: number;
+}
+
+/** A request to change how long a leader waits for a quorum before it steps down. It gets no response. */
+export interface QuorumTimeout {
+  readonly kind: 'quorum-timeout';
+  readonly timeout: Micros;
 }
 
 /**

@@ -4,6 +4,9 @@ const MIN_BATCH_MS = 5;
 /** The number of batches whose median duration predicts the next. One that has waited for an election is ignored. */
 const SAMPLES = 3;
 
+/** The share of the timeout that an overloaded queue may take to drain. A longer queue adds latency, but no throughput. */
+const QUEUED_SHARE = 1 / 4;
+
 /**
  * Decides how much work may wait in a queue of batches. A queue that is always full serves each request just before
  * its timeout, so that nearly all its work is wasted, and the callers' retries keep it full.
@@ -25,7 +28,10 @@ export class QueueLimit {
 
   /** The maximum amount of waiting work, in full batches. One can always wait behind the one that is running. */
   get maxLoad(): number {
-    return Math.max(2, this.isOverloaded ? this.timeout / 2 / this.batchMs : this.timeout / MIN_BATCH_MS);
+    return Math.max(
+      2,
+      this.isOverloaded ? (QUEUED_SHARE * this.timeout) / this.batchMs : this.timeout / MIN_BATCH_MS,
+    );
   }
 
   /** The time in milliseconds after which a request is not worth sending, because its response would be too late. */

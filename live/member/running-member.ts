@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
+import { SECOND } from '../../sim/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import { DiskHealth } from '../health/disk-health.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
@@ -42,6 +43,7 @@ import {
   readExecutor,
   unknownOutcomeError,
 } from './proposals.ts';
+import { quorumGrace } from './quorum-grace.ts';
 import { RaftError } from './raft-error.ts';
 import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member.ts';
 import { watch } from './watch.ts';
@@ -172,12 +174,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const deployment = { name: identity.trustDomain, initialMembers: this.initialMembers, learners };
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
-      save: async (image) => {
-        this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.save(image));
-        const seconds = await this.health.timeSave(() => this.saving);
-        this.saved.saves += 1;
-        this.saved.saveSeconds += seconds;
-      },
+      save: (image) => this.save(image),
       send: (to, message) => {
         if (message.kind === 'append') this.appends.send(to, message);
         else if (message.kind === 'snapshot') this.host.offer(to, message);
@@ -269,6 +266,17 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       throw error;
     }
     return folder;
+  }
+
+  private async save(image: MemberDurable<Batched<M>>): Promise<void> {
+    this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.save(image));
+    const seconds = await this.health.timeSave(() => this.saving);
+    this.saved.saves += 1;
+    this.saved.saveSeconds += seconds;
+    const { options } = this.checked;
+    const timeout = options.leaderLeaseTimeout + quorumGrace(options, seconds * SECOND);
+    if (timeout !== this.raft.fixed.options.leaderLeaseTimeout)
+      this.runtime.submit({ kind: 'quorum-timeout', timeout });
   }
 
   private hostPort(log: (line: string) => void): HostPort<M> {
