@@ -1,12 +1,14 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
-import { controller, parseAddress, undelivered } from '../../core/controller/index.ts';
+import { controller, handleHttpRequest, parseAddress, undelivered } from '../../core/controller/index.ts';
 import type {
   ControllerRequest,
   ControllerResponse,
   ControllerSettings,
   DiscoverySettings,
   Hint,
+  HttpRequest,
+  HttpResponse,
   Replicated,
 } from '../../core/controller/index.ts';
 import { isLeader } from '../../core/raft/index.ts';
@@ -398,7 +400,21 @@ export class RunningController {
     this.runtime.receive(DIRECTORY, { kind: 'lookup-answer', contacts });
   }
 
+  /**
+   * Responds to a health check that would otherwise wait for a save, or returns null. A balancer would take a busy
+   * leader for dead, and then serve nobody. The response is still true, because the lease ends by the clock. A disk that
+   * hangs gets no such help.
+   */
+  private healthDuringSave(request: HttpRequest): HttpResponse | null {
+    const { state, isSaving } = this.runtime;
+    const hangs = 1000 * this.health.saves.runningMs > this.config.settings.raft.leaderLeaseTimeout;
+    if (!isSaving || hangs || state === undefined || this.folder === null) return null;
+    return handleHttpRequest(state.raft, request, this.folder.clock.now());
+  }
+
   private request(request: ControllerRequest, closed: AbortSignal): Promise<ControllerResponse> {
+    const health = request.kind === 'http' ? this.healthDuringSave(request) : null;
+    if (health !== null) return Promise.resolve(health);
     if (this.runtime.isFull || closed.aborted)
       return Promise.resolve({ kind: 'refused', tag: 0, reason: 'BUSY', leader: null });
     return new Promise((resolveResponse) => {

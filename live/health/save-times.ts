@@ -1,4 +1,4 @@
-/** The duration in milliseconds above which a save is slow. A node responds to nothing while it saves. */
+/** The duration in milliseconds above which a save is slow. A node handles no input while it saves. */
 const SLOW_MS = 500;
 
 /** The duration below which a save is fast. The gap to `SLOW_MS` keeps similar disks from trading leadership. */
@@ -20,10 +20,14 @@ export class SaveTimes {
     return this.slowSaves >= STREAK.saves && this.slowMs >= STREAK.ms;
   }
 
+  /** How long the save in progress has taken so far, in milliseconds, or 0. */
+  get runningMs(): number {
+    return this.startedAt === null ? 0 : performance.now() - this.startedAt;
+  }
+
   /** Whether the last save was fast, and any save in progress still is. */
   get isFast(): boolean {
-    const runningMs = this.startedAt === null ? 0 : performance.now() - this.startedAt;
-    return Math.max(this.lastMs, runningMs) < FAST_MS;
+    return Math.max(this.lastMs, this.runningMs) < FAST_MS;
   }
 
   async measure(save: () => Promise<void> | undefined): Promise<void> {

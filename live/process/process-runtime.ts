@@ -99,6 +99,11 @@ export class ProcessRuntime<T extends ProcessTypes> {
     return !this.busy;
   }
 
+  /** Whether the process is waiting for a save, and will continue after it. */
+  get isSaving(): boolean {
+    return this.busy && this.current !== undefined && !this.halting && !this.stopped;
+  }
+
   /** Whether so many inputs are queued that the host must refuse further requests of clients. */
   get isFull(): boolean {
     return this.waiting.length >= MAX_WAITING_FOR_CLIENTS;
