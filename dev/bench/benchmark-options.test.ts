@@ -16,6 +16,7 @@ const DEFAULTS = {
   failovers: false,
   live: false,
   largeState: false,
+  overload: false,
   quick: false,
   rounds: 20,
 };

@@ -23,6 +23,8 @@ export interface BenchOptions {
   readonly live: boolean;
   /** Whether to measure only the transfer of a large state to a new member. */
   readonly largeState: boolean;
+  /** Whether to measure only how real clusters recover from a burst and from a slow disk. */
+  readonly overload: boolean;
   /** Whether to measure only the speed of Raft beside that of etcd-io/raft. */
   readonly peers: boolean;
   /** Whether to measure only the cost of a simulated etcd cluster beside that of a real one. */
@@ -75,6 +77,7 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
     .option('--failovers', 'how long clients are without service when real leaders fail, and nothing else')
     .option('--live', 'how fast empty and filled stores acknowledge writes, beside etcd, and nothing else')
     .option('--large-state', 'how a state of 1 GB reaches a new member (needs Linux), and nothing else')
+    .option('--overload', 'how soon real clusters recover from a burst or a slow disk, and nothing else')
     .option('--peers', 'how fast Raft runs beside etcd-io/raft (needs Go), and nothing else')
     .option('--etcd', 'what a simulated etcd costs beside a real one (needs Go and Linux), and nothing else')
     .option('--bugs', 'how soon a campaign finds known bugs, and nothing else')
@@ -117,6 +120,7 @@ export function parseOptions(args: readonly string[]): ParsedOptions {
         failovers: given.failovers ?? false,
         live: given.live ?? false,
         largeState: given.largeState ?? false,
+        overload: given.overload ?? false,
         peers: given.peers ?? false,
         etcd: given.etcd ?? false,
         bugs: given.bugs ?? false,

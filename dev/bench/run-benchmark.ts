@@ -14,6 +14,7 @@ import { failoverSamples } from './failovers/live-failovers.ts';
 import { historySamples, historyTable } from './history-benchmark.ts';
 import { FULL_VALUES, QUICK_VALUES, largeStateSample, largeStateTable } from './live/large-state.ts';
 import { FULL_LIVE, QUICK_LIVE, liveSamples, liveTable } from './live/live-benchmark.ts';
+import { overloadSamples, overloadTable } from './overload/overload-benchmark.ts';
 import { pageSamples, pageTable } from './page-benchmark.ts';
 import { buildEtcdProgram } from './peers/etcd-program.ts';
 import { peerSamples } from './peers/peer-benchmark.ts';
@@ -96,6 +97,12 @@ async function print(options: BenchOptions): Promise<void> {
     const largeState = await largeStateSample(options.quick ? QUICK_VALUES : FULL_VALUES, log);
     if (options.json) printJson({ schema: 1, largeState });
     else process.stdout.write(`${largeStateTable(largeState)}\n`);
+    return;
+  }
+  if (options.overload) {
+    const overload = await overloadSamples(log);
+    if (options.json) printJson({ schema: 1, overload });
+    else process.stdout.write(`${overloadTable(overload)}\n`);
     return;
   }
   if (options.peers) {

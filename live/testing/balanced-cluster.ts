@@ -28,6 +28,8 @@ export interface BalancedClusterSettings {
   readonly network?: PrivateNetwork;
   /** By controller: the checkout whose code it runs. Default: this one. */
   readonly checkouts?: Readonly<Record<string, string>>;
+  /** Returns the options of Node for a controller's process. Default: none. */
+  readonly nodeOptions?: (id: string) => readonly string[];
 }
 
 /** The timeout of a request sent directly to a controller, in milliseconds. */
@@ -124,14 +126,14 @@ export class BalancedCluster {
 
   /** Starts or restarts a controller's process. */
   run(id: string): void {
-    const { network, checkouts } = this.settings;
-    const command = commandLineOf(checkouts?.[id] ?? inRepository('.'), [
+    const { network, checkouts, nodeOptions } = this.settings;
+    const [node, ...command] = commandLineOf(checkouts?.[id] ?? inRepository('.'), [
       'controller',
       '--config',
       join(this.folder, `${id}.yml`),
     ]);
     const inside = network === undefined ? [] : ['ip', 'netns', 'exec', network.namespaceOf(id)];
-    const [program = '', ...argv] = [...inside, ...command];
+    const [program = '', ...argv] = [...inside, node, ...(nodeOptions?.(id) ?? []), ...command];
     this.controllers.set(id, new LongProcess(program, ...argv));
   }
 
