@@ -14,6 +14,7 @@ import { joins } from './guarantees/join-validation/joins.ts';
 import { eviction } from './guarantees/eviction/eviction.ts';
 import { leaderChange } from './guarantees/leader-change/leader-change.ts';
 import { leaderEndpoint } from './guarantees/leader-endpoint/leader-endpoint.ts';
+import { refusals } from './guarantees/refusals/refusals.ts';
 import { loneRequests } from './guarantees/lone-requests/lone-requests.ts';
 import { membership } from './guarantees/membership/membership.ts';
 import { oneCluster } from './guarantees/one-cluster/one-cluster.ts';
@@ -75,6 +76,7 @@ function controllerFamilies(
     joinDetails,
     perCluster(context, (own) => operating(own, controller)),
     loneRequests(context, controller),
+    refusals(context),
     perCluster(context, (own) => preferredLeader(own, controller)),
     acceptsWork(context),
     ...controllerCoverage(),

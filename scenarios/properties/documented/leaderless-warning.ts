@@ -26,6 +26,8 @@ export const WARNS_WHEN_LEADERLESS: DeclaredProperty = {
  *    Both count from the start of the {@link Episode}, so a leader that does not stay silences neither.
  * 2. It logs no such line before the threshold, or while it reports a leader.
  * 3. The line has the documented text.
+ * 4. A member that the simulator knows to be cut off from every leader has no leader, whatever it reports
+ *    (`cut-off-members.ts`).
  *
  * EXEMPTIONS
  * a. The 1 s counts only while the controller works and reports no leader, and starts only after a save that has

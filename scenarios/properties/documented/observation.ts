@@ -1,4 +1,8 @@
-import type { ControllerNote, JoinRequest, ListedController } from '../../../core/controller/index.ts';
+import type {
+  ControllerNote,
+  JoinRequest,
+  ListedController,
+} from '../../../core/controller/index.ts';
 import type { Excuse, Micros, ViolationDetail } from '../../../sim/index.ts';
 
 /** The responses of a running controller to an operator. */
@@ -10,6 +14,13 @@ export interface Responses {
   /** The checks `raft.leader` and `raft.member` of `GET /raft-checks`. */
   readonly knowsLeader: boolean;
   readonly isMember: boolean;
+}
+
+/** The fields of a row of `GET /members` that name a leader or a status. */
+export interface MemberRow {
+  readonly id: number;
+  readonly isLeader: boolean;
+  readonly isConnected: boolean;
 }
 
 /** The identity on a disk that has cluster data. A node that joins again is a new incarnation. */
@@ -42,6 +53,10 @@ export interface Observation {
   name(node: number): string;
   /** Returns the controller's latest responses, or undefined while it is down. */
   responses(node: number): Responses | undefined;
+  /** Requests `GET /members` now. A controller that is down lists nobody. */
+  members(node: number): readonly MemberRow[];
+  /** Requests the leader endpoint now, and returns whether its status or its body claims leadership. */
+  claimsToLead(node: number): boolean;
   /** Returns what the node's disk holds, or null if it is blank. */
   disk(node: number): ClusterData | null;
   /** Returns the incarnation that is saved on the node's disk, even if that has no cluster data yet. */
@@ -57,6 +72,8 @@ export interface Observation {
   connection(a: number, b: number): Connection;
   /** Returns the true time from which delayed messages no longer hold up the ordered links between two nodes. */
   inTimeFrom(a: number, b: number): Micros;
+  /** Returns the true time at which the last append, snapshot or response to one has arrived from a peer, or 0. */
+  heardAt(peer: number, node: number): Micros;
   /** Returns an upper bound on how far slow heartbeats have raised the average delay from a peer above the usual. */
   extraDelay(peer: number, node: number): Micros;
   /** Returns whether the node is paused or waits for its disk, and so may be in the middle of a step. */
@@ -81,6 +98,8 @@ export interface Listener {
   /** An operator asks a controller to add a node. `isOwnAddress` is false if that node has another address. */
   onJoinRequest?(id: number, request: JoinRequest, isOwnAddress: boolean): void;
   onJoinResponse?(node: number, id: number, hasJoined: boolean): void;
+  /** The controller refuses a client, and names a leader. */
+  onLeaderHint?(node: number, leader: number): void;
   onStop?(node: number): void;
   /** A connection may have changed. */
   onConditions?(): void;

@@ -24,6 +24,18 @@ describe('the property one-leader-per-term', () => {
     expect(world.log(2, gained(2)).messages).toEqual(['ctrl3 leads term 2, which ctrl1 has already led.']);
   });
 
+  it('fails if a follower claims leadership at its leader endpoint', () => {
+    const world = started();
+    world.claimsToLead = () => true;
+    expect(world.log(1, known(2, 0)).messages).toEqual(['ctrl2 reports ctrl2 as the leader, which its own log contradicts.']);
+  });
+
+  it('allows a refusal to name only a node that has led', () => {
+    const world = started().log(0, gained(2));
+    for (const leader of [0, 2]) world.emit((listener) => listener.onLeaderHint?.(1, leader));
+    expect(world.messages).toEqual(['ctrl2 refers a client to ctrl3, which has never led.']);
+  });
+
   it('fails if a follower logs another leader for the term', () => {
     expect(started().log(0, gained(2)).log(1, known(2, 2)).messages).toEqual([
       'ctrl2 logs that ctrl3 leads term 2, which ctrl1 has already led.',

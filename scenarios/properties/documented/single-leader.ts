@@ -17,7 +17,9 @@ export const ONE_LEADER_PER_TERM: DeclaredProperty = {
  *
  * RULE
  * 1. All log lines that name the leader of a term name the same node, over the whole run and across restarts.
- * 2. A controller lists as leader, and claims to be, only the node that its log has last named.
+ * 2. A controller lists as leader, and claims to be, only the node that its log has last named. This holds for
+ *    `list controllers`, `/members`, `/raft-checks` and the leader endpoint.
+ * 3. A refusal, which may have been forwarded, refers a client only to a node that some log has named as a leader.
  *
  * Leaders of different terms may overlap until the old one learns of the new term. one-answer-200 ensures that only
  * one of them acts.
@@ -33,8 +35,10 @@ export function oneLeaderPerTerm(world: Observation, verdict: Verdict): void {
   const askedToBootstrap = new Set<number>();
   /** By node: the leader that it has last logged, or -1. */
   const logged = new Map<number, number>();
+  const everNamed = new Set<number>();
 
   function checkTerm(node: number, leader: number, term: number): void {
+    everNamed.add(leader);
     const cluster = world.disk(node)?.cluster ?? 0;
     const violation = leaders.add({
       node,
@@ -49,8 +53,8 @@ export function oneLeaderPerTerm(world: Observation, verdict: Verdict): void {
     const { list = [], holdsLease = false } = world.responses(node) ?? {};
     const leader = logged.get(node) ?? -1;
     const reported = [
-      ...list.filter(({ isLeader }) => isLeader).map(({ id }) => id),
-      ...(holdsLease ? [node] : []),
+      ...[...list, ...world.members(node)].filter(({ isLeader }) => isLeader).map(({ id }) => id),
+      ...(holdsLease || world.claimsToLead(node) ? [node] : []),
     ];
     const wrong = reported.find((id) => id !== leader);
     if (wrong === undefined) return;
@@ -61,6 +65,12 @@ export function oneLeaderPerTerm(world: Observation, verdict: Verdict): void {
       expected: leader < 0 ? 'no leader' : `only ${world.name(leader)}`,
       seen: world.name(wrong),
     });
+  }
+
+  function checkHint(node: number, leader: number): void {
+    if (everNamed.has(leader)) return;
+    const message = `${world.name(node)} refers a client to ${world.name(leader)}, which has never led.`;
+    verdict.violate({ node, message, expected: 'a node that was elected', seen: world.name(leader) });
   }
 
   world.listen({
@@ -75,6 +85,9 @@ export function oneLeaderPerTerm(world: Observation, verdict: Verdict): void {
       }
     },
     onResponses: (node) => world.whenIdle(node, () => checkResponses(node)),
+    onLeaderHint(node, leader) {
+      if (!everNamed.has(leader)) world.whenIdle(node, () => checkHint(node, leader));
+    },
     onInit: (node) => askedToBootstrap.add(node),
     onDisk(node) {
       const cluster = world.disk(node)?.cluster;

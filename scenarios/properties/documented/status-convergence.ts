@@ -36,6 +36,7 @@ export const CONVERGES_IN_3S: DeclaredProperty = {
  *    that status, and keeps showing it.
  * 2. The list has a row for each member that the controller has last logged in `members.changed`. A leader lists
  *    itself as the incarnation that is on its disk, so wrong incarnations cannot take rows out of rule 1.
+ * 3. After the same 3 s, `/members` shows the member as connected exactly if the list's local status is online.
  *
  * EXEMPTIONS
  * a. A row without a true status is not checked, because both statuses are acceptable.
@@ -60,7 +61,10 @@ export function statusConverges(world: Observation, verdict: Verdict): void {
       return;
     }
     if (isDeadline) verdict.exercise();
-    if (!isWrong) return;
+    if (!isWrong) {
+      if (isDeadline) checkMembers(truth);
+      return;
+    }
     const [a, b] = [world.name(observer), world.name(subject)];
     const viewpoint =
       reference === observer ? `${a} reaches no other leader` : `${a} follows ${world.name(reference)}`;
@@ -70,6 +74,22 @@ export function statusConverges(world: Observation, verdict: Verdict): void {
       message: `${a} lists ${b} as ${formatStatus(!online)}, although nothing has changed for ${world.now - since} µs.`,
       expected: `${formatStatus(online)} within ${limit} µs (${viewpoint})`,
       seen: formatStatus(!online),
+      since,
+    });
+  }
+
+  function checkMembers({ observer, subject, since }: TrueStatus): void {
+    const responses = world.responses(observer);
+    const local = rowOf(responses, subject)?.local;
+    if (responses?.isMember !== true || local === undefined) return;
+    const isConnected = world.members(observer).find(({ id }) => id === subject)?.isConnected;
+    if (isConnected === local) return;
+    verdict.violate({
+      node: observer,
+      others: subject === observer ? [] : [subject],
+      message: `${world.name(observer)} finds ${world.name(subject)} ${formatStatus(local)}, which its /members contradicts.`,
+      expected: `isConnected: ${local}`,
+      seen: isConnected === undefined ? 'no row' : `isConnected: ${isConnected}`,
       since,
     });
   }

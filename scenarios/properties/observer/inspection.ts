@@ -3,6 +3,7 @@ import type {
   ControllerRequest,
   ControllerResponse,
   ControllerState,
+  ListedMember,
 } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { FOREIGN } from '../../raft-cluster/outsiders.ts';
@@ -16,6 +17,13 @@ import { isInitialised } from '../tracking/disk-state.ts';
 const INSPECTION = -2;
 
 const LIST = { kind: 'list-controllers', tag: 0 } as const;
+const MEMBERS = { kind: 'list-members', tag: 0 } as const;
+const LEADER_ENDPOINT = {
+  kind: 'http',
+  tag: 0,
+  method: 'GET',
+  target: '/health-checks/controller/raft',
+} as const;
 const RAFT_CHECKS = { kind: 'http', tag: 0, method: 'GET', target: '/raft-checks' } as const;
 
 /** The simulator does not hold the disk of the other cluster's controller. */
@@ -37,6 +45,22 @@ export function responsesOf(state: ClusterTypes['State'] | undefined, now: Micro
     knowsLeader: passes('raft.leader'),
     isMember: passes('raft.member'),
   };
+}
+
+/** Returns the rows of a controller's `GET /members` at this local time. */
+export function membersOf(state: ClusterTypes['State'] | undefined, now: Micros): readonly ListedMember[] {
+  const running = asController(state);
+  const response = running && request(running, MEMBERS, now);
+  return response?.kind === 'members' ? response.members : [];
+}
+
+/** Returns whether the status or the body of a controller's leader endpoint claims leadership at this local time. */
+export function claimsToLead(state: ClusterTypes['State'] | undefined, now: Micros): boolean {
+  const running = asController(state);
+  const response = running && request(running, LEADER_ENDPOINT, now);
+  return (
+    response?.kind === 'http-response' && (response.status === 200 || response.body?.raft?.isLeader === true)
+  );
 }
 
 /** Passes a request through the controller's own step, and discards everything but the response. */

@@ -1,7 +1,8 @@
 import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
-import { WORKING_LOSS } from '../bounds.ts';
+import { WORKING_LOSS, leaderMissedWithin } from '../bounds.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { EPISODE_HISTORY, checkEpisodeHistory } from '../conformance/episode-history.ts';
+import { warnsWhenCutOff } from '../documented/cut-off-members.ts';
 import { joinRejectsInitialised, JOIN_REJECTS_INITIALISED } from '../documented/join-validation.ts';
 import { WARNS_WHEN_LEADERLESS, warnsWhenLeaderless } from '../documented/leaderless-warning.ts';
 import type { Observation, Verdict } from '../documented/observation.ts';
@@ -61,6 +62,8 @@ export function leaderlessWarning(
       // Only the first violation counts, and these name the more specific case.
       checkWarningRules(world, report, leaderless);
       warnsWhenLeaderless(world, verdictOn(WARNS_WHEN_LEADERLESS, report), leaderless);
+      const noticedWithin = Math.max(leaderMissedWithin(context.options), context.options.leaderLeaseTimeout);
+      warnsWhenCutOff(world, verdictOn(WARNS_WHEN_LEADERLESS, report), noticedWithin + leaderless.warnAfter);
       checkEpisodeHistory(world, view, report, leaderless);
       measureWarningTimes(world, report, leaderless);
     }),

@@ -1,4 +1,5 @@
 import { leaderlessLine, logLineText } from '../../../core/controller/index.ts';
+import type { ListedMember } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import { memberNodes } from '../../facts/members.ts';
 import { addressIn } from '../../raft-cluster/system.ts';
@@ -10,18 +11,21 @@ import type { Waker } from '../tracking/alarms.ts';
 import { Connectivity } from '../tracking/connectivity.ts';
 import { Connections } from './connections.ts';
 import { HeartbeatDelays } from './heartbeat-delays.ts';
-import { clusterDataOf, isSameResponses, responsesOf } from './inspection.ts';
+import { claimsToLead, clusterDataOf, isSameResponses, membersOf, responsesOf } from './inspection.ts';
 import { StepStarts } from './step-starts.ts';
 
 /** The interval at which each controller is asked, besides after the steps that change what it reports. */
 const POLL_INTERVAL: Micros = 2_500_000;
+
+/** The messages that keep a leader and a follower in contact. */
+const REPLICATION = ['append', 'snapshot', 'append-response'];
 
 const instances = new WeakMap<View, Observer>();
 
 /** Turns the simulator's events into the {@link Observation} from which the documented properties are judged. */
 export class Observer implements Observation, ClusterMonitor {
   readonly stepsOf = ['reported'];
-  readonly deliversOf = ['heartbeat'];
+  readonly deliversOf: readonly string[];
   readonly parts: readonly ClusterMonitor[];
   readonly controllers: readonly number[];
   private readonly view: View;
@@ -37,6 +41,8 @@ export class Observer implements Observation, ClusterMonitor {
   private readonly hadDisk: boolean[] = [];
   private readonly timed = new Map<Micros, (() => void)[]>();
   private readonly waiting = new Map<number, (() => void)[]>();
+  /** The values of {@link heardAt}, at the index `peer * nodeCount + node`. */
+  private readonly heard: Float64Array;
   private isPolling = false;
 
   private constructor(context: ClusterContext, view: View, waker: Waker) {
@@ -44,6 +50,8 @@ export class Observer implements Observation, ClusterMonitor {
     this.waker = waker;
     // Plain Raft members only write a log.
     this.controllers = context.controller === undefined ? [] : memberNodes(view);
+    this.deliversOf = ['heartbeat', ...(context.controller === undefined ? [] : REPLICATION)];
+    this.heard = new Float64Array(view.nodeCount * view.nodeCount);
     this.connectivity = Connectivity.of(context, view);
     this.connections = new Connections(view, this.connectivity, this.controllers);
     this.delays = new HeartbeatDelays(context, view, this.connections);
@@ -68,6 +76,14 @@ export class Observer implements Observation, ClusterMonitor {
 
   responses(node: number): Responses | undefined {
     return this.latest[node];
+  }
+
+  members(node: number): readonly ListedMember[] {
+    return this.inspect(node, membersOf);
+  }
+
+  claimsToLead(node: number): boolean {
+    return this.inspect(node, claimsToLead);
   }
 
   disk(node: number): ClusterData | null {
@@ -96,6 +112,10 @@ export class Observer implements Observation, ClusterMonitor {
 
   inTimeFrom(a: number, b: number): Micros {
     return this.connectivity.inTimeFrom(a, b);
+  }
+
+  heardAt(peer: number, node: number): Micros {
+    return this.heard[peer * this.view.nodeCount + node] ?? 0;
   }
 
   extraDelay(peer: number, node: number): Micros {
@@ -147,8 +167,9 @@ export class Observer implements Observation, ClusterMonitor {
     for (const listener of this.listeners) listener.onLog?.(node, line, at);
   }
 
-  onDeliver(from: number, to: number, _payload: Payload, sentAt: Micros): void {
-    this.delays.onHeartbeat(from, to, sentAt);
+  onDeliver(from: number, to: number, payload: Payload, sentAt: Micros): void {
+    if (payload.kind === 'heartbeat') this.delays.onHeartbeat(from, to, sentAt);
+    else if (REPLICATION.includes(payload.kind)) this.heard[from * this.view.nodeCount + to] = this.view.now;
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
@@ -160,6 +181,8 @@ export class Observer implements Observation, ClusterMonitor {
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+    if (body.kind === 'refused' && body.leader !== null && this.view.isMember(node))
+      for (const listener of this.listeners) listener.onLeaderHint?.(node, body.leader);
     if (body.kind !== 'joined') return;
     for (const listener of this.listeners)
       listener.onJoinResponse?.(node, id, body.outcome.kind === 'joined');
@@ -200,13 +223,14 @@ export class Observer implements Observation, ClusterMonitor {
     this.at(this.view.now + POLL_INTERVAL, () => this.poll());
   }
 
-  private ask(node: number, at: Micros): void {
+  private inspect<R>(node: number, request: (state: ClusterTypes['State'] | undefined, now: Micros) => R): R {
     const { view } = this;
-    const respond = (): Responses | undefined => responsesOf(view.state(node), this.clock(node));
-    const [before, after] = [
-      this.latest[node],
-      view.inspect === undefined ? respond() : view.inspect(respond),
-    ];
+    const respond = (): R => request(view.state(node), this.clock(node));
+    return view.inspect === undefined ? respond() : view.inspect(respond);
+  }
+
+  private ask(node: number, at: Micros): void {
+    const [before, after] = [this.latest[node], this.inspect(node, responsesOf)];
     if (after === undefined || (before !== undefined && isSameResponses(before, after))) return;
     this.latest[node] = after;
     for (const listener of this.listeners) listener.onResponses?.(node, before, at);

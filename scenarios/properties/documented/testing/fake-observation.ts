@@ -98,6 +98,9 @@ export class FakeObservation implements Observation, Verdict {
   connection = (a: number, b: number): Connection =>
     this.connections.get(`${a}/${b}`) ?? { condition: 'works', since: 0 };
   inTimeFrom = (): Micros => this.now;
+  heardAt = (): Micros => this.now;
+  members: Observation['members'] = () => [];
+  claimsToLead: Observation['claimsToLead'] = () => false;
   extraDelay = (): Micros => 0;
   isBusy = (): boolean => false;
   whenIdle = (_node: number, check: () => void): void => check();

@@ -20,6 +20,7 @@ import { HealthCheckCounter } from './health-check-counter.ts';
 import { expectedResponse, leaseEndOf, formatResponse } from './expected-response.ts';
 import { FailoverTimer } from './failover.ts';
 import { BalancerRouting } from './balancer-routing.ts';
+import { watchSharedBalancer } from './shared-balancer.ts';
 import { declared } from '../../declaration.ts';
 
 /** The properties that {@link leaderEndpoint} checks. */
@@ -96,9 +97,9 @@ class LeaderEndpointMonitor implements ClusterMonitor {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
     const balancer = context.balancer === undefined ? -1 : balancerNode(view);
     this.balancer = balancer;
+    this.parts = [this.connectivity, ...(balancer < 0 ? [] : [watchSharedBalancer(view, report, balancer)])];
     // With a balancer, all steps are observed, because even one that leaves its state unchanged must be
     // checked.
     if (balancer < 0) this.stepsOf = ['raft', 'contact'];

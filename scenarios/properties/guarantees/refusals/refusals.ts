@@ -1,0 +1,154 @@
+import { MAX_PENDING } from '../../../../core/controller/forwarding/forwarding.ts';
+import type { Micros } from '../../../../sim/index.ts';
+import { memberNodes } from '../../../facts/members.ts';
+import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type {
+  ClusterContext,
+  ClusterFamily,
+  ClusterMonitor,
+  Payload,
+  Reporter,
+  View,
+} from '../../cluster.ts';
+import { declared } from '../../declaration.ts';
+import { OCCUPIED, hasUnboundMember, initReasons, joinReasons, operatorReasons } from './reasons.ts';
+import type { JoinEnd, Reasons, StartedJoin } from './reasons.ts';
+import { RefusalRecord } from './refusal-record.ts';
+
+const REFUSALS = declared({ tier: 'guarantee', subject: 'cluster' }, [
+  {
+    id: 'join-refusals-are-true',
+    subject: 'join-validation',
+    sentence: 'A join is refused only with a code whose reason was true at some time during that join.',
+    requirements: ['S2.6'],
+    kind: 'always',
+  },
+  {
+    id: 'refusals-are-true',
+    sentence:
+      'An init, a removal, a change of suffrage or a transfer is refused, and a client is told BUSY, only for a reason that is true, or was true while the request waited.',
+    requirements: ['S0.3'],
+    kind: 'always',
+  },
+]);
+
+/** These codes refuse nothing: they say that the outcome is unknown. */
+const UNKNOWN_OUTCOMES: readonly string[] = ['TIMEOUT', 'NO_LEADER'];
+
+const FULL_QUEUE = 'too many requests at this controller';
+
+/** Returns the family of properties that compare the reason of each refusal with the simulator's record. */
+export function refusals(context: ClusterContext): ClusterFamily {
+  return {
+    name: 'refusals',
+    properties: REFUSALS,
+    monitor: (view, report) => new RefusalMonitor(new RefusalRecord(context, view), report),
+  };
+}
+
+/** Checks a refusal where it is decided. A leader's are taken from its log, which also has the joins that nodes request themselves. */
+class RefusalMonitor implements ClusterMonitor {
+  readonly sendsOf = ['join-check'];
+  readonly parts: readonly ClusterMonitor[];
+  private readonly record: RefusalRecord;
+  private readonly view: View;
+  private readonly report: Reporter;
+  /** By leader: its join in progress. */
+  private readonly joins = new Map<number, StartedJoin>();
+  /** By controller and request id: the true time at which a request without a response has arrived. */
+  private readonly open = new Map<number, Map<number, Micros>>();
+
+  constructor(record: RefusalRecord, report: Reporter) {
+    this.record = record;
+    this.view = record.view;
+    this.report = report;
+    this.parts = [record];
+  }
+
+  onStart(node: number): void {
+    this.joins.delete(node);
+    if (this.view.isMember(node)) this.open.set(node, new Map());
+  }
+
+  onSend(leader: number, node: number, payload: Payload): void {
+    if (payload.kind === 'join-check' && this.joins.get(leader)?.join !== payload.join)
+      this.joins.set(leader, this.startingNow(payload.join, node));
+  }
+
+  onNote(node: number, note: ClusterTypes['Note']): void {
+    if (note.kind === 'leadership-gained') this.joins.delete(node);
+    else if (note.kind === 'join-ended') this.onJoinEnd(node, note);
+    else if (note.kind === 'operator-wish' && note.outcome.kind === 'refused') {
+      const { code } = note.outcome.refusal;
+      if (!UNKNOWN_OUTCOMES.includes(code))
+        this.check(
+          node,
+          `${note.wish.verb} with ${code}`,
+          operatorReasons(this.record, node, note.wish, code),
+        );
+    }
+  }
+
+  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
+    if (body.kind !== 'api-outage') this.open.get(node)?.set(id, this.view.now);
+  }
+
+  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
+    const { record } = this;
+    const open = this.open.get(node);
+    const from = open?.get(id);
+    if (open === undefined || from === undefined) return;
+    open.delete(id);
+    if (body.kind === 'init-refused')
+      this.check(node, `init with ${body.code}`, initReasons(record, node, body.code, from));
+    else if (
+      body.kind === 'operated' &&
+      body.outcome.kind === 'refused' &&
+      body.outcome.refusal.code === 'BUSY'
+    )
+      this.check(node, 'an operator with BUSY', [[FULL_QUEUE, open.size >= MAX_PENDING]]);
+    else if (body.kind === 'refused' && body.reason === 'BUSY')
+      this.check(node, 'a client with BUSY', [
+        ['a forwarded read without a response', record.context.controller?.forwarding === true && this.view.now > from],
+        [OCCUPIED, memberNodes(this.view).some((each) => record.wasOccupied(each, from))],
+      ]);
+  }
+
+  private onJoinEnd(leader: number, note: JoinEnd): void {
+    const { join, node, outcome, found } = note;
+    const running = this.joins.get(leader);
+    if (running?.join === join) this.joins.delete(leader);
+    if (outcome === 'joined' || outcome === 'repeated' || UNKNOWN_OUTCOMES.includes(outcome)) return;
+    const reasons: Reasons =
+      join < 0 && outcome === 'JOIN_IN_PROGRESS'
+        ? [
+            ['another unfinished join', running !== undefined || hasUnboundMember(this.record, leader, node)],
+            [FULL_QUEUE, (this.open.get(leader)?.size ?? 0) >= MAX_PENDING],
+          ]
+        : joinReasons(
+            this.record,
+            leader,
+            note,
+            running?.join === join ? running : this.startingNow(join, node),
+          );
+    this.check(leader, `the join of ${this.view.name(node)} with ${outcome} (${found})`, reasons, node);
+  }
+
+  private startingNow(join: number, node: number): StartedJoin {
+    return { join, from: this.view.now, fromAtNode: this.view.localClock(node) };
+  }
+
+  /** `joining` is the node whose join is refused, if the request is a join. */
+  private check(node: number, what: string, reasons: Reasons, joining?: number): void {
+    const property = joining === undefined ? 'refusals-are-true' : 'join-refusals-are-true';
+    this.report.exercise(property);
+    if (reasons.some(([, isTrue]) => isTrue)) return;
+    this.report.violate(property, {
+      node,
+      others: joining === undefined || joining === node ? [] : [joining],
+      message: `${this.view.name(node)} refuses ${what}, for a reason that is not true.`,
+      expected: reasons.map(([reason]) => reason).join(', or ') || 'a code that applies to this request',
+      seen: 'nothing of the kind during the request',
+    });
+  }
+}
