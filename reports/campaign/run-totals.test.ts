@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { campaignDocument } from '../json/campaign-document.ts';
-import { campaignSummary } from '../terminal/campaign-summary.ts';
+import { campaignSummary, verboseCampaignSummary } from '../terminal/campaign-summary.ts';
 import { plainPaint } from '../terminal/paint.ts';
 import { runSummary } from '../terminal/run-summary.ts';
 import { passedReport, passedResult, sampleProperties } from '../testing/sample.ts';
@@ -54,11 +54,21 @@ describe('the totals of a campaign', () => {
   it.each([
     '  happened   4 joins (3 accepted), 2 failovers in ≤ 3 s',
     '  durations  4 outages: median 1 s, max 8 s (seed 2)',
-    '  clients    10 of 10 requests served with a quorum',
-    '             2 of 6 requests served despite an injected outage',
-    '             not counted: 3 still pending at the end',
+    '  clients    12 of 19 requests served',
+    '             excused: 4 in an injected outage, 3 as still pending at the end',
   ])('give the summary the line %s', (line) => {
     expect(campaignSummary(summary, [], plainPaint)).toContain(line);
+  });
+
+  it('move to --verbose where a passing summary would exceed 20 lines', () => {
+    const activity = Array.from({ length: 20 }, () => ({ name: 'outage', times: 2, measure: 'outageMs' }));
+    const long = { ...summary, totals: { ...summary.totals, activity } };
+    const short = campaignSummary(long, [], plainPaint);
+    expect(short.length).toBeLessThanOrEqual(20);
+    expect(short).toContain('  clients    12 of 19 requests served');
+    expect(
+      verboseCampaignSummary(long, [], plainPaint).filter((line) => line.includes('4 outages')),
+    ).toHaveLength(20);
   });
 
   it('give the full report the features that no run has drawn', () => {
@@ -99,12 +109,12 @@ describe('the totals of a campaign', () => {
   });
 });
 
-it('a run with generated faults has a summary of at most 14 lines, and its features in the full report', () => {
+it('a run with generated faults has a summary of at most 15 lines, and its features in the full report', () => {
   const drawn = Array.from({ length: 25 }, (_, n) => `feature ${n}`);
   const features = { drawn, all: drawn };
   const report = { ...passedReport, ...runOf(1, drawn), features, duration: 1, next: 'more', explain: 'why' };
   const lines = runSummary(report, plainPaint);
-  expect(lines.length).toBeLessThanOrEqual(14);
+  expect(lines.length).toBeLessThanOrEqual(15);
   expect(lines.join(' ')).not.toContain('feature');
   expect(
     runTables(report, plainPaint)

@@ -34,7 +34,7 @@ import {
 } from './summary-facts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { splitOpenEnds, undecidedLines } from './open-ends.ts';
-import { formatExpectedService } from '../text/expected-service.ts';
+import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
 import { formatActivity, formatDurations } from '../text/totals.ts';
 import { isUndecided } from '../checklist/checklist.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
@@ -46,6 +46,14 @@ const MAX_SEEDS = 5;
 /** The maximum number of required properties that are listed with their descriptions. */
 const REQUIRED_NAMED = 3;
 
+/** The max length of the summary of a campaign without failures, whose faults the seeds have generated. */
+const MAX_ROUTINE_LINES = 20;
+
+/** The details that such a summary gives up, in this order, until it fits. `--verbose` and `--json` have them all. */
+const DETAILS = ['time', 'activity', 'states', 'durations', 'service', 'injected', 'next'] as const;
+
+type Detail = (typeof DETAILS)[number];
+
 /**
  * Formats the summary of a campaign: its verdict, its clearest failure, its statistics, and the suggested next command.
  * `linesAbove` counts the lines that are already on its screen.
@@ -56,8 +64,40 @@ export function campaignSummary(
   paint: Paint,
   linesAbove = 0,
 ): string[] {
+  const isLimited = summary.isRoutine && summary.failed === 0;
+  for (let omitted = 0; ; omitted += 1) {
+    const lines = summaryWith(
+      summary,
+      rerun,
+      paint,
+      linesAbove,
+      (detail) => DETAILS.indexOf(detail) >= omitted,
+    );
+    if (!isLimited || lines.length <= MAX_ROUTINE_LINES || omitted === DETAILS.length) return lines;
+  }
+}
+
+/** Like {@link campaignSummary}, with all details. */
+export function verboseCampaignSummary(
+  summary: CampaignSummary,
+  rerun: Rerun,
+  paint: Paint,
+  linesAbove = 0,
+): string[] {
+  return summaryWith(summary, rerun, paint, linesAbove, () => true);
+}
+
+function summaryWith(
+  summary: CampaignSummary,
+  rerun: Rerun,
+  paint: Paint,
+  linesAbove: number,
+  has: (detail: Detail) => boolean,
+): string[] {
+  const optional = (detail: Detail, lines: readonly string[]): readonly string[] =>
+    has(detail) ? lines : [];
   const { events, realMs, hash, injected, checklist, totals } = summary;
-  const clients = clientLines(summary);
+  const clients = clientLines(summary, has('service') ? formatExpectedService : formatExpectedServiceBriefly);
   const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
@@ -76,22 +116,28 @@ export function campaignSummary(
     ...checklistLines(checklist, paint),
     ...summaryFacts(
       [
-        ['coverage', [...statesLines(summary), ...missedGoalLines(summary)]],
+        ['coverage', [...optional('states', statesLines(summary)), ...missedGoalLines(summary)]],
         ['vacuous', vacuousLines(summary.vacuous)],
         ['failed', failedLines(summary, clearest)],
-        ['time', timeLines(injected)],
-        ['injected', injected === null || summary.seeds.done === 0 ? [] : injectedLines(injected)],
-        ['happened', listLines(formatActivity(totals.activity))],
+        ['time', optional('time', timeLines(injected))],
+        [
+          'injected',
+          injected === null || summary.seeds.done === 0 ? [] : optional('injected', injectedLines(injected)),
+        ],
+        ['happened', optional('activity', listLines(formatActivity(totals.activity)))],
         [
           'durations',
-          formatDurations(totals.activity, summary.measures, summary.seedsOfMax).flatMap(listLines),
+          optional(
+            'durations',
+            formatDurations(totals.activity, summary.measures, summary.seedsOfMax).flatMap(listLines),
+          ),
         ],
         ['responses', responseLines(summary.measures, summary.evidence)],
         ['clients', clients],
         ['warnings', campaignAttentionLines({ ...warnings, remarks: others })],
         ['runs', [`${count(events)} events in ${duration(realMs)}, hash ${hash}`]],
         ['html', optionalLine(summary.page)],
-        ['next', optionalLine(nextCampaign(summary, rerun))],
+        ['next', optional('next', optionalLine(nextCampaign(summary, rerun)))],
         ['retest', optionalLine(confirmingCampaign(summary, rerun))],
       ],
       paint.dim,
@@ -99,11 +145,14 @@ export function campaignSummary(
   ];
 }
 
-/** The expected service replaces the general count of unserved requests, which includes those of deliberate outages. */
-function clientLines({ totals: { expectedService }, attention, isRoutine }: CampaignSummary): string[] {
+/** The expected service replaces the general count of unserved requests, which does not explain them. */
+function clientLines(
+  { totals: { expectedService }, attention, isRoutine }: CampaignSummary,
+  format: typeof formatExpectedService,
+): string[] {
   const outages = campaignOutageLines(attention);
   if (expectedService === undefined) return [...unservedLines(attention), ...outages];
-  const served = formatExpectedService(expectedService).flatMap(listLines);
+  const served = format(expectedService).flatMap(listLines);
   return isRoutine ? served : [...served, ...outages];
 }
 

@@ -13,15 +13,15 @@ import type { Evidence, RunEvidence } from '../campaign/evidence.ts';
 import { columns } from './columns.ts';
 import type { Cell } from './columns.ts';
 import type { Paint } from './paint.ts';
-import { formatExpectedService } from '../text/expected-service.ts';
+import { formatExpectedService, formatUnserved } from '../text/expected-service.ts';
 
 /** The maximum number of clients in the table, which lists those with the lowest share of served requests. */
 const MAX_CLIENTS = 10;
 
 /**
  * Returns the lines on clients in the summary of a run, each as a list of phrases. Where the seed has generated all
- * faults, the expected service replaces the general figures, which mostly count deliberate outages. Otherwise it follows
- * them, unless all requests were served without such an outage.
+ * faults, the expected service replaces the general figures, which mostly count deliberate outages. Otherwise the
+ * causes of the unserved requests follow them.
  */
 export function runClientLines(
   run: RunEvidence & { readonly account?: () => RunAccount },
@@ -32,10 +32,8 @@ export function runClientLines(
   const general = clientLines(run.service, evidenceOf(run));
   const service = run.counts?.expectedService;
   if (service === undefined) return general;
-  const lines = format(service).map((phrase) => [phrase]);
-  if (run.isRoutine === true) return lines;
-  const addsNothing = service.inOutages.asked === 0 && service.expected.served === service.expected.asked;
-  return addsNothing ? general : [...general, ...lines];
+  if (run.isRoutine === true) return format(service).map((phrase) => [phrase]);
+  return [...general, ...formatUnserved(service).map((phrase) => [phrase])];
 }
 
 /**

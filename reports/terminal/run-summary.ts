@@ -32,7 +32,7 @@ const MAX_LINES = 20;
 const MIN_FINDING_LINES = 4;
 
 /** The max length of the summary of a run whose faults the seed has generated, which is a new user's first screen. */
-const MAX_ROUTINE_LINES = 14;
+const MAX_ROUTINE_LINES = 15;
 
 /** The details that such a summary gives up, in this order, until it fits. `--verbose` and `--json` have them all. */
 const DETAILS = ['time', 'explain', 'durations', 'service', 'request kinds', 'activity', 'next'] as const;

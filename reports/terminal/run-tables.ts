@@ -17,6 +17,7 @@ import { formatRunSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { formatFaultCounts } from '../text/fault-count.ts';
 import { formatSkipped } from '../text/skipped.ts';
+import { formatUnserved } from '../text/expected-service.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
 import { outcomeLabel } from '../verdict/verdict-texts.ts';
@@ -78,7 +79,11 @@ export function runTables(report: RunReport, paint: Paint): string[] {
 function allClientLines(report: RunReport, paint: Paint): string[] {
   const isReplaced = report.isRoutine === true && report.counts?.expectedService !== undefined;
   if (!isReplaced && report.account?.().clients === undefined) return [];
-  const phrases = clientLines(report.service, evidenceOf(report)).flat();
+  const service = report.counts?.expectedService;
+  const phrases = [
+    ...clientLines(report.service, evidenceOf(report)).flat(),
+    ...(service === undefined ? [] : formatUnserved(service)),
+  ];
   return [
     '',
     paint.bold('All requests, including those during outages'),

@@ -3,27 +3,26 @@ import { formatExpectedService, formatExpectedServiceBriefly } from './expected-
 
 const MIXED = {
   condition: 'a quorum',
-  expected: { asked: 20, served: 10, excluded: { neverArrived: 1, pending: 7 } },
+  expected: {
+    asked: 20,
+    served: 10,
+    excluded: { queueFull: 1, pending: 7 },
+    failures: [{ reason: 'BUSY', times: 2, firstSeed: 4 }],
+  },
   inOutages: { asked: 9, served: 1, excluded: { queueFull: 5, pending: 1 } },
 };
 
-it('requests that the system has not failed are listed apart', () => {
+it('the first figure counts all requests, and the others explain the unserved ones', () => {
   expect(formatExpectedService(MIXED)).toEqual([
-    '10 of 12 requests served with a quorum',
-    'not counted: 7 still pending at the end, 1 timed out before reaching a server',
-    '1 of 9 requests served despite an injected outage',
+    '11 of 29 requests served',
+    '2 failed: 2 × BUSY (seed 4)',
+    'excused: 8 in an injected outage, 7 as still pending at the end, 1 at a full queue behind those',
   ]);
 });
 
 it.each([
-  [
-    MIXED,
-    '11 of 29 requests served; 2 failed despite a quorum, 7 still pending at the end, 1 timed out before reaching a server, 8 met an injected outage',
-  ],
-  [
-    { ...MIXED, expected: { asked: 4, served: 4 } },
-    '5 of 13 requests served; the rest met an injected outage',
-  ],
+  [MIXED, '11 of 29 requests served, 2 failed, 16 excused'],
+  [{ ...MIXED, expected: { asked: 4, served: 4 } }, '5 of 13 requests served, 8 excused'],
   [
     { ...MIXED, expected: { asked: 4, served: 4 }, inOutages: { asked: 2, served: 2 } },
     'all 6 requests served, although 2 met an injected outage',

@@ -1,53 +1,58 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExpectedService, ServedCount } from '../../sim/index.ts';
 import type { ExclusionCause } from '../../sim/results/activity.ts';
+import { INJECTED_OUTAGE, PENDING_AT_END } from '../../sim/service/request-excuses.ts';
 import { seedText } from '../seed.ts';
 
-/** The words that follow a number of requests, in the order in which they are listed. */
+/** The words that follow a number of excused requests, in the order in which they are listed. */
 const CAUSES: readonly (readonly [ExclusionCause, string])[] = [
-  ['pending', 'still pending at the end'],
-  ['queueFull', "refused by the client's own queue"],
-  ['neverArrived', 'timed out before reaching a server'],
+  ['pending', PENDING_AT_END.cause],
+  ['queueFull', 'at a full queue behind those'],
+  ['neverArrived', 'before reaching a server'],
 ];
 
-/**
- * Says how many requests were served when they should have been, and how many during injected outages. The first figure
- * omits the requests that the system has not failed, and lists them.
- */
-export function formatExpectedService({ condition, expected, inOutages }: ExpectedService): string[] {
-  const format = (served: number, total: number, when: string): string[] =>
-    total === 0 ? [] : [`${count(served)} of ${formatCount(total, 'request')} served ${when}`];
-  const [failures, excluded] = [formatFailures(expected), formatExcluded(expected)];
+/** Says how many of all requests were served, and then what became of the others. */
+export function formatExpectedService(service: ExpectedService): string[] {
+  return [formatServed(service), ...formatUnserved(service)];
+}
+
+/** Lists the failed requests by reason, and the excused ones by excuse. */
+export function formatUnserved({ expected, inOutages }: ExpectedService): string[] {
+  const failures = formatFailures(expected).join(', ');
+  const excused = [
+    ...formatUnlessNone(unservedIn(inOutages), INJECTED_OUTAGE.cause),
+    ...CAUSES.flatMap(([cause, words]) => formatUnlessNone(expected.excluded?.[cause] ?? 0, words)),
+  ];
   return [
-    ...format(expected.served, expected.served + failedIn(expected), `with ${condition}`),
-    ...(failures.length === 0 ? [] : [`failed: ${failures.join(', ')}`]),
-    ...(excluded.length === 0 ? [] : [`not counted: ${excluded.join(', ')}`]),
-    ...format(inOutages.served, inOutages.asked, 'despite an injected outage'),
+    ...formatUnlessNone(failedIn(expected), failures === '' ? 'failed' : `failed: ${failures}`),
+    ...(excused.length === 0 ? [] : [`excused: ${excused.join(', ')}`]),
   ];
 }
 
-/** Like {@link formatExpectedService}, in one phrase. */
-export function formatExpectedServiceBriefly({ condition, expected, inOutages }: ExpectedService): string[] {
+/** Like {@link formatExpectedService}, in one phrase without the causes. */
+export function formatExpectedServiceBriefly(service: ExpectedService): string[] {
+  const { expected, inOutages } = service;
+  const failed = failedIn(expected);
+  const excused = unservedIn(expected) - failed + unservedIn(inOutages);
+  const phrases = [
+    formatServed(service),
+    ...formatUnlessNone(failed, 'failed'),
+    ...formatUnlessNone(excused, 'excused'),
+  ];
+  return [phrases.join(', ')];
+}
+
+function formatServed({ expected, inOutages }: ExpectedService): string {
   const asked = expected.asked + inOutages.asked;
   const served = expected.served + inOutages.served;
   const total = formatCount(asked, 'request');
-  if (served === asked) {
-    const although =
-      inOutages.asked === 0 ? '' : `, although ${count(inOutages.asked)} met an injected outage`;
-    return [`${asked === 1 ? '' : 'all '}${total} served${although}`];
-  }
-  const inOutage = inOutages.asked - inOutages.served;
-  const [commonest] = formatFailures(expected);
-  const causes = [
-    ...formatUnlessNone(
-      failedIn(expected),
-      `failed despite ${condition}${commonest === undefined ? '' : ` (${commonest})`}`,
-    ),
-    ...formatExcluded(expected),
-    ...formatUnlessNone(inOutage, 'met an injected outage'),
-  ];
-  const rest = served + inOutage === asked ? 'the rest met an injected outage' : causes.join(', ');
-  return [`${count(served)} of ${total} served; ${rest}`];
+  if (served < asked) return `${count(served)} of ${total} served`;
+  const although = inOutages.asked === 0 ? '' : `, although ${count(inOutages.asked)} met an injected outage`;
+  return `${asked === 1 ? '' : 'all '}${total} served${although}`;
+}
+
+function unservedIn({ asked, served }: ServedCount): number {
+  return asked - served;
 }
 
 /** The number of requests that the system has failed. */
@@ -59,10 +64,6 @@ function formatFailures({ failures = [] }: ServedCount): string[] {
   return failures.map(({ reason, times, firstSeed }) => {
     return `${count(times)} × ${reason}${firstSeed === undefined ? '' : ` (seed ${seedText(firstSeed)})`}`;
   });
-}
-
-function formatExcluded({ excluded = {} }: ServedCount): string[] {
-  return CAUSES.flatMap(([cause, words]) => formatUnlessNone(excluded[cause] ?? 0, words));
 }
 
 function formatUnlessNone(requests: number, words: string): string[] {

@@ -1,112 +1,164 @@
 import type { ExpectedService, Micros, NodeIndex, ServedCount } from '../../sim/index.ts';
 import type { ExclusionCause } from '../../sim/results/activity.ts';
+import type { ClientWait } from '../../sim/results/client-wait.ts';
 import { addServed } from '../../sim/results/served-counts.ts';
+import { ClientWaits, isPending } from '../../sim/service/client-waits.ts';
 import { isLivenessChecked, isWithinVoterLimit } from '../properties/bounds.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../properties/cluster.ts';
 import { Connectivity } from '../properties/tracking/connectivity.ts';
-import { hasConnectedMajority } from '../properties/guarantees/single-leader/connected-majority.ts';
+import {
+  hasConnectedMajority,
+  hasRunningMajority,
+} from '../properties/guarantees/single-leader/connected-majority.ts';
 import { memberNodes } from '../facts/members.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
 import { asClient } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
 
-/** A read or write that has no outcome yet. */
-interface OpenRequest {
-  readonly client: NodeIndex;
-  /** The true time at which it began. */
-  readonly from: Micros;
-  /** Whether one of its attempts has reached a member or the load balancer. */
-  hasArrived: boolean;
-  /** The reason with which its last refused attempt was refused, or `NO_RESPONSE`. */
-  refusal: string;
+/** What became of a request. */
+interface Outcome {
+  readonly isInOutage: boolean;
+  /** The count of this one request. */
+  readonly count: ServedCount;
 }
 
-/** What became of a request. Only a failure counts against the cluster. */
-type Outcome = 'served' | ExclusionCause | { readonly failure: string };
+const NONE: ServedCount = { asked: 0, served: 0 };
+
+/** The outcome of a request that a full queue has rejected, although the request at its head was served. */
+const QUEUE_FULL = failed('CLIENT_QUEUE_FULL');
 
 /**
- * Counts the reads and writes that a cluster could be expected to serve: those during which one majority of the voters
- * stayed connected. The faults take the majority away on purpose, so the share of all requests says little. Unserved
- * requests are counted by cause.
+ * Explains the reads and writes that {@link ClientWaits} counts, as it does for objectives. Each unserved request is a
+ * failure, unless one of the excuses in `sim/service/request-excuses.ts` applies. A request that a client's full queue
+ * rejects is charged to the request at the head of that queue.
  */
 export class MajorityService implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   readonly deliversOf = ['refused', 'balancer-refusal', 'connection-refused'];
   private readonly view: View;
   private readonly connectivity: Connectivity;
+  private readonly waits: ClientWaits;
   /** Whether a connected majority can be recognized. With heavy loss or many members, it never is. */
-  private readonly applies: boolean;
-  private readonly open = new Map<number, OpenRequest>();
-  private withMajority: ServedCount = { asked: 0, served: 0 };
-  private inOutages: ServedCount = { asked: 0, served: 0 };
+  private readonly knowsMajority: boolean;
+  /** The requests without an outcome, oldest first, each with the last refusal that has held it up. */
+  private readonly open = new Map<ClientWait, string>();
+  private readonly outcomes = new Map<ClientWait, Outcome>();
+  /** By request that a full queue has rejected: the request at the head of that queue. */
+  private readonly blockers = new Map<ClientWait, ClientWait>();
+  private hasHadFault = false;
+  /** The reason in the response that `waits` is handling. */
+  private reason = '';
 
   constructor(context: ClusterContext, view: View) {
     this.view = view;
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
-    this.applies = isLivenessChecked(context) && isWithinVoterLimit(memberNodes(view).length);
+    this.waits = new ClientWaits(view, clientTerms, true, (wait) => this.onWait(wait));
+    this.knowsMajority = isLivenessChecked(context) && isWithinVoterLimit(memberNodes(view).length);
   }
 
-  onRequest(node: NodeIndex, id: number, body: ClusterTypes['Request'], origin: NodeIndex): void {
-    const attempted = origin < 0 ? undefined : this.requestOf(origin, body);
-    if (attempted !== undefined) attempted.hasArrived = true;
-    if (origin < 0 && this.applies && clientTerms.asks(body) !== null)
-      this.open.set(id, { client: node, from: this.view.now, hasArrived: false, refusal: 'NO_RESPONSE' });
+  onRequest(
+    node: NodeIndex,
+    id: number,
+    body: ClusterTypes['Request'],
+    origin: NodeIndex,
+    sentAt: Micros,
+  ): void {
+    this.waits.onRequest(node, id, body, origin, sentAt);
   }
 
+  onRespond(node: NodeIndex, id: number, body: ClusterTypes['Response'], origin: NodeIndex): void {
+    this.reason = 'reason' in body ? body.reason : '';
+    this.waits.onRespond(node, id, body, origin);
+  }
+
+  /** A client has one request in progress, whose refusals carry its current tag, and hold up its whole queue. */
   onDeliver(_from: NodeIndex, to: NodeIndex, refusal: ClusterTypes['Message' | 'Response']): void {
-    const request = this.requestOf(to, refusal);
-    if (request !== undefined) request.refusal = 'reason' in refusal ? refusal.reason : 'CONNECTION_REFUSED';
+    if (!('tag' in refusal) || refusal.tag !== asClient(this.view.state(to))?.tag) return;
+    for (const wait of this.openAt(to))
+      this.open.set(wait, 'reason' in refusal ? refusal.reason : 'CONNECTION_REFUSED');
   }
 
-  onRespond(_node: NodeIndex, id: number, body: ClusterTypes['Response']): void {
-    const request = this.open.get(id);
-    if (request === undefined) return;
-    this.open.delete(id);
-    if (!('reason' in body)) this.record(request, 'served');
-    // Only clients give these two reasons. Any other is a member's response.
-    else if (body.reason === 'OVERLOADED') this.record(request, 'queueFull');
-    else this.record(request, body.reason === 'TIMEOUT' ? timedOut(request) : { failure: body.reason });
+  onStop(node: NodeIndex): void {
+    this.waits.onStop(node);
+    for (const wait of this.openAt(node)) this.settle(wait, QUEUE_FULL);
   }
 
+  onFault(): void {
+    this.hasHadFault = true;
+  }
+
+  /** A client notices a timeout only before its next attempt, so an open request may already be overdue. */
   onEnd(): void {
-    for (const request of this.open.values()) this.record(request, this.outcomeAtEnd(request));
+    for (const wait of this.open.keys()) {
+      const timeout = asClient(this.view.state(wait.client))?.fixed.patience ?? 0;
+      this.settle(wait, this.view.now - wait.from < timeout ? excused('pending') : this.timedOut(wait));
+    }
   }
 
-  /** Returns the counts, or null if there was no request, or if a majority cannot be recognized. */
+  /** Returns the counts, or null if there was no request. Requests that a violation has interrupted are not counted. */
   result(): ExpectedService | null {
-    const { withMajority: expected, inOutages } = this;
+    let [expected, inOutages] = [NONE, NONE];
+    for (const wait of this.waits.all) {
+      const outcome = this.outcomeOf(wait);
+      if (outcome?.isInOutage === true) inOutages = addServed(inOutages, outcome.count);
+      else if (outcome !== undefined) expected = addServed(expected, outcome.count);
+    }
     return expected.asked + inOutages.asked === 0
       ? null
       : { condition: 'a connected majority', expected, inOutages };
   }
 
-  /** A client has one request in progress, whose attempts and their responses all carry its current tag. */
-  private requestOf(node: NodeIndex, payload: object): OpenRequest | undefined {
-    const client = asClient(this.view.state(node));
-    if (client === undefined || !('tag' in payload) || payload.tag !== client.tag) return undefined;
-    return this.open.get(client.operations[0]?.request ?? -1);
+  private outcomeOf(wait: ClientWait): Outcome | undefined {
+    const blocker = this.blockers.get(wait);
+    if (blocker === undefined) return this.outcomes.get(wait);
+    const { isInOutage = false, count = excused('pending') } = this.outcomes.get(blocker) ?? {};
+    if (count.excluded !== undefined) return { isInOutage, count: excused('queueFull') };
+    return { isInOutage, count: count.served === 0 ? count : QUEUE_FULL };
   }
 
-  /** A client notices a timeout only before its next attempt, so an open request may already be overdue. */
-  private outcomeAtEnd(request: OpenRequest): Outcome {
-    const timeout = asClient(this.view.state(request.client))?.fixed.patience ?? 0;
-    return this.view.now - request.from < timeout ? 'pending' : timedOut(request);
+  private onWait(wait: ClientWait): void {
+    if (isPending(wait)) this.open.set(wait, 'NO_RESPONSE');
+    else if (wait.isServed) this.settle(wait, { asked: 1, served: 1 });
+    // Only clients give these two reasons. Any other is a member's response.
+    else if (this.reason === 'OVERLOADED') this.onQueueFull(wait);
+    else this.settle(wait, this.reason === 'TIMEOUT' ? this.timedOut(wait) : failed(this.reason));
   }
 
-  private record({ from }: OpenRequest, outcome: Outcome): void {
-    if (hasConnectedMajority(this.view, this.connectivity, from))
-      this.withMajority = addServed(this.withMajority, countOf(outcome));
-    else this.inOutages = addServed(this.inOutages, countOf(outcome));
+  private onQueueFull(wait: ClientWait): void {
+    this.open.delete(wait);
+    const [blocker] = this.openAt(wait.client);
+    // An operator's actions can fill the queue too.
+    if (blocker === undefined) this.settle(wait, QUEUE_FULL);
+    else this.blockers.set(wait, blocker);
+  }
+
+  private openAt(client: NodeIndex): readonly ClientWait[] {
+    return [...this.open.keys()].filter((wait) => wait.client === client);
+  }
+
+  private timedOut(wait: ClientWait): ServedCount {
+    return failed(this.open.get(wait) ?? 'NO_RESPONSE');
+  }
+
+  private settle(wait: ClientWait, count: ServedCount): void {
+    this.open.delete(wait);
+    this.outcomes.set(wait, { isInOutage: this.hasHadFault && !this.hadMajority(wait.from), count });
+  }
+
+  /** Where links cannot be judged, only members that were down or paused show an outage. */
+  private hadMajority(from: Micros): boolean {
+    const { view, connectivity } = this;
+    return this.knowsMajority
+      ? hasConnectedMajority(view, connectivity, from)
+      : hasRunningMajority(view, (node) => connectivity.heldSince('works', node, node, from));
   }
 }
 
-function timedOut({ hasArrived, refusal }: OpenRequest): Outcome {
-  return hasArrived ? { failure: refusal } : 'neverArrived';
+function failed(reason: string): ServedCount {
+  return { asked: 1, served: 0, failures: [{ reason, times: 1 }] };
 }
 
-function countOf(outcome: Outcome): ServedCount {
-  if (outcome === 'served') return { asked: 1, served: 1 };
-  if (typeof outcome === 'string') return { asked: 1, served: 0, excluded: { [outcome]: 1 } };
-  return { asked: 1, served: 0, failures: [{ reason: outcome.failure, times: 1 }] };
+function excused(cause: ExclusionCause): ServedCount {
+  return { asked: 1, served: 0, excluded: { [cause]: 1 } };
 }

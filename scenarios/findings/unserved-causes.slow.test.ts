@@ -8,7 +8,7 @@ import { MajorityService } from './majority-service.ts';
 
 const END = 40;
 
-/** Each write has its own value, by which the oracle recognizes its messages. The first one opens the session. */
+/** The first write opens the session. */
 const plans = fc.record({
   seed: fc.integer({ min: 1, max: 1000 }),
   patience: fc.integer({ min: 2, max: 12 }),
@@ -18,30 +18,25 @@ const plans = fc.record({
   at: fc.integer({ min: 20, max: 35 }),
 });
 
-/** Names the outcome of each write, from the client's responses and from the values that were delivered. */
+/** Names the outcome of each write, from the client's responses. */
 function oracle(view: View, patience: number, outcomes: Map<number, string>): ClusterMonitor {
-  const open = new Map<number, { value: number; deadline: number }>();
-  const delivered = new Set<number>();
-  const timedOut = (value: number) => (delivered.has(value) ? 'failed' : 'neverArrived');
+  const open = new Map<number, { deadline: number }>();
+  const blockers = new Map<number, number>();
   return {
     onRequest(_node, id, body) {
       if (body.kind === 'operation' && body.op === 'put')
-        open.set(id, { value: body.value, deadline: view.now + patience * SECOND });
-      else if (body.kind === 'command' && body.command.kind === 'put') delivered.add(body.command.value);
+        open.set(id, { deadline: view.now + patience * SECOND });
     },
     onRespond(_node, id, body) {
       const reason = 'reason' in body ? body.reason : null;
-      const write = open.get(id);
-      if (write === undefined) return;
-      open.delete(id);
-      outcomes.set(
-        id,
-        reason === null ? 'served' : reason === 'OVERLOADED' ? 'queueFull' : timedOut(write.value),
-      );
+      if (!open.delete(id)) return;
+      outcomes.set(id, reason === null ? 'served' : 'failed');
+      if (reason === 'OVERLOADED') blockers.set(id, Math.min(...open.keys()));
     },
     onEnd() {
-      for (const [id, { value, deadline }] of open)
-        outcomes.set(id, deadline > view.now ? 'pending' : timedOut(value));
+      for (const [id, { deadline }] of open) outcomes.set(id, deadline > view.now ? 'pending' : 'failed');
+      for (const [id, blocker] of blockers)
+        if (outcomes.get(blocker) === 'pending') outcomes.set(id, 'queueFull');
     },
   };
 }
@@ -77,5 +72,5 @@ requests: [${writes.join(', ')}]`;
     }),
     { seed: 1, numRuns: 60 },
   );
-  expect([...seen].sort()).toEqual(['failed', 'neverArrived', 'pending', 'queueFull', 'served']);
+  expect([...seen].sort()).toEqual(['failed', 'pending', 'queueFull', 'served']);
 });

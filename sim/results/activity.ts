@@ -46,8 +46,8 @@ export interface FailedRequests {
  * Why an unserved request is no failure of the system:
  *
  * - `pending`: the run ended before the request's timeout.
- * - `queueFull`: the client's own queue refused it.
- * - `neverArrived`: it timed out before any attempt had reached a server or a load balancer.
+ * - `queueFull`: the client's own queue refused it, behind a request that is `pending`.
+ * - `neverArrived`: it timed out before any attempt had reached a server. Only results of earlier releases have it.
  */
 export type ExclusionCause = 'pending' | 'queueFull' | 'neverArrived';
 

@@ -3,6 +3,7 @@ import {
   campaignSummary,
   campaignTables,
   campaignVerdictLine,
+  verboseCampaignSummary,
 } from '../../../reports/index.ts';
 import type { CampaignSummary, Rerun } from '../../../reports/index.ts';
 import type { CoverageResult } from '../../../runner/coverage/coverage-result.ts';
@@ -24,9 +25,8 @@ export function showCampaign(
   else if (show.quiet) show.lines([campaignVerdictLine(summary, show.paint)]);
   else {
     const { paint } = show;
-    show.result(campaignSummary(summary, rerun, paint, show.linesAbove), () =>
-      campaignTables(summary, rerun, paint),
-    );
+    const format = show.verbose ? verboseCampaignSummary : campaignSummary;
+    show.result(format(summary, rerun, paint, show.linesAbove), () => campaignTables(summary, rerun, paint));
   }
   showCoverage(coverage, show);
 }

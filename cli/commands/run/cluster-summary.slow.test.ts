@@ -76,7 +76,7 @@ workload: { clients: 1, rate: 1/s }
 duration: 30s
 faults: [{ at: 20s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 9s }]`;
     expect(await summaryOf(keys, seeds)).toMatch(
-      /served with a connected majority.* \d+ requests served despite an injected outage/,
+      /of \d+ requests served.* excused: \d+ in an injected outage/,
     );
   });
 });

@@ -1,8 +1,4 @@
-import type {
-  ControllerNote,
-  JoinRequest,
-  ListedController,
-} from '../../../core/controller/index.ts';
+import type { ControllerNote, JoinRequest, ListedController } from '../../../core/controller/index.ts';
 import type { Excuse, Micros, ViolationDetail } from '../../../sim/index.ts';
 
 /** The responses of a running controller to an operator. */

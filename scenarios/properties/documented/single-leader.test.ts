@@ -27,7 +27,9 @@ describe('the property one-leader-per-term', () => {
   it('fails if a follower claims leadership at its leader endpoint', () => {
     const world = started();
     world.claimsToLead = () => true;
-    expect(world.log(1, known(2, 0)).messages).toEqual(['ctrl2 reports ctrl2 as the leader, which its own log contradicts.']);
+    expect(world.log(1, known(2, 0)).messages).toEqual([
+      'ctrl2 reports ctrl2 as the leader, which its own log contradicts.',
+    ]);
   });
 
   it('allows a refusal to name only a node that has led', () => {

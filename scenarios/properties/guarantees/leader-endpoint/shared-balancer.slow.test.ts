@@ -3,7 +3,8 @@ import { testExcuse } from '../../../../sim/testing/test-excuse.ts';
 import { runControllers } from '../../../testing/run-controllers.ts';
 import { TWO_CLUSTERS } from './shared-balancer.ts';
 
-const STRAY_INIT = '{ at: 19s, isolate: ctrl4, for: 3s }, { at: 20s, start: ctrl4 }, { at: 21s, init: ctrl4 }';
+const STRAY_INIT =
+  '{ at: 19s, isolate: ctrl4, for: 3s }, { at: 20s, start: ctrl4 }, { at: 21s, init: ctrl4 }';
 
 /** The isolation of ctrl1 makes it a leader without a lease for a moment. */
 const scenario = (first: string): string => `cluster: { nodes: 3, spares: 1 }

@@ -1,5 +1,5 @@
 import type { MembershipNote, OperateRequest } from '../../../../core/controller/index.ts';
-import { hasTicket } from '../../../../core/controller/joining/incarnation.ts';
+import { hasTicket, isInitialIncarnation } from '../../../../core/controller/joining/incarnation.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { asController, asMember } from '../../../raft-cluster/types.ts';
 import { entryWithin } from '../../bounds.ts';
@@ -75,7 +75,10 @@ export function hasUnboundMember({ view }: RefusalRecord, leader: number, node: 
   const raft = asController(view.state(leader))?.raft;
   return (raft?.configuration.members ?? []).some(
     ({ id, incarnation, suffrage }) =>
-      id !== node && suffrage !== 'voter' && raft?.replica.machine.bound[id]?.incarnation !== incarnation,
+      id !== node &&
+      suffrage !== 'voter' &&
+      !isInitialIncarnation(incarnation) &&
+      raft?.replica.machine.bound[id]?.incarnation !== incarnation,
   );
 }
 

@@ -109,7 +109,10 @@ class RefusalMonitor implements ClusterMonitor {
       this.check(node, 'an operator with BUSY', [[FULL_QUEUE, open.size >= MAX_PENDING]]);
     else if (body.kind === 'refused' && body.reason === 'BUSY')
       this.check(node, 'a client with BUSY', [
-        ['a forwarded read without a response', record.context.controller?.forwarding === true && this.view.now > from],
+        [
+          'a forwarded read without a response',
+          record.context.controller?.forwarding === true && this.view.now > from,
+        ],
         [OCCUPIED, memberNodes(this.view).some((each) => record.wasOccupied(each, from))],
       ]);
   }

@@ -1,0 +1,12 @@
+import { defineExcuse } from '../property/excuse.ts';
+
+/*
+ * The only reasons for which an unserved request does not count as a failure of the system. An excused request still
+ * counts among all requests, and against an objective.
+ */
+
+/** A fault took away what the system needs in order to serve, while the request waited. */
+export const INJECTED_OUTAGE = defineExcuse({ effect: 'exempt', cause: 'in an injected outage' });
+
+/** The run ended before the request's timeout. */
+export const PENDING_AT_END = defineExcuse({ effect: 'exempt', cause: 'as still pending at the end' });
