@@ -17,7 +17,7 @@ const CONFIGURATIONS = [
   ['frequent heartbeats', 'raft: { heartbeatInterval: 50ms, voteGuard: timeout }'],
   ['reads by index', 'raft: { reads: read-index, maxPending: 2 }'],
   ['one entry at a time', 'raft: { maxAppendEntries: 1, maxInflight: 1 }'],
-  ['large batches', 'raft: { maxAppendEntries: 10000, maxInflight: 1000, snapshotThreshold: 1000000 }'],
+  ['large batches', 'raft: { maxAppendEntries: 1024, maxInflight: 1000, snapshotThreshold: 1000000 }'],
   ['a snapshot after each entry', 'raft: { snapshotThreshold: 1, trailingLogs: 0 }'],
   ['one pending request', 'raft: { maxPending: 1 }'],
   ['few sessions', 'raft: { maxSessions: 4 }'],

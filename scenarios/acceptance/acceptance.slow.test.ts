@@ -60,6 +60,12 @@ describe('a correct cluster', () => {
     });
   });
 
+  it('hands over to a running voter right after a minority has gone down', () => {
+    const scenario = scenarioWith({ cluster: { nodes: 5 }, acceptance: ['minorityDown', 'transfer'] });
+    const violations = [1, 2, 3, 4, 5, 6].flatMap((seed) => run(prepare(generateRun(scenario, seed), ['accepts-work'])).violation ?? []);
+    expect(violations).toEqual([]);
+  });
+
   it('serves a write and a read through each member, also without forwarding', () => {
     const cluster = { nodes: 3, config: { controller: { forwarding: false } } };
     const { measures } = outcomeOf({ cluster, acceptance: ['serve'] });

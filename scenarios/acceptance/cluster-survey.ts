@@ -138,11 +138,8 @@ export class ClusterSurvey implements ClusterMonitor {
         .filter(({ suffrage, incarnation }) => suffrage === 'voter' || isInitialIncarnation(incarnation))
         .filter((member) => this.running([member]).length === 0);
       const unbound = joining.leading.unbound.find((each) => !lost.some(({ id }) => id === each.node));
-      if (unbound !== undefined)
-        return {
-          nodes: [node, unbound.node],
-          what: `the join of ${view.name(unbound.node)} is not finished`,
-        };
+      const joiner = unbound?.node ?? joining.leading.job?.params.node;
+      if (joiner !== undefined) return { nodes: [node, joiner], what: `the join of ${view.name(joiner)} is not finished` };
     }
     return null;
   }

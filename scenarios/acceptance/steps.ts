@@ -1,7 +1,9 @@
 import type { NodeIndex, Stream } from '../../sim/index.ts';
 import type { Routine } from '../../sim/world/spec/acceptance.ts';
 import type { AcceptanceStep } from '../file/scenario-keywords.ts';
+import { isWithinVoterLimit } from '../properties/bounds.ts';
 import type { Member } from '../properties/cluster.ts';
+import { votersIn } from '../properties/tracking/log-reading.ts';
 import { addressIn } from '../raft-cluster/system.ts';
 import type { NewClient } from './new-client.ts';
 import { command } from './operator.ts';
@@ -23,8 +25,18 @@ export const STEPS: Readonly<Record<AcceptanceStep, Step>> = {
   crashLeader,
 };
 
-function* minorityDown(phase: Phase, _client: NewClient, random: Stream): Routine<boolean> {
-  return (yield* loseMinority(phase, random)) && (yield* recover(phase));
+function* minorityDown(phase: Phase, client: NewClient, random: Stream): Routine<boolean> {
+  if (!(yield* loseMinority(phase, random)) || !(yield* recover(phase))) return false;
+  yield* leaveLostBehind(phase, client);
+  return true;
+}
+
+/**
+ * Commits a write if a member is lost. Until then, the leader cannot tell one that has just gone down from the others,
+ * and may choose it as its successor.
+ */
+export function* leaveLostBehind({ cluster }: Phase, client: NewClient): Routine {
+  if (cluster.running().length < cluster.members.length) yield* client.write(cluster.leader);
 }
 
 function* serve({ cluster }: Phase, client: NewClient, random: Stream): Routine<boolean> {
@@ -120,6 +132,7 @@ function* changeSuffrage(phase: Phase, client: NewClient, random: Stream): Routi
 function* crashLeader(phase: Phase, client: NewClient, random: Stream): Routine<boolean> {
   const { cluster, view, bounds, controls, settings } = phase;
   if (!cluster.hasMajority(cluster.members, [cluster.leader])) return false;
+  if (!isWithinVoterLimit(votersIn(cluster.members))) return false;
   let crashed = cluster.leader;
   function* failOver(): Routine {
     // The client may have waited for the balancer, while a preferred leader took over.

@@ -16,7 +16,7 @@ import { NewClient } from './new-client.ts';
 import type { Phase } from './phase.ts';
 import { endFaults, loseMinority, recover, settle } from './recovery.ts';
 import { stepBounds } from './step-bounds.ts';
-import { STEPS } from './steps.ts';
+import { STEPS, leaveLostBehind } from './steps.ts';
 
 /**
  * Adds a run's acceptance phase to its system, if it has one and its settings promise liveness. The new client is the
@@ -80,6 +80,7 @@ function* routineOf(
     controls.report({ kind: minority.length > 0 ? 'completed' : 'skipped', step: 'minorityDown' });
   controls.start(client.node);
   yield;
+  yield* leaveLostBehind(phase, client);
   yield* steps.perform(
     names.slice(staysDown ? 1 : 0).map((name) => ({
       name,

@@ -6,6 +6,7 @@ export function violationOf({
   step,
   goal,
   since,
+  evidence = [],
   obstacle: { nodes, what, isFinal = false },
 }: Extract<AcceptanceResult, { kind: 'missed' }>): ViolationDetail {
   const [node = null, ...others] = new Set(nodes);
@@ -17,6 +18,7 @@ export function violationOf({
     message: `After the faults, ${goal.description} ${outcome}: ${what}.`,
     expected: `success within ${bound}, in the step '${step}' of the acceptance phase`,
     seen: what,
+    ...(evidence.length > 0 && { evidence }),
     ...(!isFinal && { since }),
   };
 }

@@ -29,5 +29,7 @@ export type AcceptanceResult =
       readonly goal: Goal;
       readonly since: Micros;
       readonly obstacle: Obstacle;
+      /** The numbers of the events in which the latest request for the goal has arrived, and got its response. */
+      readonly evidence?: readonly number[];
     }
   | { readonly kind: 'completed' | 'skipped'; readonly step: string };

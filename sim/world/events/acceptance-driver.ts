@@ -1,6 +1,7 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import type { WorldView } from '../../property/world-view.ts';
 import type { AcceptanceControls, AcceptancePhase, Routine } from '../spec/acceptance.ts';
 import { ACCEPTANCE } from '../state/world-event.ts';
@@ -13,7 +14,11 @@ const POLL_INTERVAL: Micros = 25 * MILLISECOND;
 
 /** A request of the routine. It gets its id when it reaches its node. */
 interface SentRequest<T extends ProcessTypes> {
+  readonly node: NodeIndex;
   readonly body: T['Request'];
+  readonly at: Micros;
+  /** The numbers of the events of its arrival and its response. */
+  readonly events: number[];
   id?: number;
   response?: T['Response'];
 }
@@ -23,7 +28,7 @@ export class AcceptanceDriver<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly additions: Additions<T>;
   private readonly routine: Routine;
-  private readonly unanswered: SentRequest<T>[] = [];
+  private readonly sent: SentRequest<T>[] = [];
 
   constructor(
     phaseOf: (controls: AcceptanceControls<T>) => AcceptancePhase<T>,
@@ -38,18 +43,22 @@ export class AcceptanceDriver<T extends ProcessTypes> {
       request: (node, body) => this.request(node, body),
       fault: (fault) => additions.fault(fault),
       start: (node) => additions.start(node),
-      report: (result) => world.hooks.acceptance(result),
+      report: (result) => this.report(result),
     });
     this.routine = routine;
     world.hooks.attach({
       parts: [observer],
       onRequest: (_node, id, body) => {
-        const sent = this.unanswered.find((each) => each.body === body && each.id === undefined);
-        if (sent !== undefined) sent.id = id;
+        const sent = this.sent.find((each) => each.body === body && each.id === undefined);
+        if (sent === undefined) return;
+        sent.id = id;
+        sent.events.push(world.events);
       },
       onRespond: (_node, id, body) => {
-        const position = this.unanswered.findIndex((each) => each.id === id);
-        if (position >= 0) for (const sent of this.unanswered.splice(position, 1)) sent.response = body;
+        const sent = this.sent.findLast((each) => each.id === id);
+        if (sent === undefined) return;
+        sent.response = body;
+        sent.events.push(world.events);
       },
     });
   }
@@ -70,9 +79,15 @@ export class AcceptanceDriver<T extends ProcessTypes> {
     return event.time;
   }
 
+  private report(result: AcceptanceResult): void {
+    if (result.kind !== 'missed') return this.world.hooks.acceptance(result);
+    const latest = this.sent.findLast(({ at, node }) => at >= result.since && result.obstacle.nodes.includes(node));
+    this.world.hooks.acceptance({ ...result, evidence: latest?.events ?? [] });
+  }
+
   private request(node: NodeIndex, body: T['Request']): () => T['Response'] | undefined {
-    const sent: SentRequest<T> = { body };
-    this.unanswered.push(sent);
+    const sent: SentRequest<T> = { node, body, at: this.world.now, events: [] };
+    this.sent.push(sent);
     this.additions.request(node, body);
     return () => sent.response;
   }
