@@ -49,12 +49,12 @@ function mergeRanges(a: MicrosRange | undefined, b: MicrosRange | undefined): Mi
 }
 
 /**
- * Explains why a run lasts longer than its `duration`, such as `duration 1 min, then 3 min of recovery
- * without faults`. Returns null if there was no recovery phase.
+ * Explains why a run lasts longer than its `duration`, such as `duration 1 min, then 3 min of recovery`.
+ * Returns null if there was no recovery phase.
  */
 export function formatPhases({ duration, recovery }: Injected): string | null {
   if (duration === undefined || recovery === undefined) return null;
-  return `duration ${formatRange(duration)}, then ${formatRange(recovery)} of recovery without faults`;
+  return `duration ${formatRange(duration)}, then ${formatRange(recovery)} of recovery`;
 }
 
 /**

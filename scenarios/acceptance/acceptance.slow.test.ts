@@ -62,7 +62,9 @@ describe('a correct cluster', () => {
 
   it('hands over to a running voter right after a minority has gone down', () => {
     const scenario = scenarioWith({ cluster: { nodes: 5 }, acceptance: ['minorityDown', 'transfer'] });
-    const violations = [1, 2, 3, 4, 5, 6].flatMap((seed) => run(prepare(generateRun(scenario, seed), ['accepts-work'])).violation ?? []);
+    const violations = [1, 2, 3, 4, 5, 6].flatMap(
+      (seed) => run(prepare(generateRun(scenario, seed), ['accepts-work'])).violation ?? [],
+    );
     expect(violations).toEqual([]);
   });
 

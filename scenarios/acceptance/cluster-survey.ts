@@ -139,7 +139,8 @@ export class ClusterSurvey implements ClusterMonitor {
         .filter((member) => this.running([member]).length === 0);
       const unbound = joining.leading.unbound.find((each) => !lost.some(({ id }) => id === each.node));
       const joiner = unbound?.node ?? joining.leading.job?.params.node;
-      if (joiner !== undefined) return { nodes: [node, joiner], what: `the join of ${view.name(joiner)} is not finished` };
+      if (joiner !== undefined)
+        return { nodes: [node, joiner], what: `the join of ${view.name(joiner)} is not finished` };
     }
     return null;
   }

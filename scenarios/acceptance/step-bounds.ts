@@ -1,16 +1,15 @@
 import type { Micros } from '../../sim/index.ts';
-import { downWithin, findShortLimit, longestCheck, upWithin } from '../balancer/check-times.ts';
+import { findShortLimit } from '../balancer/check-times.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import {
   ENTRIES_FOR_CHANGE,
   ENTRIES_FOR_RESEND,
   entryWithin,
-  everywhereWithin,
   leaderReturnsWithin,
   leadersAreSteady,
-  longestRoundTrip,
 } from '../properties/bounds.ts';
 import type { ClusterContext } from '../properties/cluster.ts';
+import { markingTimes, requestTimes } from '../properties/guarantees/leader-change/service-bounds.ts';
 import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
 
 /** The times that the parts of an acceptance phase may take, in microseconds. They follow from the run's settings. */
@@ -39,17 +38,8 @@ const ATTEMPTS_WITHOUT_RESEND = 3;
 
 /** Derives the bounds of a run. */
 export function stepBounds(context: ClusterContext, controller: ControllerLayerSettings): StepBounds {
-  const { network, disk } = context.profile;
   const entry = entryWithin(context);
-  // A request to a member may have to wait for a save.
-  const clientTrip = 2 * (network.clientLatency ?? network.latency)[1] + disk.latency[1];
-  const memberTrip = longestRoundTrip(context) + disk.latency[1];
-  const attempt =
-    2 * clientTrip +
-    memberTrip +
-    everywhereWithin(context) +
-    (ENTRIES_FOR_RESEND - 1) * entry +
-    DEFAULTS.backoff[1];
+  const attempt = requestTimes(context).attempt + (ENTRIES_FOR_RESEND - 1) * entry + DEFAULTS.backoff[1];
   // A controller that has found the leader busy repeats its request, and so does the leader with Raft.
   const change = ENTRIES_FOR_CHANGE * entry + 2 * controller.operate.retryInterval;
   const election = leaderReturnsWithin(context);
@@ -61,7 +51,7 @@ export function stepBounds(context: ClusterContext, controller: ControllerLayerS
     election,
     interruption: leadersAreSteady(context) ? handover : election,
     joinAttempts: joinAttempts(controller, entry, entry - context.options.heartbeatInterval),
-    balancerSwitch: balancerSwitch(context, clientTrip, memberTrip),
+    balancerSwitch: balancerSwitch(context),
   };
 }
 
@@ -74,17 +64,14 @@ function joinAttempts({ join }: ControllerLayerSettings, entry: Micros, exchange
   return canResend ? 1 : ATTEMPTS_WITHOUT_RESEND;
 }
 
-function balancerSwitch(
-  { balancer, controller, profile }: ClusterContext,
-  clientTrip: Micros,
-  memberTrip: Micros,
-): Micros | null {
+function balancerSwitch(context: ClusterContext): Micros | null {
+  const { balancer, controller, profile } = context;
+  const { clientTrip } = requestTimes(context);
   // The checks must tell the leader from the others, and the leader must pass each one.
   if (balancer === undefined || balancer.check === 'tcp') return null;
   if (profile.network.loss > 0 || findShortLimit(balancer, clientTrip) !== null) return null;
   const staysAtOldLeader = balancer.mode === 'tcp' && balancer.shutdownSessions !== true;
   if (staysAtOldLeader && controller?.forwarding !== true) return null;
-  // A leader passes the check once a majority has acknowledged it.
-  const markedUp = 2 * memberTrip + upWithin(balancer, 2 * clientTrip);
-  return Math.max(markedUp, clientTrip + downWithin(balancer, longestCheck(balancer)));
+  const { markedUp, markedDown } = markingTimes(context, balancer);
+  return Math.max(markedUp, markedDown);
 }

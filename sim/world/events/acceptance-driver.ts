@@ -81,7 +81,9 @@ export class AcceptanceDriver<T extends ProcessTypes> {
 
   private report(result: AcceptanceResult): void {
     if (result.kind !== 'missed') return this.world.hooks.acceptance(result);
-    const latest = this.sent.findLast(({ at, node }) => at >= result.since && result.obstacle.nodes.includes(node));
+    const latest = this.sent.findLast(
+      ({ at, node }) => at >= result.since && result.obstacle.nodes.includes(node),
+    );
     this.world.hooks.acceptance({ ...result, evidence: latest?.events ?? [] });
   }
 

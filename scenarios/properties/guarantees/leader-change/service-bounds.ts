@@ -23,12 +23,8 @@ export function serviceBounds(
   balancer: BalancerSettings,
   { attemptTimeout, backoff }: Pick<ClientFixed, 'attemptTimeout' | 'backoff'>,
 ): ServiceBounds | null {
-  const { network, disk } = context.profile;
-  // A request to a member may have to wait for a save.
-  const clientTrip = 2 * (network.clientLatency ?? network.latency)[1] + disk.latency[1];
-  const memberTrip = longestRoundTrip(context) + disk.latency[1];
-  // From the client to the balancer, the follower and the leader, and back once the follower has applied the entry.
-  const attempt = 2 * clientTrip + memberTrip + everywhereWithin(context);
+  const { network } = context.profile;
+  const { clientTrip, attempt } = requestTimes(context);
   const applies =
     context.controller?.forwarding === true &&
     isLivenessChecked(context) &&
@@ -41,10 +37,33 @@ export function serviceBounds(
     attempt < attemptTimeout;
   if (!applies) return null;
   return {
+    ...markingTimes(context, balancer),
+    lostAttempt: attemptTimeout,
+    operation: 3 * (attempt + backoff[1]),
+  };
+}
+
+/** Returns the times of a client's and of a member's round trip, and of one attempt of a write, if nothing is sent again. */
+export function requestTimes(
+  context: ClusterContext,
+): Readonly<Record<'clientTrip' | 'memberTrip' | 'attempt', Micros>> {
+  const { network, disk } = context.profile;
+  // A request to a member may have to wait for a save.
+  const clientTrip = 2 * (network.clientLatency ?? network.latency)[1] + disk.latency[1];
+  const memberTrip = longestRoundTrip(context) + disk.latency[1];
+  // From the client to the balancer, the follower and the leader, and back once the follower has applied the entry.
+  return { clientTrip, memberTrip, attempt: 2 * clientTrip + memberTrip + everywhereWithin(context) };
+}
+
+/** Returns the times within which a balancer notices a change of leader. */
+export function markingTimes(
+  context: ClusterContext,
+  balancer: BalancerSettings,
+): Pick<ServiceBounds, 'markedUp' | 'markedDown'> {
+  const { clientTrip, memberTrip } = requestTimes(context);
+  return {
     // A leader passes the check once a majority has acknowledged it.
     markedUp: 2 * memberTrip + upWithin(balancer, 2 * clientTrip),
     markedDown: clientTrip + downWithin(balancer, longestCheck(balancer)),
-    lostAttempt: attemptTimeout,
-    operation: 3 * (attempt + backoff[1]),
   };
 }

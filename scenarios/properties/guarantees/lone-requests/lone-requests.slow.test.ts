@@ -1,12 +1,5 @@
 import { describe, expect, it } from 'vitest';
 import { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';
-import { testExcuse } from '../../../../sim/testing/test-excuse.ts';
-import { parseScenario } from '../../../file/parse-scenario.ts';
-import { generateRun } from '../../../generate/generate-run.ts';
-import { VOCABULARY } from '../../../system/known-properties.ts';
-import { prepare } from '../../../system/prepare.ts';
-import { runWithSabotage } from '../../../testing/with-sabotage.ts';
-import { NO_TIME_TO_RESEND } from './lone-requests.ts';
 
 const SHORT_STEPS = ', controller: { join: { stepTimeout: 150ms, bindTimeout: 1s } }';
 
@@ -32,26 +25,6 @@ function checksWith(faults: string, cluster = ''): number {
     return properties.find(({ id }) => id === 'lone-request-succeeds')?.exercised ?? 0;
   };
   return checksIn(faults) - checksIn('');
-}
-
-/** ctrl4 joins while the leader's entries are held back, and ctrl5 joins later. */
-function withLateEntry({ bindsCtrl5 }: { bindsCtrl5: boolean }) {
-  const text = scenarioWith('{ at: 8s, start: ctrl4 }, { at: 12s, start: ctrl5 }', SHORT_STEPS);
-  const parsed = parseScenario('lone.yaml', text, VOCABULARY);
-  if (!parsed.ok) throw new Error('the scenario is invalid');
-  let entries: 'before' | 'held' | 'after' = 'before';
-  return runWithSabotage(prepare(generateRun(parsed.scenario, 1)), (_node, out) => ({
-    note(note) {
-      if (note.kind === 'join-reservation' && entries === 'before') entries = 'held';
-      if (note.kind === 'join-ended') entries = 'after';
-      out.note(note);
-    },
-    send(to, message) {
-      const isHeld = entries === 'held' && message.kind === 'append' && message.entries.length > 0;
-      const isUnsent = !bindsCtrl5 && message.kind === 'join-bind' && to === 4;
-      if (!isHeld && !isUnsent) out.send(to, message);
-    },
-  }));
 }
 
 describe('lone-request-succeeds', () => {
@@ -88,12 +61,7 @@ describe('lone-request-succeeds', () => {
     expect(checksWith('{ at: 8s, start: ctrl4 }', ', controller: { join: { bindTimeout: 5ms } }')).toBe(0);
   });
 
-  it('judges a join whose step timeout leaves no time to resend an entry', () => {
-    expect(checksWith('{ at: 8s, start: ctrl4 }', SHORT_STEPS)).toBe(1);
+  it('does not judge a join whose step timeout leaves no time to resend an entry', () => {
+    expect(checksWith('{ at: 8s, start: ctrl4 }', SHORT_STEPS)).toBe(0);
   });
-});
-
-testExcuse(NO_TIME_TO_RESEND, {
-  alone: () => withLateEntry({ bindsCtrl5: true }),
-  withBug: () => withLateEntry({ bindsCtrl5: false }),
 });

@@ -1,5 +1,4 @@
 import type { ControllerState, JoinRequest } from '../../../../core/controller/index.ts';
-import { defineExcuse } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { asController } from '../../../raft-cluster/types.ts';
@@ -40,16 +39,13 @@ const LONE_REQUESTS = declared({ tier: 'guarantee', subject: 'membership-changes
 /** The time for a request with and without a change, in units of the time for one entry. */
 const ENTRIES_FOR = { change: ENTRIES_FOR_CHANGE, none: 4 };
 
-/** The step timeout of a join has expired before its entry could be sent a second time. */
-export const NO_TIME_TO_RESEND = defineExcuse({
-  effect: 'exempt',
-  cause: "with a step timeout that is too short to resend a join's entry",
-});
-
-/** The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault. */
+/**
+ * The time that each timeout of a join must leave, in the same unit. Shorter ones may expire without a fault, so only
+ * the acceptance phase, which tries again, judges such joins.
+ */
 const ENTRIES_WITHIN = {
   timeout: ENTRIES_FOR.change,
-  stepTimeout: 1,
+  stepTimeout: ENTRIES_FOR_RESEND,
   bindTimeout: 3,
   reservationTime: ENTRIES_FOR.change,
 };
@@ -104,13 +100,10 @@ class LoneRequestMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   private readonly connectivity: Connectivity;
   private readonly checksJoins: boolean;
-  private readonly hasTimeToResend: boolean;
   private isOnlyCluster: boolean;
   private readonly entryTime: Micros;
   private readonly retryInterval: Micros;
   private lone: LoneRequest | null = null;
-  /** Whether the leader has ended the current join while the entry that adds the node was not committed. */
-  private endedWithPendingEntry = false;
 
   constructor(context: ClusterContext, checksJoins: boolean, view: View, report: Reporter) {
     this.view = view;
@@ -120,7 +113,6 @@ class LoneRequestMonitor implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.parts = [this.connectivity];
     this.entryTime = entryWithin(context);
-    this.hasTimeToResend = (context.controller?.join.stepTimeout ?? 0) >= ENTRIES_FOR_RESEND * this.entryTime;
     this.retryInterval = context.controller?.operate.retryInterval ?? 0;
   }
 
@@ -148,13 +140,7 @@ class LoneRequestMonitor implements ClusterMonitor {
   /** No operator gets a response to a node's own join, but the leader logs its outcome. */
   onNote(node: number, note: ClusterTypes['Note']): void {
     const { lone } = this;
-    if (note.kind !== 'join-ended' || lone?.leader !== node) return;
-    const raft = asController(this.view.state(node))?.raft;
-    this.endedWithPendingEntry =
-      raft !== undefined &&
-      raft.configuration.index > raft.commit &&
-      raft.configuration.members.some(({ id }) => id === note.node);
-    if (lone.id !== null) return;
+    if (note.kind !== 'join-ended' || lone?.leader !== node || lone.id !== null) return;
     const { outcome, found } = note;
     this.check(
       lone,
@@ -194,10 +180,6 @@ class LoneRequestMonitor implements ClusterMonitor {
     const { view } = this;
     this.lone = null;
     if (!this.areConnected(lone.nodes, lone.since)) return;
-    if (seen === 'TIMEOUT' && !this.hasTimeToResend && this.endedWithPendingEntry) {
-      this.report.excuse?.('lone-request-succeeds', NO_TIME_TO_RESEND);
-      return;
-    }
     this.report.exercise('lone-request-succeeds');
     // A retry can find its own change, and so can a node that has requested its own join meanwhile.
     const mayBeDone = lone.body.kind === 'join' || movesLeadership(lone);
@@ -238,7 +220,6 @@ class LoneRequestMonitor implements ClusterMonitor {
     // A node's own request may be a late duplicate, which the leader answers from its cache without logging it.
     const deadline = id === null ? Infinity : view.now + time;
     if (id !== null) this.report.wakeAt(deadline);
-    this.endedWithPendingEntry = false;
     return { id, body, recipient, expected, leader, term: durable.term, nodes, since: view.now, deadline };
   }
 
