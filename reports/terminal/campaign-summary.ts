@@ -46,7 +46,7 @@ const MAX_SEEDS = 5;
 /** The maximum number of required properties that are listed with their descriptions. */
 const REQUIRED_NAMED = 3;
 
-/** The max length of the summary of a campaign without failures, whose faults the seeds have generated. */
+/** The max length of the summary of a passing campaign whose faults the seeds have generated. */
 const MAX_ROUTINE_LINES = 20;
 
 /** The details that such a summary gives up, in this order, until it fits. `--verbose` and `--json` have them all. */
@@ -64,7 +64,7 @@ export function campaignSummary(
   paint: Paint,
   linesAbove = 0,
 ): string[] {
-  const isLimited = summary.isRoutine && summary.failed === 0;
+  const isLimited = summary.isRoutine && campaignVerdict(summary).outcome === 'passed';
   for (let omitted = 0; ; omitted += 1) {
     const lines = summaryWith(
       summary,
