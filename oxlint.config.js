@@ -61,7 +61,7 @@ const ALLOWED_IMPORTS = {
   },
   gates: {
     modules: ['sim', 'sim/format', 'programs', 'reports', 'runner'],
-    packages: ['fast-check', 'vitest'],
+    packages: ['fast-check', 'pure-rand', 'vitest'],
     node: true,
   },
   examples: { modules: [], packages: ['lockstep'], node: false },

@@ -34,9 +34,10 @@ const PROJECTS = {
     packages: { vitest: '5.1.2', 'fast-check': '4.0.0', bullmq: '6.0.0', ioredis: '5.8.2' },
     node: '22',
   },
+  'fast-check-5': { manager: 'npm', packages: { ...COMMON, 'fast-check': '5.0.1' }, node: '22' },
   unsupported: {
     manager: 'pnpm',
-    packages: { ...COMMON, 'fast-check': '5.0.1', bullmq: '4.18.2' },
+    packages: { ...COMMON, 'fast-check': '3.19.0', bullmq: '4.18.2' },
     node: '22',
     unsupported: ['fast-check', 'bullmq'],
   },
@@ -69,6 +70,8 @@ import broken, { counter } from './counter.ts';
 
 for (const [name, system] of [['passes', counter(Infinity)], ['fails', broken]]) {
   gate('system ' + name, system, { runs: 5 });
+  const crashes = () => faultPlans({ nodes: ['a'], span: 10 * SECOND, kinds: ['crash'] });
+  gate('drawn ' + name, system, { of: fc.record({ plan: fc.constant(0).chain(crashes) }), runs: 5 });
   test('generated ' + name, { timeout: 0 }, () => {
     const nodes = ['a'];
     const span = 10 * SECOND;
@@ -81,6 +84,12 @@ for (const [name, system] of [['passes', counter(Infinity)], ['fails', broken]])
     });
   });
 }
+`;
+
+/** The test of the README, without the imports that the file has already. */
+const README_TEST = `
+import { documentedProperties } from 'lockstep/vitest';
+${/^test\('the four properties hold'.*/m.exec(readFileSync('README.md', 'utf8'))?.[0]}
 `;
 
 const TIMEOUT_MS = 300_000;
@@ -135,7 +144,7 @@ function install(name, { manager, packages, node }, tarball) {
   mkdirSync(cwd);
   writeFileSync(join(cwd, 'package.json'), JSON.stringify({ private: true, type: 'module' }));
   writeFileSync(join(cwd, 'counter.ts'), SYSTEM);
-  writeFileSync(join(cwd, 'gates.test.ts'), GATES);
+  writeFileSync(join(cwd, 'gates.test.ts'), GATES + README_TEST);
   const add =
     manager === 'npm'
       ? ['npm', 'install', '--save-dev', '--save-exact', '--no-audit', '--no-fund']
@@ -171,6 +180,9 @@ function checkGates(place, { packages, unsupported = [] }) {
   const expected = {
     'system passes': /^passed$/,
     'system fails': violated,
+    'drawn passes': refused ?? /^passed$/,
+    'drawn fails': refused ?? violated,
+    'the four properties hold': refused ?? /^passed$/,
     'generated passes': refused ?? /^passed$/,
     'generated fails': refused ?? violated,
   };

@@ -15,6 +15,7 @@ import { seeds } from './plan/world-profiles.ts';
 import { withScenarios } from './run/command-report.ts';
 import { testHost } from './system/test-host.ts';
 import * as fc from 'fast-check';
+import { doubt } from '../sim/property/obligations.ts';
 
 /** The options of {@link documentedProperties}. */
 export interface DocumentedPropertiesOptions {
@@ -76,15 +77,13 @@ export function documentedProperties(
   const settings = JSON.stringify([scenario, nodes, conformance]);
   const name = `documented-${createHash('sha256').update(settings).digest('hex').slice(0, 8)}`;
   const cluster = documentedRuns({ ...scenario, name }, nodes, conformance);
-  const notes = [
-    ...ignored.map(({ line, message }) => `${config}:${line}: ${message}`),
-    ...cluster.exemptions,
-  ];
+  const notes = ignored.map(({ line, message }) => `${config}:${line}: ${message}`);
   if (notes.length > 0) console.warn(notes.join('\n'));
   return {
     of: fc.record({ seed: seeds(), plan: documentedPlans(cluster) }),
     spec: withScenarios(({ seed, plan }) => cluster.specOf(seed, plan), {
       name,
+      doubts: cluster.exemptions.map((sentence) => doubt('your configuration', `because ${sentence}`)),
       fileOf: ({ seed, plan }, property) => cluster.fileOf(seed, plan, property),
     }),
     runs,

@@ -1,28 +1,26 @@
 import {
-  PropertyTallies,
-  campaignEvidence,
+  CampaignTally,
+  campaignVerdict,
   formatCount,
   formatUndecided,
-  nothingTested,
   resultOf,
-  verdictOf,
+  withFixCheck,
 } from '../reports/index.ts';
-import type { Claim, Evidence, Seed } from '../reports/index.ts';
+import type { CampaignSettings, RecheckReport, RunEvidence, Seed } from '../reports/index.ts';
 import type { PropertyInfo, RunResult } from '../sim/index.ts';
 
+/** The result of a run, with the observations that show whether it tested anything. */
+export interface ObservedRun extends RunEvidence {
+  readonly result: RunResult;
+}
+
 /** What a gate demands of its runs, and what else it knows about them. */
-interface GateTerms {
-  /** The ids of the properties that must be exercised. */
-  readonly required: readonly string[];
-  /** The descriptions of properties, as far as they are known. */
-  readonly infos?: readonly PropertyInfo[];
-  readonly requiresComplete?: boolean | undefined;
-  /** What the programs of the runs have attempted. */
-  readonly evidence?: Evidence;
-  /** Whether the gate is one run or one shard, which may test nothing by chance. Default: false. */
-  readonly isSample?: boolean;
-  /** Reasons why the runs as a whole are incomplete. */
-  readonly gaps?: readonly string[];
+interface GateTerms extends Pick<CampaignSettings, 'required' | 'isPart'> {
+  readonly requiresComplete: boolean | undefined;
+  /** Whether the gate has one run, which may test nothing by chance. */
+  readonly isSingleRun: boolean;
+  /** The check of the fix, if the gate runs a stored failure. */
+  readonly recheck?: RecheckReport | undefined;
 }
 
 /** The verdict of a gate without a violation. */
@@ -32,76 +30,49 @@ export interface GateVerdict {
   readonly lines: readonly string[];
 }
 
-/** Collects the passing runs of a gate, and gives them the verdict that a campaign would get. */
-export class GateEvidence {
-  private readonly tallies = new PropertyTallies();
-  private readonly seen = new Map<string, Pick<PropertyInfo, 'id' | 'kind' | 'requirements'>>();
-  private runs = 0;
+const NO_FRAME: CampaignSettings = { scenario: '', from: 1, to: null, properties: [], required: [] };
 
-  add({ properties }: RunResult, seed?: Seed): void {
-    this.runs += 1;
-    this.tallies.add(properties, seed);
-    for (const property of properties) this.seen.set(property.id, property);
+/** Counts the runs of a gate as a campaign, and words its verdict for a test. */
+export class GateEvidence {
+  readonly tally = new CampaignTally(NO_FRAME);
+  /** The properties of all runs so far. Generated specs can differ in them. */
+  private readonly infos = new Map<string, PropertyInfo>();
+
+  get properties(): readonly PropertyInfo[] {
+    return [...this.infos.values()];
   }
 
-  verdict(terms: GateTerms): GateVerdict {
-    const {
-      required,
-      infos = [],
-      evidence = { attempts: [], programs: [] },
-      isSample = false,
-      gaps = [],
-    } = terms;
-    const untested = nothingTested(evidence);
-    const checked = new Map([
-      ...required.map((id) => [id, { id, kind: 'always', requirements: [] }] as const),
-      ...this.seen,
-      ...infos.map((info) => [info.id, info] as const),
-    ]);
-    const properties = this.tallies.results({
-      properties: [...checked.values()],
-      required,
-      isPart: isSample,
-    });
-    const { claims } = campaignEvidence({
-      properties,
-      evidence,
-      kinds: [],
-      vacuous: [],
-      end: 'ended',
-      seeds: { done: this.runs },
-    });
-    const open = gaps.map((reason): Claim => ({
-      id: 'the gate',
-      held: 0,
-      violated: 0,
-      undecided: 1,
-      isRequired: false,
-      example: { reason },
-    }));
-    const verdict = verdictOf({
-      claims: [...claims, ...open],
-      untested,
-      isCutShort: false,
-      isSample: isSample && required.length === 0,
-    });
-    const sentenceOf = ({ id }: Claim): string => {
-      const info = infos.find((each) => each.id === id);
-      return info === undefined ? id : `${id}: ${info.sentence}`;
-    };
-    const idle = untested.length > 0 ? [] : verdict.unproven.filter(({ undecided }) => undecided === 0);
+  add(run: ObservedRun, seed: Seed, properties: readonly PropertyInfo[], faults = 0): void {
+    this.tally.add({ ...run, seed, observations: new Map(), faults, skipped: 0, files: {} });
+    for (const info of properties) this.infos.set(info.id, info);
+  }
+
+  verdict({ requiresComplete, isSingleRun, recheck, ...terms }: GateTerms): GateVerdict {
+    const { tally, properties } = this;
+    const summary = CampaignTally.from({ ...NO_FRAME, ...terms, properties }, tally.state()).summary(0);
+    // A gate without runs is a shard that has got none, or has a doubt that says why.
+    const campaign = withFixCheck(
+      { ...summary, seeds: { done: Math.max(1, tally.runs) }, isSingleRun },
+      recheck,
+    );
+    const verdict = campaignVerdict(campaign);
+    const idle =
+      campaign.vacuous.length > 0 ? [] : verdict.unproven.filter(({ undecided }) => undecided === 0);
     const section = (title: string, lines: readonly string[]): readonly string[] =>
       lines.length === 0
         ? []
         : [
-            `Nothing was violated in ${formatCount(this.runs, 'run')}, ${title}:`,
+            `Nothing was violated in ${formatCount(tally.runs, 'run')}, ${title}:`,
             ...lines.map((line) => `  ${line}`),
           ];
     return {
-      fails: resultOf(verdict, terms.requiresComplete) !== 'passed',
+      fails: resultOf(verdict, requiresComplete) !== 'passed',
       lines: [
-        ...section('and nothing was tested', untested),
-        ...section('but these properties were never exercised', idle.map(sentenceOf)),
+        ...section('and nothing was tested', campaign.vacuous),
+        ...section(
+          'but these properties were never exercised',
+          idle.map(({ id }) => `${id}: ${summary.sentences.get(id) ?? 'There is no such property.'}`),
+        ),
         ...section(
           `but the result is ${verdict.outcome.toUpperCase()}, because of undecided checks`,
           formatUndecided(verdict),

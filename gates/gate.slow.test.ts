@@ -159,7 +159,7 @@ describe('a gate', () => {
     const undecided = { ...sound, spec: (input: GateInput) => ({ ...sound.spec(input), families: [open] }) };
     gate(undecided);
     expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/INCOMPLETE[^]*open in 5 runs, time was short/)],
+      [expect.stringMatching(/INCOMPLETE[^]*open in 5 runs \(first: seed \d+\), time was short/)],
     ]);
     expect(failure({ ...undecided, requireComplete: true })).toContain('INCOMPLETE');
     expect(failure({ ...undecided, exercise: ['open'] })).toContain('VACUOUS');
@@ -175,7 +175,7 @@ describe('a gate', () => {
   it('does not pass if a required property was never exercised', () => {
     const message = failure({ ...sound, exercise: ['one-holder', 'no-such'] });
     expect(message).toBe(
-      'Nothing was violated in 5 runs, but these properties were never exercised:\n  no-such',
+      'Nothing was violated in 5 runs, but these properties were never exercised:\n  no-such: There is no such property.',
     );
   });
 
@@ -309,8 +309,8 @@ describe('the replay of a counterexample', () => {
       /^The code has changed: the run diverges at .*:(\d+)\.\n {2}in the trace {2}(.*)/.exec(lines) ?? [];
     const text = readFileSync(traceOf(report), 'utf8').split('\n')[Number(line) - 1] ?? '';
     expect(lines).toContain(`in the trace  ${text}`);
-    expect(lines).toContain('Current verdict:\n\nPASSED');
-    expect(lines).toContain('this does not confirm a fix');
+    expect(lines).toContain('Current verdict:\n\nINCOMPLETE');
+    expect(lines).toContain('the fix, because other timings can hide a bug');
   });
 
   it('rejects a trace of another test, and a file that is not a trace', () => {

@@ -5,6 +5,7 @@ import type { DefinedSystem, ProcessTypes, RunSpec } from '../sim/index.ts';
 import { arbitraryGate } from './run/arbitrary-gate.ts';
 import { systemGate } from './runners/vitest.ts';
 import type { SystemGate } from './system/system-gate.ts';
+import type { DrawnParts } from './system/drawn-inputs.ts';
 
 /** Options of a property-based {@link gate}, whose inputs fast-check generates. */
 export interface Gate<D, T extends ProcessTypes> {
@@ -24,12 +25,18 @@ export interface Gate<D, T extends ProcessTypes> {
   readonly seed?: number | string;
   /** Inputs to try first, such as earlier counterexamples. */
   readonly examples?: readonly D[];
-  /** Ids of the properties that must be exercised; otherwise the gate fails. */
+  /** Ids of the properties that must be exercised. Default: at least one, and the result is incomplete without all of yours. */
   readonly exercise?: readonly string[];
   /** Whether the gate fails if a check is undecided. Default: false, and it only logs that. */
   readonly requireComplete?: boolean;
   /** Formatters for messages and notes. Default: reports show the raw data. */
   readonly vocabulary?: Vocabulary;
+}
+
+/** Options of a {@link gate} over a system, in whose runs fast-check draws and shrinks some parts. */
+export interface DrawnGate extends SystemGate {
+  /** Arbitrary of those parts, such as `fc.record({ plan: faultPlans(…) })`. Default: the system generates all. */
+  readonly of?: fc.Arbitrary<DrawnParts>;
 }
 
 /** The result of a gate that passed. */
@@ -52,7 +59,7 @@ export interface GateSummary {
  * gate('at most one node holds the token', ring, { runs: 200 });
  * ```
  */
-export function gate(name: string, system: DefinedSystem | string, options?: SystemGate): void;
+export function gate(name: string, system: DefinedSystem | string, options?: DrawnGate): void;
 /**
  * Runs generated inputs inside a vitest test. The inputs are the same each time, unless `LOCKSTEP_GATE_SEED` or
  * `LOCKSTEP_GATE_RUNS` is set. The first failure is shrunk, and its trace and report are written.

@@ -24,7 +24,6 @@ export type { CampaignFailure } from './campaign/failure-list.ts';
 export type { CampaignProperty } from './campaign/campaign-coverage.ts';
 export type { CampaignSettings, CampaignState, TalliedRun } from './campaign/campaign-tally.ts';
 export { CampaignTally } from './campaign/campaign-tally.ts';
-export { PropertyTallies } from './campaign/property-tallies.ts';
 export { adjustedNotes } from './text/adjusted-settings.ts';
 export { seedsToConfirm } from './campaign/confirming-seeds.ts';
 export type { Coverage } from './campaign/campaign-coverage.ts';
@@ -53,13 +52,7 @@ export { finalNodeStates } from './run/final-node-states.ts';
 export type { FailureFiles, RunFiles, RunReport } from './run/run-report.ts';
 export type { RecheckReport, RecordedFailure } from './run/recheck-report.ts';
 export { isStale } from './run/recheck-report.ts';
-export {
-  STALE_CAMPAIGN_NOTE,
-  otherGoNote,
-  recheckLines,
-  recheckResult,
-  recheckWarning,
-} from './terminal/recheck-lines.ts';
+export { STALE_CAMPAIGN_NOTE, otherGoNote, recheckLines, recheckResult } from './terminal/recheck-lines.ts';
 export type { Robustness, RunSize, ShrunkReport } from './run/shrunk-report.ts';
 export { shrunkFirstSummary } from './terminal/shrunk-first-summary.ts';
 export { shrunkLine, shrunkSummary, shrunkTables } from './terminal/shrunk-tables.ts';
@@ -111,7 +104,7 @@ export { runSummary } from './terminal/run-summary.ts';
 export type { Vocabulary } from './text/vocabulary.ts';
 export { plainVocabulary, vocabularyOf } from './text/vocabulary.ts';
 export type { SearchEnding, SearchReport } from './search/search-report.ts';
-export { searchDocument } from './search/search-report.ts';
+export { searchDocument, searchVerdict } from './search/search-report.ts';
 export { searchSummary } from './search/search-summary.ts';
 export { substituteOf } from './text/scenario-title.ts';
 export { formatLeft } from './text/time-left.ts';
@@ -144,7 +137,8 @@ export { roundStep } from './campaign/histogram.ts';
 // Verdicts.
 export { resultOf, verdictOf } from './verdict/verdict.ts';
 export type { Claim, Outcome as VerdictOutcome, Verdict } from './verdict/verdict.ts';
+export { THE_FIX, fixDoubts, withFixCheck } from './verdict/fix-doubts.ts';
 export { runVerdict } from './verdict/run-verdict.ts';
-export { campaignEvidence, campaignVerdict } from './verdict/campaign-verdict.ts';
+export { campaignVerdict } from './verdict/campaign-verdict.ts';
 export { formatUndecided, outcomeLabel } from './verdict/verdict-texts.ts';
 export { completedOutcome } from './junit/verdict-case.ts';

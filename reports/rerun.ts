@@ -11,6 +11,8 @@ import type { Seed } from './seed.ts';
 export interface GateCommand {
   /** The command that runs this test alone. */
   readonly test: string;
+  /** Set if no seed selects one of its runs, so that only the whole test can be repeated. */
+  readonly isWhole?: true;
 }
 
 /**
@@ -77,6 +79,7 @@ function mutantOf(rerun: readonly string[]): string | undefined {
   return rerun.includes('--mutant') ? rerun[rerun.indexOf('--mutant') + 1] : undefined;
 }
 
-function gateCommand(seed: Seed, runs: number, { test }: GateCommand): string {
+function gateCommand(seed: Seed, runs: number, { test, isWhole }: GateCommand): string {
+  if (isWhole === true) return test;
   return withVariables({ LOCKSTEP_GATE_SEED: String(seed), LOCKSTEP_GATE_RUNS: String(runs) }, test);
 }

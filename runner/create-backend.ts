@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { isObjective, objectiveProperties } from '../sim/index.ts';
+import { objectiveProperties } from '../sim/index.ts';
 import type { Trace } from '../sim/index.ts';
 import { readMutants } from './backend/mutant-catalogue.ts';
 import type { OpenTrace, SimulationBackend } from './backend/simulation-backend.ts';
@@ -12,7 +12,7 @@ import { expectUneditedHeader } from './run/replayed-run.ts';
 import { traceInSlices } from './replay/trace-file.ts';
 import { isTestConfiguration, testOnlyError } from './replay/trace-of-test.ts';
 import { defaultScenario } from './system/default-scenario.ts';
-import { changesKey } from './system/set-keys.ts';
+import { isScenarioPath } from './files/inputs.ts';
 import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
@@ -40,23 +40,11 @@ export function createBackend(host: Host): SimulationBackend {
       const { scenario, notes, ...named } = isDefault
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
-      const { config, keys = [] } = changes;
+      const { config } = changes;
       const { notes: configNotes, ...configured } = configuredScenario(scenario, config ?? [], form, host);
-      const opened = openSystem({ loaded, ...configured, ...named }, changes, host);
-      // A scenario's required properties apply only to its own configuration. Another may, for example, promise no bound.
-      const isReconfigured =
-        changesKey(keys, form.editing?.optionKeys?.config, form) || (isDefault && config !== null);
-      const objectives = opened.properties.filter(isObjective).map(({ id }) => id);
-      const required =
-        isReconfigured && !changesKey(keys, 'exercise', form)
-          ? [
-              ...new Set([
-                ...(changes.properties ?? []),
-                ...opened.required.filter((id) => objectives.includes(id)),
-              ]),
-            ]
-          : opened.required;
-      return { ...opened, required, notes: [...notes, ...configNotes] };
+      const source = isDefault ? 'default' : isScenarioPath(nameOrPath) ? 'user' : 'built-in';
+      const opened = openSystem({ loaded, source, ...configured, ...named }, changes, host);
+      return { ...opened, notes: [...notes, ...configNotes] };
     },
     checkConfiguration(path) {
       const { value, ignored = [] } = configurationIn(path, form, host, (configuration, ...file) =>

@@ -326,6 +326,7 @@ export { farFewerItems, fewerItems } from './shrink/shrink-list.ts';
 export type { ListOf } from './shrink/shrink-list.ts';
 export { Shrinker } from './shrink/shrinker.ts';
 export { kindOfFailure } from './shrink/kind-of-failure.ts';
+export type { ObligationResult, Obligations } from './property/obligations.ts';
 export { nearbyInput } from './shrink/nearby-input.ts';
 export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './shrink/retime.ts';
 export { isShrunk, shrunkTitle } from './shrink/shrunk-title.ts';

@@ -7,15 +7,19 @@ import { thisTest, timeLeft } from '../current-test.ts';
 import { drawingSeed, readOverrides } from '../environment-overrides.ts';
 import type { Gate, GateSummary } from '../gate.ts';
 import { commandOf } from '../test-location.ts';
-import { replayByCommand, reportByCommand } from './command-report.ts';
+import { doubtsOf, replayByCommand, reportByCommand } from './command-report.ts';
 import { reportCounterexample } from './counterexample-report.ts';
 import { replayOf } from './replay-counterexample.ts';
 import { RunBudget, boundsOf, shrinkMsOf } from './run-budget.ts';
 import { TrialRunner } from './trial.ts';
 import * as fc from 'fast-check';
+import { doubt } from '../../sim/property/obligations.ts';
+import { THE_GATE, optionDoubts } from '../option-doubts.ts';
+import { drawnValues, smallerValues } from '../shrink/drawn-values.ts';
+import { writeGeneratedShard } from './generated-shard.ts';
 
-/** The maximum number of runs that fast-check accepts. */
-const MAX_RUNS = 2 ** 31 - 1;
+/** The options that only this form of gate has. */
+const OWN_OPTIONS = ['of', 'spec', 'shrinkRuns', 'examples', 'vocabulary'];
 
 /**
  * Runs the values that fast-check generates, inside a vitest test. It is synchronous, because the user's test
@@ -45,9 +49,9 @@ export function arbitraryGate<D, T extends ProcessTypes>(
     return { runs: 1, exercised: {}, hashes: [outcome.hash] };
   }
   const seed = overrides.seed ?? String(given.seed ?? 0);
-  const examples = (given.examples ?? []).map((input): [D] => [input]);
+  const examples = given.examples ?? [];
   const bounds = boundsOf({ ...given, runs: overrides.runs ?? given.runs }, 100);
-  const numRuns = bounds.runs === null ? MAX_RUNS : bounds.runs + examples.length;
+  const numRuns = bounds.runs === null ? Infinity : bounds.runs + examples.length;
   const { shard } = overrides;
   // Shards take the values in turn, because a time budget may end each of them at any point.
   const shareOf = (total: number): number =>
@@ -56,35 +60,51 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const variables = {
     ...(overrides.seed === null ? {} : { LOCKSTEP_GATE_SEED: overrides.seed }),
     ...(overrides.runs === null ? {} : { LOCKSTEP_GATE_RUNS: String(overrides.runs) }),
-    ...(shard === null ? {} : { LOCKSTEP_SHARD: `${shard.number}/${shard.of}` }),
   };
-  const rerun = commandOf(location, variables);
+  const rerun = commandOf(location, {
+    ...variables,
+    ...(shard && { LOCKSTEP_SHARD: `${shard.number}/${shard.of}` }),
+  });
   const shrinkMs = shrinkMsOf(given) ?? Infinity;
   let shrinkEnd = Infinity;
   const trials = new TrialRunner(spec, {
     budget: given.shrinkRuns ?? 500,
     redraws: true,
-    isOurs: (number) => shard === null || number % shard.of === shard.number % shard.of,
-    allows(runs) {
-      const progress = runBudget.progressMessage(runs);
-      if (progress !== null) printNow(`${location.test}: ${progress}`);
-      return runBudget.allows(runs);
-    },
+    hasExercise: given.exercise !== undefined,
     onFailure(violation, runSeed) {
       announceFailure(location, runSeed, violation, rerun);
       shrinkEnd = performance.now() + shrinkMs;
     },
     hasTime: () => performance.now() < shrinkEnd,
   });
-  fc.check(fc.property(given.of, trials.passes), {
-    seed: drawingSeed(location.test, seed),
-    numRuns,
-    examples,
-    // `trials` bounds the shrinking.
-    endOnFailure: false,
-  });
+  const { evidence, hashes } = trials;
+  const values = drawnValues(given.of, drawingSeed(location.test, seed));
+  for (let index = 0; index < numRuns && trials.failing === null; index += 1) {
+    const isExample = index < examples.length;
+    const value = isExample ? new fc.Value(examples[index] as D, undefined) : values.next().value;
+    if (shard !== null && index % shard.of !== shard.number - 1) continue;
+    const progress = runBudget.progressMessage(hashes.length);
+    if (progress !== null) printNow(`${location.test}: ${progress}`);
+    if (!runBudget.allows(hashes.length)) break;
+    if (trials.passes(value.value) || (isExample && !given.of.canShrinkWithoutContext(value.value))) continue;
+    const smaller = smallerValues(given.of, value);
+    for (let next = smaller.next(); next.done !== true && !trials.isSpent;)
+      next = smaller.next(!trials.passes(next.value));
+  }
+  const runs = hashes.length;
+  const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;
+  const cut = `the test's time limit left time for ${formatCount(runs, 'run')}${wanted}. Raise its timeout: test(name, { timeout: 0 }, …).`;
+  evidence.tally.addDoubts([
+    ...optionDoubts(given, OWN_OPTIONS),
+    ...doubtsOf(given),
+    ...(runBudget.wasCut ? [doubt(THE_GATE, cut)] : []),
+  ]);
+  const { exercise: required = [] } = given;
+  if (shard !== null) {
+    const part = { shard, evidence, hashes, required, variables, elapsedMs: runBudget.elapsedMs };
+    console.log(writeGeneratedShard(part, location));
+  }
   const shrinkage = trials.outcome();
-  const runs = trials.hashes.length;
   if (shrinkage !== null) {
     const found = { ...shrinkage, run: runs, runs: bounds.runs === null ? null : shareOf(bounds.runs) };
     const lines =
@@ -92,19 +112,14 @@ export function arbitraryGate<D, T extends ProcessTypes>(
       reportCounterexample(found, spec, location, { ...reportOptions, rerun });
     throw new Counterexample(lines, from);
   }
-  const wanted = bounds.runs === null ? '' : ` of ${bounds.runs}`;
-  const cut = `the test's time limit left time for ${formatCount(runs, 'run')}${wanted}. Raise its timeout: test(name, { timeout: 0 }, …).`;
-  const { fails, lines } = trials.evidence.verdict({
+  const { fails, lines } = evidence.verdict({
     // Other shards may have exercised what this one has not.
-    required: shard === null ? (given.exercise ?? []) : [],
-    isSample: shard !== null,
+    required: shard === null ? required : [],
+    isPart: shard !== null,
+    isSingleRun: numRuns === 1 && required.length === 0,
     requiresComplete: given.requireComplete,
-    gaps: [
-      ...(trials.deliveredNoRequest ? ['no request of any plan reached a node, so nothing was tested.'] : []),
-      ...(runBudget.wasCut ? [cut] : []),
-    ],
   });
   if (fails) throw new Counterexample(lines, from);
   if (lines.length > 0) console.warn(`${location.test}: ${lines.join('\n')}`);
-  return { runs, exercised: Object.fromEntries(trials.exercised), hashes: trials.hashes };
+  return { runs, exercised: Object.fromEntries(trials.exercised), hashes };
 }

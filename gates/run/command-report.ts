@@ -5,7 +5,7 @@ import { joinPath } from '../../reports/paths.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { PACKAGE_ROOT } from '../../runner/host/package-root.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
-import type { ProcessTypes } from '../../sim/index.ts';
+import type { ObligationResult, ProcessTypes } from '../../sim/index.ts';
 import { printNow } from '../announce-failure.ts';
 import type { Gate } from '../gate.ts';
 import type { TestLocation } from '../test-location.ts';
@@ -20,6 +20,8 @@ interface ScenarioWriter<D> {
   readonly name: string;
   /** Returns the text of a scenario file that has the run of an input, and checks one property. */
   readonly fileOf: (input: D, property: string) => string;
+  /** What the scenarios leave undecided, whatever their runs show. Default: nothing. */
+  readonly doubts?: readonly ObligationResult[];
 }
 
 /** The writers by the `spec` that they belong to, so that a gate with another `spec` has none. */
@@ -99,6 +101,11 @@ export function replayByCommand<D, T extends ProcessTypes>(
     hash: /\bhash\s+([0-9a-f]{16})\b/.exec(lines.join(' '))?.[1] ?? trace.footer.hash,
     lines,
   };
+}
+
+/** Returns the doubts that were declared with the scenarios of a gate. */
+export function doubtsOf<D, T extends ProcessTypes>(gate: Gate<D, T>): readonly ObligationResult[] {
+  return writerOf(gate)?.doubts ?? [];
 }
 
 function writerOf<D>({ spec }: { readonly spec: (input: D) => unknown }): ScenarioWriter<D> | undefined {

@@ -8,11 +8,15 @@ import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
 import { printable } from '../../reports/index.ts';
-import { formatUndecided, resultOf, runVerdict } from '../../reports/index.ts';
+import { THE_FIX, formatUndecided, resultOf, runVerdict } from '../../reports/index.ts';
+import { doubt } from '../../sim/property/obligations.ts';
 
 /** The gate's input is opaque, so no run near it can be generated. */
-const NO_NEARBY_RUNS =
-  'warning: this does not confirm a fix, because other timings can hide a bug: run the gate without LOCKSTEP_REPLAY';
+const NO_NEARBY_RUNS = doubt(
+  THE_FIX,
+  'because other timings can hide a bug',
+  'Run the gate without LOCKSTEP_REPLAY.',
+);
 
 /** The verdict, hash and report of a replayed counterexample. */
 export interface GateReplay {
@@ -65,12 +69,11 @@ export function replayOf<D, T extends ProcessTypes>(
           'Current verdict:',
           '',
         ];
-  const verdict = runVerdict({ result });
+  const verdict = runVerdict({ result, obligations: [NO_NEARBY_RUNS] });
   const heading = `${verdict.outcome.toUpperCase()}  ${scenario}, hash ${result.hash}`;
   const summary = again.summary.length > 0 ? again.summary : [heading, ...formatUndecided(verdict)];
   const passes = resultOf(verdict, requiresComplete) === 'passed';
-  const warning = result.violation === null ? [NO_NEARBY_RUNS] : [];
-  return { passes, hash: result.hash, lines: [...preface, ...summary.map(printable), ...warning] };
+  return { passes, hash: result.hash, lines: [...preface, ...summary.map(printable)] };
 }
 
 function expectSame(first: RunResult, second: RunResult, file: string): void {

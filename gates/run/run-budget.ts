@@ -77,7 +77,7 @@ export class RunBudget {
     return workStatus({ done, failures: 0, elapsedMs }, share, { total, what: 'runs', atMost: false });
   }
 
-  private get elapsedMs(): number {
+  get elapsedMs(): number {
     return this.clock() - this.start;
   }
 }

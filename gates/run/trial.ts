@@ -1,10 +1,10 @@
-import * as fc from 'fast-check';
 import { kindOfFailure, traceLine, withCause } from '../../sim/index.ts';
 import type { ProcessTypes, RunResult, RunSpec, Violation } from '../../sim/index.ts';
 import { expectRepeatable } from './same-run.ts';
 import { GateEvidence } from '../gate-evidence.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { watchedRun } from '../../runner/run/run-world.ts';
+import { propertiesOf, specObserver } from './spec-obligations.ts';
 
 /** A generated input whose run fails, with the run's result. */
 interface FailingTrial<D> {
@@ -30,10 +30,8 @@ interface TrialLimits {
   readonly budget: number;
   /** Whether shrinking may try other values for an input's numeric `seed` when the plan gets smaller. */
   readonly redraws?: boolean;
-  /** Whether this shard runs the input with this number, before the first failure. Default: it runs all. */
-  isOurs?(number: number): boolean;
-  /** Whether another run may begin after `runs` runs, before the first failure. Default: always. */
-  allows?(runs: number): boolean;
+  /** Whether the gate names the properties that it must exercise. Default: false. */
+  readonly hasExercise?: boolean;
   /** Called with the first failure, before it is shrunk. */
   onFailure?(violation: Violation, seed: number | string): void;
   /** Whether there is still time for shrinking. Default: always. */
@@ -45,8 +43,7 @@ interface TrialLimits {
  * count, the number of runs is limited, and no input runs twice. A numeric `seed` in an input is the
  * simulator's seed, so other seeds are also tried for an input with fewer faults or requests.
  *
- * One instance serves one `fc.check`: pass it `passes`, and then call `outcome`. Use that result instead of
- * fast-check's counterexample, whose seed may not be the one that failed.
+ * Call `passes` with each input, and then `outcome`, whose best input may have another seed than the last candidate.
  */
 export class TrialRunner<D, T extends ProcessTypes> {
   /** How often each property was exercised in the runs before the first failure. */
@@ -59,19 +56,10 @@ export class TrialRunner<D, T extends ProcessTypes> {
   private readonly limits: TrialLimits;
   /** The serialised inputs that shrinking has run, and the first failing one. */
   private readonly tried = new Set<string>();
-  /** The number of inputs that were generated before the first failure. */
-  private drawn = 0;
   /** Set once, at the first failure, which starts the shrinking. `best` is null exactly while this is. */
   private failure: { first: FailingTrial<D>; kind: string } | null = null;
   private best: FailingTrial<D> | null = null;
   private attempts = 0;
-  /**
-   * The number of requests in the plans of the runs before the first failure (`planned`), and how many of
-   * them reached a node (`delivered`).
-   */
-  private readonly requests = { planned: 0, delivered: 0 };
-  /** An error from before the first failure. No input runs after it, and `outcome` throws it. */
-  private error: { thrown: unknown } | null = null;
 
   constructor(spec: (input: D) => RunSpec<T>, limits: TrialLimits) {
     this.spec = spec;
@@ -88,54 +76,39 @@ export class TrialRunner<D, T extends ProcessTypes> {
     return this.attempts >= this.limits.budget || this.limits.hasTime?.() === false;
   }
 
-  /** Whether the plans had requests, but none of them reached a node. */
-  get deliveredNoRequest(): boolean {
-    return this.requests.planned > 0 && this.requests.delivered === 0;
+  /** Runs an input, and returns false if it fails in the relevant way. */
+  passes(input: D): boolean {
+    if (this.failure === null) return this.firstPasses(input);
+    try {
+      return this.smallerPasses(input, this.failure.kind);
+    } catch {
+      // During shrinking, an error only means that this input does not fail in the same way.
+      return true;
+    }
   }
 
-  /** The predicate for fast-check: returns false if the input fails in the relevant way. */
-  readonly passes = (input: D): boolean => {
-    if (this.error !== null) return true;
-    const { failure } = this;
-    if (failure === null && this.limits.isOurs?.((this.drawn += 1)) === false) return true;
-    // This stops fast-check without a failure.
-    if (failure === null && this.limits.allows?.(this.hashes.length) === false)
-      throw new fc.PreconditionFailure(true);
-    try {
-      return failure === null ? this.firstPasses(input) : this.smallerPasses(input, failure.kind);
-    } catch (thrown) {
-      // An error is not a violation. During shrinking, it only means that this input does not fail in the
-      // same way.
-      if (failure === null) this.error = { thrown };
-      return failure !== null;
-    }
-  };
-
-  /**
-   * Returns the result of shrinking, or null if nothing failed.
-   *
-   * @throws the error that a run has thrown, if any
-   */
+  /** Returns the result of shrinking, or null if nothing failed. */
   outcome(): ShrinkOutcome<D> | null {
-    if (this.failure === null || this.best === null) {
-      if (this.error !== null) throw this.error.thrown;
-      return null;
-    }
+    if (this.failure === null || this.best === null) return null;
     const { attempts, best } = this;
     return { first: this.failure.first, best, attempts, spent: this.isSpent };
   }
 
   private firstPasses(input: D): boolean {
     const spec = this.spec(input);
+    const observer = specObserver(spec, this.limits.hasExercise === true);
     showNextRun();
-    const result = watchedRun(spec);
+    const result = watchedRun({ ...spec, watch: [spec.watch ?? [], observer.watches].flat() });
     this.hashes.push(result.hash);
-    this.evidence.add(result);
+    this.evidence.add(
+      { result, ...observer.findings(result) },
+      spec.seed,
+      propertiesOf(spec),
+      spec.plan.faults.length,
+    );
     for (const { id, exercised } of result.properties) {
       this.exercised.set(id, (this.exercised.get(id) ?? 0) + exercised);
     }
-    this.requests.planned += spec.plan.requests.length;
-    this.requests.delivered += result.counts.requests;
     if (result.violation === null) {
       if (this.hashes.length === 1) expectRepeatable(() => this.spec(input), result);
       return true;
@@ -148,8 +121,6 @@ export class TrialRunner<D, T extends ProcessTypes> {
   }
 
   private smallerPasses(input: D, kind: string): boolean {
-    // fast-check keeps offering candidates to the end of its list, but they are no longer run.
-    if (this.isSpent) return true;
     for (const draw of this.drawsOf(input)) {
       const key = traceLine({ draw });
       if (this.tried.has(key)) continue;

@@ -40,7 +40,10 @@ class ShrunkBy<A> extends fc.Arbitrary<A> {
   }
 
   override shrink(value: A, context: unknown): fc.Stream<fc.Value<A>> {
-    return fc.stream(this.candidates(value, context));
+    const candidates = this.candidates(value, context);
+    // fast-check 5 uses the language's iterators in place of its own streams.
+    const { stream } = fc as Partial<typeof fc>;
+    return stream?.(candidates) ?? (candidates as fc.Stream<fc.Value<A>>);
   }
 
   private *candidates(value: A, context: unknown): IterableIterator<fc.Value<A>> {

@@ -1,5 +1,5 @@
 import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
-import { searchSummary } from '../../reports/index.ts';
+import { resultOf, searchSummary, searchVerdict } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';
 import type { DefinedSystem, SearchBounds } from '../../sim/index.ts';
@@ -24,6 +24,8 @@ export interface ExploreOptions extends SearchBounds {
   readonly seed?: number | string;
   /** Ids of the invariants to check. Default: all. */
   readonly properties?: readonly string[];
+  /** Whether the test fails unless every order within the bounds was checked. Default: false. */
+  readonly requireComplete?: boolean;
 }
 
 /** The coverage of a search that found no violation. */
@@ -88,6 +90,7 @@ async function runSearch(
     strategy = 'both',
     seed = 1,
     properties = null,
+    requireComplete,
     ...bounds
   } = options;
   const subject = await subjects.campaignOfDefined(system, seed, location);
@@ -108,7 +111,8 @@ async function runSearch(
   };
   const report = await runner.explore(request, testHost(message, subject.gate), subject);
   const { isComplete, states, depth: reached } = report.progress;
-  if (runner.searchVerdict(report) === 'passed') return { isComplete, states, depth: reached };
+  if (resultOf(searchVerdict(report), requireComplete) === 'passed')
+    return { isComplete, states, depth: reached };
   message.add(searchSummary(report, message.paint));
   return message.text();
 }

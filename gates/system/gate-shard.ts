@@ -19,7 +19,11 @@ import type { SystemGate } from './system-gate.ts';
 import { TestMessage, testHost } from './test-host.ts';
 
 /** The shard of a gate's runs that this process executes. */
-interface GateShard extends Pick<Shard, 'number' | 'of' | 'from'>, Pick<GateSeeds, 'own'> {
+interface GateShard
+  extends
+    Pick<Shard, 'number' | 'of' | 'from'>,
+    Pick<GateSeeds, 'own'>,
+    Required<Pick<CampaignRequest, 'doubts'>> {
   readonly bounds: Bounds;
 }
 
@@ -30,7 +34,7 @@ interface GateShard extends Pick<Shard, 'number' | 'of' | 'from'>, Pick<GateSeed
 export async function runGateShard(
   subject: GateSubject,
   { exercise, requireComplete }: SystemGate,
-  { number, of, own, from, bounds }: GateShard,
+  { number, of, own, from, bounds, doubts }: GateShard,
   { location, failure }: GateTest,
 ): Promise<string | null> {
   if (bounds.runs === null)
@@ -56,6 +60,7 @@ export async function runGateShard(
     ...seedsOf(shard),
     shard,
     gate: { name: `${file} > ${test}`, id },
+    doubts,
     forMs: null,
     jobs: 1,
     resume: false,
@@ -90,7 +95,8 @@ export async function runGateShard(
     const lastLine = shardFile === null ? '' : shardLine(shard, shardFile);
     const verdict = campaignVerdict(summary);
     // There may be more shards than runs.
-    if (summary.seeds.done === 0 || resultOf(verdict, requireComplete) === 'passed') {
+    const isIdle = summary.seeds.done === 0 && (requireComplete !== true || doubts.length === 0);
+    if (isIdle || resultOf(verdict, requireComplete) === 'passed') {
       console.log([...formatUndecided(verdict).map((line) => `undecided: ${line}`), lastLine].join('\n'));
       return null;
     }

@@ -1,4 +1,5 @@
-import { basename } from 'node:path';
+import { loadPrograms } from '../../programs/runtime/load-programs.ts';
+import { runCommand } from '../../reports/index.ts';
 import type { GateCommand, Seed } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
@@ -7,16 +8,15 @@ import { definingModule } from '../../runner/system/defining-module.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { digestOfModule } from '../../runner/system/module-digest.ts';
 import { isSystemConfiguration } from '../../runner/system/plain-form.ts';
-import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import type { StackOf } from '../../runner/host/stack-locations.ts';
 import { openSystem, openSystemTrace } from '../../runner/system/system-backend.ts';
 import type { DefinedSystem, RunResult } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
-import { resultOf } from './defined-subject.ts';
+import { resultOf, withinTest } from './test-system.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
-import type { CampaignSubject, GateSubject, GateTest } from './subject.ts';
+import type { CampaignSubject, DrawnInputs, GateSubject, GateTest } from './subject.ts';
 import { testHost } from './test-host.ts';
 
 /**
@@ -26,19 +26,27 @@ import { testHost } from './test-host.ts';
 export async function reportOfDefined(
   system: DefinedSystem,
   seed: Seed,
-  { hash }: RunResult,
+  failed: RunResult,
   test: GateTest,
+  drawn?: DrawnInputs,
 ): Promise<string> {
-  const { location } = test;
-  const isSame = async (other: LoadedSystem): Promise<boolean> =>
-    (await resultOf(other.system, seed)).hash === hash;
-  const module = await definingModule(system, process.cwd(), isSame);
+  const { location, failure } = test;
+  const module = await moduleOf(system, seed, drawn ? undefined : failed);
   const loaded = module ?? withinTest(system, location, UNKNOWN_CODE);
+  const smallest = await drawn?.shrink(seed, failed, failure.shrinkMs);
+  const opened = {
+    loaded,
+    scenario: null,
+    ...(drawn && smallest && { drawn: { inputOf: drawn.inputOf, smallest } }),
+  };
   const backend = {
     open: (_path: string, changes: Parameters<typeof openSystem>[1]) =>
-      openSystem({ loaded, scenario: null }, changes, testHost()),
+      openSystem(opened, changes, testHost()),
   };
-  return runInTest(loaded.path, seed, test, backend, module === null ? byTest(location) : undefined);
+  // The command can replay a drawn run, but only the test can draw it again.
+  const rerun = drawn && { rerunCommand: runCommand(seed, byTest(location)) };
+  const gate = module === null ? byTest(location) : undefined;
+  return runInTest(loaded.path, seed, { location, failure: { ...failure, ...rerun } }, backend, gate);
 }
 
 /**
@@ -49,11 +57,9 @@ export async function campaignOfDefined(
   system: DefinedSystem,
   seed: Seed,
   location: TestLocation,
+  drawn?: DrawnInputs,
 ): Promise<CampaignSubject> {
-  const { hash } = await resultOf(system, seed);
-  const isSame = async (other: LoadedSystem): Promise<boolean> =>
-    (await resultOf(other.system, seed)).hash === hash;
-  const module = await definingModule(system, process.cwd(), isSame);
+  const module = await moduleOf(system, seed);
   const loaded =
     module === null
       ? withinTest(system, location, await digestOfModule(location.file))
@@ -61,8 +67,9 @@ export async function campaignOfDefined(
         { ...module, system, stackOf: eitherOf(stackInFiles, module.stackOf) };
   return {
     scenario: loaded.path,
-    open: (_path, changes) => openSystem({ loaded, scenario: null }, changes, testHost()),
-    ...(module === null ? { gate: byTest(location) } : {}),
+    open: (_path, changes) =>
+      openSystem({ loaded, scenario: null, ...(drawn && { drawn }) }, changes, testHost()),
+    ...(module === null || drawn !== undefined ? { gate: byTest(location) } : {}),
   };
 }
 
@@ -100,18 +107,14 @@ export function replayOfDefined(
   return replayInTest(file, failure, backend, byTest(location));
 }
 
-/** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */
-function withinTest(system: DefinedSystem, { file }: TestLocation, digest: string): LoadedSystem {
-  const name = basename(file).replace(/(\.(test|spec))?\.[cm]?[jt]sx?$/, '');
-  return {
-    path: `./${file}`,
-    name,
-    digest,
-    system,
-    programSupport: PROGRAM_SUPPORT,
-    reload: null,
-    stackOf: stackInFiles,
+/** Loads the module whose default export is a test's system. It must give the same run for a seed. */
+async function moduleOf(system: DefinedSystem, seed: Seed, known?: RunResult): Promise<LoadedSystem | null> {
+  const runOf = async (each: DefinedSystem): Promise<RunResult> => {
+    await loadPrograms(each);
+    return resultOf(each, each.generate(seed));
   };
+  const { hash } = known ?? (await runOf(system));
+  return definingModule(system, process.cwd(), async (other) => (await runOf(other.system)).hash === hash);
 }
 
 /** Returns the rerun command for runs that only the test can execute. */

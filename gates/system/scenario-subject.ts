@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
-import { isStale, recheckLines, recheckWarning } from '../../reports/index.ts';
+import { isStale, recheckLines } from '../../reports/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
@@ -26,8 +26,10 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
   const backend = await createBackend(testHost()).backendFor(nameOrPath, null);
   const changes = { nodes: null, durationMicros: null, config: null, properties: null };
   const opened = backend.open(nameOrPath, changes);
+  const { stored } = opened;
   return {
-    required: opened.properties.filter(({ id }) => opened.required.includes(id)),
+    properties: opened.properties,
+    required: opened.required,
     ...(opened.seeds === undefined ? {} : { seeds: opened.seeds }),
     run(seed) {
       showNextRun();
@@ -40,16 +42,16 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
       return { result, causes: isSameRun(first, result) ? [] : await causesOfNondeterminism(prepared) };
     },
     report: (seed) => runInTest(nameOrPath, seed, test, backend),
-    async recheck() {
-      if (opened.stored === undefined || failure.nearbyRuns === 0) return null;
-      const report = await searchNearby(opened.stored, failure, yieldNow);
-      // The runner finds the same run, writes its files and shrinks it.
-      if (hasFailed(report)) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
-      const warning = recheckWarning(report);
-      if (warning !== null || isStale(report))
-        console.log([`${named}:`, ...recheckLines(report).slice(0, -1), warning ?? ''].join('\n').trimEnd());
-      return null;
-    },
+    ...(stored !== undefined &&
+      failure.nearbyRuns !== 0 && {
+        async recheck() {
+          const report = await searchNearby(stored, failure, yieldNow);
+          // The runner finds the same run, writes its files and shrinks it.
+          if (hasFailed(report)) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
+          if (isStale(report)) console.log([`${named}:`, ...recheckLines(report).slice(0, -1)].join('\n'));
+          return report;
+        },
+      }),
     campaign: () =>
       Promise.resolve({ scenario: nameOrPath, open: (path, changes) => backend.open(path, changes) }),
     replay: (trace) => replayInTest(trace, failure, backend),

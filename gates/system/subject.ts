@@ -1,24 +1,21 @@
 import type { RunRequest } from '../../runner/backend/run-request.ts';
 import type { RepeatedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
-import type { GateCommand, RunEvidence, Seed, Verdict } from '../../reports/index.ts';
-import type { PropertyInfo, RunResult } from '../../sim/index.ts';
+import type { GateCommand, RecheckReport, Seed, Verdict } from '../../reports/index.ts';
+import type { PropertyInfo, RunResult, SystemInput } from '../../sim/index.ts';
 import type { TestLocation } from '../test-location.ts';
+import type { ObservedRun } from '../gate-evidence.ts';
 
 /** The test that a gate is in, and the gate's options for failures. */
 export interface GateTest {
   readonly location: TestLocation;
-  readonly failure: Pick<RunRequest, 'shrinkMs' | 'nearbyRuns'>;
-}
-
-/** The result of a run, with the attempts that show whether it tested anything. */
-export interface ObservedRun extends RunEvidence {
-  readonly result: RunResult;
+  readonly failure: Pick<RunRequest, 'shrinkMs' | 'nearbyRuns' | 'rerunCommand'>;
 }
 
 /** The system or scenario that a gate tests, with the operations that the gate needs. */
 export interface GateSubject {
-  /** The properties that must be exercised, if the gate does not name them. */
-  readonly required: readonly PropertyInfo[];
+  readonly properties: readonly PropertyInfo[];
+  /** The ids of the properties that must be exercised, if the gate does not name them. */
+  readonly required: readonly string[];
   /** The seeds that a scenario file asks for, if any. */
   readonly seeds?: readonly Seed[];
   run(seed: Seed): Promise<ObservedRun>;
@@ -28,10 +25,17 @@ export interface GateSubject {
   report(seed: Seed, failed: RunResult): Promise<string>;
   /** Prepares the subject for the runner's campaigns. `seed` is the first seed. */
   campaign(seed: number): Promise<CampaignSubject>;
-  /** Makes the nearby runs of a shrunk scenario. Returns the report if one fails, and otherwise null. */
-  recheck?(): Promise<string | null>;
+  /** Checks the fix of a shrunk scenario. Returns the test's message if a run fails. Absent if there is no check. */
+  recheck?(): Promise<string | RecheckReport>;
   /** Replays a trace with the runner, and returns its verdict and report. */
   replay(trace: string): Promise<{ readonly verdict: Verdict; readonly text: string }>;
+}
+
+/** The inputs of a gate in which fast-check draws a part of each run. */
+export interface DrawnInputs {
+  readonly inputOf: (seed: Seed) => SystemInput;
+  /** Shrinks what was drawn for a seed that fails, and returns the smallest input that fails in the same way. */
+  shrink(seed: Seed, failed: RunResult, limitMs: number | null): Promise<SystemInput>;
 }
 
 /** The scenario of a campaign that runs inside a test. */

@@ -1,7 +1,7 @@
 import { CommandError } from '../../runner/host/command-error.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
-import { EvidenceTally, neverRuns, resultOf } from '../../reports/index.ts';
+import { THE_FIX, fixDoubts, neverRuns, resultOf } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
@@ -13,6 +13,8 @@ import { definedSubject } from './defined-subject.ts';
 import { seedsOfGate } from './seeds-of-gate.ts';
 import type { GateTest } from './subject.ts';
 import { GateEvidence } from '../gate-evidence.ts';
+import { optionDoubts } from '../option-doubts.ts';
+import { doubt } from '../../sim/property/obligations.ts';
 
 /** Options of a {@link gate} over a system or a scenario. */
 export interface SystemGate {
@@ -27,8 +29,8 @@ export interface SystemGate {
   /** The first seed; a string is hashed to a number. Default: the scenario file's seed, or 1. */
   readonly seed?: number | string;
   /**
-   * Ids of the properties that must be exercised. Default: all of a system, or those that a scenario names; none for a
-   * single run of a scenario, which is a regression test.
+   * Ids of the properties that must be exercised. Default: all of a system, or those that a scenario names. A single
+   * run of a scenario that does not exercise those fails only with `requireComplete`.
    */
   readonly exercise?: readonly string[];
   /** Whether the gate fails if a check is undecided. Default: false, and it only logs that. */
@@ -97,10 +99,15 @@ async function runGateSeeds(
   location: TestLocation,
 ): Promise<string | null> {
   const test = { location, failure: failureOptionsOf(options) };
+  // Only a gate with this option needs fast-check.
+  const drawn =
+    'of' in options && options.of !== undefined
+      ? (await import('./drawn-inputs.ts')).drawnInputs(system, options.of)
+      : undefined;
   const subject =
     typeof system === 'string'
       ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test)
-      : definedSubject(system, test);
+      : await definedSubject(system, test, drawn);
   if (overrides.replay !== null) {
     const { verdict, text } = await subject.replay(overrides.replay);
     if (resultOf(verdict, options.requireComplete) !== 'passed') return text;
@@ -111,20 +118,31 @@ async function runGateSeeds(
   const isRegression = typeof system === 'string' && options.runs === 1;
   const { own, from } = seedsOfGate(subject, options, overrides, isRegression);
   const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
+  const doubts = optionDoubts(options, ['nearbyRuns', 'of']);
   if (overrides.shard !== null) {
     const { runGateShard } = await import('./gate-shard.ts');
-    const problem = await runGateShard(subject, options, { ...overrides.shard, own, from, bounds }, test);
-    return problem ?? (overrides.shard.number === 1 ? ((await subject.recheck?.()) ?? null) : null);
+    const checked = overrides.shard.number === 1 ? await subject.recheck?.() : undefined;
+    if (typeof checked === 'string')
+      doubts.push(doubt(THE_FIX, 'because its check fails in the first shard'));
+    else if (checked !== undefined) doubts.push(...fixDoubts(checked));
+    // The check of a fix replaces the obligations of a regression test.
+    const terms = isRegression && subject.recheck !== undefined ? { exercise: [], ...options } : options;
+    const problem = await runGateShard(
+      subject,
+      terms,
+      { ...overrides.shard, own, from, bounds, doubts },
+      test,
+    );
+    return typeof checked === 'string' ? checked : problem;
   }
   const runBudget = new RunBudget(bounds);
   const checks = new GateEvidence();
-  const evidence = new EvidenceTally();
+  checks.tally.addDoubts(doubts);
   let done = 0;
   for (; done < own.length || runBudget.allows(done - own.length); done += 1) {
     const seed = own[done] ?? from + done - own.length;
     const observed = await subject.run(seed);
     const { result } = observed;
-    evidence.add(observed);
     const { violation } = result;
     // One run that passes is repeated, and every run that fails.
     if (done === 0 || violation !== null) {
@@ -136,19 +154,18 @@ async function runGateSeeds(
       const total = bounds.runs === null ? '' : ` of ${own.length + bounds.runs}`;
       return `${await subject.report(seed, result)}\n\nRun ${done + 1}${total} was the first to fail.`;
     }
-    checks.add(result, seed);
+    checks.add(observed, seed, subject.properties);
     const progress = done < own.length ? null : runBudget.progressMessage(done + 1 - own.length);
     if (progress !== null) console.log(progress);
   }
-  const stillFailing = await subject.recheck?.();
-  if (typeof stillFailing === 'string') return stillFailing;
+  const recheck = await subject.recheck?.();
+  if (typeof recheck === 'string') return recheck;
+  const { programs = [] } = checks.tally.state().evidence ?? {};
   const { fails, lines } = checks.verdict({
-    required: options.exercise ?? (isRegression ? [] : subject.required.map(({ id }) => id)),
-    infos: subject.required,
+    required: options.exercise ?? subject.required,
     requiresComplete: options.requireComplete,
-    evidence: evidence.evidence,
-    // Once its bug is fixed, a shrunk plan's requests may all fail legitimately.
-    isSample: isRegression && !evidence.evidence.programs.some(neverRuns),
+    isSingleRun: isRegression && (options.exercise ?? []).length === 0 && !programs.some(neverRuns),
+    recheck,
   });
   if (fails) return lines.join('\n');
   if (lines.length > 0) console.log(lines.join('\n'));

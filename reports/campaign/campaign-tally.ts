@@ -1,6 +1,13 @@
 import { createHash } from 'node:crypto';
 import { isShare, shareOf } from '../../sim/index.ts';
-import type { Finding, Measure, PropertyInfo, RunResult, Violation } from '../../sim/index.ts';
+import type {
+  Finding,
+  Measure,
+  ObligationResult,
+  PropertyInfo,
+  RunResult,
+  Violation,
+} from '../../sim/index.ts';
 import { checklistOf } from '../checklist/checklist.ts';
 import type { Checklist } from '../checklist/checklist.ts';
 import { addInjected } from '../checklist/injected.ts';
@@ -260,6 +267,11 @@ export class CampaignTally {
     const { chain, ...paths } = files;
     const failure = { seed, violation, events: result.events, faults, skipped, files: paths };
     this.failed.add(chain === undefined ? failure : { ...failure, chain });
+  }
+
+  /** Records reasons to doubt the result that belong to no run. */
+  addDoubts(obligations: readonly ObligationResult[]): void {
+    this.evidence.add({ obligations });
   }
 
   /** Summarises the runs so far. `realMs` is the wall-clock time since the campaign started. */

@@ -1,5 +1,5 @@
 import { AttemptCounter } from '../../sim/index.ts';
-import type { AttemptKind, Attempts, ProgramRecord, RunFindings } from '../../sim/index.ts';
+import type { AttemptKind, Attempts, ObligationResult, ProgramRecord, RunFindings } from '../../sim/index.ts';
 
 /** The starts and exits of one node's program, summed over all runs. */
 export interface ProgramEvidence extends ProgramRecord {
@@ -17,6 +17,8 @@ export interface Evidence {
   /** The attempts by kind. A kind that was never attempted has no entry. */
   readonly attempts: readonly Attempts[];
   readonly programs: readonly ProgramEvidence[];
+  /** Each obligation, and whether some run has met it. Absent if there are none. */
+  readonly obligations?: readonly ObligationResult[];
 }
 
 /** The observer's findings about one run that a campaign needs, as plain data. */
@@ -24,6 +26,7 @@ export type RunEvidence = Pick<
   RunFindings,
   | 'attempts'
   | 'programs'
+  | 'obligations'
   | 'findings'
   | 'counts'
   | 'service'
@@ -37,10 +40,11 @@ export type RunEvidence = Pick<
 /** Copies only the {@link RunEvidence} fields of an object, omitting those that are not set. */
 export function evidenceIn(run: RunEvidence): RunEvidence {
   const { attempts, programs, findings, counts, service, isRoutine, latency, duration } = run;
-  const { features, initialMembers } = run;
+  const { features, initialMembers, obligations } = run;
   return {
     ...(attempts && { attempts }),
     ...(programs && { programs }),
+    ...(obligations && { obligations }),
     ...(findings && { findings }),
     ...(counts && { counts }),
     ...(service && { service }),
@@ -76,10 +80,12 @@ function endsAtEachStart({ starts, ends, lastError }: ProgramRecord): boolean {
 export class EvidenceTally {
   private readonly attempts = new Map<AttemptKind, AttemptCounter>();
   private readonly programs = new Map<string, ProgramEvidence>();
+  private readonly obligations = new Map<string, ObligationResult>();
 
   /** Counts the next run. */
-  add({ attempts = [], programs = [] }: RunEvidence): void {
+  add({ attempts = [], programs = [], obligations = [] }: RunEvidence): void {
     this.append({
+      obligations,
       attempts,
       programs: programs.map((program) => ({
         ...program,
@@ -90,7 +96,13 @@ export class EvidenceTally {
   }
 
   /** Merges the evidence of the next runs, which another tally has accumulated. */
-  append({ attempts, programs }: Evidence): void {
+  append({ attempts, programs, obligations = [] }: Evidence): void {
+    for (const each of obligations) {
+      // One subject can have several doubts.
+      const key = each.isFinal === true ? `${each.id}, ${each.reason}` : each.id;
+      const first = this.obligations.get(key) ?? each;
+      this.obligations.set(key, { ...first, isMet: first.isMet || each.isMet });
+    }
     for (const each of attempts) {
       const counter = this.attempts.get(each.kind) ?? new AttemptCounter(each.kind);
       this.attempts.set(each.kind, counter);
@@ -115,6 +127,7 @@ export class EvidenceTally {
     return {
       attempts: [...this.attempts.values()].flatMap(({ attempts }) => attempts ?? []),
       programs: [...this.programs.values()],
+      ...(this.obligations.size > 0 && { obligations: [...this.obligations.values()] }),
     };
   }
 }

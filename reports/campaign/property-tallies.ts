@@ -62,9 +62,13 @@ export class PropertyTallies {
     for (const [id, tally] of state) this.merge(id, tally);
   }
 
-  /** Returns the result of each checked property. */
+  /** Returns the result of each checked property, and of each required one that is not checked. */
   results({ properties, required, isPart = false }: CheckedProperties): CampaignProperty[] {
-    return properties.map((info) => {
+    const checked = new Set(properties.map(({ id }) => id));
+    const unchecked = required
+      .filter((id) => !checked.has(id))
+      .map((id) => ({ id, kind: 'always', requirements: [] }) as const);
+    return [...properties, ...unchecked].map((info) => {
       const { id, requirements, kind } = info;
       const { violated, isWaived, exemption, ...counts } = this.byId.get(id) ?? NOT_EXERCISED;
       const status = violated ? 'violated' : counts.exercised > 0 ? 'held' : 'not-exercised';

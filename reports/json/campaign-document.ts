@@ -22,6 +22,7 @@ import { totalsFields } from '../campaign/run-totals.ts';
 import type { RunTotals } from '../campaign/run-totals.ts';
 import { campaignResult, campaignVerdict } from '../verdict/campaign-verdict.ts';
 import type { Outcome, UndecidedCheck } from '../verdict/verdict.ts';
+import { undecidedField } from '../verdict/verdict-texts.ts';
 
 /** The `--json` output of a campaign. */
 export interface CampaignDocument extends Partial<RunTotals> {
@@ -33,6 +34,8 @@ export interface CampaignDocument extends Partial<RunTotals> {
   readonly verdict: Outcome;
   /** Whether all seeds have run, something was tested, and every check was decided. */
   readonly complete: boolean;
+  /** A description of each undecided check. Absent if there is none. */
+  readonly undecided?: readonly string[];
   /** The reason why not all requested seeds have run. Absent if all have. */
   readonly end?: Exclude<CampaignSummary['end'], 'ended'>;
   /** A hash over the hashes of the runs in seed order, as 16 hexadecimal digits. */
@@ -159,6 +162,7 @@ export function campaignDocument(summary: CampaignSummary, requiresComplete = fa
     seeds: { from: summary.seeds.from, to: summary.seeds.to, done: summary.seeds.done },
     verdict: campaignResult(summary, requiresComplete),
     complete: campaignVerdict(summary).isComplete,
+    ...undecidedField(campaignVerdict(summary)),
     ...(summary.end === 'ended' ? {} : { end: summary.end }),
     hash: summary.hash,
     eventsPerSecond: Math.round(summary.eventsPerSecond),

@@ -15,6 +15,7 @@ import type { RunTotals } from '../campaign/run-totals.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
 import { resultOf } from '../verdict/verdict.ts';
 import type { Outcome } from '../verdict/verdict.ts';
+import { undecidedField } from '../verdict/verdict-texts.ts';
 
 /** A finding that the system reports about a run, in JSON output. */
 export type RemarkDocument = Omit<Finding, 'subjects'>;
@@ -30,6 +31,8 @@ export interface RunDocument extends Partial<RunTotals> {
   readonly verdict: Outcome;
   /** Whether something was tested, and every check was decided. */
   readonly complete: boolean;
+  /** A description of each undecided check. Absent if there is none. */
+  readonly undecided?: readonly string[];
   readonly virtualMs: number;
   readonly events: number;
   /** The run's hash, as 16 hexadecimal digits. */
@@ -147,6 +150,7 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     seed: report.seed,
     verdict: requiresComplete ? resultOf(verdict, true) : result.verdict,
     complete: verdict.isComplete,
+    ...undecidedField(verdict),
     virtualMs: result.virtualMicros / 1000,
     events: result.events,
     hash: result.hash,

@@ -11,7 +11,7 @@ import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
-import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { formatUndecided, formatUnexercised } from '../verdict/verdict-texts.ts';
 import { resultOf } from '../verdict/verdict.ts';
 import { completedOutcome } from './verdict-case.ts';
 
@@ -35,7 +35,10 @@ export function runSuite(
   const { scenario, seed, result, realMs, rerun, files, mutant } = report;
   const { violation } = result;
   const verdict = runVerdict(report);
-  const texts = { message: verdictLine(report, plainPaint), text: formatUndecided(verdict).join('\n') };
+  const texts = {
+    message: verdictLine(report, plainPaint),
+    text: [...formatUnexercised(verdict), ...formatUndecided(verdict)].join('\n'),
+  };
   const known = result.properties.some(({ id }) => id === violation?.property);
   return {
     name: runSuiteName(scenario, seed),

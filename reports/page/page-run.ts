@@ -17,8 +17,7 @@ import { violationTexts } from '../text/violation-texts.ts';
 import type { PageRun, PageStep, PageViolation } from './page-data.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
-import { UNDECIDED, UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
-import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { formatUndecided, formatUnexercised, withoutClaimed } from '../verdict/verdict-texts.ts';
 
 /** The parts of a run's report that its HTML report needs. A replay can supply them without a full report. */
 export interface PagedRun extends Pick<
@@ -72,8 +71,8 @@ export function pageRunOf(
   const verdict = runVerdict(report);
   const findings: readonly NonNullable<PageRun['findings']>[number][] = [
     ...formatUndecided(verdict).map((text, at) => ({ text: at === 0 ? `undecided: ${text}` : text })),
-    ...summary,
-    ...mostUsefulFirst(others.filter(({ kind }) => kind !== UNDECIDED && kind !== UNUSED_CONFIGURATION)),
+    ...formatUnexercised(verdict).map((text) => ({ text })),
+    ...withoutClaimed([...summary, ...mostUsefulFirst(others)], verdict),
   ];
   return {
     role,

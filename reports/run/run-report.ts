@@ -29,8 +29,10 @@ export interface RunReport extends RunEvidence {
   readonly realMs: number;
   /** The command that repeats the run, or null if it can only be replayed from its trace. */
   readonly rerun: string | null;
-  /** The ids of the properties that a campaign of this scenario must exercise, if known. */
+  /** The ids of the properties that the run must exercise. Default: none. */
   readonly required?: readonly string[];
+  /** The ids of those that a campaign of this scenario must exercise, if known. */
+  readonly requiredOfCampaign?: readonly string[];
   /** The command to suggest after a passing run, if any. */
   readonly next?: string;
   /** The explanation of clients' waits, if one was requested. */

@@ -3,6 +3,8 @@ import type { FailureContext } from '../failure/failure-timeline.ts';
 import { runDocument } from '../json/run-document.ts';
 import type { RunReport } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
+import { verdictOf } from '../verdict/verdict.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 
 /** The reason why a search stopped. `depth` means that it checked every path up to the requested length. */
 export type SearchEnding = 'violated' | 'complete' | 'depth' | 'time' | 'interrupted';
@@ -71,6 +73,7 @@ export function searchDocument(report: SearchReport): object {
         : ending === 'complete'
           ? ending
           : 'incomplete',
+    complete: searchVerdict(report).isComplete,
     scenario,
     seed,
     ending,
@@ -100,4 +103,22 @@ export function searchDocument(report: SearchReport): object {
         run: runDocument(failure.report),
       }),
   };
+}
+
+/** The verdict of a search. It is vacuous if an invariant had nothing to check, and incomplete if orders are left. */
+export function searchVerdict({ progress, failedSeed, ending }: SearchReport): Verdict {
+  const isViolated = progress.found !== null || failedSeed !== null;
+  const orders = {
+    id: 'every order',
+    held: Number(ending === 'complete'),
+    violated: Number(isViolated),
+    undecided: Number(!isViolated && ending !== 'complete'),
+    isRequired: false,
+  };
+  return verdictOf({
+    claims: [orders],
+    untested: progress.neverExercised.map((id) => `${id} had nothing to check`),
+    isCutShort: ending === 'interrupted',
+    isSample: false,
+  });
 }

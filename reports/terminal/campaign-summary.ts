@@ -100,7 +100,7 @@ function summaryWith(
   const clients = clientLines(summary, has('service') ? formatExpectedService : formatExpectedServiceBriefly);
   const clearest = clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
-  const { openEnds, others } = splitOpenEnds(warnings.remarks ?? []);
+  const { openEnds, others } = splitOpenEnds(warnings.remarks ?? [], campaignVerdict(summary));
   const verdict = wrapAtCommas(campaignVerdictLine(summary, paint));
   return [
     ...(clearest === undefined

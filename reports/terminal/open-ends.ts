@@ -1,8 +1,7 @@
-import { UNDECIDED, UNENDED_OUTAGE } from '../../sim/index.ts';
+import { UNENDED_OUTAGE } from '../../sim/index.ts';
 import type { Finding } from '../../sim/index.ts';
-import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import { inlineText } from '../text/inline-text.ts';
-import { formatUndecided } from '../verdict/verdict-texts.ts';
+import { formatUndecided, withoutClaimed } from '../verdict/verdict-texts.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { wrapHanging } from './columns.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
@@ -18,9 +17,10 @@ export function undecidedLines(verdict: Verdict): string[] {
  */
 export function splitOpenEnds<F extends Pick<Finding, 'kind'>>(
   findings: readonly F[],
+  verdict: Verdict,
 ): { readonly openEnds: readonly F[]; readonly others: readonly F[] } {
   return {
     openEnds: findings.filter(({ kind }) => kind === UNENDED_OUTAGE),
-    others: findings.filter(({ kind }) => ![UNENDED_OUTAGE, UNDECIDED, UNUSED_CONFIGURATION].includes(kind)),
+    others: withoutClaimed(findings, verdict).filter(({ kind }) => kind !== UNENDED_OUTAGE),
   };
 }

@@ -1,5 +1,4 @@
 import { formatCount } from '../../sim/format/text/number-format.ts';
-import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
 import { isStale } from '../run/recheck-report.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import { wrapped } from './columns.ts';
@@ -34,22 +33,6 @@ export function recheckLines(report: RecheckReport): string[] {
     ...wrapped(`${go === undefined ? change : otherGoNote(go)} ${resultOf(report)}${advice}`, WIDTH),
     '',
   ];
-}
-
-/** Returns a warning if no nearby run has failed, but too few have decided the property to confirm a fix. */
-export function recheckWarning(report: RecheckReport): string | null {
-  const { property, runs, decided, reproduced, otherProperty, before } = report;
-  if (reproduced || otherProperty !== undefined) return null;
-  const opening = 'warning: this does not confirm a fix';
-  if (decided === 0)
-    return `${opening}, because no nearby run exercised and decided ${property}: run new seeds`;
-  if (before === undefined) return null;
-  if (before.failures === 0)
-    return `${opening}, because no nearby run failed before it either: run new seeds`;
-  const needed = seedsToConfirm(before.failures, before.runs);
-  if (decided >= needed) return null;
-  const enough = Math.ceil((needed * runs) / decided);
-  return `${opening}, because the failure was too rare: use --nearby ${enough}, or nearbyRuns in a gate`;
 }
 
 function resultOf({ property, runs, decided, reproduced, otherProperty, before }: RecheckReport): string {

@@ -24,6 +24,7 @@ import { totalsOf } from '../campaign/run-totals.ts';
 import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
 import { formatActivity, formatDurations, withRequestsCombined } from '../text/totals.ts';
 import { runVerdict } from '../verdict/run-verdict.ts';
+import { formatUnexercised, withoutClaimed } from '../verdict/verdict-texts.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
 const MAX_LINES = 20;
@@ -57,16 +58,17 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     report,
     has('service') ? formatExpectedService : formatExpectedServiceBriefly,
   );
+  const verdict = runVerdict(report);
   const vacuous = nothingTested(evidence);
   const injected = runInjected(report);
   const { activity } = totalsOf(report);
   const happened = formatActivity(has('request kinds') ? activity : withRequestsCombined(activity));
-  const { openEnds, others } = splitOpenEnds(report.findings ?? []);
+  const { openEnds, others } = splitOpenEnds(report.findings ?? [], verdict);
   const head = [
     ...wrapAtCommas(passedLine(report, paint)),
     ...summaryFacts(
       [
-        ['undecided', undecidedLines(runVerdict(report))],
+        ['undecided', undecidedLines(verdict)],
         ['warning', findingLines(openEnds)],
       ],
       paint.dim,
@@ -75,7 +77,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
   ];
   const before = summaryFacts(
     [
-      ['vacuous', vacuousLines(vacuous)],
+      ['vacuous', vacuousLines(vacuous.length > 0 ? vacuous : formatUnexercised(verdict))],
       ['time', has('time') ? timeLines(injected) : []],
       ['injected', injectedLines(injected)],
       ['happened', has('activity') ? listLines(happened) : []],
@@ -103,7 +105,10 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     vacuous.length > 0
       ? Infinity
       : Math.max(MIN_FINDING_LINES, MAX_LINES - head.length - before.length - after.length);
-  const findings = account?.summary ?? mostUsefulFirst(withoutRepeatedRemarks(others, evidence));
+  const findings =
+    account === undefined
+      ? mostUsefulFirst(withoutRepeatedRemarks(others, evidence))
+      : withoutClaimed(account.summary, verdict);
   const found = summaryFacts(
     [['warnings', isRoutine === true ? [] : findingLines(findings, room)]],
     paint.dim,

@@ -86,7 +86,11 @@ const attempts = [
 it.each<[object, RegExp, string[] | null]>([
   [{ clientNodes: 2 }, /\d nodes, \d clients/g, ['3 nodes, 6 clients']],
   [{ attempts }, /^vacuous(?= {2}chaos)/gim, ['VACUOUS', 'vacuous']],
-  [{ required: ['lease-sound', 'log-matching'] }, /also exercise.*/g, ['also exercise lease-sound']],
+  [
+    { requiredOfCampaign: ['lease-sound', 'log-matching'] },
+    /also exercise.*/g,
+    ['also exercise lease-sound'],
+  ],
   [{ account }, /a; b|All requests/g, null],
   [{ account, isRoutine: true }, /a; b|empty/g, ['a; b']],
   [{ account: () => ({ ...account(), clients: [] }) }, /All requests/g, ['All requests']],

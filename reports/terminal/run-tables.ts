@@ -137,7 +137,7 @@ function cells({ status, id, exercised, undecided }: PropertyResult, paint: Pain
 
 /** Formats the counts of a run's faults, messages, crashes and requests, and the states that it reached. */
 function whatHappened(report: RunReport, paint: Paint): string[] {
-  const { plan, result, required = [], isRoutine, account } = report;
+  const { plan, result, requiredOfCampaign = [], isRoutine, account } = report;
   const features = formatDrawnFeatures(totalsOf(report).features);
   const { counts, properties, stalled, waitingFor } = result;
   const sometimes = properties.filter(({ kind }) => kind === 'sometimes');
@@ -162,7 +162,7 @@ function whatHappened(report: RunReport, paint: Paint): string[] {
     for (const [title, lines] of Object.entries(account?.().facts ?? {}))
       if (lines.length > 0) rows.push([title, lines.flat().join('; ')]);
   }
-  const missed = properties.filter(({ id, exercised }) => exercised === 0 && required.includes(id));
+  const missed = properties.filter(({ id, exercised }) => exercised === 0 && requiredOfCampaign.includes(id));
   if (missed.length > 0)
     rows.push(['required', `a campaign must also exercise ${missed.map(({ id }) => id).join(', ')}`]);
   if (seen.length > 0) {

@@ -95,6 +95,7 @@ const recovery = z.strictObject({
   fromMs: z.number().min(0),
   ms: z.number().min(0),
   complete: z.boolean(),
+  undecided: z.array(z.string()).optional(),
   fault: z.strictObject({ name: z.string().min(1), atMs: z.number().min(0) }),
 });
 const served = z.strictObject({
@@ -213,6 +214,7 @@ export const runDocumentSchema = z.strictObject({
   seed,
   verdict: z.enum(['passed', 'violated', 'incomplete', 'vacuous']),
   complete: z.boolean(),
+  undecided: z.array(z.string()).optional(),
   virtualMs: z.number().min(0),
   events: count,
   hash,
@@ -303,6 +305,7 @@ export const campaignDocumentSchema = z.strictObject({
   seeds: z.strictObject({ from: count, to: count, done: count }),
   verdict: z.enum(['passed', 'violated', 'incomplete', 'vacuous', 'interrupted']),
   complete: z.boolean(),
+  undecided: z.array(z.string()).optional(),
   end: z.enum(['interrupted', 'broken-off']).optional(),
   hash,
   eventsPerSecond: z.number().min(0),

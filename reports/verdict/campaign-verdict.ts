@@ -1,33 +1,38 @@
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
-import { configurationClaims, violatedClaim } from './run-verdict.ts';
+import type { Finding } from '../../sim/index.ts';
+import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
+import type { RemarkKind } from '../campaign/attention-tally.ts';
 import { resultOf, verdictOf } from './verdict.ts';
 import type { Claim, Outcome, Verdict, VerdictEvidence } from './verdict.ts';
 import { NOTHING_TESTED, neverRuns } from '../campaign/nothing-tested.ts';
 
 /** What the verdict of a campaign depends on. */
-export interface JudgedCampaign extends Pick<
-  CampaignSummary,
-  'properties' | 'kinds' | 'vacuous' | 'end' | 'isShard'
-> {
+export interface JudgedCampaign extends Pick<CampaignSummary, 'properties' | 'vacuous' | 'end' | 'isShard'> {
   readonly seeds: { readonly done: number };
   readonly evidence?: CampaignSummary['evidence'];
-  readonly attention?: CampaignSummary['attention'];
+  readonly kinds: readonly { readonly property: string; readonly failures: number }[];
+  readonly attention?: {
+    readonly remarks?: readonly (Pick<Finding, 'kind' | 'text'> & Partial<RemarkKind>)[];
+  };
+  /** Whether this is one run, which may test nothing by chance. Default: false. */
+  readonly isSingleRun?: boolean;
 }
 
-/** Converts the results of a campaign, a row of a comparison or a gate to the record of evidence. */
+/** Converts runs to the record of evidence. A single run, a replay, a gate and a row of a comparison are campaigns too. */
 export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
-  const { properties, kinds, vacuous, end, seeds, isShard = false } = campaign;
+  const { properties, kinds, vacuous, end, seeds, isShard = false, isSingleRun = false } = campaign;
   return {
     claims: [
       ...kinds.map(({ property, failures }) => violatedClaim(property, failures)),
       ...configurationClaims(campaign.attention?.remarks ?? []),
       ...properties.map(claimOf),
       ...failedStartClaims(campaign),
+      ...obligationClaims(campaign),
     ],
     untested: seeds.done === 0 ? ['no run was made'] : vacuous,
     isCutShort: end !== 'ended',
-    isSample: isShard && seeds.done > 0,
+    isSample: (isShard || isSingleRun) && seeds.done > 0,
   };
 }
 
@@ -69,4 +74,39 @@ function claimOf({ id, runs, undecidedRuns = 0, firstUndecided, required }: Camp
     isRequired: required,
     ...(firstUndecided && { example: firstUndecided }),
   };
+}
+
+/** The claim of a property that some runs have violated. */
+function violatedClaim(id: string, runs: number): Claim {
+  return { id, held: 0, violated: runs, undecided: 0, isRequired: false };
+}
+
+/** Returns the undecided claim of a configuration file that some runs have not used, if their findings say so. */
+function configurationClaims(
+  findings: readonly (Pick<Finding, 'kind' | 'text'> & { readonly runs?: number })[],
+): readonly Claim[] {
+  return findings
+    .filter(({ kind }) => kind === UNUSED_CONFIGURATION)
+    .map(({ text, runs = 1 }) => ({
+      id: 'your configuration',
+      held: 0,
+      violated: 0,
+      undecided: runs,
+      isRequired: false,
+      example: { reason: `because ${text}` },
+    }));
+}
+
+/** Returns the claims of the obligations that no run has met. Other shards may meet what one has not. */
+function obligationClaims({ evidence, isShard }: JudgedCampaign): readonly Claim[] {
+  return (evidence?.obligations ?? [])
+    .filter(({ isMet, isFinal }) => !isMet && (isFinal === true || isShard !== true))
+    .map(({ id, reason, remedy, isRequired = false }) => ({
+      id,
+      held: 0,
+      violated: 0,
+      undecided: 1,
+      isRequired,
+      example: { reason, ...(remedy !== undefined && { remedy }) },
+    }));
 }

@@ -1,65 +1,40 @@
-import type { Finding, PropertyResult, RunResult } from '../../sim/index.ts';
-import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
+import type { RunResult } from '../../sim/index.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import type { RunEvidence } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
-import { verdictOf } from './verdict.ts';
-import type { Claim, Verdict } from './verdict.ts';
+import { PropertyTallies } from '../campaign/property-tallies.ts';
+import type { RecheckReport } from '../run/recheck-report.ts';
+import { campaignVerdict } from './campaign-verdict.ts';
+import { withFixCheck } from './fix-doubts.ts';
+import type { Verdict } from './verdict.ts';
 
 /** What the verdict of a single run depends on. */
 export interface JudgedRun extends RunEvidence {
   readonly result: Pick<RunResult, 'properties' | 'violation' | 'neverStarted'>;
+  readonly required?: readonly string[];
+  readonly recheck?: RecheckReport;
 }
 
-/** The verdict of a single run or a replay. */
+/** The verdict of a single run or a replay, which is that of a campaign of one run. */
 export function runVerdict(run: JudgedRun): Verdict {
-  const { properties, violation, neverStarted } = run.result;
-  const others = [
-    ...configurationClaims(run.findings ?? []),
-    ...properties.filter(({ id }) => id !== violation?.property).map(claimOf),
-  ];
-  return verdictOf({
-    claims: violation === null ? others : [violatedClaim(violation.property, 1), ...others],
-    untested: [
-      ...nothingTested(evidenceOf(run)),
+  const { result, required = [], findings = [], recheck } = run;
+  const { properties, violation, neverStarted } = result;
+  const tallies = new PropertyTallies();
+  tallies.add(properties);
+  const evidence = evidenceOf(run);
+  const campaign = {
+    seeds: { done: 1 },
+    end: 'ended' as const,
+    properties: tallies.results({ properties, required }),
+    kinds: violation === null ? [] : [{ property: violation.property, failures: 1 }],
+    vacuous: [
+      ...nothingTested(evidence),
       ...(neverStarted === undefined ? [] : [`${neverStarted} never started`]),
     ],
-    isCutShort: false,
+    evidence,
+    attention: { remarks: findings },
     // No other seed can do better for a program that never starts.
-    isSample: neverStarted === undefined,
-  });
-}
-
-/** The claim of a property that some runs have violated. */
-export function violatedClaim(id: string, runs: number): Claim {
-  return { id, held: 0, violated: runs, undecided: 0, isRequired: false };
-}
-
-/** Returns the undecided claim of a configuration file that some runs have not used, if their findings say so. */
-export function configurationClaims(
-  findings: readonly (Pick<Finding, 'kind' | 'text'> & { readonly runs?: number })[],
-): readonly Claim[] {
-  return findings
-    .filter(({ kind }) => kind === UNUSED_CONFIGURATION)
-    .map(({ text, runs = 1 }) => ({
-      id: 'your configuration',
-      held: 0,
-      violated: 0,
-      undecided: runs,
-      isRequired: false,
-      example: { reason: `because ${text}` },
-    }));
-}
-
-function claimOf({ id, status, undecided, remedy }: PropertyResult): Claim {
-  return {
-    id,
-    held: Number(status === 'held'),
-    violated: 0,
-    undecided: Number(undecided !== undefined),
-    isRequired: false,
-    ...(undecided !== undefined && {
-      example: { reason: undecided, ...(remedy !== undefined && { remedy }) },
-    }),
+    isSingleRun: neverStarted === undefined,
   };
+  return campaignVerdict(withFixCheck(campaign, recheck));
 }

@@ -3,6 +3,14 @@ import { seedText } from '../seed.ts';
 import type { Paint } from '../terminal/paint.ts';
 import type { Claim, Outcome, Verdict } from './verdict.ts';
 import { violationTexts } from '../text/violation-texts.ts';
+import type { Finding } from '../../sim/index.ts';
+import {
+  FAULTS_WITHOUT_EFFECT,
+  SKIPPED_STEPS,
+  UNDECIDED,
+  UNUSED_CONFIGURATION,
+} from '../../sim/results/finding.ts';
+import { STATED_FAULT } from '../../sim/property/obligations.ts';
 
 /** The max number of undecided claims that a summary describes. */
 const MAX_DESCRIBED = 3;
@@ -31,4 +39,29 @@ function formatExample({ undecided, example }: Claim): string {
   const reason = violationTexts({ message: example.reason, expected: '', seen: '' }).message;
   if (seed === undefined) return `${undecided === 1 ? '' : runs}, ${reason}`;
   return `${runs} (${undecided === 1 ? '' : 'first: '}seed ${seedText(seed)}), ${reason}`;
+}
+
+/** Names the required properties that no run has exercised, if they make the verdict vacuous. */
+export function formatUnexercised({ outcome, unproven }: Verdict): readonly string[] {
+  const ids = unproven.filter(({ undecided }) => undecided === 0).map(({ id }) => id);
+  if (outcome !== 'vacuous' || ids.length === 0) return [];
+  const more = ids.length > MAX_DESCRIBED ? ` and ${count(ids.length - MAX_DESCRIBED)} more` : '';
+  return [`required, but never exercised: ${ids.slice(0, MAX_DESCRIBED).join(', ')}${more}`];
+}
+
+/** Removes the findings that would repeat a claim of the verdict. `--json` keeps them. */
+export function withoutClaimed<F extends Pick<Finding, 'kind'>>(
+  findings: readonly F[],
+  verdict: Verdict,
+): F[] {
+  const claimed = [UNDECIDED, UNUSED_CONFIGURATION, SKIPPED_STEPS];
+  if (verdict.undecided.some(({ id }) => id.startsWith(STATED_FAULT))) claimed.push(FAULTS_WITHOUT_EFFECT);
+  return findings.filter(({ kind }) => !claimed.includes(kind));
+}
+
+/** Returns the JSON field `undecided`, unless every check is decided. */
+export function undecidedField({ undecided }: Verdict): { readonly undecided?: readonly string[] } {
+  return undecided.length === 0
+    ? {}
+    : { undecided: undecided.map((claim) => `${claim.id}${formatExample(claim)}`) };
 }

@@ -1,5 +1,5 @@
 import type { Seed } from '../../reports/index.ts';
-import type { Micros } from '../../sim/index.ts';
+import type { Micros, ObligationResult } from '../../sim/index.ts';
 import type { QueueAddress } from './queue-address.ts';
 import type { Shard } from './shard.ts';
 import type { ScenarioChanges } from './simulation-backend.ts';
@@ -51,9 +51,11 @@ export interface NearbyOption {
 }
 
 /** A request for a single run. */
-export interface RunRequest extends RunOptions, NearbyOption {
+export interface RunRequest extends RunOptions, NearbyOption, Pick<ScenarioChanges, 'requiresComplete'> {
   /** The seed, or null for a random one. */
   readonly seed: Seed | null;
+  /** The command that repeats the run, if its seed and options do not. */
+  readonly rerunCommand?: string;
   /** Whether to write the trace even if nothing is violated. */
   readonly trace: boolean;
   /** Whether to write the HTML report and the trace even if nothing is violated. Default: false. */
@@ -90,6 +92,8 @@ export interface CampaignRequest extends RunOptions {
   readonly queue?: QueueAddress;
   /** The test (gate) that runs the campaign. Absent if the command runs it. */
   readonly gate?: GateIdentity;
+  /** The gate's reasons to doubt the result, whatever the runs show. */
+  readonly doubts?: readonly ObligationResult[];
 }
 
 /** A key of a scenario, with the values to compare. */

@@ -108,6 +108,8 @@ export interface ScenarioChanges extends ScenarioChoices {
   readonly keys?: readonly KeyValue[];
   /** Set if a run continues after it has missed an objective on a measure, so that its measures are complete. */
   readonly measuresToEnd?: true;
+  /** Whether a single run must exercise all that a campaign of a built-in scenario must. Default: false. */
+  readonly requiresComplete?: boolean;
 }
 
 /** A scenario that was read and checked. */
@@ -177,6 +179,8 @@ export interface PreparedRun {
   readonly clients: number;
   readonly plan: FaultPlan;
   readonly properties: readonly PropertyInfo[];
+  /** The ids of the properties that the run must exercise if it is judged alone. Default: none. */
+  readonly required?: readonly string[];
   /** The formatters for this run's messages and notes. */
   readonly vocabulary: Vocabulary;
   /** The kind of system, which decides how the determinism of the run is checked. */

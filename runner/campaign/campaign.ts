@@ -115,6 +115,7 @@ async function executeCampaign(
   const record = new CampaignRecord(request, scenario, host);
   const before = savedProgress(record, request, host);
   const tally = before === null ? new CampaignTally(frame) : CampaignTally.from(frame, before.state);
+  tally.addDoubts(request.doubts ?? []);
   if (request.resume || tally.runs > 0) host.progress.notes([formatResumption(record, tally, from)]);
   const inputs = new InputCollector(request.scenario, before?.inputs);
   /** The hashes of the runs so far. Only a shard needs them, for merging. */

@@ -5,7 +5,8 @@ import { openSystem } from '../system/system-backend.ts';
 import { asLoaded } from '../testing/loaded-system.ts';
 import { temporarySandbox } from '../testing/scripted-campaign.ts';
 import { serveTasks } from '../threads/thread-pool.ts';
-import { explore, searchVerdict } from './explore.ts';
+import { resultOf, searchVerdict } from '../../reports/index.ts';
+import { explore } from './explore.ts';
 import type { ExploreRequest } from './explore.ts';
 import { SEARCH_JOB } from './search-threads.ts';
 
@@ -54,7 +55,7 @@ async function explored(
     open: (_path, options) => openSystem({ loaded: loaded(), scenario: null }, options, host),
   } as Partial<SimulationBackend> as SimulationBackend;
   const report = await explore({ ...REQUEST, ...changes }, host, backend);
-  return { ...report, verdict: searchVerdict(report), seen };
+  return { ...report, verdict: resultOf(searchVerdict(report)), seen };
 }
 
 it('starts threads after a second, if they fit, and finds the same states with them', async () => {
@@ -135,7 +136,7 @@ it.each([
 
 it('calls a search vacuous if an invariant had nothing to check', () => {
   const report = { progress: { found: null, neverExercised: ['small'] }, failedSeed: null };
-  expect(searchVerdict(report as never)).toBe('vacuous');
+  expect(searchVerdict(report as never).outcome).toBe('vacuous');
 });
 
 it('accepts a bound on crashes if nodes can crash', async () => {

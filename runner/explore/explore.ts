@@ -86,17 +86,6 @@ export async function explore(
   };
 }
 
-/** The verdict of a search. It is vacuous if an invariant never had anything to check. */
-export function searchVerdict({
-  progress,
-  failedSeed,
-  ending,
-}: SearchReport): 'passed' | 'violated' | 'interrupted' | 'vacuous' {
-  if (progress.found !== null || failedSeed !== null) return 'violated';
-  if (ending === 'interrupted') return 'interrupted';
-  return progress.neverExercised.length > 0 ? 'vacuous' : 'passed';
-}
-
 /** Runs a violating order in the simulator, and writes its scenario file, trace, report and HTML page. */
 async function writeFailure(
   order: EventOrder,

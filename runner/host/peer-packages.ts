@@ -20,8 +20,8 @@ export interface PeerRequirement {
  */
 export const PEERS = {
   gates: { feature: 'lockstep/vitest', name: 'vitest', min: [2, 1], maxMajor: 5 },
-  // noShrink and noBias are functions since 3.20. Version 5 has no synchronous runner.
-  arbitraries: { feature: 'a gate with generated values', name: 'fast-check', min: [3, 20], maxMajor: 4 },
+  // noShrink and noBias are functions since 3.20.
+  arbitraries: { feature: 'a gate with generated values', name: 'fast-check', min: [3, 20], maxMajor: 5 },
   redis: { feature: '--queue', name: 'bullmq', min: [5, 56], maxMajor: 6 },
   postgres: { feature: '--queue with PostgreSQL', name: 'bullmq', min: [6, 7], maxMajor: 6 },
 } as const satisfies Record<string, PeerRequirement>;

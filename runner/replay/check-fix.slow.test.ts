@@ -103,10 +103,10 @@ describe('the replay of a shrunk failure', () => {
     expect(notes).toContain('warning: the run that it was shrunk from cannot be replayed');
   });
 
-  it('warns if the nearby runs are too few to confirm a fix', async () => {
-    const { code, recheck, notes } = await replayed(FIXED, TRACE, '--nearby', '2');
+  it('is incomplete if the nearby runs are too few to confirm a fix', async () => {
+    const { code, recheck, complete } = await replayed(FIXED, TRACE, '--nearby', '2');
     expect({ code, runs: recheck?.runs }).toEqual({ code: 0, runs: 2 });
-    expect(notes).toMatch(/warning: this does not confirm a fix.*--nearby \d+/);
+    expect(complete).toBe(false);
   });
 });
 

@@ -146,6 +146,7 @@ async function replayOpened(
     ...(prepared.nodeNoun !== undefined && { nodeNoun: prepared.nodeNoun }),
     plan: prepared.plan,
     properties: prepared.properties,
+    ...(prepared.required && { required: prepared.required }),
     result,
     realMs,
     rerun: null,

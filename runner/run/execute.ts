@@ -163,6 +163,7 @@ function reportOf(
     ...(prepared.nodeNoun !== undefined && { nodeNoun: prepared.nodeNoun }),
     plan: prepared.plan,
     properties: prepared.properties,
+    ...(prepared.required && { required: prepared.required }),
     result,
     realMs,
     rerun: rerunCommand(execution),

@@ -55,6 +55,7 @@ export function preparedRun<T extends ProcessTypes>(
     clients: run.clients ?? nodes.length - members,
     plan,
     properties,
+    ...(run.obligations && { required: run.obligations.required }),
     vocabulary: vocabularyOf(formatters),
     system: { kind: 'built-in' },
     experiments: null,
@@ -147,5 +148,6 @@ function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDige
     configuration,
     codeDigest,
     ...(run.nearby && { nearby: run.nearby }),
+    ...(run.obligations && { obligations: run.obligations }),
   };
 }

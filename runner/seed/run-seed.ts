@@ -97,6 +97,7 @@ export async function runSeed(
       scenario: scenario.name,
       seed,
       rerun,
+      ...(request.rerunCommand !== undefined && { command: request.rerunCommand }),
     };
     const found = await execute(() => scenario.prepare(seed), execution)
       .then((own) => recheckedRun(own, scenario, request, execution))
@@ -118,12 +119,11 @@ export async function runSeed(
     if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {
       const next = nextAfterRun(report, rerun);
       const alreadyShrunk = request.shrinkMs !== 0 && scenario.isShrunk === true;
-      const { required } = scenario;
       const kept = request.keeps === true && violation === null ? keepFixed(request.scenario, host) : null;
       result = {
         report: {
           ...report,
-          required,
+          requiredOfCampaign: scenario.required,
           ...(next !== undefined && { next }),
           alreadyShrunk,
           ...(kept && { kept }),

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recheckResult, recheckWarning } from '../../reports/index.ts';
+import { fixDoubts, recheckResult } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import { searchNearby } from './recheck.ts';
 
@@ -15,14 +15,14 @@ async function textOf(resultOf: (number: number) => object, before?: object): Pr
   const prepare = (number: number) => ({ run: () => Promise.resolve({ result: resultOf(number) }) });
   const stored = { property: 'p', before, nearby: { prepare } };
   const report = await searchNearby(stored, { nearbyRuns: 6 }, () => Promise.resolve());
-  return [...recheckResult(report), recheckWarning(report)].join(' ');
+  return [...recheckResult(report), JSON.stringify(fixDoubts(report))].join(' ');
 }
 
 it.each(Object.entries({ rejected, notExercised, neverStarted }))(
   'nearby runs of the kind %s do not confirm a fix',
   async (_kind, resultOf) => {
     const text = await textOf(resultOf);
-    expect(text).toContain('does not confirm a fix');
+    expect(text).toContain('no nearby run decided p');
     expect(text).not.toContain('holds');
   },
 );

@@ -1,4 +1,3 @@
-import { recheckWarning } from '../../reports/index.ts';
 import type { RecheckReport } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
@@ -26,7 +25,7 @@ export interface Recheck {
 
 /**
  * Searches the nearby runs of a stored failure whose own run passes, and writes the files of the first that fails. The
- * same request always finds the same run. It warns if the runs pass, but are too few to confirm a fix.
+ * same request always finds the same run.
  */
 export async function recheck(
   stored: StoredFailure,
@@ -36,8 +35,6 @@ export async function recheck(
   const report = await searchNearby(stored, option, (position) =>
     execution.yieldNow({ ...position, share: 0 }),
   );
-  const warning = recheckWarning(report);
-  if (warning !== null) execution.host.progress.warning(warning);
   if (!hasFailed(report)) return { report, failed: null };
   const isDefault = option.nearbyRuns === undefined || execution.host.gate !== undefined;
   const command = rerunCommand(execution) + (isDefault ? '' : ` --nearby ${option.nearbyRuns}`);

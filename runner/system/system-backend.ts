@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { seedsOfScenario, storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { selectProperties } from '../../sim/property/headline.ts';
 import { BUILT_IN, REQUESTS_DELIVERED, isObjective, nearbyInput } from '../../sim/index.ts';
-import type { CommonScenario, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
+import type { CommonScenario, Obligations, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { searchableOf } from './searchable.ts';
 import type { Host } from '../host/host.ts';
@@ -30,12 +30,21 @@ import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
 import { adjustedByKeys, adviceOnKeys, withKeysSet } from './set-keys.ts';
+import { scenarioObligations } from './scenario-obligations.ts';
+import type { ScenarioSource } from './scenario-obligations.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
   /** The cause, if the configuration file that was applied to the scenario has no effect. */
   readonly noEffect?: string;
   readonly loaded: LoadedSystem;
+  /** The inputs that a gate draws in place of the system's. Shrinking starts at `smallest`, if the gate has begun it. */
+  readonly drawn?: {
+    readonly inputOf: (seed: number | string) => SystemInput;
+    readonly smallest?: SystemInput;
+  };
+  /** Default: `user`, or `drawn`. */
+  readonly source?: ScenarioSource;
   /** The scenario, or null if each seed generates everything. */
   readonly scenario: CommonScenario | null;
   /** The name of the scenario that runs in place of the requested one, if any. */
@@ -112,7 +121,7 @@ async function openedSystem(
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
 export function openSystem(
-  { loaded, scenario: original, noEffect, ...named }: OpenedSystem,
+  { loaded, scenario: original, noEffect, drawn, source = drawn ? 'drawn' : 'user', ...named }: OpenedSystem,
   changes: ScenarioChanges,
   host: Host,
 ): OpenScenario {
@@ -131,8 +140,9 @@ export function openSystem(
   const selected = selectedOf(all, chosen ?? scenario.properties ?? 'all');
   const properties = checkedOf(all, selected);
   const checked = new Set(properties.map(({ id }) => id));
+  const obligations = scenarioObligations(scenario, source, changes, form, properties);
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
-    form.inputOf(scenario, seed, changes, quick);
+    drawn?.inputOf(seed) ?? form.inputOf(scenario, seed, changes, quick);
   const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
   const content =
     loaded.isShipped === true
@@ -151,17 +161,19 @@ export function openSystem(
     ...(keys && { advice: () => adviceOnKeys(original ?? form.plainest, scenario, keys, form) }),
     properties,
     ...(loaded.probes && { codePoints: loaded.probes.points }),
-    required: form.required(scenario, changes.properties).filter((id) => checked.has(id)),
+    required: obligations.required,
     ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),
     isShrunk: failure !== null,
     prepare(seed, quick) {
       loaded.probes?.prepareRun();
+      const input = inputOf(seed, quick);
       return systemRun(
         loaded,
         {
           scenario: name,
           ...substituteOf(named),
-          input: inputOf(seed, quick),
+          input,
+          obligations: obligations.ofRun(input),
           selected,
           properties,
           isHandWritten,
@@ -175,7 +187,13 @@ export function openSystem(
     },
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory) {
-      const reduction = form.reduce(scenario, inputOf(seed), violation, directory, simulator());
+      const reduction = form.reduce(
+        scenario,
+        drawn?.smallest ?? inputOf(seed),
+        violation,
+        directory,
+        simulator(),
+      );
       // Only the violated property is checked, because a smaller run need not satisfy all others.
       const only = [violation.property];
       return new RunShrinking(reduction.start, {
@@ -261,7 +279,13 @@ export function openSystemTrace(
   if (typeof chosen === 'string') throw new CommandError('trace', chosen, { position: { file, line: 1 } });
   expectUneditedHeader(trace, file);
   const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
-  const recipe = { scenario, ...substituteOf(header), ...chosen, properties };
+  const recipe = {
+    scenario,
+    ...substituteOf(header),
+    ...chosen,
+    properties,
+    obligations: obligationsIn(trace, properties),
+  };
   const stored = failureIn(trace, loaded, recipe, host);
   return {
     prepared: systemRun(loaded, recipe, host),
@@ -269,7 +293,7 @@ export function openSystemTrace(
     ...opened,
     ...(stored && { stored }),
     async replay(yieldNow, beforeEvent) {
-      const observer = observerOf(loaded, chosen.input, true);
+      const observer = observerOf(loaded, chosen.input, true, recipe);
       const { watches: watch } = observer;
       const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
       const outcome = await withUserErrors(loaded, () =>
@@ -278,6 +302,14 @@ export function openSystemTrace(
       return { ...outcome, ...observer.findings(outcome.result) };
     },
   };
+}
+
+/** Returns the obligations of a trace's run. A failure is not fixed by removing or renaming its property. */
+function obligationsIn({ header, footer }: Trace, checked: readonly PropertyInfo[]): Obligations {
+  const { obligations = { required: [] } } = header;
+  const violated = footer.violation?.property;
+  if (violated === undefined || checked.some(({ id }) => id === violated)) return obligations;
+  return { ...obligations, required: [...new Set([...obligations.required, violated])] };
 }
 
 /** Returns the failure that a trace has recorded, or null if it has none, or if no nearby run can show it. */

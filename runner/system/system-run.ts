@@ -9,12 +9,13 @@ import {
   createWorld,
   withMeasuresCheckedAtEnd,
 } from '../../sim/index.ts';
-import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
+import { SKIPPED_STEPS, UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import type {
   AnyForm,
   ChosenInput,
   FailureRate,
   Finding,
+  Obligations,
   ProcessTypes,
   PropertyInfo,
   RunCounts,
@@ -40,6 +41,7 @@ import { repeatLater, strictRun } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
 import { locateLoop } from '../run/endless-steps.ts';
 import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
+import { obligationObserver } from '../run/obligation-observer.ts';
 
 /** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
@@ -55,6 +57,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly measuresToEnd?: true;
   /** How often nearby runs failed when this run was shrunk, for the header of its trace. */
   readonly nearby?: FailureRate;
+  /** What the run must show. Default: nothing. */
+  readonly obligations?: Obligations;
   /** The properties to check. */
   readonly properties: readonly PropertyInfo[];
 }
@@ -84,6 +88,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     properties,
     configuration: formOf(loaded, host).configurationOf(recipe),
     ...(recipe.nearby && { nearby: recipe.nearby }),
+    ...(recipe.obligations && { obligations: recipe.obligations }),
     ...(system.words === undefined ? {} : { words: system.words }),
     ...system.describe?.(input),
     spec: () => specOf(loaded, recipe, quick),
@@ -169,11 +174,16 @@ export function observerOf(
   loaded: LoadedSystem,
   input: SystemInput,
   whole: boolean,
-  { isHandWritten = false, noEffect }: Pick<RunRecipe, 'isHandWritten' | 'noEffect'> = {},
+  {
+    isHandWritten = false,
+    noEffect,
+    obligations,
+  }: Pick<RunRecipe, 'isHandWritten' | 'noEffect' | 'obligations'> = {},
 ): RunObserver<ProcessTypes> {
   const { system, probes } = loaded;
   probes?.startRun();
   const observers = [
+    obligationObserver(obligations ?? {}, input),
     clientObserver(input.plan, system.clientTerms, whole),
     ...(system.programs === undefined ? [] : programSupportOf(loaded).observers(isHandWritten)),
     ...(system.observe === undefined ? [] : [system.observe(input, whole)]),
@@ -207,7 +217,7 @@ function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
   if (skippedSteps === undefined) return [];
   const text = `These steps could not happen: ${skippedSteps.join(', ')}.`;
   const hint = 'The code behaves differently by then. Only a new search shows whether another order fails.';
-  return [{ kind: 'skipped-steps', subjects: [], text, remedy: hint }];
+  return [{ kind: SKIPPED_STEPS, subjects: [], text, remedy: hint }];
 }
 
 /**

@@ -1,6 +1,7 @@
 import { formatFault } from '../../sim/format/text/fault.ts';
 import type { Fault } from '../../sim/index.ts';
 import type { FindingContext, FindingWatcher } from '../facts/facts.ts';
+import { FAULTS_WITHOUT_EFFECT } from '../../sim/results/finding.ts';
 
 /** The maximum number of faults that the finding names. */
 const MAX_NAMED = 3;
@@ -66,7 +67,7 @@ export function watchIneffectiveFaults({ generated }: FindingContext): FindingWa
       const text = hasInjected
         ? `${ineffective.length} of ${inFile.size} planned faults did not take effect${which}`
         : `none of the planned faults (${planned}) took effect${which}`;
-      return [{ kind: 'faults-without-effect', subjects: [], text }, ...unsent];
+      return [{ kind: FAULTS_WITHOUT_EFFECT, subjects: [], text }, ...unsent];
     },
   };
 }

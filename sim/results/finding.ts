@@ -30,6 +30,12 @@ export const UNDECIDED = 'undecided';
 /** The kind of the finding that a run has used no setting of the user's configuration file, which it leaves untested. */
 export const UNUSED_CONFIGURATION = 'unused-configuration';
 
+/** The kind of the finding that steps of a fixed order could not happen. */
+export const SKIPPED_STEPS = 'skipped-steps';
+
+/** The kind of the finding that planned faults were never injected. */
+export const FAULTS_WITHOUT_EFFECT = 'faults-without-effect';
+
 /** The kind of the finding that an outage lasted to the end of a run, which no property forbids. */
 export const UNENDED_OUTAGE = 'unended-outage';
 

@@ -11,6 +11,7 @@ import type { ClientWait } from './client-wait.ts';
 import type { Finding, RunAccount, RunCounts } from './finding.ts';
 import type { ReportText } from './report-text.ts';
 import type { ServiceLevel } from './service-level.ts';
+import type { ObligationResult, Obligations } from '../property/obligations.ts';
 
 /** One run of a system: everything that the command needs to execute, report, trace and replay it. */
 export interface SystemRun<T extends ProcessTypes> {
@@ -30,6 +31,8 @@ export interface SystemRun<T extends ProcessTypes> {
   readonly configuration: unknown;
   /** See {@link TraceHeader.nearby}. */
   readonly nearby?: FailureRate;
+  /** See {@link TraceHeader.obligations}. */
+  readonly obligations?: Obligations;
   readonly words?: ReportFormatters;
   /**
    * Returns the specification from which a world is created. Each call returns a new one, because a system
@@ -62,6 +65,8 @@ export interface RunFindings {
    * them.
    */
   readonly isRoutine?: true;
+  /** Which of its obligations the run has met, apart from the required properties. Absent if it has none. */
+  readonly obligations?: readonly ObligationResult[];
   /** See {@link SystemInput.features}. */
   readonly features?: Features;
   /** The number of members that form the system at the start. Reports call the others spares. Default: all. */

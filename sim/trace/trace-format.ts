@@ -2,6 +2,7 @@ import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { Measure } from '../property/measure.ts';
 import type { RunResult, TraceEvent } from '../world/spec/run-spec.ts';
 import type { Violation } from '../property/violation.ts';
+import type { Obligations } from '../property/obligations.ts';
 
 /** The version of the trace format that is written, and the only one that is read. */
 export const TRACE_SCHEMA = 1;
@@ -28,6 +29,8 @@ export interface TraceHeader {
   readonly codeDigest: string;
   /** How often nearby runs failed with that code. Present only if shrinking has measured it. */
   readonly nearby?: FailureRate;
+  /** What the run had to show, so that a replay gets the same verdict. Default: nothing. */
+  readonly obligations?: Obligations;
 }
 
 /** The last line of a trace: the outcome. */

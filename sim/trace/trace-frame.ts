@@ -5,6 +5,7 @@ import type { LineReader } from './line-reader.ts';
 import { TRACE_SCHEMA } from './trace-format.ts';
 import type { FailureRate, TraceFooter, TraceHeader } from './trace-format.ts';
 import type { Violation } from '../property/violation.ts';
+import type { Obligations } from '../property/obligations.ts';
 
 /** The fields of the two kinds of measure: a summary and a share. */
 const MEASURE_FIELDS = [
@@ -23,7 +24,9 @@ export function readHeader(line: LineReader): TraceHeader {
   }
   const plan = line.fields['plan'];
   if (!isPlan(plan)) line.fail('plan', 'an object with the lists "faults" and "requests"');
-  const { nearby } = line.fields;
+  const { nearby, obligations } = line.fields;
+  if (obligations !== undefined && !areObligations(obligations))
+    line.fail('obligations', 'an object with the list "required"');
   if (nearby !== undefined && !isRate(nearby)) line.fail('nearby', 'the counts "failures" and "runs"');
   return {
     schema: TRACE_SCHEMA,
@@ -35,6 +38,7 @@ export function readHeader(line: LineReader): TraceHeader {
     configuration: line.fields['configuration'],
     codeDigest: line.text('codeDigest'),
     ...(nearby !== undefined && { nearby }),
+    ...(obligations !== undefined && { obligations }),
   };
 }
 
@@ -92,4 +96,13 @@ function areMeasures(value: Readonly<Record<string, unknown>>): value is Readonl
 
 function isViolation(value: unknown): value is Violation {
   return isRecord(value) && typeof value['property'] === 'string' && typeof value['message'] === 'string';
+}
+
+function areObligations(value: unknown): value is Obligations {
+  if (!isRecord(value)) return false;
+  const { required, expected = [], faults = [] } = value;
+  return (
+    [required, expected].every((ids) => Array.isArray(ids) && ids.every((id) => typeof id === 'string')) &&
+    (faults === 'some' || (Array.isArray(faults) && faults.every(Number.isInteger)))
+  );
 }

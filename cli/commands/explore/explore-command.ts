@@ -1,5 +1,5 @@
-import { withActualCommand, searchDocument, searchSummary } from '../../../reports/index.ts';
-import { explore, searchVerdict } from '../../../runner/explore/explore.ts';
+import { withActualCommand, searchDocument, searchSummary, searchVerdict } from '../../../reports/index.ts';
+import { explore } from '../../../runner/explore/explore.ts';
 import type { ExploreRequest } from '../../../runner/explore/explore.ts';
 import { defaultMemory, memoryValue } from '../../../runner/explore/search-memory.ts';
 import { inputsOfRun, isScenarioPath } from '../../../runner/files/inputs.ts';
@@ -8,7 +8,7 @@ import { CommandError } from '../../../runner/host/command-error.ts';
 import { durationValue } from '../../../runner/host/option-values.ts';
 import { DEFAULT_SYSTEM } from '../../../runner/built-in/default-system.ts';
 import type { Bound, SearchBounds } from '../../../sim/index.ts';
-import { EXIT } from '../../exit-code.ts';
+import { exitCodeOfVerdict } from '../../exit-code.ts';
 import { jobsOf, outOf } from '../../options/raw-options.ts';
 import type { RawOptions } from '../../options/raw-options.ts';
 import {
@@ -43,7 +43,18 @@ export const EXPLORE: Subcommand<Request & ExploreRequest> = {
     ['--strategy <NAME>', 'breadth, walks, or both (default)'],
     ['--no-reduction', 'disable symmetry and partial-order reduction'],
   ],
-  accepts: ['system', 'scenario', 'seed', 'properties', 'mutant', 'for', 'jobs', 'out', ...OUTPUT_OPTIONS],
+  accepts: [
+    'system',
+    'scenario',
+    'seed',
+    'properties',
+    'mutant',
+    'for',
+    'jobs',
+    'out',
+    'requireComplete',
+    ...OUTPUT_OPTIONS,
+  ],
   describes: {
     scenario: 'a scenario file of your own system, or a search of the Raft core (see below)',
     seed: 'the seed of the random walks (default: 1)',
@@ -87,7 +98,7 @@ Exit codes: 0 nothing was found, 1 a property is violated, 4 a property had noth
     const report = await explore(request, { ...host, mutant }, opened);
     if (show.json) show.document(searchDocument(report));
     else show.lines(searchSummary(report, show.paint).slice(0, show.quiet ? 1 : undefined));
-    return EXIT[searchVerdict(report)];
+    return exitCodeOfVerdict(searchVerdict(report), show.requiresComplete);
   },
 };
 

@@ -54,10 +54,15 @@ export default defineSystem({
 });
 `;
 
-const TEST = `import { gate } from 'lockstep/vitest';
+const TEST = `import fc from 'fast-check';
+import { SECOND } from 'lockstep';
+import { faultPlans, gate } from 'lockstep/vitest';
 import tickets from './tickets.js';
 
-gate('no ticket is given out twice', tickets, { runs: 200 });
+// fast-check draws and shrinks the faults. Without the option "of", the system generates them itself.
+const plan = faultPlans({ nodes: ['office'], span: 60 * SECOND, kinds: ['crash'] });
+
+gate('no ticket is given out twice', tickets, { of: fc.record({ plan }), runs: 200 });
 `;
 
 const workflow = (install: readonly string[], exec: string): string => `name: Lockstep

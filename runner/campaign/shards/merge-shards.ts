@@ -75,7 +75,10 @@ function mergedCampaign(
   { out, page, files }: MergeRequest,
   host: Host,
 ): MergedCampaign {
-  const [{ frame, rerun }] = parts;
+  const [{ rerun }] = parts;
+  // A gate over generated specs knows only the properties that its own runs had.
+  const properties = new Map(parts.flatMap((part) => part.frame.properties.map((info) => [info.id, info])));
+  const frame = { ...parts[0].frame, properties: [...properties.values()] };
   const tally = new CampaignTally(frame);
   const adopt = (failure: CampaignFailure): CampaignFailure => {
     const { chain, ...rest } = failure;

@@ -1,0 +1,29 @@
+import { closestMatch } from '../sim/format/yaml/closest-match.ts';
+import type { ObligationResult } from '../sim/index.ts';
+import { doubt } from '../sim/property/obligations.ts';
+
+/** The subject of the doubts about a gate as a whole. */
+export const THE_GATE = 'the gate';
+
+/** The options that both forms of gate have. */
+const COMMON = ['runs', 'budget', 'shrinkFor', 'seed', 'exercise', 'requireComplete'];
+
+/**
+ * Returns a doubt for each option with which a gate tests less than its author thinks. `own` has the names of the options
+ * that only this form of gate has. Released versions have accepted such calls, so they are no errors.
+ */
+export function optionDoubts(
+  options: { readonly runs?: number },
+  own: readonly string[],
+): ObligationResult[] {
+  const known = [...COMMON, ...own];
+  const unknown = Object.keys(options)
+    .filter((name) => !known.includes(name))
+    .map((name) => {
+      const nearest = closestMatch(name, known);
+      const remedy = nearest === null ? `Its options are ${known.join(', ')}.` : `Did you mean ${nearest}?`;
+      return doubt(THE_GATE, `because it has no option '${name}'`, remedy);
+    });
+  const { runs = 1 } = options;
+  return runs >= 1 ? unknown : [...unknown, doubt(THE_GATE, `because its option runs is ${runs}`)];
+}

@@ -1,0 +1,56 @@
+import { obligationObserver } from '../../runner/run/obligation-observer.ts';
+import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
+import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
+import type { ObligationResult, ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
+
+/** The properties that Lockstep adds by itself. They show nothing of what a gate was written for. */
+const AUTOMATIC = new Set([
+  ...BUILT_IN.map(({ id }) => id),
+  REQUESTS_DELIVERED,
+  ...PROGRAM_SUPPORT.optionalProperties(true),
+]);
+
+/** Returns the properties that a spec checks. */
+export function propertiesOf<T extends ProcessTypes>(spec: RunSpec<T>): readonly PropertyInfo[] {
+  const all = spec.families.flatMap(({ properties }) => properties);
+  return [...BUILT_IN, ...all.filter(({ id }) => spec.properties?.includes(id) !== false)];
+}
+
+/** Returns the observer of a generated spec's obligations. A gate's option `exercise` replaces those about properties. */
+export function specObserver<T extends ProcessTypes>(spec: RunSpec<T>, hasExercise: boolean): RunObserver<T> {
+  const checked = propertiesOf(spec);
+  const chosen = hasExercise ? [] : checked.filter(({ id }) => !AUTOMATIC.has(id));
+  // Only the properties of the built-in cluster have a tier.
+  const expected = chosen.filter(({ tier }) => tier === undefined).map(({ id }) => id);
+  const observer = obligationObserver<T>({ expected, faults: 'some' }, spec);
+  // A defined system has this property if it has requests, even if a generated plan has replaced them with none.
+  const hasRequests = spec.plan.requests.length > 0 || checked.some(({ id }) => id === REQUESTS_DELIVERED);
+  return {
+    watches: observer.watches,
+    findings(result) {
+      const reached = new Set(
+        result.properties.filter(({ exercised, isWaived }) => exercised > 0 || isWaived).map(({ id }) => id),
+      );
+      const ofProperties: ObligationResult = {
+        id: 'the properties',
+        isMet: chosen.some(({ id }) => reached.has(id)),
+        reason: 'because none of them was ever exercised',
+        isRequired: true,
+      };
+      const ofRequests: ObligationResult = {
+        id: 'the requests',
+        isMet: result.counts.requests > 0,
+        reason: 'because no request of any plan reached a node',
+        remedy: "A generated plan replaces the system's requests, and gate(name, system, { of }) keeps them.",
+      };
+      const { obligations = [] } = observer.findings(result);
+      return {
+        obligations: [
+          ...(chosen.length > 0 ? [ofProperties] : []),
+          ...(hasRequests ? [ofRequests] : []),
+          ...obligations,
+        ],
+      };
+    },
+  };
+}

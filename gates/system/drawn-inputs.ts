@@ -1,0 +1,117 @@
+import type * as fc from 'fast-check';
+import type { Seed } from '../../reports/index.ts';
+import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
+import { SECOND, SpecError, kindOfFailure, withCause } from '../../sim/index.ts';
+import type {
+  DefinedSystem,
+  FaultPlan,
+  RunResult,
+  SystemInput,
+  TimedFault,
+  WorldProfile,
+} from '../../sim/index.ts';
+import { drawingSeed } from '../environment-overrides.ts';
+import { drawnValues, smallerValues } from '../shrink/drawn-values.ts';
+import { sortByTime } from '../shrink/simpler-plan.ts';
+import type { DrawnInputs } from './subject.ts';
+import { resultOf } from './test-system.ts';
+
+/** The parts of a run that fast-check draws in a gate over a system. The system generates all others. */
+export interface DrawnParts {
+  /** Its faults replace those of the system. Its requests are added to those of the system. */
+  readonly plan?: FaultPlan;
+  /** Values for the system's own settings. */
+  readonly settings?: Readonly<Record<string, number | string | boolean>>;
+  /** The network, the disks and the clocks. */
+  readonly profile?: WorldProfile;
+}
+
+const PARTS = ['plan', 'settings', 'profile'];
+
+/** The max number of fast-check's candidates that are run. The runner's shrinker continues from the best. */
+const SHRINK_RUNS = 200;
+
+/** A run of programs takes much longer. */
+const SHRINK_RUNS_OF_PROGRAMS = 30;
+
+/**
+ * Returns the inputs of a gate with the option `of`. Each seed draws one value, so that seeds, shards and replays work as
+ * they do without it.
+ *
+ * @throws {TypeError} if the option does not fit the system
+ */
+export function drawnInputs(system: DefinedSystem | string, of: unknown): DrawnInputs {
+  checkPeer(PEERS.arbitraries);
+  if (typeof system === 'string' || system.form !== undefined)
+    throw new TypeError(
+      'gate: the option of needs a system of your own nodes. For others, use gate({ of, spec }).',
+    );
+  if (typeof of !== 'object' || of === null || !('generate' in of))
+    throw new TypeError('gate: of must be an arbitrary, such as fc.record({ plan: faultPlans(…) })');
+  const arbitrary = of as fc.Arbitrary<DrawnParts>;
+  const valueOf = (seed: Seed): fc.Value<DrawnParts> =>
+    drawnValues(arbitrary, drawingSeed('', String(seed))).next().value;
+  return {
+    inputOf: (seed) => inputWith(system, seed, valueOf(seed).value),
+    async shrink(seed, failed, limitMs) {
+      const end = performance.now() + (limitMs ?? Infinity) / 2;
+      const first = valueOf(seed);
+      let best = inputWith(system, seed, first.value);
+      const spec = system.build(best, true);
+      const kindOf = ({ violation }: RunResult): string | null =>
+        violation && kindOfFailure(withCause(violation), spec);
+      const candidates = smallerValues(arbitrary, first);
+      let left = system.programs === undefined ? SHRINK_RUNS : SHRINK_RUNS_OF_PROGRAMS;
+      for (
+        let next = candidates.next();
+        next.done !== true && left > 0 && performance.now() < end;
+        left -= 1
+      ) {
+        const input = inputWith(system, seed, next.value);
+        const result = await resultOf(system, input).catch((error: unknown) => {
+          if (error instanceof SpecError) return null;
+          throw error;
+        });
+        const fails = result !== null && kindOf(result) === kindOf(failed);
+        if (fails) best = input;
+        next = candidates.next(fails);
+      }
+      return best;
+    },
+  };
+}
+
+/** Returns the system's input for a seed, with the drawn parts in it. */
+function inputWith(system: DefinedSystem, seed: Seed, drawn: DrawnParts): SystemInput {
+  expectKnown(drawn, PARTS, 'a drawn value');
+  const { plan, settings = {}, profile } = drawn;
+  expectKnown(settings, Object.keys(system.settings ?? {}), 'settings');
+  const usual = system.generate(seed, undefined, settings);
+  const last = Math.max(-1, ...[...(plan?.faults ?? []), ...(plan?.requests ?? [])].map(({ at }) => at));
+  const input = last < usual.span.chaos ? usual : system.generate(seed, last + SECOND, settings);
+  // fast-check's records have no prototype, so they would differ from those that are read from a scenario file.
+  const { faults = [], requests = [] } = structuredClone(plan) ?? {};
+  return {
+    ...input,
+    profile: { ...input.profile, ...structuredClone(profile) },
+    ...(plan && {
+      plan: {
+        faults: sortByTime([...input.plan.faults.filter(isOperation), ...faults]),
+        requests: sortByTime([...input.plan.requests, ...requests]),
+      },
+    }),
+  };
+}
+
+/** Whether an item of a plan starts a node or deploys a version, which the system needs under any faults. */
+function isOperation({ fault }: TimedFault): boolean {
+  return fault.kind === 'start' || (fault.kind === 'restart' && fault.version !== undefined);
+}
+
+function expectKnown(value: unknown, known: readonly string[], name: string): void {
+  const expected = known.length === 0 ? 'the system has no settings' : `its keys can be ${known.join(', ')}`;
+  if (typeof value !== 'object' || value === null)
+    throw new TypeError(`gate: ${name} must be an object: ${expected}`);
+  const unknown = Object.keys(value).find((key) => !known.includes(key));
+  if (unknown !== undefined) throw new TypeError(`gate: ${name} has the key '${unknown}', but ${expected}`);
+}

@@ -1,0 +1,44 @@
+import { basename } from 'node:path';
+import { loadPrograms } from '../../programs/runtime/load-programs.ts';
+import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
+import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
+import { stackInFiles } from '../../runner/host/stack-locations.ts';
+import { locateLoop } from '../../runner/run/endless-steps.ts';
+import { inSlices } from '../../runner/run/run-world.ts';
+import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
+import { createWorld } from '../../sim/index.ts';
+import type { DefinedSystem, ProcessTypes, RunResult, RunSpec, SystemInput } from '../../sim/index.ts';
+import type { TestLocation } from '../test-location.ts';
+import { yieldNow } from './subject.ts';
+
+/** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */
+export function withinTest(system: DefinedSystem, { file }: TestLocation, digest: string): LoadedSystem {
+  const name = basename(file).replace(/(\.(test|spec))?\.[cm]?[jt]sx?$/, '');
+  return {
+    path: `./${file}`,
+    name,
+    digest,
+    system,
+    programSupport: PROGRAM_SUPPORT,
+    reload: null,
+    stackOf: stackInFiles,
+  };
+}
+
+/** Runs an input. The programs of the system are loaded when they are first needed. */
+export async function resultOf(
+  system: DefinedSystem,
+  input: SystemInput,
+  watch: RunSpec<ProcessTypes>['watch'] = [],
+): Promise<RunResult> {
+  await loadPrograms(system);
+  const world = createWorld({ ...specOf(system, input), watch });
+  await inSlices(world, yieldNow);
+  await yieldNow();
+  return world.result();
+}
+
+/** Builds the run of an input, in which an endless step can be stopped. */
+export function specOf(system: DefinedSystem, input: SystemInput): RunSpec<ProcessTypes> {
+  return withStoppableSteps(system.build(input, true), locateLoop);
+}

@@ -1,0 +1,34 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { createBackend } from '../create-backend.ts';
+
+const sandbox = new Sandbox();
+afterAll(() => sandbox.remove());
+
+const run = (...argv: string[]) => sandbox.run(createBackend(sandbox.host()), ...argv);
+const write = (name: string, text: string) => writeFileSync(join(sandbox.directory, name), text);
+const BRIEF =
+  'name: brief\nsummary: brief\nsystem: controllers\ncluster: { nodes: 3 }\nduration: 15s\nrecovery: 5s\n';
+
+it('a single run that does not exercise a required property is vacuous, and says which', async () => {
+  write('brief.yaml', `${BRIEF}exercise: [warns-when-leaderless]`);
+  expect(await run('--scenario', './brief.yaml', '--seed', '1')).toBe(0);
+  expect(sandbox.stdout).toMatch(/^VACUOUS[^]*never exercised: warns-when-leaderless/);
+});
+
+it('a stated fault of the cluster that has no target is undecided, without a second warning', async () => {
+  write('brief.yaml', `${BRIEF}faults: [{ at: 1ms, crash: '@leader' }, { at: 9s, isolate: ctrl1, for: 1s }]`);
+  expect(await run('--scenario', './brief.yaml', '--seed', '1', '--require-complete')).toBe(4);
+  expect(sandbox.stdout).toMatch(/^INCOMPLETE[^]*undecided +the fault at 1ms/);
+  expect(sandbox.stdout).not.toMatch(/at 9s|planned faults/);
+});
+
+it('a documented property that the configuration rules out is undecided', async () => {
+  write('ctrl.yaml', 'controller: { heartbeat: { base_timeout: 20s } }');
+  expect(await run('--config', './ctrl.yaml', '--seed', '1', '--nodes', '3', '--json')).toBe(0);
+  expect(JSON.parse(sandbox.stdout)).toHaveProperty('undecided', [
+    expect.stringMatching(/^converges-in-3s, because it does not apply with .*base_timeout/),
+  ]);
+});

@@ -1,0 +1,67 @@
+import type { AnyForm, CommonScenario, Obligations, PropertyInfo, SystemInput } from '../../sim/index.ts';
+import { isObjective } from '../../sim/index.ts';
+import type { ScenarioChanges } from '../backend/simulation-backend.ts';
+import { changesKey } from './set-keys.ts';
+
+/** Where a scenario comes from: `default` and `built-in` ship with Lockstep, and in `drawn` a gate generates the faults. */
+export type ScenarioSource = 'user' | 'drawn' | 'built-in' | 'default';
+
+/** What the runs of a scenario must show. */
+export interface ScenarioObligations {
+  /** The ids of the properties that a campaign must exercise. */
+  readonly required: readonly string[];
+  /** Returns the obligations of one run. */
+  ofRun(input: SystemInput): Obligations;
+}
+
+/**
+ * Derives the obligations from what the user has written: properties, objectives, faults and a configuration. Every
+ * command and gate gets them from here. `checked` has the properties that the runs check.
+ */
+export function scenarioObligations(
+  scenario: CommonScenario,
+  source: ScenarioSource,
+  changes: ScenarioChanges,
+  form: AnyForm,
+  checked: readonly PropertyInfo[],
+): ScenarioObligations {
+  const { config, keys = [], properties: named, requiresComplete = false } = changes;
+  const infos = form.required(scenario, named).flatMap((id) => checked.find((each) => each.id === id) ?? []);
+  const idsOf = (matches: (info: PropertyInfo) => boolean): string[] =>
+    infos.filter(matches).map(({ id }) => id);
+  const byOptions = idsOf((info) => isObjective(info) || named?.includes(info.id) === true);
+  const isOwn = (key: string): boolean =>
+    source === 'user' || source === 'drawn' || changesKey(keys, key, form);
+
+  // A scenario's list applies only to its own configuration. Another may, for example, promise no bound.
+  const isReconfigured =
+    changesKey(keys, form.editing?.optionKeys?.config, form) || (source === 'default' && config !== null);
+  const required =
+    isReconfigured && !changesKey(keys, 'exercise', form)
+      ? idsOf(({ id, tier }) => tier === undefined || byOptions.includes(id))
+      : idsOf(() => true);
+  // The list of a built-in scenario is what its campaigns reach, which nobody has asked of a single seed.
+  const ofOneRun = isOwn('exercise') || requiresComplete ? required : byOptions;
+  const expected = idsOf(
+    ({ id, tier }) => config !== null && tier === 'documented' && !ofOneRun.includes(id),
+  );
+  const stated = isOwn('faults') ? statedFaults(scenario) : new Set();
+  return {
+    required,
+    ofRun: ({ plan }) => ({
+      required: ofOneRun,
+      ...(expected.length > 0 && { expected }),
+      ...(source === 'drawn' && { faults: 'some' }),
+      ...(stated.size > 0 && {
+        faults: plan.faults.flatMap(({ fault }, position) => (stated.has(fault) ? [position] : [])),
+      }),
+    }),
+  };
+}
+
+/** Returns the faults that a scenario lists. A plan has the same objects. */
+function statedFaults(scenario: CommonScenario): ReadonlySet<unknown> {
+  const items: readonly unknown[] =
+    'faults' in scenario && Array.isArray(scenario.faults) ? scenario.faults : [];
+  return new Set(items.flatMap((item) => (item instanceof Object && 'fault' in item ? [item.fault] : [])));
+}
