@@ -17,7 +17,8 @@ import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
 import { configurationIn, configuredScenario, loadScenario } from './files/scenario-loader.ts';
-import { backendFor, openSystem, openSystemTrace } from './system/system-backend.ts';
+import { backendFor, openSystem } from './system/system-backend.ts';
+import { openSystemTrace } from './system/system-trace.ts';
 
 /** Creates the backend that runs both the built-in system and users' systems. */
 export function createBackend(host: Host): SimulationBackend {

@@ -1,7 +1,7 @@
 import { Option } from 'commander';
 import { DEFAULT_OUT } from '../../runner/backend/run-request.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
-import { NEARBY_RUNS } from '../../runner/shrink/recheck.ts';
+import { NEARBY_RUNS } from '../../runner/fix/check-fix.ts';
 import { DEFAULT_SEEDS } from './run-or-campaign.ts';
 import { DEFAULT_COMPARED_SEEDS } from './comparison.ts';
 

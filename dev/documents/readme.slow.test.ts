@@ -12,6 +12,7 @@ import { brokenTypedRules } from '../lint/testing/lint.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { ROOT, block, example, manual, timeless, transcript } from './testing/readme.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { withoutOrigin } from '../../runner/fix/origin.ts';
 
 /**
  * Returns the compiler's errors for the README's files, each compiled in its folder with that module's
@@ -168,7 +169,7 @@ describe('the README and the manual', () => {
       /(?<=simulator: )\w+/,
       sandbox.codeDigest,
     );
-    expect(parse(documented)).toEqual(parse(shrunk));
+    expect(parse(withoutOrigin(documented))).toEqual(parse(withoutOrigin(shrunk)));
 
     const [, before = '', save = '', after = ''] =
       /<!-- change: lockstep\/tickets.ts -->\n\n```diff\n-(.*)\n (.*)\n\+(.*)\n```/.exec(protocolTutorial) ??

@@ -51,7 +51,7 @@ function runCommands(block: string): string {
 /** Saves a file. If a command has written it already, it must be as shown, apart from a scenario's layout and digest. */
 function saveOrCompare(path: string, text: string): void {
   const content = (whole: string): unknown =>
-    path.endsWith('.yaml') ? parse(whole.replace(/(?<=simulator: )\w+/, 'any')) : whole;
+    path.endsWith('.yaml') ? parse(whole.replace(/(?<=simulator: |origin: )\S+/g, 'any')) : whole;
   if (existsSync(path)) expect(content(readFileSync(path, 'utf8'))).toEqual(content(text));
   else writeFileSync(path, text);
 }

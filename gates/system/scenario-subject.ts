@@ -7,7 +7,7 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
 import { causesOfNondeterminism } from '../../runner/run/execute.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
-import { hasFailed, searchNearby } from '../../runner/shrink/recheck.ts';
+import { checkFix } from '../../runner/fix/check-fix.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
 import { yieldNow } from './subject.ts';
@@ -45,9 +45,9 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
     ...(stored !== undefined &&
       failure.nearbyRuns !== 0 && {
         async recheck() {
-          const report = await searchNearby(stored, failure, yieldNow);
+          const { report, failing } = await checkFix(stored, failure, yieldNow);
           // The runner finds the same run, writes its files and shrinks it.
-          if (hasFailed(report)) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
+          if (failing !== null) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
           if (isStale(report)) console.log([`${named}:`, ...recheckLines(report).slice(0, -1)].join('\n'));
           return report;
         },

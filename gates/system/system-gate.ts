@@ -126,7 +126,10 @@ async function runGateSeeds(
       doubts.push(doubt(THE_FIX, 'because its check fails in the first shard'));
     else if (checked !== undefined) doubts.push(...fixDoubts(checked));
     // The check of a fix replaces the obligations of a regression test.
-    const terms = isRegression && subject.recheck !== undefined ? { exercise: [], ...options } : options;
+    const terms =
+      isRegression && subject.recheck !== undefined
+        ? { exercise: [], ...options, ...(doubts.length === 0 && { requireComplete: false }) }
+        : options;
     const problem = await runGateShard(
       subject,
       terms,

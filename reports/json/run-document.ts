@@ -187,7 +187,7 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
 
 function attemptFields(report: RunReport): Pick<RunDocument, 'vacuous' | 'attempts' | 'programs'> {
   const evidence = evidenceOf(report);
-  const vacuous = report.result.violation === null ? nothingTested(evidence) : [];
+  const vacuous = runVerdict(report).outcome === 'vacuous' ? nothingTested(evidence) : [];
   return { ...(vacuous.length === 0 ? {} : { vacuous }), ...evidenceFields(evidence) };
 }
 

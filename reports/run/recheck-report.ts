@@ -14,16 +14,33 @@ export interface RecordedFailure {
   readonly before?: FailureRate;
 }
 
-/** The result of searching nearby runs for a recorded failure whose own run now passes. */
+/** The result of checking the fix of a recorded failure whose own run now passes. */
 export interface RecheckReport extends RecordedFailure {
   /** The number of nearby runs that were made. They stop at the first violation. */
   readonly runs: number;
   /** How many of them exercised and decided the property. The others are no evidence of a fix. */
   readonly decided: number;
-  /** Whether the last nearby run violated the property again. */
+  /** Whether the last run violated the property again. */
   readonly reproduced: boolean;
-  /** The built-in property that the last nearby run violated instead, such as `no-crash`. */
+  /** The property that the last run violated instead, such as `no-crash`. */
   readonly otherProperty?: string;
+  /** The series of the run that has failed, if one has. `variants` are the original run with other seeds. */
+  readonly failedIn?: 'nearby' | 'original' | 'addedFault' | 'variants';
+  /** The number of nearby runs in which the stored faults took effect. */
+  readonly withFaults: number;
+  /** Present if the run that the failure was shrunk from was made too. */
+  readonly origin?: {
+    /** The number of its variants that were made. */
+    readonly variants: number;
+    /** The number of nearby runs with one more fault. */
+    readonly addedFault: number;
+    /** How many of all these runs decided the property. */
+    readonly decided: number;
+    /** Whether the original requests still get responses, and not only failures. */
+    readonly isServing: boolean;
+  };
+  /** Why the run that the failure was shrunk from cannot be made, if the file records one. */
+  readonly obstacle?: string;
 }
 
 /** Whether a failure was recorded with another simulator or Go. */

@@ -35,10 +35,31 @@ export function recheckLines(report: RecheckReport): string[] {
   ];
 }
 
-function resultOf({ property, runs, decided, reproduced, otherProperty, before }: RecheckReport): string {
-  if (reproduced)
-    return `The run passes, but the bug is still there: nearby run ${runs} violates ${property}.`;
-  if (otherProperty !== undefined) return `The run passes, but nearby run ${runs} violates ${otherProperty}.`;
+function resultOf(report: RecheckReport): string {
+  const { property, runs, failedIn, otherProperty, origin } = report;
+  if (failedIn === undefined)
+    return nearbyResult(report) + (origin === undefined ? '' : originResult(origin));
+  const run = {
+    nearby: `nearby run ${runs}`,
+    original: 'the run that it was shrunk from',
+    addedFault: 'a nearby run with one more fault',
+    variants: 'a variant of the run that it was shrunk from',
+  }[failedIn];
+  return otherProperty === undefined
+    ? `The run passes, but the bug is still there: ${run} violates ${property}.`
+    : `The run passes, but ${run} violates ${otherProperty}.`;
+}
+
+function originResult({ variants, addedFault }: NonNullable<RecheckReport['origin']>): string {
+  const others = [
+    ...(variants === 0 ? [] : [`${formatCount(variants, 'variant')} of it`]),
+    ...(addedFault === 0 ? [] : [`${formatCount(addedFault, 'nearby run')} with one more fault`]),
+  ];
+  const more = others.length === 0 ? '' : ` The failure does not return in ${others.join(', or in ')}.`;
+  return ` The run that it was shrunk from passes too.${more}`;
+}
+
+function nearbyResult({ property, runs, decided, before }: RecheckReport): string {
   if (decided === 0)
     return `The run passes, but ${formatCount(runs, 'nearby run')} did not decide ${property}.`;
   const others = decided === runs ? '' : ` Another ${runs - decided} did not decide it.`;

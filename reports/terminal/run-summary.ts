@@ -59,7 +59,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     has('service') ? formatExpectedService : formatExpectedServiceBriefly,
   );
   const verdict = runVerdict(report);
-  const vacuous = nothingTested(evidence);
+  const vacuous = verdict.outcome === 'vacuous' ? nothingTested(evidence) : [];
   const injected = runInjected(report);
   const { activity } = totalsOf(report);
   const happened = formatActivity(has('request kinds') ? activity : withRequestsCombined(activity));

@@ -233,6 +233,12 @@ export const runDocumentSchema = z.strictObject({
       runs: count,
       decided: count,
       reproduced: z.boolean(),
+      failedIn: z.enum(['nearby', 'original', 'addedFault', 'variants']).optional(),
+      withFaults: count,
+      origin: z
+        .strictObject({ variants: count, addedFault: count, decided: count, isServing: z.boolean() })
+        .optional(),
+      obstacle: z.string().optional(),
       otherProperty: z.string().optional(),
       before: z.strictObject({ failures: count, runs: count }).optional(),
     })

@@ -7,18 +7,27 @@ import type { JudgedCampaign } from './campaign-verdict.ts';
 /** The subject of these doubts in reports. */
 export const THE_FIX = 'the fix';
 
+const RETIRE =
+  'If the fix is meant to remove this situation, run new seeds, and delete the kept test. To renew it instead, put the bug back, and run a failing seed with --keep.';
+
 /** Returns the reason why a check without a failing run does not confirm a fix. The list is empty if it does. */
 export function fixDoubts(report: RecheckReport): readonly ObligationResult[] {
-  const { property, runs, decided, reproduced, otherProperty, before } = report;
-  if (reproduced || otherProperty !== undefined) return [];
-  if (decided === 0) return [doubt(THE_FIX, `because no nearby run decided ${property}`, 'Run new seeds.')];
+  const { property, runs, withFaults, origin, obstacle, failedIn, before } = report;
+  const because = (reason: string, remedy = RETIRE): ObligationResult[] => [
+    doubt(THE_FIX, `because ${reason}`, remedy),
+  ];
+  const decided = report.decided + (origin?.decided ?? 0);
+  if (failedIn !== undefined) return [];
+  if (obstacle !== undefined) return because(`the run that it was shrunk from cannot be made: ${obstacle}`);
+  if (origin?.isServing === false) return because('the original requests are no longer served');
+  if (decided === 0) return because(`no nearby run decided ${property}`);
+  if (withFaults === 0) return because('the stored faults no longer take effect');
   if (before === undefined) return [];
-  if (before.failures === 0)
-    return [doubt(THE_FIX, 'because no nearby run failed before it either', 'Run new seeds.')];
-  const needed = seedsToConfirm(before.failures, before.runs);
-  if (decided >= needed) return [];
-  const remedy = `Use --nearby ${Math.ceil((needed * runs) / decided)}, or nearbyRuns in a gate.`;
-  return [doubt(THE_FIX, 'because the failure was too rare for so few runs', remedy)];
+  if (before.failures === 0) return because('no nearby run failed before it either', 'Run new seeds.');
+  const [needed, counted] = [seedsToConfirm(before.failures, before.runs), Math.min(decided, withFaults)];
+  if (counted >= needed) return [];
+  const remedy = `Use --nearby ${Math.ceil((needed * runs) / counted)}, or nearbyRuns in a gate.`;
+  return because(`too few runs decided ${property} for so rare a failure`, remedy);
 }
 
 /**
@@ -29,9 +38,15 @@ export function withFixCheck(campaign: JudgedCampaign, report: RecheckReport | u
   if (report === undefined) return campaign;
   const { evidence = { attempts: [], programs: [] }, properties, isSingleRun = false } = campaign;
   const kept = (evidence.obligations ?? []).filter(({ isFinal }) => isFinal === true || !isSingleRun);
+  const checked = { ...campaign, evidence: { ...evidence, obligations: [...kept, ...fixDoubts(report)] } };
+  if (!isSingleRun) return checked;
+  // The original run shows whether the system still works, which the few requests of a shrunk run need not.
+  const hasOrigin = report.origin !== undefined;
   return {
-    ...campaign,
-    evidence: { ...evidence, obligations: [...kept, ...fixDoubts(report)] },
-    ...(isSingleRun && { properties: properties.map((each) => ({ ...each, required: false })) }),
+    ...checked,
+    ...(hasOrigin && { vacuous: [] }),
+    properties: properties
+      .filter(({ id }) => !hasOrigin || id !== report.property)
+      .map((each) => ({ ...each, required: false })),
   };
 }

@@ -1,5 +1,5 @@
 import type { NearestPass, Robustness } from '../../reports/index.ts';
-import type { Violation } from '../../sim/index.ts';
+import type { Violation, WorldCounts } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';
 
 /** A search for a smaller run that fails in the same way. `Run` is the form in which it returns a run. */
@@ -52,6 +52,8 @@ export interface CandidateResult {
   /** Null if the run passes, and undefined if the candidate is not a valid run. */
   readonly violation: Violation | null | undefined;
   readonly events: number;
+  /** Present if the run has failed. */
+  readonly counts?: WorldCounts;
 }
 
 /** Other threads that run candidates. */

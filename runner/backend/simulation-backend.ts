@@ -362,4 +362,20 @@ export interface SearchableSystem {
 export interface StoredFailure<Runs = Pick<OpenScenario, 'prepare'>> extends RecordedFailure {
   /** The nearby runs, each with its number as its seed. They check only the violated property and the built-in ones. */
   readonly nearby: Runs;
+  /** The runs that follow from the failure's origin, or the reason why it cannot run. Absent if the file has none. */
+  readonly origin?: OriginRuns<Runs> | { readonly obstacle: string };
+}
+
+/** The runs that check a fix beyond the shrunk plan, which has only what one symptom of a bug needs. */
+export interface OriginRuns<Runs> {
+  /** The run that the failure was shrunk from, whatever the seed. */
+  readonly original: Runs;
+  /** That run with other seeds and timings. */
+  readonly variants?: Runs;
+  /** Nearby runs with one more fault. */
+  readonly addedFault?: Runs;
+  /** The number of faults that took effect in the shrunk run, if it is known. */
+  readonly injected?: number;
+  /** The share of the original run's requests that got a response, if it is known. */
+  readonly responseShare?: number;
 }

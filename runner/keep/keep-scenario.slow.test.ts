@@ -33,7 +33,7 @@ describe('--keep', () => {
     const { failures } = JSON.parse(sandbox.stdout) as { failures: { shrunk: { kept: KeptTest } }[] };
     const { scenario = '', test = '' } = failures[0]?.shrunk.kept ?? {};
     expect(dirname(scenario)).toBe("ann's #1/regressions");
-    expect(read(test)).toContain(`'./${scenario.replace(/.*\//, '')}', { runs: 1, nearbyRuns: 10 }`);
+    expect(read(test)).toContain(`'./${scenario.replace(/.*\//, '')}', { runs: 1, requireComplete: true }`);
     expect(await run('--scenario', scenario)).toBe(1);
     write({ "ann's #1/tickets.ts": fixed });
     expect(await run('--scenario', scenario)).toBe(0);

@@ -13,7 +13,8 @@ import type { Host } from '../host/host.ts';
 import { isInstalled, packageManagerOf } from '../host/package-manager.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 import { readInputText } from '../files/scenario-loader.ts';
-import { NEARBY_RUNS } from '../shrink/recheck.ts';
+import { NEARBY_RUNS } from '../fix/check-fix.ts';
+import { SHRUNK_WITH_LINES } from '../fix/origin.ts';
 import { testConventionOf } from './project-tests.ts';
 import type { TestConvention, TestRunner } from './project-tests.ts';
 
@@ -36,7 +37,7 @@ const PROJECT_FOLDER = 'lockstep/regressions';
 
 const MAX_NAME_LENGTH = 60;
 
-/** The number of nearby runs of a kept test, unless its failure is too rare for so few. */
+/** The number of nearby runs of a kept test without an origin, unless its failure is too rare for so few. */
 const FEW_NEARBY_RUNS = 10;
 
 /** The command that runs one test file, by runner. */
@@ -75,7 +76,7 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
   const test = joinPath(convention.folder, `${name}${convention.suffix}`);
   const fromTest = pathFrom(resolve(directory, convention.folder), keptScenario, directory);
   writeUnlessPresent(resolve(directory, keptScenario), keptText);
-  writeUnlessPresent(resolve(directory, test), testText(property, fromTest, nearbyRunsFor(text), convention));
+  writeUnlessPresent(resolve(directory, test), testText(property, fromTest, optionsFor(text), convention));
 
   const command = `${COMMANDS[convention.runner]} ${shellQuote(test)}`;
   const lacksPeer = convention.runner === 'vitest' && !isInstalled('fast-check', directory);
@@ -112,10 +113,16 @@ function yamlPath(path: string): string {
 
 /** A short digest of a scenario that does not depend on the version of the code that shrank it. */
 function digestOf(text: string): string {
-  return createHash('sha256')
-    .update(text.replace(/^shrunkWith:.*(?:\n .*)*/m, ''))
-    .digest('hex')
-    .slice(0, 6);
+  return createHash('sha256').update(text.replace(SHRUNK_WITH_LINES, '')).digest('hex').slice(0, 6);
+}
+
+/** Returns the options of a scenario's test. With an origin, it makes the runs of `replay`, and fails if they decide nothing. */
+function optionsFor(text: string): string {
+  const document = parseDocument(text);
+  if (!document.hasIn(['shrunkWith', 'origin'])) return `runs: 1, nearbyRuns: ${nearbyRunsFor(text)}`;
+  // If no nearby run has ever failed, no fix can be confirmed, and the test would never pass.
+  const isFragile = String(document.getIn(['shrunkWith', 'nearby'])).startsWith('0/');
+  return isFragile ? 'runs: 1' : 'runs: 1, requireComplete: true';
 }
 
 /** Returns the number of nearby runs with which the test of a scenario would probably notice that its bug is back. */
@@ -131,7 +138,7 @@ function nearbyRunsFor(text: string): number {
 function testText(
   property: string,
   scenario: string,
-  nearbyRuns: number,
+  options: string,
   { runner, isCommonJs }: TestConvention,
 ): string {
   const entry = `'lockstep/${runner}'`;
@@ -139,7 +146,7 @@ function testText(
   return [
     isCommonJs ? `const { gate } = require(${entry});` : `import { gate } from ${entry};`,
     '',
-    `gate(${quoted(`${property} holds`)}, ${quoted(scenario)}, { runs: 1, nearbyRuns: ${nearbyRuns} });`,
+    `gate(${quoted(`${property} holds`)}, ${quoted(scenario)}, { ${options} });`,
     '',
   ].join('\n');
 }

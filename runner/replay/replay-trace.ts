@@ -24,6 +24,7 @@ import type {
   PreparedRun,
   ReplayOutcome,
   SimulationBackend,
+  StoredFailure,
 } from '../backend/simulation-backend.ts';
 import { withCode } from '../code/locate-code.ts';
 import { visibleReplay } from '../debug/visible-replay.ts';
@@ -35,8 +36,8 @@ import { listenForInterrupt } from '../host/interrupt.ts';
 import { metered } from '../host/progress.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { ExecutedRun } from '../run/execute.ts';
-import { recheck } from '../shrink/recheck.ts';
-import type { Recheck } from '../shrink/recheck.ts';
+import { recheck } from '../fix/recheck.ts';
+import type { Recheck } from '../fix/recheck.ts';
 
 /** The result of a replay. */
 export interface ReplayResult extends Pick<ExecutedRun, 'report' | 'context'> {
@@ -46,7 +47,7 @@ export interface ReplayResult extends Pick<ExecutedRun, 'report' | 'context'> {
 
 /**
  * Repeats the run of a trace, and compares each event with its line. If the trace has a failure and the run now passes,
- * it searches nearby runs, then the run that it was shrunk from, and reports the first that fails instead. `onOpened` is
+ * it checks the fix, and reports the first run that fails instead. `onOpened` is
  * called when the trace has been read.
  *
  * @throws {CommandError} of kind `divergence` if the run differs although the code is the same, or `trace` if the file is invalid
@@ -67,15 +68,10 @@ export async function replayTrace(
     const trace = await open(request);
     onOpened(trace.prepared.scenario, trace.prepared.seed);
     const visibly = (): Promise<ReplayOutcome> => visibleReplay(trace, request, host, yieldNow);
-    const replayed = await replayOpened(trace, visibly, request, host, yieldNow);
     const file = originalOf(request.file, host);
-    if (file === null || replayed.report.recheck === undefined || replayed.report.result.violation !== null)
-      return replayed;
-    const original = { ...request, file, nearbyRuns: 0 };
-    return await withOriginal(replayed, async () => {
-      const opened = await open(original);
-      return replayOpened(opened, () => opened.replay(yieldNow), original, host, yieldNow);
-    });
+    const originBeside = async (): Promise<Pick<StoredFailure, 'origin'>> =>
+      file === null ? {} : { origin: await originIn(open({ ...request, file })) };
+    return await replayOpened({ ...trace, originBeside }, visibly, request, host, yieldNow);
   } finally {
     meter.end();
     interrupt.stopListening();
@@ -88,26 +84,23 @@ function originalOf(file: string, { directory }: Host): string | null {
   return original !== file && existsSync(resolve(directory, original)) ? original : null;
 }
 
-/** Checks a fix against the original run too, because shrinking keeps only what one symptom of a bug needs. */
-async function withOriginal(
-  shrunk: ReplayResult,
-  replay: () => Promise<ReplayResult>,
-): Promise<ReplayResult> {
-  const saying = (sentence: string): string => `${shrunk.comparison}\n${sentence}`;
+async function originIn(opening: Promise<OpenTrace>): Promise<NonNullable<StoredFailure['origin']>> {
   try {
-    const original = await replay();
-    return original.report.result.violation === null
-      ? { ...shrunk, comparison: saying('The run that it was shrunk from passes too.') }
-      : { ...original, comparison: saying('But the run that it was shrunk from still fails:') };
+    const { prepared } = await opening;
+    return { original: { prepare: () => prepared } };
   } catch (error) {
     if (!(error instanceof CommandError) || error.kind !== 'trace') throw error;
-    const warning = `warning: the run that it was shrunk from cannot be replayed: ${error.message}`;
-    return { ...shrunk, comparison: saying(warning) };
+    return { obstacle: error.message };
   }
 }
 
+interface ReplayedTrace extends OpenTrace {
+  /** Opens the original run in the report's folder. A shrunk trace of an earlier release does not carry its origin. */
+  readonly originBeside: () => Promise<Pick<StoredFailure, 'origin'>>;
+}
+
 async function replayOpened(
-  trace: OpenTrace,
+  trace: ReplayedTrace,
   replay: () => Promise<ReplayOutcome>,
   request: ReplayRequest,
   host: Host,
@@ -163,7 +156,7 @@ async function replayOpened(
 
 /** Searches the nearby runs of a trace's failure. Returns null if it has none, or if the request asks for no runs. */
 async function recheckTrace(
-  { stored, prepared: { scenario, seed } }: OpenTrace,
+  { stored, prepared: { scenario, seed }, originBeside }: ReplayedTrace,
   request: ReplayRequest,
   host: Host,
   yieldNow: YieldNow,
@@ -171,7 +164,8 @@ async function recheckTrace(
   const { file, mutant, out, nearbyRuns } = request;
   if (stored === undefined || nearbyRuns === 0) return null;
   const rerun = mutant === null ? [] : ['--mutant', mutant];
-  const found = await recheck(stored, request, {
+  const whole = stored.origin === undefined ? { ...stored, ...(await originBeside()) } : stored;
+  const found = await recheck(whole, request, {
     host: { ...host, mutant },
     scenario,
     seed,

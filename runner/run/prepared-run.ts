@@ -148,6 +148,7 @@ function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDige
     configuration,
     codeDigest,
     ...(run.nearby && { nearby: run.nearby }),
+    ...(run.origin !== undefined && { origin: run.origin }),
     ...(run.obligations && { obligations: run.obligations }),
   };
 }

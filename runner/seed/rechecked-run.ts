@@ -3,7 +3,7 @@ import type { Seed } from '../../reports/index.ts';
 import type { NearbyOption } from '../backend/run-request.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
 import type { ExecutedRun, Execution } from '../run/execute.ts';
-import { recheck } from '../shrink/recheck.ts';
+import { recheck } from '../fix/recheck.ts';
 
 /** The run that decides the verdict of a scenario: the requested one, or a nearby one that fails. */
 interface RecheckedRun extends ExecutedRun {
@@ -23,9 +23,7 @@ export async function recheckedRun(
   if (own.report.result.violation !== null || !isOwnSeed(scenario, execution.seed)) return own;
   const { report, failed } = await recheck(stored, option, execution);
   execution.host.progress.notes(recheckLines(report));
-  return failed === null
-    ? { ...own, report: { ...own.report, recheck: report } }
-    : { ...failed, nearby: stored.nearby };
+  return failed ?? { ...own, report: { ...own.report, recheck: report } };
 }
 
 /** Whether a run with this seed is meant to repeat the stored failure: the file holds this seed, or none. */

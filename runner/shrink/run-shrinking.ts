@@ -9,6 +9,7 @@ import type {
   Shrinker,
   SystemInput,
   Violation,
+  WorldCounts,
 } from '../../sim/index.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
 import type {
@@ -38,7 +39,13 @@ interface Candidates<C, T extends ProcessTypes> {
   search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
   /** The text of the candidate's file; null if it would not be read back as the same run. */
   fileOf(candidate: C, nearby?: FailureRate): string | null;
-  runOf(candidate: C, nearby?: FailureRate): PreparedRun;
+  runOf(candidate: C, nearby?: FailureRate, origin?: string): PreparedRun;
+  /** Returns the encoded origin of a result, and its file with that origin. The counts are those of both runs. */
+  withOrigin?(
+    file: string,
+    original: WorldCounts,
+    shrunk: WorldCounts,
+  ): { readonly file: string; readonly origin: string };
   inputOf(candidate: C): SystemInput;
   /**
    * Returns the candidate with the seed, plan and span of an input. If absent, the candidate's times are
@@ -90,6 +97,9 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   private readonly files = new Map<C, string>();
   /** The last candidates that violated nothing. */
   private readonly passed: C[] = [];
+  /** The counts of the runs that have failed, by their violation. */
+  private readonly counts = new WeakMap<Violation, WorldCounts>();
+  private originalCounts: WorldCounts | undefined;
 
   constructor(start: C, candidates: Candidates<C, T>) {
     this.start = start;
@@ -108,11 +118,14 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     if (file === undefined) return 'not-writable';
     // Preparing a run can take as long as executing it, and this getter is called after each candidate.
     if (this.bestRun?.of !== best) {
-      const { candidates, nearby } = this;
+      const { candidates, nearby, originalCounts } = this;
+      const measured = (nearby && candidates.fileOf(best.candidate, nearby)) ?? file;
+      const counts = this.counts.get(best.failure);
+      const stored = originalCounts && counts && candidates.withOrigin?.(measured, originalCounts, counts);
       const run = {
-        file: (nearby && candidates.fileOf(best.candidate, nearby)) ?? file,
+        file: stored?.file ?? measured,
         violation: best.failure,
-        prepared: candidates.runOf(best.candidate, nearby ?? undefined),
+        prepared: candidates.runOf(best.candidate, nearby ?? undefined, stored?.origin),
       };
       this.bestRun = { of: best, run: robust === null ? run : { ...run, robustness: robust.robustness } };
     }
@@ -122,6 +135,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   async reduce(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
     const original = await this.tryAlone(this.start, yieldNow);
     if (original === null) return;
+    this.originalCounts = this.counts.get(original);
     const shrinker = this.candidates.search({ candidate: this.start, failure: original });
     this.shrinker = shrinker;
     const usable = isCopyable(this.start) ? helpers : NO_HELPERS;
@@ -205,8 +219,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     try {
       const world = createWorld(this.candidates.specOf(candidate));
       await inSlices(world, yieldNow);
-      const { violation, events } = world.result();
-      return { violation, events };
+      const { violation, events, counts } = world.result();
+      return { violation, events, ...(violation && { counts }) };
     } catch (error) {
       if (error instanceof SpecError) return { violation: undefined, events: 0 };
       throw error;
@@ -242,7 +256,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     return this.accept(candidate, this.counted(await this.run(candidate, yieldNow)));
   }
 
-  private counted({ violation, events }: CandidateResult): CandidateResult['violation'] {
+  private counted({ violation, events, counts }: CandidateResult): CandidateResult['violation'] {
+    if (violation && counts) this.counts.set(violation, counts);
     this.effort = { runs: this.effort.runs + 1, events: this.effort.events + events };
     return violation;
   }

@@ -17,6 +17,7 @@ import type { NotShrunk, SmallestRun } from './shrink-result.ts';
 import { ShrinkThreads } from './shrink-threads.ts';
 import { smallestRun } from './smallest-run.ts';
 import type { FailedRun } from './smallest-run.ts';
+import { withoutOrigin } from '../fix/origin.ts';
 
 /**
  * Whether a failure of this scenario should be shrunk. A scenario that is already shrunk is usually run just
@@ -143,6 +144,7 @@ export async function writeShrunk(
   });
   return {
     ...smallest,
+    text: withoutOrigin(smallest.text),
     // The shrinker's runs are not observed, so only this one has clues.
     violation: report.result.violation ?? smallest.violation,
     chain: context?.chain ?? [],

@@ -1,37 +1,29 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { seedsOfScenario, storedFailure } from '../../sim/format/scenario/stored-failure.ts';
-import { selectProperties } from '../../sim/property/headline.ts';
-import { BUILT_IN, REQUESTS_DELIVERED, isObjective, nearbyInput } from '../../sim/index.ts';
-import type { CommonScenario, Obligations, PropertyInfo, SystemInput, Trace } from '../../sim/index.ts';
+import { isObjective } from '../../sim/index.ts';
+import type { CommonScenario, SystemInput } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { searchableOf } from './searchable.ts';
 import type { Host } from '../host/host.ts';
 import { isScenarioPath } from '../files/inputs.ts';
 import { expectBundledWith } from '../backend/expect-mutants.ts';
-import { expectUneditedHeader, replayAgainstTrace } from '../run/replayed-run.ts';
 import { scenarioIn, readInputText } from '../files/scenario-loader.ts';
-import { otherGo } from '../shrink/recheck.ts';
-import { RunShrinking } from '../shrink/run-shrinking.ts';
-import type {
-  OpenScenario,
-  OpenTrace,
-  ScenarioChanges,
-  SimulationBackend,
-  StoredFailure,
-} from '../backend/simulation-backend.ts';
+import { otherGo } from '../fix/recheck.ts';
+import type { OpenScenario, ScenarioChanges, SimulationBackend } from '../backend/simulation-backend.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
-import { isSystemConfiguration } from './plain-form.ts';
-import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
-import { withUserErrors } from './user-errors.ts';
+import { formOf, systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
 import { adjustedByKeys, adviceOnKeys, withKeysSet } from './set-keys.ts';
 import { scenarioObligations } from './scenario-obligations.ts';
 import type { ScenarioSource } from './scenario-obligations.ts';
+import { fixRuns } from '../fix/fix-runs.ts';
+import { checkedOf, selectedOf } from './checked-properties.ts';
+import { systemShrinking } from './system-shrinking.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
@@ -139,7 +131,6 @@ export function openSystem(
   const chosen = changes.properties && [...new Set([...changes.properties, ...objectives])];
   const selected = selectedOf(all, chosen ?? scenario.properties ?? 'all');
   const properties = checkedOf(all, selected);
-  const checked = new Set(properties.map(({ id }) => id));
   const obligations = scenarioObligations(scenario, source, changes, form, properties);
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
     drawn?.inputOf(seed) ?? form.inputOf(scenario, seed, changes, quick);
@@ -187,28 +178,13 @@ export function openSystem(
     },
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
     shrink(seed, violation, directory) {
-      const reduction = form.reduce(
-        scenario,
-        drawn?.smallest ?? inputOf(seed),
-        violation,
+      const failed = { scenario, violation, selected, input: inputOf(seed), smallest: drawn?.smallest };
+      return systemShrinking(
+        loaded,
+        { ...failed, inputOf: (other) => statedInput(other, true) },
         directory,
-        simulator(),
+        host,
       );
-      // Only the violated property is checked, because a smaller run need not satisfy all others.
-      const only = [violation.property];
-      return new RunShrinking(reduction.start, {
-        ...reduction,
-        specOf: (candidate) => specOf(loaded, { input: reduction.inputOf(candidate), selected: only }),
-        runOf(candidate, nearby) {
-          const input = reduction.inputOf(candidate);
-          const checks = checkingOnly(violation.property, form.propertiesIn(input));
-          return systemRun(
-            loaded,
-            { scenario: reduction.name, input, ...checks, ...(nearby && { nearby }) },
-            host,
-          );
-        },
-      });
     },
   });
   // With other nodes, settings or times, it is not the stored run. Steps in a given order have no times to vary.
@@ -218,35 +194,27 @@ export function openSystem(
     changes.config !== null ||
     keys !== undefined;
   const stored = isChanged || 'steps' in scenario ? null : failure;
-  if (stored === null || !checked.has(stored.property)) return opened(statedInput);
-  const { property, nearby: before } = stored;
+  const property = properties.find(({ id }) => id === stored?.property);
+  if (stored === null || property === undefined) return opened(statedInput);
+  const { nearby: before, origin } = stored;
   const go = otherGo(stored.go, loaded.go);
-  const nearby = opened(
-    (seed, quick) => nearbyInput(statedInput(seed, quick), Number(seed)),
-    checkingOnly(property, all),
+  const runs = fixRuns(
+    { property, inputOf: statedInput, origin },
+    loaded.system,
+    form,
+    ({ inputOf, ...series }) =>
+      opened(inputOf, {
+        ...series,
+        properties: checkedOf(all, series.selected),
+        obligations: { required: [] },
+        origin,
+      }),
   );
   const versions = { recordedSimulator: stored.simulator, simulator: simulator(), ...(go && { go }) };
   return {
-    ...opened(statedInput, before && { nearby: before }),
-    stored: { property, ...versions, ...(before && { before }), nearby },
+    ...opened(statedInput, { origin, ...(before && { nearby: before }) }),
+    stored: { property: property.id, ...versions, ...(before && { before }), ...runs },
   };
-}
-
-/** Returns the part of a recipe that checks one property, and the built-in ones. */
-function checkingOnly(id: string, all: readonly PropertyInfo[]): Pick<RunRecipe, 'selected' | 'properties'> {
-  return { selected: [id], properties: checkedOf(all, [id]) };
-}
-
-/** Returns the ids of the properties to check, or null for all. `requests-delivered` is always included. */
-function selectedOf(all: readonly PropertyInfo[], ids: 'all' | readonly string[]): readonly string[] | null {
-  if (ids === 'all') return null;
-  return [...ids, ...all.flatMap(({ id }) => (id === REQUESTS_DELIVERED && !ids.includes(id) ? [id] : []))];
-}
-
-/** Returns the properties with these ids and the built-in ones, or all properties if `ids` is null. */
-function checkedOf(all: readonly PropertyInfo[], ids: readonly string[] | null): readonly PropertyInfo[] {
-  const always = BUILT_IN.map(({ id }) => id);
-  return ids === null ? all : selectProperties(all, [...ids, ...always]);
 }
 
 /**
@@ -256,84 +224,4 @@ function checkedOf(all: readonly PropertyInfo[], ids: readonly string[] | null):
 function asFirstReleased(...keys: readonly string[]): (key: string, value: unknown) => unknown {
   return (key, value) =>
     keys.includes(key) && Array.isArray(value) && value[0] === value[1] ? (value[0] as unknown) : value;
-}
-
-/**
- * Opens the trace of a system. `opened` says which known bug the system has, and whether its code has
- * changed.
- *
- * @throws {CommandError} of kind `trace` if the header describes no valid run, or `divergence` if it was
- *   edited
- */
-export function openSystemTrace(
-  trace: Trace,
-  loaded: LoadedSystem,
-  file: string,
-  host: Host,
-  opened: Pick<OpenTrace, 'mutant' | 'changed'> = {},
-): OpenTrace {
-  const { header } = trace;
-  const { scenario, codeDigest } = header;
-  const form = formOf(loaded, host);
-  const chosen = form.inputIn(header);
-  if (typeof chosen === 'string') throw new CommandError('trace', chosen, { position: { file, line: 1 } });
-  expectUneditedHeader(trace, file);
-  const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
-  const recipe = {
-    scenario,
-    ...substituteOf(header),
-    ...chosen,
-    properties,
-    obligations: obligationsIn(trace, properties),
-  };
-  const stored = failureIn(trace, loaded, recipe, host);
-  return {
-    prepared: systemRun(loaded, recipe, host),
-    codeDigest,
-    ...opened,
-    ...(stored && { stored }),
-    async replay(yieldNow, beforeEvent) {
-      const observer = observerOf(loaded, chosen.input, true, recipe);
-      const { watches: watch } = observer;
-      const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
-      const outcome = await withUserErrors(loaded, () =>
-        replayAgainstTrace(trace, spec, yieldNow, beforeEvent),
-      );
-      return { ...outcome, ...observer.findings(outcome.result) };
-    },
-  };
-}
-
-/** Returns the obligations of a trace's run. A failure is not fixed by removing or renaming its property. */
-function obligationsIn({ header, footer }: Trace, checked: readonly PropertyInfo[]): Obligations {
-  const { obligations = { required: [] } } = header;
-  const violated = footer.violation?.property;
-  if (violated === undefined || checked.some(({ id }) => id === violated)) return obligations;
-  return { ...obligations, required: [...new Set([...obligations.required, violated])] };
-}
-
-/** Returns the failure that a trace has recorded, or null if it has none, or if no nearby run can show it. */
-function failureIn(
-  { header, footer }: Trace,
-  loaded: LoadedSystem,
-  recipe: RunRecipe,
-  host: Host,
-): StoredFailure | null {
-  const { input, properties } = recipe;
-  const property = properties.find(({ id }) => id === footer.violation?.property)?.id;
-  if (property === undefined || input.order !== undefined) return null;
-  const { configuration, codeDigest, nearby: before } = header;
-  const go = isSystemConfiguration(configuration) ? otherGo(configuration.go, loaded.go) : undefined;
-  const checks = checkingOnly(property, properties);
-  return {
-    property,
-    recordedSimulator: codeDigest,
-    simulator: host.codeDigest,
-    ...(go && { go }),
-    ...(before && { before }),
-    nearby: {
-      prepare: (seed, quick) =>
-        systemRun(loaded, { ...recipe, ...checks, input: nearbyInput(input, Number(seed)) }, host, quick),
-    },
-  };
 }

@@ -57,6 +57,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly measuresToEnd?: true;
   /** How often nearby runs failed when this run was shrunk, for the header of its trace. */
   readonly nearby?: FailureRate;
+  /** The encoded run that this one was shrunk from, for the header of its trace. */
+  readonly origin?: string | undefined;
   /** What the run must show. Default: nothing. */
   readonly obligations?: Obligations;
   /** The properties to check. */
@@ -88,6 +90,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
     properties,
     configuration: formOf(loaded, host).configurationOf(recipe),
     ...(recipe.nearby && { nearby: recipe.nearby }),
+    ...(recipe.origin !== undefined && { origin: recipe.origin }),
     ...(recipe.obligations && { obligations: recipe.obligations }),
     ...(system.words === undefined ? {} : { words: system.words }),
     ...system.describe?.(input),

@@ -31,6 +31,8 @@ export interface SystemRun<T extends ProcessTypes> {
   readonly configuration: unknown;
   /** See {@link TraceHeader.nearby}. */
   readonly nearby?: FailureRate;
+  /** See {@link TraceHeader.origin}. */
+  readonly origin?: string;
   /** See {@link TraceHeader.obligations}. */
   readonly obligations?: Obligations;
   readonly words?: ReportFormatters;

@@ -29,6 +29,8 @@ export interface TraceHeader {
   readonly codeDigest: string;
   /** How often nearby runs failed with that code. Present only if shrinking has measured it. */
   readonly nearby?: FailureRate;
+  /** The encoded run that this one was shrunk from, which the check of a fix makes too. */
+  readonly origin?: string;
   /** What the run had to show, so that a replay gets the same verdict. Default: nothing. */
   readonly obligations?: Obligations;
 }

@@ -38,6 +38,7 @@ export function readHeader(line: LineReader): TraceHeader {
     configuration: line.fields['configuration'],
     codeDigest: line.text('codeDigest'),
     ...(nearby !== undefined && { nearby }),
+    ...(line.has('origin') && { origin: line.text('origin') }),
     ...(obligations !== undefined && { obligations }),
   };
 }

@@ -34,6 +34,11 @@ export const SHRUNK_WITH = optional(
       'The version that has built the Go programs.',
     ),
     optional('nearby', rateSchema, 'How often nearby runs failed.'),
+    optional(
+      'origin',
+      text('the text that shrinking wrote', '[A-Za-z0-9+/=]+', 1 << 18),
+      'The run that was shrunk, compressed. A fix must pass it too.',
+    ),
   ]),
   'Shrinking writes it. If the run of the file passes, Lockstep checks this property in nearby runs before it reports a pass.',
 );

@@ -30,6 +30,8 @@ export interface CommonScenario {
     readonly go?: string;
     /** How often nearby runs failed. */
     readonly nearby?: FailureRate;
+    /** The encoded run that was shrunk. */
+    readonly origin?: string;
   };
 }
 

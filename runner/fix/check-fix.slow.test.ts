@@ -90,17 +90,27 @@ describe('the replay of a shrunk failure', () => {
       'return !(',
       'return !third && !(',
     );
-    const { code, files, notes } = await replayed(halfFixed, TRACE);
-    expect({ code, trace: files.trace }).toEqual({ code: 1, trace: UNSHRUNK });
-    expect(notes).toContain('But the run that it was shrunk from still fails');
+    cpSync(join(sandbox.directory, TRACE), join(sandbox.directory, 'moved.jsonl'));
+    const { code, notes } = await replayed(halfFixed, 'moved.jsonl');
+    expect(code).toBe(1);
+    expect(notes).toContain('the run that it was shrunk from violates no-race');
   });
 
-  it('warns if the trace of the run that it was shrunk from is damaged', async () => {
-    cpSync(join(sandbox.directory, TRACE), join(sandbox.directory, 'damaged/shrunk/trace.jsonl'));
+  it('is incomplete if it has no origin, and the original trace beside it is damaged', async () => {
+    cpSync(join(sandbox.directory, UNSHRUNK), join(sandbox.directory, 'damaged/shrunk/trace.jsonl'));
     writeFileSync(join(sandbox.directory, 'damaged/trace.jsonl'), '{');
-    const { code, notes } = await replayed(FIXED, 'damaged/shrunk/trace.jsonl');
-    expect(code).toBe(0);
-    expect(notes).toContain('warning: the run that it was shrunk from cannot be replayed');
+    expect(await replayed(FIXED, 'damaged/shrunk/trace.jsonl')).toMatchObject({
+      code: 0,
+      undecided: [expect.stringContaining('the run that it was shrunk from cannot be made')],
+    });
+  });
+
+  it('is vacuous if its property was renamed', async () => {
+    const renamed = FIXED.replace('no race', 'no more races');
+    expect(await replayed(renamed, TRACE, '--require-complete')).toMatchObject({
+      code: 4,
+      verdict: 'vacuous',
+    });
   });
 
   it('is incomplete if the nearby runs are too few to confirm a fix', async () => {

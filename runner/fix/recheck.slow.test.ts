@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-import { RACE_SCENARIO, raceSystem } from './testing/race.ts';
+import { RACE_SCENARIO, raceSystem } from '../shrink/testing/race.ts';
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -62,7 +62,7 @@ describe('a stored failure that needs different timings with the current simulat
     const { files, shrunk } = await documentOf(RACE_SCENARIO);
     expect(await run('replay', files.trace ?? '')).toBe(1);
     const file = shrunk?.scenario ?? '';
-    const record = `shrunkWith: { simulator: ${sandbox.codeDigest}, property: no-race, nearby: `;
+    const record = `shrunkWith:\n  simulator: ${sandbox.codeDigest}\n  property: no-race\n  nearby: `;
     expect(readFileSync(join(sandbox.directory, file), 'utf8')).toContain(record);
     expect(await run('--scenario', file, '--json')).toBe(1);
     expect(JSON.parse(sandbox.stdout)).not.toHaveProperty('recheck');

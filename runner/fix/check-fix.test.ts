@@ -1,9 +1,14 @@
 import { expect, it } from 'vitest';
 import { fixDoubts, recheckResult } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
-import { searchNearby } from './recheck.ts';
+import { checkFix } from './check-fix.ts';
 
-const held = () => ({ violation: null, events: 1, properties: [{ id: 'p', status: 'held' }] });
+const held = () => ({
+  violation: null,
+  events: 1,
+  counts: { faults: {} },
+  properties: [{ id: 'p', status: 'held' }],
+});
 const notExercised = () => ({ ...held(), properties: [{ id: 'p', status: 'not-exercised' }] });
 const neverStarted = () => ({ ...held(), neverStarted: 'a' });
 function rejected(): never {
@@ -12,9 +17,13 @@ function rejected(): never {
 
 /** Returns what the user reads after six nearby runs. */
 async function textOf(resultOf: (number: number) => object, before?: object): Promise<string> {
-  const prepare = (number: number) => ({ run: () => Promise.resolve({ result: resultOf(number) }) });
+  const prepare = (number: number) => ({
+    system: {},
+    plan: { faults: [] },
+    run: () => Promise.resolve({ result: resultOf(number) }),
+  });
   const stored = { property: 'p', before, nearby: { prepare } };
-  const report = await searchNearby(stored, { nearbyRuns: 6 }, () => Promise.resolve());
+  const { report } = await checkFix(stored, { nearbyRuns: 6 }, () => Promise.resolve());
   return [...recheckResult(report), JSON.stringify(fixDoubts(report))].join(' ');
 }
 

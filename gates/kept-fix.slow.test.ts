@@ -1,0 +1,112 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { Sandbox } from '../cli/testing/sandbox.ts';
+import { runDocumentSchema } from '../reports/testing/document-schemas.ts';
+import { createBackend } from '../runner/create-backend.ts';
+import { runGate } from './system/system-gate.ts';
+
+const RESPOND = 'out.respond(input.id, last + 1);';
+const SAVE = 'out.save(last + 1);';
+
+/** Returns a system whose issuer handles a request with this code. */
+const systemWith = (code: string, third = 'cy'): string => `import { always, defineSystem } from 'lockstep';
+const issuer = {
+  timers: [],
+  start: (_self, disk) => ({ last: disk.durable ?? 0 }),
+  step({ last }, input, _now, out) {
+    ${code}
+    return { last: last + 1 };
+  },
+};
+const process = {
+  timers: [],
+  start: () => [],
+  step(serials, input, _now, out) {
+    if (input.kind === 'request') out.send(0, input.body);
+    return input.kind === 'receive' ? [...serials, input.message] : serials;
+  },
+};
+const buyer = { process, group: 'client' };
+export default defineSystem({
+  nodes: { issuer, ann: buyer, bob: buyer, ${third}: buyer },
+  properties: [always('unique', (world) => !world.state('ann')?.some((each) => world.state('bob')?.includes(each)))],
+});`;
+
+const SCENARIO = `name: serials
+summary: the issuer crashes after its second response
+system: ./serials.ts
+seed: 1
+duration: 9s
+faults: [{ at: 1500ms, crash: issuer, for: 1ms, afterSend: { n: 1 } }]
+requests: [{ at: 1s, node: cy, body: next }, { at: 2s, node: ann, body: next }, { at: 3s, node: bob, body: next }]`;
+
+const sandbox = new Sandbox();
+const pathOf = (file: string): string => join(sandbox.directory, file);
+let kept = '';
+
+async function run(system: string, ...argv: string[]) {
+  writeFileSync(pathOf('serials.ts'), system);
+  await sandbox.run(createBackend(sandbox.host()), ...argv, '--json', '--require-complete');
+  return runDocumentSchema.parse(JSON.parse(sandbox.stdout));
+}
+
+beforeAll(async () => {
+  vi.spyOn(console, 'log').mockReturnValue();
+  writeFileSync(pathOf('serials.yaml'), SCENARIO);
+  const { shrunk } = await run(systemWith(RESPOND + SAVE), '--scenario', './serials.yaml', '--keep');
+  kept = pathOf(shrunk?.kept?.scenario ?? '');
+});
+afterAll(() => {
+  sandbox.remove();
+  vi.restoreAllMocks();
+});
+
+it.each([
+  ['a right fix', systemWith(SAVE + RESPOND), 'passed', /^null$/],
+  [
+    'a fix of the first serial',
+    systemWith(`if (last === 0) ${SAVE} ${RESPOND} ${SAVE}`),
+    'violated',
+    /shrunk\sfrom\sviolates/,
+  ],
+  [
+    'a fix that survives one crash',
+    systemWith(`${SAVE} ${RESPOND}`).replace(
+      'start: (_self, disk) => (',
+      'start: (_self, disk, ...rest) => (rest.at(-1).save(0), ',
+    ),
+    'violated',
+    /one\smore\sfault/,
+  ],
+  ['a fix that never responds', systemWith(SAVE), 'incomplete', /no longer served[^]*delete the kept test/],
+  [
+    'a fix that the fault misses',
+    systemWith(SAVE + RESPOND).replace('nodes:', 'atMost: { down: 0 }, nodes:'),
+    'incomplete',
+    /no longer take effect/,
+  ],
+  [
+    'a system without a node of the origin',
+    systemWith(SAVE + RESPOND, 'dee'),
+    'incomplete',
+    /cannot be made/,
+  ],
+])('a replay, the shrunk scenario and the kept test agree on %s', async (_name, system, verdict, message) => {
+  const replay = await run(system, 'replay', 'reports/out/serials-1/shrunk/trace.jsonl');
+  const scenario = await run(system, '--scenario', kept, '--no-shrink');
+  const overrides = { replay: null, seed: null, runs: null, shard: null };
+  const location = { file: 'gates/kept-fix.slow.test.ts', test: 'kept' };
+  const test = await runGate(kept, { runs: 1, requireComplete: true, shrinkFor: '1ms' }, overrides, location);
+
+  expect([replay.verdict, scenario.verdict]).toEqual([verdict, verdict]);
+  expect(scenario.recheck).toEqual(replay.recheck);
+  expect(String(test)).toMatch(message);
+});
+
+it('a damaged origin leaves the fix undecided', async () => {
+  const damaged = kept.replace('.yaml', '-damaged.yaml');
+  writeFileSync(damaged, readFileSync(kept, 'utf8').replace(/(origin: .{40}).{8}/, '$1'));
+  const { undecided } = await run(systemWith(SAVE + RESPOND), '--scenario', damaged);
+  expect(undecided).toEqual([expect.stringContaining('its record is damaged')]);
+});

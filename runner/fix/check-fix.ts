@@ -1,0 +1,180 @@
+import { evidenceOf } from '../../reports/campaign/evidence.ts';
+import { nothingTested, seedsToConfirm } from '../../reports/index.ts';
+import type { RecheckReport } from '../../reports/index.ts';
+import { SpecError } from '../../sim/index.ts';
+import type { WorldCounts } from '../../sim/index.ts';
+import type { NearbyOption } from '../backend/run-request.ts';
+import type {
+  OpenScenario,
+  OriginRuns,
+  Outcome,
+  PreparedRun,
+  StoredFailure,
+} from '../backend/simulation-backend.ts';
+import type { YieldNow } from '../host/slices.ts';
+import { injectedIn, responseShareIn } from './origin.ts';
+
+type AnyRuns = Pick<OpenScenario, 'prepare'>;
+type SeriesName = NonNullable<RecheckReport['failedIn']>;
+
+/** No further run of a series starts after so many runs or events. A time limit would make the verdict depend on the machine. */
+interface Limit {
+  readonly runs: number;
+  readonly events: number;
+}
+
+/** The default number of nearby runs. */
+export const NEARBY_RUNS = 60;
+
+/** The events that nearby runs may take by default. */
+const MAX_NEARBY_EVENTS = 500_000;
+
+/** The default limits if there is an origin. Together, they take a few seconds. Nearby runs exceed theirs for a rare failure. */
+const OF_PROCESSES: Readonly<Record<SeriesName, Limit>> = {
+  nearby: { runs: NEARBY_RUNS, events: 100_000 },
+  original: { runs: 1, events: Infinity },
+  addedFault: { runs: 200, events: 120_000 },
+  variants: { runs: 100, events: 100_000 },
+};
+
+const OF_PROGRAMS: typeof OF_PROCESSES = {
+  ...OF_PROCESSES,
+  addedFault: { runs: 30, events: 40_000 },
+  variants: { runs: 5, events: 40_000 },
+};
+
+/** A right fix may refuse some requests. With less than this fraction of its earlier responses, a system has stopped serving. */
+const MIN_RESPONSES = 0.25;
+
+/** What the runs of one series have shown. */
+interface SeriesResult {
+  runs: number;
+  events: number;
+  decided: number;
+  /** The counts of each run that the system has accepted. */
+  readonly counts: WorldCounts[];
+  last?: PreparedRun;
+  /** Why the system has rejected a plan, if it has. */
+  rejection?: string;
+  /** Whether some run was not vacuous, as one is in which every request fails. */
+  hasTested: boolean;
+}
+
+/** The result of checking a fix. */
+interface FixCheck<Runs> {
+  readonly report: RecheckReport;
+  readonly failing: { readonly series: Runs; readonly number: number } | null;
+}
+
+/**
+ * Checks the fix of a stored failure whose own run passes: for a replay, a shrunk scenario and a kept test. It makes the
+ * nearby runs, and then those of the origin, until one fails. The same request always makes the same runs.
+ */
+export async function checkFix<Runs extends AnyRuns>(
+  { nearby, origin, ...recorded }: StoredFailure<Runs>,
+  option: NearbyOption,
+  yieldNow: YieldNow,
+): Promise<FixCheck<Runs>> {
+  const { property, before } = recorded;
+  const usable = origin !== undefined && 'original' in origin ? origin : undefined;
+  const isMeasured = usable?.variants !== undefined && before !== undefined;
+  const needed = isMeasured ? 2 * seedsToConfirm(before.failures, before.runs) : Infinity;
+  const results: Partial<Record<SeriesName, SeriesResult>> = {};
+  for (const name of ['nearby', 'original', 'addedFault', 'variants'] as const) {
+    const series = name === 'nearby' ? nearby : usable?.[name];
+    if (series === undefined) continue;
+    const result: SeriesResult = (results[name] = {
+      runs: 0,
+      events: 0,
+      decided: 0,
+      counts: [],
+      hasTested: false,
+    });
+    while (isWithin(result, limitOf(name, result, option, needed))) {
+      const violated = await addRun(result, series, property, yieldNow);
+      // Nobody has shown that the system holds its other properties under the added fault.
+      if (violated === undefined || (name === 'addedFault' && violated !== property)) continue;
+      const failure =
+        violated === property ? { reproduced: true } : { reproduced: false, otherProperty: violated };
+      const report = { ...recorded, ...countsOf(results, origin), ...failure, failedIn: name };
+      return { report, failing: { series, number: result.runs } };
+    }
+  }
+  return { report: { ...recorded, ...countsOf(results, origin), reproduced: false }, failing: null };
+}
+
+function isWithin({ runs, events }: SeriesResult, limit: Limit): boolean {
+  return runs < limit.runs && events < limit.events;
+}
+
+/** `needed` is the number of nearby runs below which the others must not take their budget. The option scales all series. */
+function limitOf(name: SeriesName, soFar: SeriesResult, { nearbyRuns }: NearbyOption, needed: number): Limit {
+  const limit = (soFar.last?.system.kind === 'programs' ? OF_PROGRAMS : OF_PROCESSES)[name];
+  if (name === 'original') return limit;
+  if (nearbyRuns === undefined)
+    return name === 'nearby' && soFar.runs < needed ? { ...limit, events: MAX_NEARBY_EVENTS } : limit;
+  if (name === 'nearby') return { runs: nearbyRuns, events: Infinity };
+  const factor = nearbyRuns / NEARBY_RUNS;
+  return { runs: factor * limit.runs, events: factor * limit.events };
+}
+
+/** Makes the next run of a series, and counts it. Returns the property that it violates, if any. */
+async function addRun(
+  soFar: SeriesResult,
+  series: AnyRuns,
+  property: string,
+  yieldNow: YieldNow,
+): Promise<string | undefined> {
+  await yieldNow({ now: 0, events: soFar.events });
+  soFar.runs += 1;
+  try {
+    soFar.last = series.prepare(soFar.runs, true);
+    const outcome = await soFar.last.run(yieldNow);
+    const { events, counts, violation } = outcome.result;
+    soFar.events += events;
+    soFar.counts.push(counts);
+    if (decides(outcome, property)) soFar.decided += 1;
+    soFar.hasTested ||= nothingTested(evidenceOf(outcome)).length === 0;
+    return violation?.property;
+  } catch (error) {
+    if (!(error instanceof SpecError)) throw error;
+    soFar.rejection = error.message;
+    return undefined;
+  }
+}
+
+/** Whether a run is evidence about a property. A node's start exercises `no-crash`, even if its program never comes up. */
+function decides({ result: { properties, neverStarted } }: Outcome, property: string): boolean {
+  return (
+    neverStarted === undefined &&
+    properties.some(({ id, status }) => id === property && status !== 'not-exercised')
+  );
+}
+
+function countsOf(
+  { nearby, original, addedFault, variants }: Partial<Record<SeriesName, SeriesResult>>,
+  origin: StoredFailure<unknown>['origin'],
+): Pick<RecheckReport, 'runs' | 'decided' | 'withFaults' | 'origin' | 'obstacle'> {
+  const {
+    injected = 1,
+    responseShare = 0,
+    obstacle = original?.rejection,
+  }: Partial<OriginRuns<unknown> & { obstacle: string }> = origin ?? {};
+  const { runs = 0, decided = 0, counts = [], last } = nearby ?? {};
+  const stored = Math.min(injected, last?.plan.faults.length ?? 0);
+  const ofNearby = { runs, decided, withFaults: counts.filter((each) => injectedIn(each) >= stored).length };
+  if (obstacle !== undefined) return { ...ofNearby, obstacle };
+  if (original === undefined) return ofNearby;
+  const responds = [...original.counts, ...(variants?.counts ?? [])].some(
+    (each) => responseShareIn(each) >= MIN_RESPONSES * responseShare,
+  );
+  return {
+    ...ofNearby,
+    origin: {
+      variants: variants?.runs ?? 0,
+      addedFault: addedFault?.runs ?? 0,
+      decided: original.decided + (variants?.decided ?? 0) + (addedFault?.decided ?? 0),
+      isServing: responds && (original.hasTested || variants?.hasTested === true),
+    },
+  };
+}

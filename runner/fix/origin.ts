@@ -1,0 +1,97 @@
+import { deflateSync, inflateSync } from 'node:zlib';
+import { isMap, parseDocument, stringify } from 'yaml';
+import { TRACE_SCHEMA, streams, traceLine } from '../../sim/index.ts';
+import type {
+  AnyForm,
+  ChosenInput,
+  SystemInput,
+  TimedFault,
+  TraceHeader,
+  WorldCounts,
+} from '../../sim/index.ts';
+import { canBeAdded } from '../../sim/shrink/added-fault.ts';
+import { fromPortable, toPortable } from '../../sim/values/portable-json.ts';
+
+/**
+ * The run that a failure was shrunk from, and what else the check of a fix must know of that time. It has the plan itself,
+ * because a seed gives another one with other code.
+ */
+export interface Origin {
+  /** The original run, as the header of its trace describes it. */
+  readonly run: Pick<TraceHeader, 'scenario' | 'seed' | 'plan' | 'configuration'>;
+  /** A sample of the faults that its scenario generates or states. */
+  readonly allowed: readonly TimedFault[];
+  /** The share of the original run's requests that got a response before it failed. */
+  readonly responseShare: number;
+  /** The number of faults that took effect in the shrunk run. */
+  readonly injected: number;
+}
+
+/** The number of other seeds whose faults are sampled, and the max size of the sample. */
+const SAMPLED_SEEDS = 10;
+const MAX_ALLOWED = 40;
+
+/** The max size of a decoded origin, in bytes. */
+const MAX_BYTES = 1 << 26;
+
+/** Samples the faults of a failed run, and of other seeds of its scenario. */
+export function allowedFaults(failed: SystemInput, inputOf: (seed: number) => SystemInput): TimedFault[] {
+  const others = Array.from({ length: SAMPLED_SEEDS }, (_, index) => inputOf(index + 1));
+  const all = [failed, ...others]
+    .flatMap(({ plan }) => plan.faults.filter(canBeAdded))
+    .map((timed) => ({ ...timed, at: 0 }));
+  const distinct = new Map(all.map((timed) => [traceLine(timed), timed]));
+  return streams(0)
+    .stream('allowed-faults')
+    .shuffle([...distinct.values()])
+    .slice(0, MAX_ALLOWED);
+}
+
+/** The number of faults that have taken effect in a run. */
+export function injectedIn({ faults }: WorldCounts): number {
+  return Object.values(faults).reduce((sum, times) => sum + times, 0);
+}
+
+/** The share of a run's requests that have got a response. */
+export function responseShareIn({ requests, responses }: WorldCounts): number {
+  return responses / Math.max(1, requests);
+}
+
+/** Encodes an origin as one line: JSON, compressed with zlib and in Base64, because a plan can have thousands of requests. */
+export function encodeOrigin(origin: Origin): string {
+  return deflateSync(JSON.stringify(toPortable(origin))).toString('base64');
+}
+
+/** An origin, with the input of its run. */
+export interface DecodedOrigin extends ChosenInput<SystemInput> {
+  readonly origin: Origin;
+}
+
+/** Decodes an origin from a user's file. Returns the reason if it describes no run of the system. */
+export function decodeOrigin(text: string, form: Pick<AnyForm, 'inputIn'>): DecodedOrigin | string {
+  try {
+    const json = inflateSync(Buffer.from(text, 'base64'), { maxOutputLength: MAX_BYTES }).toString();
+    const origin = fromPortable(JSON.parse(json) as ReturnType<typeof toPortable>) as Origin;
+    const chosen = form.inputIn({ ...origin.run, schema: TRACE_SCHEMA, lockstep: '', codeDigest: '' });
+    return typeof chosen === 'string' ? chosen : { ...chosen, origin };
+  } catch {
+    return 'its record is damaged';
+  }
+}
+
+/** Adds an origin to a shrunk scenario. The text stays if it would get too long, or if its format has no such key. */
+export function withOrigin(text: string, origin: string, form: Pick<AnyForm, 'read'>): string {
+  const record = parseDocument(text).get('shrunkWith');
+  if (!isMap(record)) return text;
+  const block = stringify({ shrunkWith: { ...(record.toJSON() as object), origin } }, { lineWidth: 0 });
+  const longer = text.replace(SHRUNK_WITH_LINES, () => block.trimEnd());
+  return 'value' in form.read('shrunk.yaml', longer) ? longer : text;
+}
+
+/** Matches the key `shrunkWith` of a scenario's text, with its value. */
+export const SHRUNK_WITH_LINES = /^shrunkWith:.*(?:\n .*)*/m;
+
+/** Returns the text of a shrunk scenario for a report, without the long line of its origin. */
+export function withoutOrigin(text: string): string {
+  return text.replace(SHRUNK_WITH_LINES, (lines) => lines.replace(/\n +origin: .*/, ''));
+}

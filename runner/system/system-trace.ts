@@ -1,0 +1,103 @@
+import { substituteOf } from '../../reports/index.ts';
+import type { Obligations, PropertyInfo, Trace } from '../../sim/index.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
+import type { OpenTrace, StoredFailure } from '../backend/simulation-backend.ts';
+import { fixRuns } from '../fix/fix-runs.ts';
+import { otherGo } from '../fix/recheck.ts';
+import { CommandError } from '../host/command-error.ts';
+import type { Host } from '../host/host.ts';
+import { expectUneditedHeader, replayAgainstTrace } from '../run/replayed-run.ts';
+import { checkedOf } from './checked-properties.ts';
+import { isSystemConfiguration } from './plain-form.ts';
+import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
+import type { RunRecipe } from './system-run.ts';
+import { withUserErrors } from './user-errors.ts';
+
+/**
+ * Opens the trace of a system. `opened` says which known bug the system has, and whether its code has
+ * changed.
+ *
+ * @throws {CommandError} of kind `trace` if the header describes no valid run, or `divergence` if it was
+ *   edited
+ */
+export function openSystemTrace(
+  trace: Trace,
+  loaded: LoadedSystem,
+  file: string,
+  host: Host,
+  opened: Pick<OpenTrace, 'mutant' | 'changed'> = {},
+): OpenTrace {
+  const { header } = trace;
+  const { scenario, codeDigest } = header;
+  const form = formOf(loaded, host);
+  const chosen = form.inputIn(header);
+  if (typeof chosen === 'string') throw new CommandError('trace', chosen, { position: { file, line: 1 } });
+  expectUneditedHeader(trace, file);
+  const properties = checkedOf(form.propertiesIn(chosen.input), chosen.selected);
+  const recipe = {
+    scenario,
+    ...substituteOf(header),
+    ...chosen,
+    properties,
+    obligations: obligationsIn(trace, properties),
+  };
+  const stored = failureIn(trace, loaded, recipe, host);
+  return {
+    prepared: systemRun(loaded, recipe, host),
+    codeDigest,
+    ...opened,
+    ...(stored && { stored }),
+    async replay(yieldNow, beforeEvent) {
+      const observer = observerOf(loaded, chosen.input, true, recipe);
+      const { watches: watch } = observer;
+      const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
+      const outcome = await withUserErrors(loaded, () =>
+        replayAgainstTrace(trace, spec, yieldNow, beforeEvent),
+      );
+      return { ...outcome, ...observer.findings(outcome.result) };
+    },
+  };
+}
+
+/** Returns the obligations of a trace's run. A failure is not fixed by removing or renaming its property. */
+function obligationsIn({ header, footer }: Trace, checked: readonly PropertyInfo[]): Obligations {
+  const { obligations = { required: [] } } = header;
+  const violated = footer.violation?.property;
+  if (violated === undefined || checked.some(({ id }) => id === violated)) return obligations;
+  return { ...obligations, required: [...new Set([...obligations.required, violated])] };
+}
+
+/** Returns the failure that a trace has recorded, or null if it has none, or if no nearby run can show it. */
+function failureIn(
+  { header, footer }: Trace,
+  loaded: LoadedSystem,
+  recipe: RunRecipe,
+  host: Host,
+): StoredFailure | null {
+  const { input, properties } = recipe;
+  const property = properties.find(({ id }) => id === footer.violation?.property);
+  if (property === undefined || input.order !== undefined) return null;
+  const { configuration, codeDigest, nearby: before, origin } = header;
+  const go = isSystemConfiguration(configuration) ? otherGo(configuration.go, loaded.go) : undefined;
+  const form = formOf(loaded, host);
+  return {
+    property: property.id,
+    recordedSimulator: codeDigest,
+    simulator: host.codeDigest,
+    ...(go && { go }),
+    ...(before && { before }),
+    ...fixRuns<StoredFailure['nearby']>(
+      { property, inputOf: () => input, origin },
+      loaded.system,
+      form,
+      (series) => ({
+        prepare(seed, quick) {
+          const { scenario = recipe.scenario, selected } = series;
+          const varied = series.inputOf(seed);
+          const checks = { selected, properties: checkedOf(form.propertiesIn(varied), selected) };
+          return systemRun(loaded, { scenario, input: varied, ...checks, origin }, host, quick);
+        },
+      }),
+    ),
+  };
+}
