@@ -58,3 +58,7 @@ it('refuses the trace of another scenario, and has another name for each of its 
   expect(names[0]).toMatch(/^documented-/);
   expect(names.map((name) => names.indexOf(name))).toEqual([0, 0, 2, 3, 4]);
 });
+
+it.fails('fails a test that never passes it to a gate', () => {
+  expect(documentedProperties()).toBeDefined();
+});

@@ -16,6 +16,7 @@ import { withScenarios } from './run/command-report.ts';
 import { testHost } from './system/test-host.ts';
 import * as fc from 'fast-check';
 import { doubt } from '../sim/property/obligations.ts';
+import { mustBeUsed } from './unused-gate.ts';
 
 /** The options of {@link documentedProperties}. */
 export interface DocumentedPropertiesOptions {
@@ -79,7 +80,7 @@ export function documentedProperties(
   const cluster = documentedRuns({ ...scenario, name }, nodes, conformance);
   const notes = ignored.map(({ line, message }) => `${config}:${line}: ${message}`);
   if (notes.length > 0) console.warn(notes.join('\n'));
-  return {
+  const gate: ReturnType<typeof documentedProperties> = {
     of: fc.record({ seed: seeds(), plan: documentedPlans(cluster) }),
     spec: withScenarios(({ seed, plan }) => cluster.specOf(seed, plan), {
       name,
@@ -93,4 +94,5 @@ export function documentedProperties(
     exercise: cluster.exercise,
     vocabulary: vocabularyOf(clusterFormatters([...cluster.voters, ...cluster.spares])),
   };
+  return mustBeUsed(gate, 'documentedProperties(…)');
 }

@@ -27,3 +27,13 @@ it('counts only the true occurrences of its own sentence', () => {
   }));
   expect(new MockWorld(sometimes('it')).note(ANN, ...notes).exercised).toBe(1);
 });
+
+it.each([
+  ['always', assertionsHold, 'assertions-hold'],
+  ['sometimes', sometimes('safe'), 'safe'],
+])('leaves %s undecided if its condition was not evaluated', (kind, family, id) => {
+  const undecided: string[][] = [];
+  const report = { exercise() {}, undecided: (...reason: string[]) => undecided.push(reason) };
+  family.monitor({}, report).onNote?.(0, { kind, sentence: 'safe', holds: true, unevaluated: 'function' });
+  expect(undecided).toEqual([[id, expect.stringContaining("'safe' is a function")]]);
+});

@@ -21,6 +21,7 @@ export const assertionsHold: PropertyFamily<ProcessTypes> = {
       const note = assertionNote(observed);
       if (note?.kind !== 'always') return;
       report.exercise(ASSERTIONS_HOLD);
+      if (note.unevaluated !== undefined) report.undecided?.(ASSERTIONS_HOLD, alwaysTrue(note));
       if (note.holds) return;
       const details = note.details === undefined ? '' : ` ${JSON.stringify(note.details)}`;
       report.violate(ASSERTIONS_HOLD, {
@@ -50,8 +51,20 @@ export function sometimes(sentence: string): PropertyFamily<ProcessTypes> {
     monitor: (_view, report) => ({
       onNote(_node, observed) {
         const note = assertionNote(observed);
-        if (note?.kind === 'sometimes' && note.holds && note.sentence === sentence) report.exercise(id);
+        if (note?.kind !== 'sometimes' || note.sentence !== sentence) return;
+        if (note.unevaluated !== undefined) report.undecided?.(id, alwaysTrue(note));
+        else if (note.holds) report.exercise(id);
       },
     }),
   };
+}
+
+function alwaysTrue({
+  sentence,
+  unevaluated,
+}: {
+  readonly sentence: string;
+  readonly unevaluated?: string;
+}): string {
+  return `because the condition of '${sentence}' is a ${unevaluated}, which is always truthy: pass its result`;
 }

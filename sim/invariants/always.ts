@@ -11,6 +11,7 @@ import type { RequestWithResponse } from './responses.ts';
 import { stateViewOf } from './state-view.ts';
 import type { StateView } from './state-view.ts';
 import type { WorldView } from '../property/world-view.ts';
+import { trackAccess } from './track-access.ts';
 
 /**
  * Details of an invariant violation, for the report.
@@ -114,7 +115,7 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
     invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, hasReadTime } = conditionMonitor(condition, view, () =>
+      const { evaluate, responseHooks, hasReadTime, blindness } = conditionMonitor(condition, view, () =>
         report.exercise(id),
       );
       const check = (node: NodeIndex | null, before?: unknown, after?: unknown): void => {
@@ -125,6 +126,8 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
       const onEnd = (): void => {
         // Only the time has changed since the last step.
         if (view.latestEnd !== undefined && hasReadTime()) check(null);
+        const reason = blindness();
+        if (reason !== null) report.undecided?.(id, reason);
       };
       return { onStep: check, onStop: check, onEnd, ...responseHooks(check) };
     },
@@ -148,6 +151,8 @@ interface ConditionMonitor {
   /** Returns the hooks that record responses. They call `changed` if the condition depends on responses. */
   readonly responseHooks: (changed: (node: NodeIndex) => void) => ReturnType<ResponseLog['hooks']>;
   readonly hasReadTime: () => boolean;
+  /** Returns why the condition could not have failed so far, or null if it has seen something. */
+  readonly blindness: () => string | null;
 }
 
 /** Prepares a condition for one run. `exercise` is called whenever the condition has something to check. */
@@ -238,6 +243,10 @@ export function conditionMonitor(
   return {
     evaluate,
     hasReadTime: seen.hasReadTime,
+    blindness() {
+      const hint = hiddenStateHint(seen.onlyHidden());
+      return hint === undefined ? null : `because ${hint}`;
+    },
     responseHooks: (changed) =>
       responses.hooks((node) => {
         if (seen.hasReadResponses()) changed(node);
@@ -252,44 +261,6 @@ function invariantOf(sentence: string, stated: Invariant['holds'] | Invariant): 
     throw new TypeError(`always('${sentence}', …) takes a function, or { initial, remember, holds }`);
   // All runs share this value, so it is frozen.
   return { holds, remember, initial: new DeepFreeze().of(initial) };
-}
-
-/**
- * Wraps a view to record whether the invariant reads a clock or the responses. If it reads neither, its
- * result stays valid until a state changes.
- */
-function trackAccess<State, Response>(
-  world: StateView<State>,
-  responses: readonly RequestWithResponse<Response>[],
-): {
-  readonly world: InvariantView<State, Response>;
-  readonly hasReadTime: () => boolean;
-  readonly hasReadResponses: () => boolean;
-} {
-  let didReadTime = false;
-  let didReadResponses = false;
-  return {
-    world: {
-      get now() {
-        didReadTime = true;
-        return world.now;
-      },
-      get nodes() {
-        return world.nodes;
-      },
-      get responses() {
-        didReadResponses = true;
-        return responses;
-      },
-      state: (name) => world.state(name),
-      clock(name) {
-        didReadTime = true;
-        return world.clock(name);
-      },
-    },
-    hasReadTime: () => didReadTime,
-    hasReadResponses: () => didReadResponses,
-  };
 }
 
 /** The text that is reported for a predicate that returns `false` without details. */

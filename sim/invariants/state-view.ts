@@ -28,7 +28,8 @@ export interface StateView<State> {
   clock(node: string): Micros;
 }
 
-const NOTHING = Object.freeze({});
+/** The state of a program that exposes none. */
+export const NOTHING: unknown = Object.freeze({});
 
 /** Returns a {@link StateView} of a running world. */
 export function stateViewOf<T extends ProcessTypes>(view: WorldView<T>): StateView<T['State']> {

@@ -23,3 +23,14 @@ it('records one note for each assertion, and ends a claim only once', () =>
 it.each([null, 'always', {}, { kind: 'log' }])('does not take the note %j for an assertion', (note) => {
   expect(assertionNote(note)).toBeNull();
 });
+
+it.each([
+  ['function', () => false],
+  ['promise', Promise.resolve(false)],
+])('marks a %s as a condition that was not evaluated', (unevaluated, condition) =>
+  inProgram(({ kernel }) => {
+    const note = vi.spyOn(kernel, 'note');
+    assertions.always('safe', condition);
+    expect(note.mock.calls).toMatchObject([[{ holds: true, unevaluated }]]);
+  }),
+);

@@ -9,7 +9,19 @@ function assertionOf(
   kind: 'always' | 'sometimes',
 ): (sentence: string, condition: unknown, details?: unknown) => void {
   return (sentence, condition, details) =>
-    record({ kind, sentence, holds: Boolean(condition), ...(details === undefined ? {} : { details }) });
+    record({
+      kind,
+      sentence,
+      holds: Boolean(condition),
+      ...unevaluatedIn(condition),
+      ...(details === undefined ? {} : { details }),
+    });
+}
+
+function unevaluatedIn(condition: unknown): { readonly unevaluated?: 'function' | 'promise' } {
+  if (typeof condition === 'function') return { unevaluated: 'function' };
+  const isPromise = typeof condition === 'object' && condition !== null && 'then' in condition;
+  return isPromise ? { unevaluated: 'promise' } : {};
 }
 
 const sometimes = assertionOf('sometimes');

@@ -6,6 +6,8 @@ export type AssertionNote =
       readonly kind: 'always' | 'sometimes';
       readonly sentence: string;
       readonly holds: boolean;
+      /** Set if the condition is a value that is always truthy, and was probably meant to be called or awaited. */
+      readonly unevaluated?: 'function' | 'promise';
       readonly details?: unknown;
       /** The file and line of the assertion, if the program has reported them. */
       readonly place?: string;

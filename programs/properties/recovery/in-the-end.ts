@@ -35,7 +35,11 @@ export function inTheEnd(
     name: id,
     properties: [{ id, sentence: description, requirements: [], kind: 'eventually' }],
     monitor(view, report) {
-      const { evaluate, responseHooks } = conditionMonitor(condition, view, () => report.exercise(id));
+      const { evaluate, responseHooks, blindness } = conditionMonitor(condition, view, () => {
+        const reason = blindness();
+        if (reason === null) report.exercise(id);
+        else report.undecided?.(id, reason);
+      });
       const hooks = responseHooks(() => {});
       const { plannedEnd, latestEnd } = view;
       if (plannedEnd === undefined || latestEnd === undefined || latestEnd === plannedEnd)

@@ -1,0 +1,65 @@
+import type { RequestWithResponse } from './responses.ts';
+import { NOTHING } from './state-view.ts';
+import type { StateView } from './state-view.ts';
+
+/**
+ * Wraps a view to record whether the invariant reads a clock or the responses. If it reads neither, its
+ * result stays valid until a state changes.
+ */
+export function trackAccess<State, Response>(
+  world: StateView<State>,
+  responses: readonly RequestWithResponse<Response>[],
+): {
+  readonly world: StateView<State> & { readonly responses: typeof responses };
+  readonly hasReadTime: () => boolean;
+  readonly hasReadResponses: () => boolean;
+  /** The programs without a state whose fields the invariant has read, if it has seen no other state and no response. */
+  readonly onlyHidden: () => readonly string[];
+} {
+  let didReadTime = false;
+  let didReadResponses = false;
+  let didSeeState = false;
+  const hidden = new Set<string>();
+  const probes = new Map<string, State>();
+  /** Returns an empty state that records the reading of a field. Whether a program is up or has exited is visible anyway. */
+  function probeOf(name: string): State {
+    const known = probes.get(name);
+    if (known !== undefined) return known;
+    const get = (target: object, key: string | symbol): unknown => {
+      if (typeof key === 'string' && key !== 'exitCode' && !(key in target)) hidden.add(name);
+      return Reflect.get(target, key);
+    };
+    // The proxy is only its prototype, so that it can still be cloned.
+    const probe = Object.freeze(Object.create(new Proxy({}, { get })) as State);
+    probes.set(name, probe);
+    return probe;
+  }
+  return {
+    world: {
+      get now() {
+        didReadTime = true;
+        return world.now;
+      },
+      get nodes() {
+        return world.nodes;
+      },
+      get responses() {
+        didReadResponses = true;
+        return responses;
+      },
+      state(name) {
+        const state = world.state(name);
+        if (state === NOTHING) return probeOf(name);
+        didSeeState ||= state !== undefined;
+        return state;
+      },
+      clock(name) {
+        didReadTime = true;
+        return world.clock(name);
+      },
+    },
+    hasReadTime: () => didReadTime,
+    hasReadResponses: () => didReadResponses,
+    onlyHidden: () => (didSeeState || didReadResponses ? [] : [...hidden]),
+  };
+}
