@@ -99,7 +99,8 @@ it.each([
   const location = { file: 'gates/kept-fix.slow.test.ts', test: 'kept' };
   const test = await runGate(kept, { runs: 1, requireComplete: true, shrinkFor: '1ms' }, overrides, location);
 
-  expect([replay.verdict, scenario.verdict]).toEqual([verdict, verdict]);
+  expect(replay.verdict).toBe(verdict);
+  expect(scenario.verdict).toBe(verdict);
   expect(scenario.recheck).toEqual(replay.recheck);
   expect(String(test)).toMatch(message);
 });

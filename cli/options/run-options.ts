@@ -54,7 +54,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         'a value for a key of the scenario or the configuration, such as base_timeout=3s',
       ),
       repeatableOption('--objective <NAME=LIMIT>', 'an objective, such as failoverMs.max=10s or outage=5s'),
-      new Option('--properties <ID,ID>', 'check only these (see list properties)'),
+      new Option(
+        '--properties <ID,ID>',
+        'check only these ids or tiers; not ID excludes one (see list properties)',
+      ),
       new Option(
         '--upgrade-from <REF>',
         "start with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/upgrades.md)",

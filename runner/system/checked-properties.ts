@@ -1,6 +1,7 @@
-import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
-import type { PropertyInfo } from '../../sim/index.ts';
+import { BUILT_IN, REQUESTS_DELIVERED, isObjective } from '../../sim/index.ts';
+import type { AnyForm, CommonScenario, PropertyInfo } from '../../sim/index.ts';
 import { selectProperties } from '../../sim/property/headline.ts';
+import { isExclusion, nameIn, selectedBy } from '../../sim/property/property-selection.ts';
 
 /** Returns the ids of the properties to check, or null for all. `requests-delivered` is always included. */
 export function selectedOf(
@@ -18,4 +19,42 @@ export function checkedOf(
 ): readonly PropertyInfo[] {
   const always = BUILT_IN.map(({ id }) => id);
   return ids === null ? all : selectProperties(all, [...ids, ...always]);
+}
+
+/** What the items of `--properties` mean for a scenario. */
+interface PropertyChoice {
+  /** The names that are no group, and so must be ids. */
+  readonly names: readonly string[];
+  /** The ids that are named one by one, which the runs must exercise. */
+  readonly required: readonly string[];
+  /** The ids to check. */
+  readonly ids: readonly string[];
+  /** Whether there is a group or an exclusion. Such a list only filters: the scenario and its objectives stay. */
+  readonly isFilter: boolean;
+}
+
+/** Expands the groups and exclusions of `--properties`. Exclusions alone start from the properties of the scenario. */
+export function propertyChoice(
+  items: readonly string[],
+  scenario: CommonScenario,
+  form: AnyForm,
+): PropertyChoice {
+  const all = form.propertiesOf(scenario);
+  const ids = all.map(({ id }) => id);
+  const membersOf = (name: string): readonly string[] =>
+    ids.includes(name) ? [] : all.filter((info) => form.groupsOf?.(info).includes(name)).map(({ id }) => id);
+  const isGroup = (name: string): boolean => membersOf(name).length > 0;
+  const required = items.filter((item) => !isExclusion(item) && !isGroup(item));
+  const isFilter = required.length < items.length;
+  const { properties = 'all' } = scenario;
+  const usual = properties === 'all' ? ids : properties;
+  const kept = items.every(isExclusion) ? usual : all.filter(isObjective).map(({ id }) => id);
+  return {
+    names: items.map(nameIn).filter((name) => !isGroup(name)),
+    required,
+    ids: isFilter
+      ? selectedBy([...kept, ...items], (name) => (isGroup(name) ? membersOf(name) : [name]))
+      : items,
+    isFilter,
+  };
 }

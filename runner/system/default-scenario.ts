@@ -2,6 +2,7 @@ import type { CommonScenario, ScenarioChoices } from '../../sim/index.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
 import { loadScenario } from '../files/scenario-loader.ts';
+import { propertyChoice } from './checked-properties.ts';
 
 /** The scenario that was chosen to run, with notes that explain the choice to the user. */
 export interface ChosenScenario {
@@ -19,12 +20,15 @@ export interface ChosenScenario {
  * @param root the directory to which the scenario paths of known bugs are relative
  */
 export function defaultScenario(
-  choices: ScenarioChoices,
+  given: ScenarioChoices,
   mutant: Mutant | undefined,
   root: string,
 ): ChosenScenario {
   const { form, catalogue, fallback, obstacleToDefault } = DEFAULT_SYSTEM;
   const { standard: name } = catalogue;
+  const isFilter =
+    given.properties !== null && propertyChoice(given.properties, form.plainest, form).isFilter;
+  const choices = isFilter ? { ...given, properties: null } : given;
   const read = (nameOrPath: string): CommonScenario => loadScenario(nameOrPath, form, catalogue, root);
   const instead = (other: CommonScenario, reason: string): ChosenScenario => ({
     scenario: { ...other, name },

@@ -14,7 +14,7 @@ import type { OpenScenario, ScenarioChanges, SimulationBackend } from '../backen
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
-import { formOf, systemRun } from './system-run.ts';
+import { formOf } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
@@ -22,8 +22,9 @@ import { adjustedByKeys, adviceOnKeys, withKeysSet } from './set-keys.ts';
 import { scenarioObligations } from './scenario-obligations.ts';
 import type { ScenarioSource } from './scenario-obligations.ts';
 import { fixRuns } from '../fix/fix-runs.ts';
-import { checkedOf, selectedOf } from './checked-properties.ts';
+import { checkedOf, propertyChoice, selectedOf } from './checked-properties.ts';
 import { systemShrinking } from './system-shrinking.ts';
+import { runPreferringPromises } from './prefer-promises.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
@@ -121,17 +122,26 @@ export function openSystem(
   const { keys } = changes;
   const stated = keys === undefined ? original : withKeysSet(original ?? form.plainest, keys, changes, form);
   const scenario = stated ?? form.plainest;
-  const problem = form.complaintAbout(scenario, changes);
+  const choice = changes.properties && propertyChoice(changes.properties, scenario, form);
+  const problem = form.complaintAbout(scenario, { ...changes, properties: choice?.names ?? null });
   if (problem !== null) throw new CommandError('usage', problem);
+  if (choice?.isFilter === true && choice.ids.length === 0)
+    throw new CommandError('usage', '--properties excludes every property that it selects');
   const adjusted = keys === undefined ? [] : adjustedByKeys(original ?? form.plainest, scenario, form);
   const { name } = scenario;
   const all = form.propertiesOf(scenario);
   // An objective that an option states is checked even if `--properties` omits it.
   const objectives = keys === undefined ? [] : all.filter(isObjective).map(({ id }) => id);
-  const chosen = changes.properties && [...new Set([...changes.properties, ...objectives])];
+  const chosen = choice && [...new Set([...choice.ids, ...objectives])];
   const selected = selectedOf(all, chosen ?? scenario.properties ?? 'all');
   const properties = checkedOf(all, selected);
-  const obligations = scenarioObligations(scenario, source, changes, form, properties);
+  const obligations = scenarioObligations(
+    scenario,
+    source,
+    { ...changes, properties: choice?.required ?? null },
+    form,
+    properties,
+  );
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
     drawn?.inputOf(seed) ?? form.inputOf(scenario, seed, changes, quick);
   const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
@@ -158,7 +168,7 @@ export function openSystem(
     prepare(seed, quick) {
       loaded.probes?.prepareRun();
       const input = inputOf(seed, quick);
-      return systemRun(
+      return runPreferringPromises(
         loaded,
         {
           scenario: name,

@@ -3,12 +3,10 @@ import { text } from '../../sim/format/yaml/scalars.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';
 import type { Schema } from '../../sim/format/yaml/schema.ts';
 import { SUBJECTS, TIERS } from '../properties/declaration.ts';
+import { NOT, isExclusion, nameIn, selectedBy } from '../../sim/property/property-selection.ts';
 
 /** The names that stand for several properties in a scenario's `exercise`. */
 export const GROUPS: readonly string[] = [...TIERS, ...SUBJECTS];
-
-/** The prefix of an item that takes a property or a group out of the list. */
-const NOT = 'not ';
 
 const itemText = text('the id of a property, or a group', `(${NOT})?[a-z][a-z0-9-]*`, 100);
 
@@ -40,20 +38,10 @@ export function requiredBy(items: readonly string[], checked: readonly GroupedPr
     GROUPS.includes(name) && !checked.some(({ id }) => id === name)
       ? checked.filter(({ groups }) => groups.includes(name)).map(({ id }) => id)
       : [name];
-  const excluded = new Set(items.filter(isExclusion).map(nameIn).flatMap(idsOf));
-  const included = new Set(items.filter((each) => !isExclusion(each)).flatMap(idsOf));
-  return [...included].filter((id) => !excluded.has(id));
+  return selectedBy(items, idsOf);
 }
 
 /** Returns whether an item of `exercise` names a single property that is required. */
 export function isRequiredId(each: string): boolean {
   return !isExclusion(each) && !GROUPS.includes(each);
-}
-
-function isExclusion(each: string): boolean {
-  return each.startsWith(NOT);
-}
-
-function nameIn(each: string): string {
-  return isExclusion(each) ? each.slice(NOT.length) : each;
 }

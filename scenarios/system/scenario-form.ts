@@ -78,6 +78,7 @@ export function clusterForm(
       ...propertiesOf(system, objectives, acceptance !== undefined),
       ...userProperties,
     ],
+    groupsOf: ({ id, tier }) => [tier, subjectOf(id)],
     propertiesIn: ({ controller, objectives, acceptance }) => [
       ...propertiesOf(
         controller === undefined ? 'raft' : 'controllers',

@@ -59,6 +59,8 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
   complaintAbout(scenario: S, choices: ScenarioChoices): string | null;
   /** Returns all properties that can be checked in the runs of a scenario. */
   propertiesOf(scenario: S): readonly PropertyInfo[];
+  /** Returns the names of the groups that a property is in, which `--properties` accepts too. Default: none. */
+  groupsOf?(property: PropertyInfo): readonly (string | undefined)[];
   /** Returns all properties that can be checked in the run of an input. */
   propertiesIn(input: I): readonly PropertyInfo[];
   /**

@@ -122,6 +122,8 @@ testRule(
     [
       HOLDS,
       { 'before.role.granted': [0, 2], after: LEADER },
+      { 'message.granted': false, 'after.role.kind': 'follower' },
+      { 'message.granted': false, 'after.role.granted': [0] },
       { 'before.role.kind': 'pre-candidate', 'message.preVote': true, 'message.term': 3 },
     ],
     [

@@ -139,7 +139,7 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
     tier: 'lemma',
     subject: 'single-leader',
     sentence:
-      'A response counts if and only if a voter that is not counted yet grants the current vote or pre-vote request; the role changes exactly when the counted votes are a majority.',
+      'A response counts if and only if a voter that is not counted yet grants the current vote or pre-vote request; a candidate advances exactly when the counted votes are a majority.',
     on: ['vote-response'],
     when: (step) =>
       isAddressed(step) &&
@@ -156,6 +156,11 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
         message.term === durable.term + (preVote ? 1 : 0) &&
         isVoterIn(configuration, from, message.incarnation) &&
         !role.granted.includes(from);
+      if (!message.granted && (preVote || role.kind === 'candidate') && after.durable === durable) {
+        // It is safe to remember a refusal, and to give up because of it, as etcd does.
+        if (after.role.kind === 'follower') return null;
+        if (after.role.kind === role.kind && after.role.granted.length === role.granted.length) return null;
+      }
       if (!counts)
         return after === before ? null : `acts on a response of ${step.name(from)} that does not count`;
       const count = role.granted.length + 1;

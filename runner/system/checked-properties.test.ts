@@ -1,0 +1,31 @@
+import { expect, it } from 'vitest';
+import { testHost } from '../../gates/system/test-host.ts';
+import { isObjective } from '../../sim/index.ts';
+import { createBackend } from '../create-backend.ts';
+
+const open = (properties: string[] | null, scenario = 'chaos') =>
+  createBackend(testHost()).open(scenario, { nodes: null, durationMicros: null, config: null, properties });
+const idsOf = (properties: readonly { id: string }[]) => properties.map(({ id }) => id);
+
+it('an exclusion keeps the default scenario, and all its other properties and requirements', () => {
+  const [all, filtered] = [open(null), open(['not conformance'])];
+  const others = idsOf(all.properties.filter(({ tier }) => tier !== 'conformance'));
+  expect(filtered.substitute).toBeUndefined();
+  expect(idsOf(filtered.properties)).toEqual(others);
+  expect(filtered.required).toEqual(all.required.filter((id) => others.includes(id)));
+});
+
+it('a tier selects its members beside the objectives of the scenario', () => {
+  const objectives = idsOf(open(null, '.yaml').properties.filter(isObjective));
+  const ids = idsOf(open(['documented', 'not converges-in-3s'], '.yaml').properties);
+  expect(objectives).not.toEqual([]);
+  expect(ids).toEqual(expect.arrayContaining([...objectives, 'warns-when-leaderless']));
+  expect(ids.filter((id) => ['converges-in-3s', 'log-matching'].includes(id))).toEqual([]);
+});
+
+it.each([
+  [['not log-maching'], 'did you mean log-matching?'],
+  [['lemma', 'not lemma'], 'excludes every property'],
+])('rejects %j', (items, message) => {
+  expect(() => open(items, 'swarm')).toThrow(message);
+});
