@@ -113,7 +113,7 @@ describe('the documented trace format', () => {
     for (const record of others) {
       const table = 'schema' in record ? headers : footers;
       // None of these runs has a substitute for its scenario, or was shrunk.
-      const fields = [...table.keys()].filter((field) => field !== 'substitute' && field !== 'nearby');
+      const fields = [...table.keys()].filter((field) => !['substitute', 'nearby', 'origin'].includes(field));
       expect(Object.keys(record).sort()).toEqual(fields.sort());
     }
     expect(others).toHaveLength(8);

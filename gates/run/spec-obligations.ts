@@ -2,6 +2,7 @@ import { obligationObserver } from '../../runner/run/obligation-observer.ts';
 import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { ObligationResult, ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
+import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 
 /** The properties that Lockstep adds by itself. They show nothing of what a gate was written for. */
 const AUTOMATIC = new Set([
@@ -9,6 +10,9 @@ const AUTOMATIC = new Set([
   REQUESTS_DELIVERED,
   ...PROGRAM_SUPPORT.optionalProperties(true),
 ]);
+
+/** The properties of the built-in cluster, of which no plan exercises all. */
+const OF_CLUSTER = new Set(DEFAULT_SYSTEM.properties.map(({ id }) => id));
 
 /** Returns the properties that a spec checks. */
 export function propertiesOf<T extends ProcessTypes>(spec: RunSpec<T>): readonly PropertyInfo[] {
@@ -20,8 +24,7 @@ export function propertiesOf<T extends ProcessTypes>(spec: RunSpec<T>): readonly
 export function specObserver<T extends ProcessTypes>(spec: RunSpec<T>, hasExercise: boolean): RunObserver<T> {
   const checked = propertiesOf(spec);
   const chosen = hasExercise ? [] : checked.filter(({ id }) => !AUTOMATIC.has(id));
-  // Only the properties of the built-in cluster have a tier.
-  const expected = chosen.filter(({ tier }) => tier === undefined).map(({ id }) => id);
+  const expected = chosen.filter(({ id }) => !OF_CLUSTER.has(id)).map(({ id }) => id);
   const observer = obligationObserver<T>({ expected, faults: 'some' }, spec);
   // A defined system has this property if it has requests, even if a generated plan has replaced them with none.
   const hasRequests = spec.plan.requests.length > 0 || checked.some(({ id }) => id === REQUESTS_DELIVERED);

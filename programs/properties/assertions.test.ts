@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { assertionsHold, sometimes } from './assertions.ts';
+import { UNEVALUATED, assertionsHold, sometimes } from './assertions.ts';
 import { ANN } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
+import { testExcuse } from '../../sim/testing/test-excuse.ts';
 
 it.each([
   [{}, '', ''],
@@ -28,12 +29,14 @@ it('counts only the true occurrences of its own sentence', () => {
   expect(new MockWorld(sometimes('it')).note(ANN, ...notes).exercised).toBe(1);
 });
 
-it.each([
-  ['always', assertionsHold, 'assertions-hold'],
-  ['sometimes', sometimes('safe'), 'safe'],
-])('leaves %s undecided if its condition was not evaluated', (kind, family, id) => {
-  const undecided: string[][] = [];
-  const report = { exercise() {}, undecided: (...reason: string[]) => undecided.push(reason) };
-  family.monitor({}, report).onNote?.(0, { kind, sentence: 'safe', holds: true, unevaluated: 'function' });
-  expect(undecided).toEqual([[id, expect.stringContaining("'safe' is a function")]]);
+const OF_FUNCTION = { kind: 'always', sentence: 'it', holds: true, unevaluated: 'function' };
+
+testExcuse(UNEVALUATED, {
+  alone: () => new MockWorld(assertionsHold).note(ANN, OF_FUNCTION),
+  withBug: () => new MockWorld(assertionsHold).note(ANN, OF_FUNCTION, { kind: 'always', holds: false }),
+});
+
+it('does not count a function as an occurrence', () => {
+  const world = new MockWorld(sometimes('it')).note(ANN, { ...OF_FUNCTION, kind: 'sometimes' });
+  expect(world).toMatchObject({ exercised: 0, undecided: ['it'] });
 });

@@ -1,9 +1,16 @@
-import { propertyIdOf } from '../../sim/index.ts';
+import { defineExcuse, propertyIdOf } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../sim/index.ts';
 import { assertionNote } from '../node/assert/assertion-notes.ts';
 
 /** The id of the built-in property that checks programs' assertions. Every system with programs has it. */
 export const ASSERTIONS_HOLD = 'assertions-hold';
+
+/** Such a condition is always truthy, so the assertion cannot fail. */
+export const UNEVALUATED = defineExcuse({
+  effect: 'undecided',
+  cause: 'for an assertion whose condition is a function or a promise',
+  remedy: 'Call or await the condition, and pass its result.',
+});
 
 /** The property that every assertion made with `always` from `lockstep/assert` holds. */
 export const assertionsHold: PropertyFamily<ProcessTypes> = {
@@ -21,7 +28,7 @@ export const assertionsHold: PropertyFamily<ProcessTypes> = {
       const note = assertionNote(observed);
       if (note?.kind !== 'always') return;
       report.exercise(ASSERTIONS_HOLD);
-      if (note.unevaluated !== undefined) report.undecided?.(ASSERTIONS_HOLD, alwaysTrue(note));
+      if (note.unevaluated !== undefined) report.excuse?.(ASSERTIONS_HOLD, UNEVALUATED, note.sentence);
       if (note.holds) return;
       const details = note.details === undefined ? '' : ` ${JSON.stringify(note.details)}`;
       report.violate(ASSERTIONS_HOLD, {
@@ -52,19 +59,9 @@ export function sometimes(sentence: string): PropertyFamily<ProcessTypes> {
       onNote(_node, observed) {
         const note = assertionNote(observed);
         if (note?.kind !== 'sometimes' || note.sentence !== sentence) return;
-        if (note.unevaluated !== undefined) report.undecided?.(id, alwaysTrue(note));
+        if (note.unevaluated !== undefined) report.excuse?.(id, UNEVALUATED, note.sentence);
         else if (note.holds) report.exercise(id);
       },
     }),
   };
-}
-
-function alwaysTrue({
-  sentence,
-  unevaluated,
-}: {
-  readonly sentence: string;
-  readonly unevaluated?: string;
-}): string {
-  return `because the condition of '${sentence}' is a ${unevaluated}, which is always truthy: pass its result`;
 }

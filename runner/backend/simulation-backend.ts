@@ -204,6 +204,8 @@ export interface PreparedRun {
    * the same violation.
    */
   runBranch(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
+  /** After the violation of a conformance rule, returns this run with the promises alone. Null after any other. */
+  withoutRules?(violation: Violation): PreparedRun | null;
   /** Executes the run up to a time, and lists the goroutines of its Go programs. Absent if it cannot be repeated. */
   goroutinesAt?(at: Micros, yieldNow: YieldNow): Promise<GoroutineSnapshot>;
   /**

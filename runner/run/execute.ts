@@ -109,6 +109,8 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
     traced ?? (await guarded(execution, () => prepared.run(execution.yieldNow, execution.watched)));
   const realMs = host.clock() - start;
   const { result, observations, reached } = outcome;
+  const preferred = await runWithBrokenPromise(prepared, result, execution);
+  if (preferred !== null) return execute(() => preferred, execution);
   const report = { ...reportOf(prepared, outcome, realMs, execution), files: traced?.files ?? {} };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
@@ -139,10 +141,25 @@ export async function repeatWithFiles(
   { result, realMs }: Pick<RunReport, 'result' | 'realMs'>,
   execution: Execution,
 ): Promise<FailureFiles> {
-  const prepared = await guarded(execution, () => Promise.resolve(prepare()));
+  const whole = await guarded(execution, () => Promise.resolve(prepare()));
+  // The result may be that of the promises alone.
+  const first = whole.withoutRules && (await guarded(execution, () => whole.run(execution.yieldNow))).result;
+  const prepared = (first && (await runWithBrokenPromise(whole, first, execution))) ?? whole;
   const before = reportOf(prepared, { result }, realMs, execution);
   const { report, context } = await writeFailureFiles(before, prepared, execution, null);
   return { ...report.files, chain: context.chain };
+}
+
+/** If a run has violated a conformance rule, and breaks a promise without the rules, returns the run that does so. */
+async function runWithBrokenPromise(
+  prepared: PreparedRun,
+  { violation }: RunResult,
+  execution: Execution,
+): Promise<PreparedRun | null> {
+  const promises = (violation && prepared.withoutRules?.(violation)) ?? null;
+  if (promises === null) return null;
+  const { result } = await guarded(execution, () => promises.run(execution.yieldNow));
+  return result.violation === null ? null : promises;
 }
 
 function reportOf(

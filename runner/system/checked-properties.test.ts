@@ -3,6 +3,8 @@ import { testHost } from '../../gates/system/test-host.ts';
 import { isObjective } from '../../sim/index.ts';
 import { createBackend } from '../create-backend.ts';
 
+const MEASURED = './dev/released/413a96f4/project/measured.yaml';
+
 const open = (properties: string[] | null, scenario = 'chaos') =>
   createBackend(testHost()).open(scenario, { nodes: null, durationMicros: null, config: null, properties });
 const idsOf = (properties: readonly { id: string }[]) => properties.map(({ id }) => id);
@@ -16,8 +18,8 @@ it('an exclusion keeps the default scenario, and all its other properties and re
 });
 
 it('a tier selects its members beside the objectives of the scenario', () => {
-  const objectives = idsOf(open(null, '.yaml').properties.filter(isObjective));
-  const ids = idsOf(open(['documented', 'not converges-in-3s'], '.yaml').properties);
+  const objectives = idsOf(open(null, MEASURED).properties.filter(isObjective));
+  const ids = idsOf(open(['documented', 'not converges-in-3s'], MEASURED).properties);
   expect(objectives).not.toEqual([]);
   expect(ids).toEqual(expect.arrayContaining([...objectives, 'warns-when-leaderless']));
   expect(ids.filter((id) => ['converges-in-3s', 'log-matching'].includes(id))).toEqual([]);

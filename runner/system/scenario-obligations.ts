@@ -36,10 +36,8 @@ export function scenarioObligations(
   // A scenario's list applies only to its own configuration. Another may, for example, promise no bound.
   const isReconfigured =
     changesKey(keys, form.editing?.optionKeys?.config, form) || (source === 'default' && config !== null);
-  const required =
-    isReconfigured && !changesKey(keys, 'exercise', form)
-      ? idsOf(({ id, tier }) => tier === undefined || byOptions.includes(id))
-      : idsOf(() => true);
+  const keepsList = !isReconfigured || form.extendsSystem !== undefined || changesKey(keys, 'exercise', form);
+  const required = keepsList ? idsOf(() => true) : byOptions;
   // The list of a built-in scenario is what its campaigns reach, which nobody has asked of a single seed.
   const ofOneRun = isOwn('exercise') || requiresComplete ? required : byOptions;
   const expected = idsOf(

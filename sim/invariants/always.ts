@@ -11,7 +11,7 @@ import type { RequestWithResponse } from './responses.ts';
 import { stateViewOf } from './state-view.ts';
 import type { StateView } from './state-view.ts';
 import type { WorldView } from '../property/world-view.ts';
-import { trackAccess } from './track-access.ts';
+import { HIDDEN_STATE, trackAccess } from './track-access.ts';
 
 /**
  * Details of an invariant violation, for the report.
@@ -115,7 +115,7 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
     invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, hasReadTime, blindness } = conditionMonitor(condition, view, () =>
+      const { evaluate, responseHooks, hasReadTime, onlyHidden } = conditionMonitor(condition, view, () =>
         report.exercise(id),
       );
       const check = (node: NodeIndex | null, before?: unknown, after?: unknown): void => {
@@ -126,8 +126,8 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
       const onEnd = (): void => {
         // Only the time has changed since the last step.
         if (view.latestEnd !== undefined && hasReadTime()) check(null);
-        const reason = blindness();
-        if (reason !== null) report.undecided?.(id, reason);
+        const hidden = onlyHidden();
+        if (hidden.length > 0) report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
       };
       return { onStep: check, onStop: check, onEnd, ...responseHooks(check) };
     },
@@ -151,8 +151,8 @@ interface ConditionMonitor {
   /** Returns the hooks that record responses. They call `changed` if the condition depends on responses. */
   readonly responseHooks: (changed: (node: NodeIndex) => void) => ReturnType<ResponseLog['hooks']>;
   readonly hasReadTime: () => boolean;
-  /** Returns why the condition could not have failed so far, or null if it has seen something. */
-  readonly blindness: () => string | null;
+  /** The programs without a state whose fields the condition has read, if it has seen nothing else. */
+  readonly onlyHidden: () => readonly string[];
 }
 
 /** Prepares a condition for one run. `exercise` is called whenever the condition has something to check. */
@@ -243,10 +243,7 @@ export function conditionMonitor(
   return {
     evaluate,
     hasReadTime: seen.hasReadTime,
-    blindness() {
-      const hint = hiddenStateHint(seen.onlyHidden());
-      return hint === undefined ? null : `because ${hint}`;
-    },
+    onlyHidden: seen.onlyHidden,
     responseHooks: (changed) =>
       responses.hooks((node) => {
         if (seen.hasReadResponses()) changed(node);

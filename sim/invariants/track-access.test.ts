@@ -2,6 +2,8 @@ import { expect, it } from 'vitest';
 import { always, defineSystem, run } from '../index.ts';
 import { HiddenState } from '../process/process.ts';
 import type { InvariantView } from './always.ts';
+import { testExcuse } from '../testing/test-excuse.ts';
+import { HIDDEN_STATE } from './track-access.ts';
 
 type View = InvariantView<{ role?: string; exitCode?: number }>;
 
@@ -9,13 +11,12 @@ function resultOf(holds: (world: View) => boolean) {
   const nodeWith = (state: object) => ({ timers: [], start: () => state, step: () => state });
   const nodes = { hidden: nodeWith(new HiddenState()), visible: nodeWith({ role: 'follower' }) };
   const system = defineSystem({ nodes, properties: [always('it holds', holds)] });
-  return run(system.build(system.generate(1), true)).properties.find(({ id }) => id === 'it-holds');
+  return run(system.build(system.generate(1), true));
 }
 
-it('an invariant that has read only fields of a program without a state is undecided', () => {
-  const result = resultOf((world) => world.state('hidden')?.role !== 'leader');
-  expect(result?.status).toBe('not-exercised');
-  expect(result?.undecided).toContain("the option 'state'");
+testExcuse(HIDDEN_STATE, {
+  alone: () => resultOf((world) => world.state('hidden')?.role !== 'leader'),
+  withBug: () => resultOf((world) => world.state('hidden')?.role !== 'leader' && world.now === -1),
 });
 
 it.each<[string, (world: View) => boolean]>([
@@ -23,5 +24,5 @@ it.each<[string, (world: View) => boolean]>([
   ['whether the program is up', (world) => structuredClone(world.state('hidden')) !== null],
   ['its exit code', (world) => world.state('hidden')?.exitCode !== 1],
 ])('an invariant that reads %s holds', (_name, holds) => {
-  expect(resultOf(holds)?.status).toBe('held');
+  expect(resultOf(holds).properties.find(({ id }) => id === 'it-holds')?.status).toBe('held');
 });

@@ -1,6 +1,14 @@
 import type { RequestWithResponse } from './responses.ts';
 import { NOTHING } from './state-view.ts';
 import type { StateView } from './state-view.ts';
+import { defineExcuse } from '../property/excuse.ts';
+
+/** A condition that has seen nothing cannot fail, so that it holds is no evidence. */
+export const HIDDEN_STATE = defineExcuse({
+  effect: 'undecided',
+  cause: 'because it has read only programs without a state',
+  remedy: "Give program() the option 'state', which makes a state from the exports of its module.",
+});
 
 /**
  * Wraps a view to record whether the invariant reads a clock or the responses. If it reads neither, its

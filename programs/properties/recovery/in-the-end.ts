@@ -2,6 +2,7 @@ import { conditionMonitor, propertyIdOf } from '../../../sim/index.ts';
 import type { InvariantDetails, InvariantView, ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
 import { unfinishedWork } from './expiries.ts';
 import { RecoveryWait } from './recovery-wait.ts';
+import { HIDDEN_STATE } from '../../../sim/invariants/track-access.ts';
 
 /**
  * Declares a condition for the end of a run. `check` has the argument and the results of an invariant of `always`. If
@@ -35,10 +36,10 @@ export function inTheEnd(
     name: id,
     properties: [{ id, sentence: description, requirements: [], kind: 'eventually' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, blindness } = conditionMonitor(condition, view, () => {
-        const reason = blindness();
-        if (reason === null) report.exercise(id);
-        else report.undecided?.(id, reason);
+      const { evaluate, responseHooks, onlyHidden } = conditionMonitor(condition, view, () => {
+        const hidden = onlyHidden();
+        if (hidden.length === 0) report.exercise(id);
+        else report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
       });
       const hooks = responseHooks(() => {});
       const { plannedEnd, latestEnd } = view;
