@@ -4,7 +4,7 @@ import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
 import { schemaFiles } from '../databases/shared/schema/schema-files.ts';
 import type { SchemaFile } from '../databases/shared/schema/schema-files.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from '../runtime/loadable-process.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess, PatchedFiles } from '../runtime/loadable-process.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../runtime/program.ts';
 import { pathOf } from '../runtime/program-options.ts';
@@ -31,11 +31,15 @@ export function migration(path: string, options: MigrationOptions = {}): Program
   const { args = [], env = {}, envFile = [], files = {} } = options;
   const database = /\.[cm]?[jt]s$/.test(path) ? null : parseDatabaseUrl(env['DATABASE_URL']);
   const file = `/${basename(path)}`;
-  const load = async (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> => {
+  const load = async (
+    folderOf: FolderOf = folderInStack,
+    earlier?: EarlierRelease,
+    patched?: PatchedFiles,
+  ): Promise<Code> => {
     const real = pathOf(path, folderOf(calledHere));
     const code =
       database === null
-        ? loadProgramCode(real, { namedIn: dirname(real) })
+        ? loadProgramCode(real, { namedIn: dirname(real), patched })
         : sqlMigrator(await newFiles(real, earlier), database);
     return withNext(IDLE, { code: runUntilSuccess(code), isMigration: true });
   };

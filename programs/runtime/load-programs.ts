@@ -3,7 +3,7 @@ import { baselineProfileOf } from './baseline-profile.ts';
 import { calibrate } from './calibration.ts';
 import { setWatchdog } from './watchdog/watchdog.ts';
 import { isProgram } from './loadable-process.ts';
-import type { FolderOf, EarlierRelease, ProgramProcess } from './loadable-process.ts';
+import type { FolderOf, EarlierRelease, ProgramProcess, PatchedFiles } from './loadable-process.ts';
 import { loadBeforeNextRun } from './pending-loads.ts';
 import { ProgramError } from './program-error.ts';
 
@@ -12,14 +12,15 @@ export async function loadCode(
   system: DefinedSystem,
   folderOf?: FolderOf,
   earlier?: EarlierRelease,
+  patched?: PatchedFiles,
 ): Promise<string> {
   // Start the watchdog now, so that its thread starts up while the code loads.
   if (system.programs !== undefined) setWatchdog(false);
   const present = earlier === undefined ? [] : undeployedPrograms(system);
   const digests = (system.programs ?? [])
     .filter(isProgram)
-    .map((process) => process.load(folderOf, present.includes(process) ? undefined : earlier));
-  if (!followedSystems.has(system)) loadOtherPrograms(system, folderOf, earlier);
+    .map((process) => process.load(folderOf, present.includes(process) ? undefined : earlier, patched));
+  if (!followedSystems.has(system)) loadOtherPrograms(system, folderOf, earlier, patched);
   return (await Promise.all(digests)).join(' ');
 }
 
@@ -27,12 +28,17 @@ export async function loadCode(
 const followedSystems = new WeakSet<DefinedSystem>();
 
 /** Arranges to load the programs that a system creates for other settings than its defaults. */
-function loadOtherPrograms(system: DefinedSystem, folderOf?: FolderOf, earlier?: EarlierRelease): void {
+function loadOtherPrograms(
+  system: DefinedSystem,
+  folderOf?: FolderOf,
+  earlier?: EarlierRelease,
+  patched?: PatchedFiles,
+): void {
   followedSystems.add(system);
   const loaded = new WeakSet<object>(system.programs);
   const load = async (name: string, process: ProgramProcess): Promise<void> => {
     if (loaded.has(process)) return;
-    await process.load(folderOf);
+    await process.load(folderOf, undefined, patched);
     // The run's plan was generated before this load, and so without the node's part in the deployment.
     if (earlier !== undefined || (process.change?.() ?? null) !== null)
       throw new ProgramError(
@@ -72,8 +78,9 @@ export async function loadPrograms(
   system: DefinedSystem,
   folderOf?: FolderOf,
   earlier?: EarlierRelease,
+  patched?: PatchedFiles,
 ): Promise<string> {
-  await loadCode(system, folderOf, earlier);
+  await loadCode(system, folderOf, earlier, patched);
   const known = profiledSystems.get(system) ?? profileSystem(system);
   profiledSystems.set(system, known);
   return known;

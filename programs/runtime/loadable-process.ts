@@ -20,7 +20,7 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<W
    * Loads the program's code, before any run. Returns a digest of the code, including the modules that runs
    * have loaded so far. If `earlier` is given, the program starts in that release.
    */
-  load(folderOf?: FolderOf, earlier?: EarlierRelease): Promise<string>;
+  load(folderOf?: FolderOf, earlier?: EarlierRelease, patched?: PatchedFiles): Promise<string>;
   /** Adds probes to the loaded code, for all later runs. */
   measure?(meter: CodeMeter): Promise<void>;
   /**
@@ -31,6 +31,9 @@ export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<W
   /** Whether the program's module has finished evaluating, including top-level `await`, or the program has exited. */
   hasLoaded(state: unknown): boolean;
 }
+
+/** The texts that a known bug puts in place of source files, by their real paths. */
+export type PatchedFiles = ReadonlyMap<string, string>;
 
 /** Returns the folder of the source file in which an error was created, or undefined if it is unknown. */
 export type FolderOf = (error: Error) => string | undefined;

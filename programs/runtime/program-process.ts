@@ -21,7 +21,7 @@ import { registerStarted, setProgram } from './current.ts';
 import { withBlackhole, withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
 import { Kernel } from './kernel.ts';
 import { programLabels } from './labels/labels.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-process.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess, PatchedFiles } from './loadable-process.ts';
 import type { Code } from './modules/code.ts';
 import type { ProjectView } from './modules/project-files.ts';
 import { programOf, programsByState } from './program-states.ts';
@@ -70,7 +70,7 @@ export interface Placement {
  * finds for a node's state.
  */
 export function createProgramProcess(
-  load: (folderOf?: FolderOf, earlier?: EarlierRelease) => Promise<Code>,
+  load: (folderOf?: FolderOf, earlier?: EarlierRelease, patched?: PatchedFiles) => Promise<Code>,
   invocation: Invocation & Placement,
   exposeState: ((program: RunningProgram) => unknown) | null,
   stateAfterExit: (exitCode: number) => unknown = (exitCode) => ({ exitCode }),
@@ -196,8 +196,8 @@ export function createProgramProcess(
       withBlackhole,
       blackholeFamilies,
     },
-    async load(folderOf, earlier) {
-      code ??= await load(folderOf, earlier);
+    async load(folderOf, earlier, patched) {
+      code ??= await load(folderOf, earlier, patched);
       code = { ...code, ...code.loaded?.() };
       return code.digest;
     },

@@ -1,7 +1,7 @@
 import { basename, dirname } from 'node:path';
 import { parseRealFrame } from './real-frame.ts';
 import type { Code } from './modules/code.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from './loadable-process.ts';
+import type { EarlierRelease, FolderOf, ProgramProcess, PatchedFiles } from './loadable-process.ts';
 import { validateMounts } from '../os/machines/mounts.ts';
 import { createProgramProcess } from './program-process.ts';
 import { programCode } from './start/program-code.ts';
@@ -103,8 +103,11 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     ...placement,
   };
   const call: ProgramCall = { entry: file, options, folder: undefined };
-  const load = (folderOf: FolderOf = folderInStack, earlier?: EarlierRelease): Promise<Code> =>
-    programCode(file, options, (call.folder = folderOf(calledHere)), earlier);
+  const load = (
+    folderOf: FolderOf = folderInStack,
+    earlier?: EarlierRelease,
+    patched?: PatchedFiles,
+  ): Promise<Code> => programCode(file, options, (call.folder = folderOf(calledHere)), earlier, patched);
   const process = createProgramProcess(load, invocation, state === undefined ? null : seen);
   const node = {
     ...process,

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
+import { runSystem } from '../../programs/runtime/run-system.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { loadSystem } from './load-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
@@ -92,6 +93,28 @@ it('applies the patches of a known bug in turn, if each matches once', async () 
   expect(scenariosOf(bare, plainForm(loaded, directory), directory)).toEqual([]);
 });
 
+it('applies a known bug to the modules of programs, whatever the settings are', async () => {
+  const directory = temporaryProject({
+    'own.ts': `import { always, defineSystem, program } from 'lockstep';
+      export default defineSystem({
+        settings: { size: { kind: 'count', default: [1, 100], summary: 'a size' } },
+        nodes: () => ({ app: program('./app.ts', { state: ({ isRight }) => ({ isRight }) }) }),
+        properties: [always('holds', (world) => world.state('app')?.isRight !== false)],
+        faults: [],
+        knownBugs: 'bugs',
+      });`,
+    'app.ts': "export { isRight } from './lib.ts'; export function call() {}",
+    'lib.ts': 'export const isRight = true;',
+    'bugs/a.json': { id: 'a', patches: [{ file: 'lib.ts', find: 'true', replace: 'false' }] },
+  });
+  const verdictsWith = async (bug: string | null) => {
+    const { system } = await loadSystem('own.ts', directory, bug);
+    return [(await runSystem(system, 0)).verdict, (await runSystem(system, 1)).verdict];
+  };
+  expect(await verdictsWith('a')).toEqual(['violated', 'violated']);
+  expect(await verdictsWith(null)).toEqual(['passed', 'passed']);
+});
+
 it.each([
   ['null', 'must be an object with the string id'],
   ['{ "summary": "no id" }', 'must be an object with the string id'],
@@ -99,6 +122,7 @@ it.each([
   ['{ "id": "a", "patches": [{ "file": "own.ts", "find": "x" }] }', 'patches must be a list'],
   ['{ "id": "a", "family": 3 }', 'family must be a list'],
   ['{ "id": "a", "patches": [{ "file": "gone.ts", "find": "x", "replace": "" }] }', 'gone.ts: no such file'],
+  ['{ "id": "a", "patches": [{ "file": "main.go", "find": "x", "replace": "" }] }', 'only JavaScript'],
   // A list may be null, so this file gets as far as its patch.
   [
     '{ "id": "a", "family": null, "patches": [{ "file": "own.ts", "find": "§", "replace": "" }] }',

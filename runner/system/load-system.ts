@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, parse, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
@@ -86,7 +86,8 @@ export async function loadSystem(
     if (position === null) throw systemError(message, { file: path });
     throw systemError(message, { ...position, file: relativePath(directory, position.file) });
   };
-  const programs = await prepare(system, folderOf, release).catch(refuse);
+  const patched = new Map([...changed].map(([source, text]) => [realpathSync(source), text]));
+  const programs = await prepare(system, folderOf, release, patched).catch(refuse);
   const probes = measured && (await probesOf(system, measured.probes, directory).catch(refuse));
   const versions = (system.programs ?? []).filter(isProgram).flatMap((each) => each.goVersion?.() ?? []);
   return {
@@ -132,13 +133,15 @@ async function patchedFiles(
   directory: string,
   mutant: string,
 ): Promise<ReadonlyMap<string, string>> {
-  const bugs = bugsOf(await loadSystem(path, directory), directory);
+  const withoutPrograms = await loadSystem(path, directory, null, undefined, () => Promise.resolve(''));
+  const bugs = bugsOf(withoutPrograms, directory);
   const [bug] = expectMutants([mutant], '--mutant', [...bugs.values()]);
   const changed = new Map<string, string>();
   for (const { file, find, replace } of bug?.patches ?? []) {
     const source = resolve(directory, dirname(path), file);
     const refusal = (why: string): CommandError =>
       systemError(`the bug ${mutant} does not apply to ${file}: ${why}`, { file: path });
+    if (/\.(?:go|sql)$/.test(file)) throw refusal('only JavaScript and TypeScript modules can be patched');
     let text = changed.get(source);
     try {
       text ??= readFileSync(source, 'utf8');

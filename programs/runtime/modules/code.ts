@@ -8,6 +8,7 @@ import type { CodeMeter } from '../code-meter.ts';
 import type { Invocation } from '../simulated-process.ts';
 import { patchEventTimeStamp } from '../../node/timers/dated-objects.ts';
 import { guardLocale } from '../../node/globals/locale-functions.ts';
+import type { PatchedFiles } from '../loadable-process.ts';
 import { ProgramError } from '../program-error.ts';
 import type { ProjectFiles, ProjectView } from './project-files.ts';
 import { ProjectLayout, isWithin } from './project-layout.ts';
@@ -64,6 +65,8 @@ export interface CodeOptions extends Pick<Code, 'command'> {
    * simulated machine; otherwise the entry file's folder is mounted at `/`.
    */
   readonly cwd?: string;
+  /** The files that a known bug changes. */
+  readonly patched?: PatchedFiles | undefined;
   /** The real folder of the module that calls `program()`. */
   readonly namedIn?: string;
   /** The modules to load before the entry file, resolved from the working directory. */
@@ -139,7 +142,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   const replaced = new Map(
     Object.entries(replacements).map(([name, file]) => [name, realpathSync(entryFile(file))]),
   );
-  const modules = new ProjectModules(layout, replaced, addons, options.stripsTypes);
+  const modules = new ProjectModules(layout, replaced, addons, options.stripsTypes, options.patched);
   const file = modules.add(realpathSync(real));
   const preloaded = preloads.flatMap(({ kind, specifier }) => {
     const found = modules.resolve(specifier, posix.join(layout.directory, '[preload]'), kind);

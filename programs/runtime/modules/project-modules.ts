@@ -4,6 +4,7 @@ import { REAL_ROOT } from '../real-frame.ts';
 import { toHostSpecifier } from '../addons/host-package.ts';
 import type { CodeMeter, InstrumentedText } from '../code-meter.ts';
 import { outsideProgram } from '../current.ts';
+import type { PatchedFiles } from '../loadable-process.ts';
 import { ProgramError } from '../program-error.ts';
 import { compileCached, compileUncached } from './compile/compile-module.ts';
 import type { CompiledModule, ModuleText } from './compile/compile-module.ts';
@@ -60,6 +61,7 @@ export class ProjectModules {
    */
   private allowsCommonJs = true;
   private readonly stripsTypes: boolean;
+  private readonly patched: PatchedFiles;
   private readonly resolver = new Resolver();
   /** The transform cache on the real disk; null if the project has no package folder. */
   private readonly cache: TransformCache | null;
@@ -85,7 +87,9 @@ export class ProjectModules {
     replacements: ReadonlyMap<string, string>,
     addons: readonly string[] = [],
     stripsTypes = false,
+    patched: PatchedFiles = new Map(),
   ) {
+    this.patched = patched;
     this.stripsTypes = stripsTypes;
     this.addons = addons;
     this.layout = layout;
@@ -219,7 +223,8 @@ export class ProjectModules {
   }
 
   private read(path: string): string {
-    return readFileSync(this.realPath(path) ?? '', 'utf8');
+    const file = this.realPath(path) ?? '';
+    return this.patched.get(file) ?? readFileSync(file, 'utf8');
   }
 
   private lookUp(specifier: string, importer: string, condition: Condition): Resolved {

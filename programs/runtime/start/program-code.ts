@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { guardUnexported } from '../../node/api/guard-api.ts';
-import type { EarlierRelease } from '../loadable-process.ts';
+import type { EarlierRelease, PatchedFiles } from '../loadable-process.ts';
 import { loadProgramCode, withNext } from '../modules/code.ts';
 import type { Code, CodeOptions } from '../modules/code.ts';
 import { packageRootOf } from '../modules/project-layout.ts';
@@ -24,12 +24,14 @@ export async function programCode(
   options: ProgramOptions,
   folder: string | undefined,
   earlier?: EarlierRelease,
+  patched?: PatchedFiles,
 ): Promise<Code> {
   const { next, cwd, addons = [], coverage = [], replace = {}, env, envFile = [], files = {} } = options;
   const common: CodeOptions = {
     ...(folder !== undefined && { namedIn: folder }),
     addons,
     coverage,
+    patched,
     replacements: Object.fromEntries(
       Object.entries(replace).map(([name, file]) => [name, pathOf(file, folder)]),
     ),
