@@ -73,6 +73,22 @@ it.each([
   expect(await expectKeys(settings, stored.machine, 7)).toEqual(['a']);
 });
 
+it('controllers that were joined with init and add find each other from their stored folders', async () => {
+  // The folders hold the members' addresses, so the ports are those of the stored configuration files.
+  const controllers = [1, 2, 3].map((n) => ({ id: `ctrl${n}`, peerPort: 26_260 + n, webPort: 26_280 + n }));
+  await writeClusterFiles(sandbox.directory, { controllers });
+  cpSync(file('stored/added-controllers'), sandbox.directory, { recursive: true });
+  for (const { id } of controllers)
+    running.push(await RunningController.start(readLiveConfig(`${id}.yml`, sandbox.host()), () => {}));
+
+  const client = new WebClient(sandbox.directory);
+  const readThroughEach = () =>
+    Promise.all(controllers.map(({ webPort }, at) => client.send(webPort, `/store/${at + 1}`)));
+  await expect
+    .poll(readThroughEach, { timeout: 60_000, interval: 200 })
+    .toMatchObject([11, 22, 33].map((value) => ({ json: { data: { value } } })));
+});
+
 it('controllers restart from their stored folders with all of their data', async () => {
   const ids = ['ctrl1', 'ctrl2', 'ctrl3'];
   const ports = await availablePorts(ids.flatMap(() => [0, 0]));
