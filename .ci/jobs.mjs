@@ -77,6 +77,7 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   live: ['live/'],
+  'live-bugs': ['live/simulated/known-bugs.'],
   'mixed-cluster': ['dev/released/mixed-cluster.'],
   check: ['check/check.', 'check/finding-kinds.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
   'in-place': ['check/in-place/'],
@@ -190,11 +191,15 @@ export const LONG = [
     debian: [...DATABASES, 'haproxy'],
     tasks: () => [
       task('build the last release', 'node .ci/last-release.mjs build', 30),
+      task('build the release without forwarding', 'node .ci/last-release.mjs build 413a96f4', 30),
       ...shards(2, (shard) => ({
         ...task(`last release ${shard}`, `node .ci/last-release.mjs ${shard}`, 400),
         after: ['build the last release'],
       })),
-      { ...longTestTask('mixed cluster', longTestFiles('mixed-cluster')), after: ['build the last release'] },
+      {
+        ...longTestTask('mixed cluster', longTestFiles('mixed-cluster')),
+        after: ['build the last release', 'build the release without forwarding'],
+      },
     ],
   },
   nodeTests('24.24.0', ['slow', 'long']),
@@ -220,15 +225,21 @@ export const LONG = [
   },
   {
     name: 'live',
-    covers: 'the controller for real machines, as a simulated program: 100 seeds',
+    covers:
+      'the whole controller and a service on lockstep/raft, as simulated programs: 250 fresh seeds each',
     tasks: () =>
-      ['1..50', '51..100'].map((seeds) =>
+      ['controllers', 'members'].map((system) =>
         task(
-          `live ${seeds}`,
-          `npm run -s sim -- --system live/simulated/testing/system.ts --jobs 1 --seeds ${seeds}`,
-          600,
+          `live ${system}`,
+          `npm run -s sim -- --system live/simulated/testing/${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 250)}`,
+          900,
         ),
       ),
+  },
+  {
+    name: 'live-bugs',
+    covers: 'the known bugs of the real controller and of lockstep/raft, each found within 200 seeds',
+    tasks: () => [longTestTask('live bugs', longTestFiles('live-bugs'))],
   },
   {
     ...single(

@@ -6,34 +6,48 @@ import { nodeOf } from './node-version.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/last-release.mjs build` builds the last release from the repository's history.
+ * `node .ci/last-release.mjs build` builds the last release from the repository's history. With a commit after
+ * `build`, it builds that release in `build/release-COMMIT` instead.
  *
  * `node .ci/last-release.mjs SHARD` gives the release's examples and `dev/found/` to both versions. What the release fails
  * must not pass today: neither the campaign, nor a replay that still has the events of the release's failure. A seed may
  * generate another run today, so a replay that diverges earlier proves nothing.
  */
-const [task = ''] = process.argv.slice(2);
+const [task = '', commit] = process.argv.slice(2);
 const RELEASE = resolve('build/last-release');
 const TODAY = resolve('.');
 
 /** @typedef {{ name: string, cwd: string, system: string, seeds: string, node: string, install?: () => void }} Subject */
 
-if (task === 'build') build();
+if (task === 'build')
+  build(commit ?? lastRelease(), commit === undefined ? RELEASE : resolve(`build/release-${commit}`));
 else {
   const problems = shardOf([...examples(), ...foundBugs()], task).flatMap(compare);
   assert.deepEqual(problems, []);
 }
 
 /** Each release has a folder in `dev/released/` that is named after its commit. */
-function build() {
+function lastRelease() {
   const commits = readdirSync('dev/released').filter((name) => /^[\da-f]{8}$/.test(name));
-  const git = (/** @type {string[]} */ ...words) => execFileSync('git', words, { maxBuffer: 2 ** 30 });
   const [last = ''] = String(git('merge-base', '--independent', ...commits)).split('\n');
-  rmSync(RELEASE, { recursive: true, force: true });
-  mkdirSync(RELEASE, { recursive: true });
-  execFileSync('tar', ['-x', '-C', RELEASE], { input: git('archive', last) });
-  install(RELEASE);
-  process.stdout.write(`the last release is ${last}\n`);
+  return last;
+}
+
+/**
+ * @param {string} release a commit
+ * @param {string} folder
+ */
+function build(release, folder) {
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  execFileSync('tar', ['-x', '-C', folder], { input: git('archive', release) });
+  install(folder);
+  process.stdout.write(`built the release ${release}\n`);
+}
+
+/** @param {string[]} words */
+function git(...words) {
+  return execFileSync('git', words, { maxBuffer: 2 ** 30 });
 }
 
 /** @param {string} cwd */

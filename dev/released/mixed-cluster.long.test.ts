@@ -5,8 +5,8 @@ import { until } from '../../live/testing/until.ts';
 
 const RELEASED = 'ctrl3';
 
-// The job `last-release` builds the release, which has no forwarding, before it runs this file.
-describe('a cluster in which one controller is of the last release', () => {
+// The job `last-release` builds that release before it runs this file.
+describe('a cluster in which one controller is of the last release without forwarding', () => {
   let cluster: BalancedCluster;
   let written = 0;
 
@@ -14,7 +14,7 @@ describe('a cluster in which one controller is of the last release', () => {
     cluster = await BalancedCluster.start({
       settings: ['heartbeatTimeout: 2s', 'electionTimeout: 2s', 'leaderLeaseTimeout: 2s'],
       lines: [],
-      checkouts: { [RELEASED]: inRepository('build/last-release') },
+      checkouts: { [RELEASED]: inRepository('build/release-413a96f4') },
     });
   }, 120_000);
   afterAll(() => cluster.stop());

@@ -1,14 +1,15 @@
 import { haproxy, program, simulate } from 'lockstep';
 import { expect, it } from 'vitest';
-import { AUTHORITY, CERTIFICATES } from './testing/certificates.generated.ts';
+import { HOSTS } from './testing/deployment.ts';
+import { machineOptions } from './testing/machine-options.ts';
 
-const controllers = ['ctrl1', 'ctrl2', 'ctrl3'].map((name) => {
-  const { cert, key } = CERTIFICATES[name] as { cert: string; key: string };
-  const files = { 'ca.pem': AUTHORITY, 'own.pem': cert, 'own.key': key };
-  return [name, program('./testing/balanced-controller.ts', { files })] as const;
-});
-const balancer = haproxy({ config: './testing/haproxy.cfg' });
-const client = program('./testing/balanced-client.ts');
+const deployment = { role: 'controller', grows: false, compacts: false, streams: false } as const;
+const controllers = HOSTS.controller.map(
+  (name) =>
+    [name, program('./testing/balancer/balanced-controller.ts', machineOptions(name, deployment))] as const,
+);
+const balancer = haproxy({ config: './testing/balancer/haproxy.cfg' });
+const client = program('./testing/balancer/balanced-client.ts');
 
 /**
  * This allows for an election, HAProxy's three failed and two passed checks at intervals of 2 s, and a second

@@ -1,6 +1,6 @@
 import { createServer } from 'node:http';
 import { get } from 'node:https';
-import './controller.ts';
+import '../machine/controller.ts';
 
 /*
  * This program runs a controller whose health checks are also served without TLS, on port 1281, because a

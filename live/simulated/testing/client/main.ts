@@ -1,0 +1,55 @@
+import { addController, allVote, hosts, retry, send } from '../api-client.ts';
+import type { ApiResponse } from '../api-client.ts';
+import { ownDeployment } from '../deployment.ts';
+import { observe } from '../observations.ts';
+import { readBack, write } from './ledger.ts';
+
+/* The operator and the clients of the cluster. They use only its ports. A run's plan calls the exported functions. */
+
+export { write };
+export { expectService, expectStableLeader } from './availability.ts';
+export { useRegister } from './register.ts';
+export { visitApi, visitPeerPort } from './visitors.ts';
+
+async function initAndAdd(): Promise<void> {
+  const [first = '', ...others] = hosts;
+  await retry(
+    'init',
+    () => send(first, 'POST /init'),
+    ({ status }) => status === 200 || status === 409,
+  );
+  for (const name of others) await addController(name, hosts.slice(0, hosts.indexOf(name)));
+}
+
+const { role, grows } = ownDeployment();
+const formed = role === 'controller' && grows ? initAndAdd() : Promise.resolve();
+
+/** Requests that a member becomes the leader. */
+export const transferTo = (host: string): Promise<ApiResponse> => send(host, `POST /leader?to=${host}`);
+
+/** Sends many writes to one member at once. */
+export async function burst(host: string, length: number): Promise<void> {
+  await Promise.all(Array.from({ length }, () => write(host)));
+}
+
+const appliedIn = ({ text }: ApiResponse): number =>
+  Number(/^lockstep_raft_applied_index (\d+)/m.exec(text)?.[1]);
+
+/** Ends the run: waits until each member works, and then reads back what was written. */
+export async function audit(): Promise<void> {
+  await formed;
+  const onEach = <Result>(step: (host: string) => Promise<Result>) => Promise.all(hosts.map(step));
+  await onEach(allVote);
+  await onEach((host) => retry(`a write through ${host}`, () => write(host)));
+  const applies = (index: number) => (host: string) =>
+    retry(
+      `${host} to apply entry ${index}`,
+      () => send(host, 'GET /metrics'),
+      (metrics) => appliedIn(metrics) >= index,
+    );
+  const indexes = (await onEach(applies(1))).map(appliedIn);
+  await onEach(applies(Math.max(...indexes)));
+  await onEach((host) => retry(`the health checks of ${host}`, () => send(host, 'GET /raft-checks')));
+  await readBack();
+  observe({ kind: 'audited' });
+}

@@ -1,0 +1,225 @@
+import { MILLISECOND, MINUTE, SECOND } from 'lockstep';
+import type { Fault, InputParts, Micros, RandomSource, TimedFault, TimedRequest } from 'lockstep';
+import type { Visitor } from './client/visitors.ts';
+import { CLIENT, HOSTS } from './deployment.ts';
+import type { Role } from './deployment.ts';
+import type { DataLoss } from './machine/supervisor.ts';
+
+/** The time by which all faults and requests have begun. */
+const ACTIVE = 40 * SECOND;
+/** The end of a fault during which the service must return. */
+const LONG_FAULT_END = 58 * SECOND;
+
+/** A long partition is rare, because it costs as much as several other runs. */
+const LONG_PARTITION = { chance: 0.05, duration: 30 * MINUTE };
+
+/** The time by which a cluster has formed if no fault disturbs it. */
+const FORMED = 15 * SECOND;
+
+/** The time within which a majority must serve again. With the steady writes after it, it ends before the faults do. */
+const FAILOVER_SECONDS = 30;
+/** The same for the end of an overload. */
+const OVERLOAD_SECONDS = 15;
+
+/** A run's plan while it is generated. */
+class Plan {
+  readonly faults: TimedFault[] = [];
+  readonly requests: TimedRequest[] = [];
+  /** The time at which all faults end. */
+  end = ACTIVE;
+  readonly random: RandomSource;
+  readonly role: Role;
+  readonly hosts: readonly string[];
+  /** The faults that Lockstep generates for any system of programs. */
+  readonly defaults: readonly TimedFault[];
+
+  constructor(random: RandomSource, role: Role, defaults: readonly TimedFault[]) {
+    this.random = random;
+    this.role = role;
+    this.hosts = HOSTS[role];
+    this.defaults = defaults.filter(
+      ({ at, fault }) => at < ACTIVE && !('node' in fault && fault.node === CLIENT),
+    );
+  }
+
+  host(): string {
+    return this.random.pick(this.hosts);
+  }
+
+  time(from = FORMED, to = ACTIVE): Micros {
+    return this.random.int(from, to - 1);
+  }
+
+  inject(at: Micros, ...faults: Fault[]): void {
+    this.faults.push(...faults.map((fault) => ({ at, fault })));
+  }
+
+  /** Calls a function that a node's program exports. */
+  call(at: Micros, node: string, call: string, ...values: unknown[]): void {
+    this.requests.push({ at, node, body: { call, with: values } });
+  }
+
+  /** Demands that clients are served steadily within `seconds` after `at`. */
+  expectService(at: Micros, seconds: number): void {
+    this.call(at, CLIENT, 'expectService', seconds);
+    this.end = LONG_FAULT_END;
+  }
+}
+
+function slowDisk(node: string, milliseconds: number, duration: Micros): Fault {
+  const latency = milliseconds * MILLISECOND;
+  return { kind: 'diskSlow', node, latency: [latency, latency], for: duration };
+}
+
+/** Stops the machines at once, in the middle of some writes, and starts them within seconds. */
+function restartTogether(plan: Plan, at: Micros, nodes = plan.hosts): void {
+  const { random } = plan;
+  const how = random.pick([{}, {}, { signal: 'SIGKILL' }, { signal: 'SIGTERM' }] as const);
+  for (const before of [3, 10, 30, 100, 300])
+    plan.call(Math.max(0, at - random.int(0, before * MILLISECOND)), CLIENT, 'write', plan.host());
+  for (const node of nodes)
+    plan.inject(at, { kind: 'crash', node, ...how, for: random.int(1, 3000) * MILLISECOND });
+}
+
+/** Combines faults freely, from a time on. Nothing is demanded of the service until they end. */
+function mixFaults(plan: Plan, from: Micros, defaults = plan.defaults): void {
+  const { random } = plan;
+  if (random.chance(0.7)) plan.faults.push(...defaults.filter(({ at }) => at >= from));
+  for (let left = random.int(0, 2); left > 0; left -= 1) restartTogether(plan, plan.time(from));
+  for (let left = random.int(0, 2); left > 0; left -= 1)
+    plan.call(plan.time(), CLIENT, 'transferTo', plan.host());
+  if (random.chance(0.3))
+    plan.inject(plan.time(from), slowDisk(plan.host(), random.pick([100, 600, 2500]), 20 * SECOND));
+  if (random.chance(0.2)) plan.call(plan.time(), CLIENT, 'burst', plan.host(), 30);
+  if (plan.role === 'member' && random.chance(0.3)) plan.call(plan.time(), plan.host(), 'flood', 100, 5);
+}
+
+function faultsWhileForming(plan: Plan): void {
+  restartTogether(plan, plan.time(0, plan.random.pick([SECOND, 5 * SECOND, FORMED])));
+  mixFaults(plan, 0);
+}
+
+/** One member loses data, and is replaced. No more can be survived. */
+function dataLoss(plan: Plan): void {
+  const loss = plan.random.pick<DataLoss>(['flipped-bit', 'bad-sector', 'lost-records', 'lost-folder']);
+  const at = plan.time(FORMED, FORMED + 10 * SECOND);
+  plan.call(at, plan.host(), 'loseData', loss);
+  // Only a leader can notice lost records, so further faults could lose writes. The operator needs space on the disk.
+  if (loss !== 'lost-records')
+    mixFaults(
+      plan,
+      at + SECOND,
+      plan.defaults.filter(({ fault }) => fault.kind !== 'diskFull'),
+    );
+}
+
+function slowLeader(plan: Plan): void {
+  const leader = plan.host();
+  const at = FORMED + 3 * SECOND;
+  plan.call(FORMED, CLIENT, 'transferTo', leader);
+  plan.inject(at, slowDisk(leader, plan.random.pick([700, 1500, 2500]), LONG_FAULT_END - at));
+  plan.expectService(at, FAILOVER_SECONDS);
+}
+
+/** All machines stop, and one of them does not come back until the faults end. */
+function majorityRestart(plan: Plan): void {
+  // The others have found each other through the first member if the cluster has grown.
+  const [node = '', ...others] = plan.random.pick([plan.hosts, plan.random.shuffle(plan.hosts)]);
+  plan.inject(FORMED, { kind: 'crash', node, for: LONG_FAULT_END - FORMED });
+  restartTogether(plan, FORMED, others);
+  plan.expectService(FORMED + 5 * SECOND, FAILOVER_SECONDS);
+}
+
+/** Bursts meet slow disks on all machines. */
+function overload(plan: Plan): void {
+  const end = FORMED + 15 * SECOND;
+  const latency = plan.random.pick([100, 400, 1000]);
+  plan.inject(FORMED, ...plan.hosts.map((node) => slowDisk(node, latency, end - FORMED)));
+  plan.call(plan.time(FORMED, end), CLIENT, 'burst', plan.host(), plan.random.pick([40, 150]));
+  if (plan.role === 'member') plan.call(FORMED, plan.host(), 'flood', plan.random.pick([200, 1000]), 15);
+  plan.expectService(end, OVERLOAD_SECONDS);
+}
+
+/** The leader changes while all disks are slow and busy. */
+function slowCluster(plan: Plan): void {
+  plan.end = LONG_FAULT_END;
+  plan.inject(FORMED, ...plan.hosts.map((node) => slowDisk(node, 400, plan.end - FORMED)));
+  plan.call(FORMED, CLIENT, 'expectStableLeader', (plan.end - FORMED) / SECOND);
+  plan.call(plan.time(FORMED + 2 * SECOND, FORMED + 5 * SECOND), CLIENT, 'transferTo', plan.host());
+}
+
+/** The main events that a run can have, with their weights. */
+const THEMES: readonly (readonly [(plan: Plan) => void, number])[] = [
+  [(plan) => mixFaults(plan, FORMED), 3],
+  [faultsWhileForming, 2],
+  [dataLoss, 4],
+  [slowLeader, 1],
+  [majorityRestart, 1],
+  [overload, 1],
+];
+
+function addWorkload(plan: Plan): void {
+  const { random } = plan;
+  for (let left = random.pick([5, 20]); left > 0; left -= 1)
+    plan.call(plan.time(0), CLIENT, 'write', plan.host());
+  // The register's users work at the same time, and around a fault.
+  const at =
+    plan.faults.length === 0
+      ? plan.time()
+      : Math.max(FORMED - 3 * SECOND, random.pick(plan.faults).at - 2 * SECOND);
+  for (let user = 0; user < 2; user += 1) plan.call(at, CLIENT, 'useRegister', 12);
+}
+
+function addVisitors(plan: Plan): void {
+  const { random } = plan;
+  // A machine whose clock has stopped disagrees about the time of an expiry.
+  if (plan.faults.some(({ fault }) => fault.kind === 'pause' && fault.clock === 'stopped')) return;
+  for (const call of plan.role === 'controller'
+    ? ['visitApi', 'visitApi', 'visitPeerPort']
+    : ['visitPeerPort']) {
+    const visitor: Visitor = {
+      host: plan.host(),
+      certificate: random.pick([
+        'none',
+        'none',
+        'client',
+        'operator',
+        'peer',
+        'expiring',
+        'expiring',
+        'foreign',
+      ]),
+      connection: random.pick(['fresh', 'resumed', 'resumed', 'kept-alive']),
+      maxVersion: random.pick(['TLSv1.2', 'TLSv1.3', 'TLSv1.3']),
+    };
+    // The visits span the time at which a certificate expires.
+    plan.call(plan.time(19 * SECOND, 27 * SECOND), CLIENT, call, visitor);
+  }
+}
+
+function addLongPartition(plan: Plan): void {
+  const [one = '', ...others] = plan.random.shuffle(plan.hosts);
+  const groups = plan.random.pick([[[one], others], plan.hosts.map((host) => [host])]);
+  plan.inject(plan.end + SECOND, { kind: 'partition', groups, for: LONG_PARTITION.duration });
+}
+
+/** Generates the network, the faults and the requests of a run. It lasts until its last fault ends. */
+export function generatePlan(role: Role, random: RandomSource, input: InputParts): Partial<InputParts> {
+  // A shorter run has no room for a theme, and only forms and audits the cluster.
+  if (input.chaos < MINUTE) return { faults: [] };
+  const plan = new Plan(random, role, input.faults);
+  // A snapshot takes several syncs, so one in every few saves would outlast the default timeouts on slow disks.
+  random.weighted(input.settings?.['compacts'] === 1 ? THEMES : [...THEMES, [slowCluster, 2]])(plan);
+  addWorkload(plan);
+  addVisitors(plan);
+  plan.inject(plan.end, { kind: 'heal', target: 'all' });
+  if (random.chance(LONG_PARTITION.chance)) addLongPartition(plan);
+  const latency = (max: number) => [(max * MILLISECOND) / 10, max * MILLISECOND] as const;
+  return {
+    faults: plan.faults,
+    requests: plan.requests,
+    // Between faults, the machines are good enough for the default timeouts.
+    network: { ...input.network, latency: latency(random.pick([1, 10, 40])), loss: 0 },
+    disk: { ...input.disk, latency: latency(random.pick([1, 5, 20])) },
+  };
+}

@@ -1,0 +1,102 @@
+import { readFileSync } from 'node:fs';
+import type { IncomingMessage } from 'node:http';
+import { createServer } from 'node:https';
+import { hostname } from 'node:os';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { RaftError } from '../../../member/raft-error.ts';
+import type { RaftMember } from '../../../member/raft-member.ts';
+import { startMember } from '../../../member/start-member.ts';
+import { hosts } from '../api-client.ts';
+import type { ApiResponse } from '../api-client.ts';
+import { PEER_PORT, WEB_PORT, ownDeployment } from '../deployment.ts';
+import { check } from '../observations.ts';
+import { plainStore, streamingStore } from './store-machines.ts';
+import type { Store } from './store-machines.ts';
+import { DATA, isReplacement, supervise } from './supervisor.ts';
+
+/* This program is a user's service on `lockstep/raft`. It has the controller's routes, so that one client tests both. */
+
+export { loseData } from './supervisor.ts';
+
+const { grows, compacts, streams } = ownDeployment();
+const name = hostname();
+let running: RaftMember<Store> | undefined;
+
+function start(): Promise<RaftMember<Store>> {
+  // A member that is added later lists only the initial one and itself.
+  const listed = hosts.filter((host, at) => !grows || isReplacement() || at === 0 || host === name);
+  const settings = {
+    folder: DATA,
+    identity: { cert: 'own.pem', key: 'own.key', ca: 'ca.pem' },
+    members: Object.fromEntries(listed.map((host) => [host, `${host}:${PEER_PORT}`])),
+    listen: `0.0.0.0:${PEER_PORT}`,
+    log: console.log,
+    onLeader: (leader: string | null) => console.log(`the leader is ${leader}`),
+    ...(compacts && { raft: { snapshotThreshold: 10, trailingLogs: 3 } }),
+  };
+  return streams
+    ? startMember({ ...settings, machine: streamingStore })
+    : startMember({ ...settings, machine: plainStore });
+}
+
+async function respond(member: RaftMember<Store>, request: IncomingMessage): Promise<ApiResponse> {
+  const [, resource, key = ''] = String(request.url).split(/[/?]/);
+  const ok = (data: unknown): ApiResponse => ({ status: 200, text: JSON.stringify({ data }) });
+  switch (`${request.method} ${resource}`) {
+    case 'GET store':
+      return ok({ value: await member.read(key) });
+    case 'PUT store':
+      return ok(await member.propose({ kind: 'put', key, value: Number(await text(request)) }));
+    case 'GET members':
+      return ok(member.voters.map((id) => ({ id, isVoter: true })));
+    case 'POST leader':
+      await member.transferLeadership(name);
+      return ok(null);
+    case 'GET metrics':
+      return { status: 200, text: `lockstep_raft_applied_index ${member.metrics().appliedIndex}` };
+    case 'GET raft-checks':
+      return { status: member.metrics().hasLeader ? 200 : 503, text: '' };
+    case 'GET health-checks':
+      return { status: member.leader === name ? 200 : 429, text: '' };
+    default:
+      return { status: 404, text: '' };
+  }
+}
+
+/** Increments a new counter far more often than HTTP clients could, and checks it against the outcomes. */
+export async function flood(perSecond: number, seconds: number): Promise<void> {
+  const member = running;
+  if (member === undefined) return;
+  const key = crypto.randomUUID();
+  const increment = (): Promise<string> =>
+    member.propose({ kind: 'add', key, value: 1 }).then(
+      () => 'done',
+      ({ code }: RaftError) => code,
+    );
+  const proposals: Promise<string>[] = [];
+  for (let second = 0; second < seconds; second += 1) {
+    proposals.push(...Array.from({ length: perSecond }, increment));
+    await sleep(1000);
+  }
+  const outcomes = await Promise.all(proposals);
+  const done = outcomes.filter((outcome) => outcome === 'done').length;
+  const unknown = outcomes.filter((outcome) => outcome === 'UNKNOWN_OUTCOME').length;
+  const count = await member.read(key).then(Number, () => null);
+  if (count === null) return;
+  const problem = `a counter is ${count} after ${done} acknowledged increments and ${unknown} unknown outcomes`;
+  check('acknowledged-is-kept', count >= done, problem);
+  check('applied-at-most-once', count <= done + unknown, problem);
+}
+
+void supervise(async () => {
+  const member = await start();
+  running = member;
+  process.on('SIGTERM', () => void member.stop());
+  createServer({ cert: readFileSync('own.pem'), key: readFileSync('own.key') }, (request, response) => {
+    void respond(member, request)
+      .catch(({ code, message }: RaftError) => ({ status: 503, text: `${code}: ${message}` }))
+      .then((result) => response.writeHead(result.status).end(result.text));
+  }).listen(WEB_PORT);
+  await member.stopped;
+});
