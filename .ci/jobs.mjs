@@ -261,9 +261,14 @@ export const LONG = [
   },
   {
     name: 'packages',
-    covers: `the sources under tsx, and the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')}`,
+    covers: `the sources under tsx, and the package installed from git, and from its tarball with Node ${NODE_VERSIONS.join(', ')} and with each package manager`,
     tasks: () => [
       task('sources without a bundle', 'node .ci/sources.mjs', 20),
+      ...['npm-11', 'npm-12', 'pnpm', 'yarn'].flatMap((manager) =>
+        ['tarball', 'git'].map((way) =>
+          task(`${way} with ${manager}`, `node .ci/package-managers.mjs ${manager} ${way}`, 60),
+        ),
+      ),
       task('package from git', `node .ci/package.mjs git ${NODE_VERSIONS[0]}`, 90),
       ...NODE_VERSIONS.map((node) =>
         task(`package on Node ${node}`, `node .ci/package.mjs tarball ${node}`, 45),

@@ -174,7 +174,7 @@ try {
 
   // BullMQ is optional, so the worker must explain how to install it.
   const queue = ['lockstep', 'worker', '--queue', 'redis://queue.invalid:6379'];
-  assert.match(run('npx', queue, environment, 2).stderr, /npm install --save-dev bullmq ioredis/);
+  assert.match(run('npx', queue, environment, 2).stderr, /npm install --save-dev bullmq@\d+ ioredis/);
 
   assert.equal(
     digestOfFolder(join(project, 'node_modules/lockstep')),

@@ -12,6 +12,8 @@ import { setFlagsFromString } from 'node:v8';
 // Node 20 has one optimising compiler, and it is slow: this limit saves a tenth of the processor time of the first runs.
 if (process.versions.node.startsWith('20.')) setFlagsFromString('--max-inlined-bytecode-size-cumulative=300');
 process.on('uncaughtException', fail);
+const NOT_BUILT = `This copy of Lockstep has no build, because its script "prepare" did not run when it was installed or packed.
+In a checkout of Lockstep, run "npm ci && npm pack", and install the tarball that this writes.`;
 const STOPS = ['SIGINT', 'SIGTERM'];
 for (const signal of STOPS) process.on(signal, interrupted);
 // glibc before 2.41 can lose the signal that wakes a waiting thread (glibc bug 25847). If that hits Node's
@@ -20,6 +22,7 @@ setInterval(() => stat('.', () => undefined), 1_000).unref();
 try {
   const [entry = ''] = process.argv.splice(2, 1);
   const isCheckout = existsSync(new URL('../dev/bundle/build.mjs', import.meta.url));
+  if (!isCheckout && !existsSync(new URL('../dist/command.mjs', import.meta.url))) end('usage', NOT_BUILT, 2);
   const coverage = wantsCoverage(process.argv.slice(2));
   const program = isCheckout
     ? await fromSources(entry, coverage)

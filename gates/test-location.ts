@@ -1,3 +1,4 @@
+import { packageManagerFor } from '../reports/package-manager.ts';
 import { relativePath } from '../reports/paths.ts';
 import { shellQuote, withVariables } from '../reports/index.ts';
 
@@ -28,7 +29,13 @@ export function commandOf(
   const parts =
     runner === 'node:test'
       ? ['node --test', `--test-name-pattern=${shellQuote(pattern)}`, shellQuote(file)]
-      : [runner === 'jest' ? 'npx jest' : 'npx vitest run', shellQuote(file), '-t', shellQuote(pattern)];
+      : [
+          packageManagerFor().exec,
+          runner === 'jest' ? 'jest' : 'vitest run',
+          shellQuote(file),
+          '-t',
+          shellQuote(pattern),
+        ];
   return withVariables(variables, parts.join(' '));
 }
 

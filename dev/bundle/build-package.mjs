@@ -28,7 +28,7 @@ export async function buildPackage() {
   removePrivateDeclarations();
   const file = join(DIST, 'command.mjs');
   const bundles = await Promise.all([
-    sharedScripts('cli/main.ts', { file, imported: 'all', command: 'npx lockstep' }),
+    sharedScripts('cli/main.ts', { file, imported: 'all', isInstalled: true }),
     variantScripts({ file }),
     variantScripts({ file: join(DIST, 'command+coverage.mjs'), ordinary: file, coverage: true }),
   ]);

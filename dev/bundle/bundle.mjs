@@ -60,9 +60,9 @@ export function codeDigest(mutantFiles = []) {
  * @param {object} setting
  * @param {string} setting.file the absolute path of the ordinary variant
  * @param {'few' | 'all'} setting.imported the packages that stay external: all, or those in {@link IMPORTED}
- * @param {string} [setting.command] the command's name in messages. Default: the command of a checkout.
+ * @param {boolean} [setting.isInstalled] whether messages name the commands of an installed package
  */
-export function sharedScripts(main, { file, imported, command }) {
+export function sharedScripts(main, { file, imported, isInstalled = false }) {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
   return scriptsOf(main, file, {
     entryPoints: [
@@ -81,7 +81,7 @@ export function sharedScripts(main, { file, imported, command }) {
       __LOCKSTEP_MUTANT__: 'lockstep_variant.mutant',
       __LOCKSTEP_CODE_POINTS__: 'lockstep_variant.codePoints',
       __LOCKSTEP_VERSION__: JSON.stringify(version),
-      ...(command === undefined ? {} : { __LOCKSTEP_COMMAND__: JSON.stringify(command) }),
+      ...(isInstalled ? { __LOCKSTEP_INSTALLED__: 'true' } : {}),
     },
   });
 }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, it } from 'vitest';
 import { workflowFile } from '../../cli/commands/init/starter-files.ts';
-import { packageManagerOf } from '../../runner/host/package-manager.ts';
+import { packageManagerOf } from '../../reports/package-manager.ts';
 
 const { files: patterns } = JSON.parse(readFileSync('package.json', 'utf8')) as { files: string[] };
 

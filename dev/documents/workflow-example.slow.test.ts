@@ -9,7 +9,7 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { workflowFile } from '../../cli/commands/init/starter-files.ts';
-import { packageManagerOf } from '../../runner/host/package-manager.ts';
+import { packageManagerOf } from '../../reports/package-manager.ts';
 
 const ROOT = new URL('../../', import.meta.url);
 const schema = readFileSync(new URL('dev/documents/testing/github-workflow/schema.json', ROOT), 'utf8');

@@ -1,4 +1,5 @@
 import { createRequire } from 'node:module';
+import { packageManagerFor } from '../../reports/package-manager.ts';
 import { CommandError } from './command-error.ts';
 
 /*
@@ -12,6 +13,8 @@ export interface PeerRequirement {
   readonly name: string;
   readonly min: readonly [major: number, minor: number];
   readonly maxMajor: number;
+  /** The newest supported major version that runs on every Node that Lockstep supports. */
+  readonly advisedMajor: number;
 }
 
 /**
@@ -19,11 +22,17 @@ export interface PeerRequirement {
  * installed package.
  */
 export const PEERS = {
-  gates: { feature: 'lockstep/vitest', name: 'vitest', min: [2, 1], maxMajor: 5 },
+  gates: { feature: 'lockstep/vitest', name: 'vitest', min: [2, 1], maxMajor: 5, advisedMajor: 4 },
   // noShrink and noBias are functions since 3.20.
-  arbitraries: { feature: 'a gate with generated values', name: 'fast-check', min: [3, 20], maxMajor: 5 },
-  redis: { feature: '--queue', name: 'bullmq', min: [5, 56], maxMajor: 6 },
-  postgres: { feature: '--queue with PostgreSQL', name: 'bullmq', min: [6, 7], maxMajor: 6 },
+  arbitraries: {
+    feature: 'a gate with generated values',
+    name: 'fast-check',
+    min: [3, 20],
+    maxMajor: 5,
+    advisedMajor: 4,
+  },
+  redis: { feature: '--queue', name: 'bullmq', min: [5, 56], maxMajor: 6, advisedMajor: 6 },
+  postgres: { feature: '--queue with PostgreSQL', name: 'bullmq', min: [6, 7], maxMajor: 6, advisedMajor: 6 },
 } as const satisfies Record<string, PeerRequirement>;
 
 /**
@@ -39,8 +48,13 @@ export function checkPeer(requirement: PeerRequirement, version = installedVersi
   throw new CommandError(
     'usage',
     `${feature} needs ${name} ${min.join('.')} to ${maxMajor}.x, and found ${name} ${version}. ` +
-      `Install a supported version: npm install --save-dev ${name}@${maxMajor}`,
+      `Install a supported version: ${packageManagerFor().addDev} ${advisedVersion(requirement)}`,
   );
+}
+
+/** Returns the package with its advised version, as an argument for a package manager. */
+export function advisedVersion({ name, advisedMajor }: PeerRequirement): string {
+  return `${name}@${advisedMajor}`;
 }
 
 /** The version of the package that Lockstep's imports resolve to; null if its manifest cannot be read. */

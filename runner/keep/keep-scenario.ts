@@ -3,6 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isScalar, parseDocument } from 'yaml';
+import { packageManagerFor } from '../../reports/package-manager.ts';
 import { joinPath, relativePath } from '../../reports/paths.ts';
 import { seedsToConfirm, shellQuote } from '../../reports/index.ts';
 import type { KeptTest } from '../../reports/index.ts';
@@ -10,7 +11,8 @@ import { isScenarioPath } from '../files/inputs.ts';
 import { writeFileWhole } from '../files/output-file.ts';
 import { SHIPPED, isSystemPath, pathFrom, pathFromScenario } from '../files/system-path.ts';
 import type { Host } from '../host/host.ts';
-import { isInstalled, packageManagerOf } from '../host/package-manager.ts';
+import { isInstalled } from '../host/installed-packages.ts';
+import { PEERS, advisedVersion } from '../host/peer-packages.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 import { readInputText } from '../files/scenario-loader.ts';
 import { NEARBY_RUNS } from '../fix/check-fix.ts';
@@ -40,11 +42,11 @@ const MAX_NAME_LENGTH = 60;
 /** The number of nearby runs of a kept test without an origin, unless its failure is too rare for so few. */
 const FEW_NEARBY_RUNS = 10;
 
-/** The command that runs one test file, by runner. */
-const COMMANDS: Readonly<Record<TestRunner, string>> = {
-  vitest: 'npx vitest run',
-  jest: 'npx jest',
-  'node-test': 'node --test',
+/** The command that runs one test file, by runner. `exec` runs a dependency's program. */
+const COMMANDS: Readonly<Record<TestRunner, (exec: string) => string>> = {
+  vitest: (exec) => `${exec} vitest run`,
+  jest: (exec) => `${exec} jest`,
+  'node-test': () => 'node --test',
 };
 
 /**
@@ -78,9 +80,10 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
   writeUnlessPresent(resolve(directory, keptScenario), keptText);
   writeUnlessPresent(resolve(directory, test), testText(property, fromTest, optionsFor(text), convention));
 
-  const command = `${COMMANDS[convention.runner]} ${shellQuote(test)}`;
+  const { exec, addDev } = packageManagerFor(directory);
+  const command = `${COMMANDS[convention.runner](exec)} ${shellQuote(test)}`;
   const lacksPeer = convention.runner === 'vitest' && !isInstalled('fast-check', directory);
-  const install = `${packageManagerOf(directory).add} -D fast-check@4`;
+  const install = `${addDev} ${advisedVersion(PEERS.arbitraries)}`;
   return { scenario: keptScenario, test, command, ...(lacksPeer && { install }) };
 }
 

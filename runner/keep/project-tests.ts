@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
-import { manifestAt } from '../host/package-manager.ts';
+import { manifestAt } from '../../reports/package-manager.ts';
 
 /** A test runner that Lockstep has a `gate` for. */
 export type TestRunner = 'vitest' | 'jest' | 'node-test';

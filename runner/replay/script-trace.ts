@@ -1,3 +1,4 @@
+import { packageManagerFor } from '../../reports/package-manager.ts';
 import { programLabels } from '../../programs/runtime/labels/labels.ts';
 import { shellQuote, vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
@@ -56,5 +57,5 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
 /** Returns the command that reruns a script, assuming that a test file belongs to vitest. */
 function commandOf(place = 'the one that reported this file'): string {
   const [, test] = /^(.*\.(?:test|spec)\.\w+):\d+$/.exec(place) ?? [];
-  return test === undefined ? place : `npx vitest run ${shellQuote(test)}`;
+  return test === undefined ? place : `${packageManagerFor().exec} vitest run ${shellQuote(test)}`;
 }

@@ -1,3 +1,4 @@
+import { packageManagerFor } from '../../reports/package-manager.ts';
 import { withVariables } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 
@@ -23,7 +24,7 @@ export function isTestConfiguration(value: unknown): value is TestConfiguration 
 
 /** Returns the error that tells the user how to replay a test's trace. */
 export function testOnlyError({ command }: TestConfiguration, file: string): CommandError {
-  const run = typeof command === 'string' ? command : 'npx vitest run';
+  const run = typeof command === 'string' ? command : `${packageManagerFor().exec} vitest run`;
   return new CommandError('trace', 'this run comes from a test, which replays it', {
     position: { file },
     notes: [`Replay it with: ${withVariables({ LOCKSTEP_REPLAY: file }, run)}`],

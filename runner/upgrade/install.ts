@@ -2,8 +2,8 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from '../host/host.ts';
-import { LOCK_FILES, manifestAt, packageManagerOf } from '../host/package-manager.ts';
-import type { PackageManager } from '../host/package-manager.ts';
+import { LOCK_FILES, manifestAt, packageManagerOf } from '../../reports/package-manager.ts';
+import type { PackageManager } from '../../reports/package-manager.ts';
 import { upgradeError } from './repository.ts';
 
 /** Lines of a failed command's output that the error shows. */

@@ -8,7 +8,7 @@ import type { EarlierRelease } from '../../programs/runtime/loadable-process.ts'
 import { missing } from '../../sim/errors/missing.ts';
 import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
-import { LOCK_FILES, manifestIn } from '../host/package-manager.ts';
+import { LOCK_FILES, manifestIn } from '../../reports/package-manager.ts';
 import { installAndBuild } from './install.ts';
 import { commitOf, contentsOf, extract, upgradeError } from './repository.ts';
 import type { Commit } from './repository.ts';

@@ -1,4 +1,4 @@
-import type { PackageManager } from '../../../runner/host/package-manager.ts';
+import type { PackageManager } from '../../../reports/package-manager.ts';
 
 /** A file that `init` writes. */
 export interface StarterFile {

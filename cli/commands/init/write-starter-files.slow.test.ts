@@ -72,7 +72,7 @@ describe('init', () => {
     mkdirSync(pathOf('node_modules/vitest'), { recursive: true });
     writeFileSync(pathOf('node_modules/vitest/index.js'), '');
     await run('init');
-    expect(sandbox.stdout).toMatch(/^ {2}for the test {2}npm install --save-dev fast-check$/m);
+    expect(sandbox.stdout).toMatch(/^ {2}for the test {2}npm install --save-dev fast-check@4$/m);
   });
 
   it('lists the available examples if an unknown one is requested', async () => {

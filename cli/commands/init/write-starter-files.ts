@@ -2,9 +2,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setUpService } from '../../../check/setup/set-up-service.ts';
 import { withActualCommand } from '../../../reports/index.ts';
+import { packageManagerFor } from '../../../reports/package-manager.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
-import { isInstalled, packageManagerOf } from '../../../runner/host/package-manager.ts';
+import { isInstalled } from '../../../runner/host/installed-packages.ts';
+import { PEERS, advisedVersion } from '../../../runner/host/peer-packages.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
@@ -68,7 +70,7 @@ export function init(
   { directory }: CommandHost,
 ): ExitCode {
   const { system, seeds, remark, needs } = EXAMPLES[example];
-  const manager = packageManagerOf(directory);
+  const manager = packageManagerFor(directory);
   const files = [...EXAMPLES[example].files, workflowFile(manager)];
   const taken = files.filter(({ path, text }) => !isFree(resolve(directory, path), text));
   if (taken.length > 0) {
@@ -87,7 +89,7 @@ export function init(
   if (show.quiet) return EXIT.passed;
   const next = [
     ...(needs === undefined || isInstalled(needs, directory) ? [] : [['first', `${manager.add} ${needs}`]]),
-    ...missingForTest(directory, `${manager.add} ${manager.name === 'npm' ? '--save-dev' : '-D'}`),
+    ...missingForTest(directory, manager.addDev),
     ['find the bug', withActualCommand(`npm run sim -- --system ${system} --seeds 1..${seeds}`)],
     ['in a test', `${manager.exec} vitest run lockstep`],
   ];
@@ -113,7 +115,9 @@ function missingForTest(
   directory: string,
   addForDevelopment: string,
 ): readonly (readonly [what: string, command: string])[] {
-  const missing = ['vitest', 'fast-check'].filter((name) => !isInstalled(name, directory));
+  const missing = [PEERS.gates, PEERS.arbitraries]
+    .filter(({ name }) => !isInstalled(name, directory))
+    .map(advisedVersion);
   return missing.length === 0 ? [] : [['for the test', `${addForDevelopment} ${missing.join(' ')}`]];
 }
 

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { packageManagerFor } from '../../../reports/package-manager.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 
 /** The facts about an installed package that its files provide. */
@@ -38,7 +39,7 @@ export function packageFacts(specifier: string, directory: string): PackageFacts
   const folder = findPackageFolder(name, directory);
   if (folder === null)
     throw new CommandError('usage', `the package ${name} is not installed in this project`, {
-      notes: [`Install it first: npm install ${name}`],
+      notes: [`Install it first: ${packageManagerFor(directory).add} ${name}`],
     });
   const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as { version?: unknown };
   const types = findPackageFolder(`@types/${name.replace(/^@(.*)\//, '$1__')}`, directory);

@@ -5,7 +5,8 @@ const TYPED = /^(?:(?:npx|npm|lockstep|--scenario|docs\/examples\/\S+\.sh) |\.ci
  * Matches any invocation of Lockstep and captures its arguments. Prose may show `--scenario …` without the
  * command.
  */
-const LOCKSTEP = /^(?:(?:npx lockstep|lockstep|npm run (?:-s )?sim(?: --)?)(?: |$)|(?=--scenario ))(.+)?$/;
+const LOCKSTEP =
+  /^(?:(?:npx (?:--no-install )?lockstep|lockstep|npm run (?:-s )?sim(?: --)?)(?: |$)|(?=--scenario ))(.+)?$/;
 
 /** The commands that a page of the manual tells the reader to type. */
 interface PageCommands {

@@ -1,3 +1,4 @@
+import { withActualCommand } from '../../../reports/index.ts';
 import { SUBCOMMANDS, readArguments } from '../../../cli/testing/read-arguments.ts';
 import { GENERATED } from './generated.ts';
 
@@ -23,12 +24,5 @@ export function cliReference(): string {
 function helpOf(command: readonly string[]): string {
   const reading = readArguments(['help', ...command], { version: '', colours: false });
   if (reading.kind !== 'help') throw new Error(`${command.join(' ')} has no help`);
-  return `\`\`\`text\n${asInstalled(reading.text).trimEnd()}\n\`\`\``;
-}
-
-/** Replaces the checkout's command with `npx lockstep`, and keeps trailing descriptions aligned. */
-function asInstalled(help: string): string {
-  return help.replace(/npm run (?:-s )?sim --(.*?)($| {2,})/gm, (shown: string, words: string, gap: string) =>
-    `npx lockstep${words}`.padEnd(gap === '' ? 0 : shown.length),
-  );
+  return `\`\`\`text\n${withActualCommand(reading.text, 'npx lockstep').trimEnd()}\n\`\`\``;
 }

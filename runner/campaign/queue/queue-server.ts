@@ -1,7 +1,8 @@
 import type * as BullMq from 'bullmq';
 import type { Job, Queue, Worker } from 'bullmq';
+import { packageManagerFor } from '../../../reports/package-manager.ts';
 import { CommandError, messageOf } from '../../host/command-error.ts';
-import { PEERS, checkPeer } from '../../host/peer-packages.ts';
+import { PEERS, advisedVersion, checkPeer } from '../../host/peer-packages.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { withoutPasswords } from '../../backend/queue-address.ts';
 
@@ -171,7 +172,9 @@ function missingPackagesError({ engine }: QueueAddress): CommandError {
     'usage',
     `--queue needs two packages that are not installed: ${names.join(' and ')}`,
     {
-      notes: [`Install them with: npm install --save-dev ${names.join(' ')}`],
+      notes: [
+        `Install them with: ${packageManagerFor().addDev} ${advisedVersion(PEERS[engine])} ${CLIENTS[engine]}`,
+      ],
     },
   );
 }

@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 
 /** The commands of a project's package manager. */
 export interface PackageManager {
@@ -11,8 +10,12 @@ export interface PackageManager {
   readonly buildAll?: readonly string[];
   /** The command that adds a dependency. */
   readonly add: string;
+  /** The command that adds a development dependency. */
+  readonly addDev: string;
   /** The command that runs a dependency's program. */
   readonly exec: string;
+  /** The command that runs the installed Lockstep. It never downloads one: npm's `lockstep` is another project. */
+  readonly lockstep: string;
   /** The version in the field `packageManager`; absent if there is none. */
   readonly version?: string;
 }
@@ -23,17 +26,35 @@ const MANAGERS: Readonly<Record<PackageManager['name'], PackageManager>> = {
     install: ['ci', '--include=dev', '--no-audit', '--no-fund'],
     buildAll: ['run', 'build', '--workspaces', '--if-present'],
     add: 'npm install',
+    addDev: 'npm install --save-dev',
     exec: 'npx',
+    lockstep: 'npx --no-install lockstep',
   },
   pnpm: {
     name: 'pnpm',
     install: ['install', '--frozen-lockfile'],
     buildAll: ['--recursive', '--if-present', 'run', 'build'],
     add: 'pnpm add',
+    addDev: 'pnpm add -D',
     exec: 'pnpm exec',
+    lockstep: 'pnpm exec lockstep',
   },
-  yarn: { name: 'yarn', install: ['install', '--frozen-lockfile'], add: 'yarn add', exec: 'yarn' },
-  bun: { name: 'bun', install: ['install', '--frozen-lockfile'], add: 'bun add', exec: 'bunx' },
+  yarn: {
+    name: 'yarn',
+    install: ['install', '--frozen-lockfile'],
+    add: 'yarn add',
+    addDev: 'yarn add -D',
+    exec: 'yarn',
+    lockstep: 'yarn lockstep',
+  },
+  bun: {
+    name: 'bun',
+    install: ['install', '--frozen-lockfile'],
+    add: 'bun add',
+    addDev: 'bun add -D',
+    exec: 'bunx',
+    lockstep: 'bunx --no-install lockstep',
+  },
 };
 
 /** The package manager that writes each lock file. */
@@ -57,10 +78,13 @@ export function manifestIn(
   }
 }
 
-/** The `package.json` of a folder; empty if it has none. */
+/** The `package.json` of a folder; empty if it has none that can be read. */
 export function manifestAt(folder: string): ReturnType<typeof manifestIn> {
-  const file = join(folder, 'package.json');
-  return manifestIn(existsSync(file) ? readFileSync(file, 'utf8') : '');
+  try {
+    return manifestIn(readFileSync(join(folder, 'package.json'), 'utf8'));
+  } catch {
+    return {};
+  }
 }
 
 /**
@@ -81,12 +105,14 @@ export function packageManagerOf(folder: string): PackageManager {
   return isModernYarn ? { ...manager, install: ['install', '--immutable'] } : manager;
 }
 
-/** Whether a package is installed for the project in a folder. */
-export function isInstalled(name: string, directory: string): boolean {
-  try {
-    createRequire(resolve(directory, 'lockstep/any.js')).resolve(name);
-    return true;
-  } catch {
-    return false;
+/**
+ * Returns the package manager for commands that are typed in a directory. In a workspace, that is the manager of the
+ * nearest folder above that names one or has a lock file.
+ */
+export function packageManagerFor(directory = process.cwd()): PackageManager {
+  for (let folder = resolve(directory); ; folder = dirname(folder)) {
+    const isRoot = [...LOCK_FILES.keys(), '.git'].some((name) => existsSync(join(folder, name)));
+    if (isRoot || 'packageManager' in manifestAt(folder) || folder === dirname(folder))
+      return packageManagerOf(folder);
   }
 }
