@@ -33,6 +33,7 @@ import {
 } from './times.ts';
 import { farLessWork, lessWork, noWork } from './less-work.ts';
 import { FEW_FAULTS, smallRuns } from './small-runs.ts';
+import { chainedFaults } from './chained-faults.ts';
 
 const actions: ListOf<Candidate, ScenarioAction> = {
   read: ({ scenario }) => scenario.faults ?? [],
@@ -63,10 +64,14 @@ const mostSeeds = otherSeeds(60, 1500);
  * The shrinking passes that remove large parts of a run, such as the whole workload, one at a time. Each
  * success makes all later runs faster.
  */
-const largeCuts: RunPass = inTurn(
+const largestCuts: RunPass = inTurn(
   thenTruncate(redrawn(noWork, withExtraTime(fewSeeds))),
   thenTruncate(redrawn(lastActions, mostSeeds)),
   thenTruncate(farFewerActions),
+);
+
+/** The passes that follow. They try each action, which can take the whole budget while a run has dozens. */
+const furtherCuts: RunPass = inTurn(
   thenTruncate(redrawn(fewerNodes, withExtraTime(fewSeeds))),
   repeated(
     inTurn(
@@ -80,6 +85,8 @@ const largeCuts: RunPass = inTurn(
     3,
   ),
 );
+
+const largeCuts: RunPass = inTurn(largestCuts, furtherCuts);
 
 /** The passes that remove small parts, which take many runs. */
 const smallCuts: RunPass = repeated(
@@ -121,7 +128,9 @@ const allPasses: RunPass = function* (from) {
   const lastTry = thenTruncate(smallRuns(original, quickBudget));
   return yield* inTurn(
     firstTry,
-    largeCuts,
+    largestCuts,
+    followedBy(chainedFaults(original), inTurn(truncateAtFailure, largestCuts)),
+    furtherCuts,
     // The small cuts can use up the whole budget, and rarely remove several faults.
     followedBy(longTry, largeCuts),
     smallCuts,

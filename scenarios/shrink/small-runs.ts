@@ -14,13 +14,13 @@ import { withSetting } from './settings.ts';
 export const FEW_FAULTS = 2;
 
 /** The seeds of small runs are drawn from 1 to this number, so that they are short. */
-const MAX_SEED = 99;
+export const MAX_SEED = 99;
 
 /** The values of `snapshotThreshold` that a small run can reach, in log entries. */
 const LOW_THRESHOLDS = [1, 2, 4];
 
 /** The minimum cost that a run counts against a budget, in member-seconds. */
-const MIN_COST = 50;
+export const MIN_COST = 50;
 
 /**
  * A function that returns how much the shrinker may spend on very small runs, in members times virtual
@@ -109,7 +109,7 @@ function withEarlierSnapshots(scenario: Scenario, stream: Stream): Scenario {
  * Returns the time within which a new cluster usually has a leader, even after a split vote in the first
  * round.
  */
-function firstElectionOf({ cluster }: Scenario): Micros {
+export function firstElectionOf({ cluster }: Scenario): Micros {
   const { heartbeatTimeout, electionTimeout } = cluster?.config?.raft ?? {};
   const { raft } = DEFAULTS;
   return (
