@@ -37,11 +37,21 @@ const OF_PROCESSES: Readonly<Record<SeriesName, Limit>> = {
   variants: { runs: 100, events: 100_000 },
 };
 
+/** The cluster's events cost more, and its original runs are long. */
+const OF_BUILT_IN: typeof OF_PROCESSES = {
+  ...OF_PROCESSES,
+  nearby: { runs: NEARBY_RUNS, events: 40_000 },
+  addedFault: { runs: 200, events: 70_000 },
+  variants: { runs: 100, events: 15_000 },
+};
+
 const OF_PROGRAMS: typeof OF_PROCESSES = {
   ...OF_PROCESSES,
   addedFault: { runs: 30, events: 40_000 },
   variants: { runs: 5, events: 40_000 },
 };
+
+const LIMITS = { processes: OF_PROCESSES, 'built-in': OF_BUILT_IN, programs: OF_PROGRAMS };
 
 /** A right fix may refuse some requests. With less than this fraction of its earlier responses, a system has stopped serving. */
 const MIN_RESPONSES = 0.25;
@@ -109,7 +119,7 @@ function isWithin({ runs, events }: SeriesResult, limit: Limit): boolean {
 
 /** `needed` is the number of nearby runs below which the others must not take their budget. The option scales all series. */
 function limitOf(name: SeriesName, soFar: SeriesResult, { nearbyRuns }: NearbyOption, needed: number): Limit {
-  const limit = (soFar.last?.system.kind === 'programs' ? OF_PROGRAMS : OF_PROCESSES)[name];
+  const limit = LIMITS[soFar.last?.system.kind ?? 'processes'][name];
   if (name === 'original') return limit;
   if (nearbyRuns === undefined)
     return name === 'nearby' && soFar.runs < needed ? { ...limit, events: MAX_NEARBY_EVENTS } : limit;
