@@ -21,10 +21,12 @@ export function fixDoubts(report: RecheckReport): readonly ObligationResult[] {
   if (obstacle !== undefined) return because(`the run that it was shrunk from cannot be made: ${obstacle}`);
   if (origin?.isServing === false) return because('the original requests are no longer served');
   if (decided === 0) return because(`no nearby run decided ${property}`);
-  if (withFaults === 0) return because('the stored faults no longer take effect');
+  // The faults took effect at least in the runs that failed.
+  const expected = before === undefined ? 0 : (runs * before.failures) / before.runs;
+  if (withFaults <= expected / 4) return because('the stored faults no longer take effect');
   if (before === undefined) return [];
   if (before.failures === 0) return because('no nearby run failed before it either', 'Run new seeds.');
-  const [needed, counted] = [seedsToConfirm(before.failures, before.runs), Math.min(decided, withFaults)];
+  const [needed, counted] = [seedsToConfirm(before.failures, before.runs), Math.min(decided, runs)];
   if (counted >= needed) return [];
   const remedy = `Use --nearby ${Math.ceil((needed * runs) / counted)}, or nearbyRuns in a gate.`;
   return because(`too few runs decided ${property} for so rare a failure`, remedy);

@@ -88,7 +88,7 @@ export async function checkFix<Runs extends AnyRuns>(
   const { property, before } = recorded;
   const usable = origin !== undefined && 'original' in origin ? origin : undefined;
   const isMeasured = usable?.variants !== undefined && before !== undefined;
-  const needed = isMeasured ? 2 * seedsToConfirm(before.failures, before.runs) : Infinity;
+  const needed = isMeasured ? Math.max(before.runs, seedsToConfirm(before.failures, before.runs)) : Infinity;
   const results: Partial<Record<SeriesName, SeriesResult>> = {};
   for (const name of ['nearby', 'original', 'addedFault', 'variants'] as const) {
     const series = name === 'nearby' ? nearby : usable?.[name];
