@@ -32,8 +32,12 @@ export async function neededSteps<T extends ProcessTypes>(
   }
   const specOf = (): RunSpec<T> => {
     const spec = run.spec();
-    const families = spec.families.filter(({ properties }) =>
-      properties.some(({ id }) => id === violation.property),
+    const { property } = violation;
+    // The other families stay declared, because a monitor may report on their properties.
+    const families = spec.families.map((family) =>
+      family.properties.some(({ id }) => id === property) || family.measuresFor?.includes(property) === true
+        ? family
+        : { ...family, monitor: () => ({}) },
     );
     return { ...spec, families, properties: [violation.property] };
   };
