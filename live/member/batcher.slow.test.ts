@@ -48,13 +48,13 @@ async function outcomesOf(times: readonly number[], batchMs: (batch: number) => 
 const every = (ms: number, from: number, to: number) =>
   Array.from({ length: (to - from) / ms }, (_, at) => from + at * ms);
 
-it('at five times the capacity, the capacity is served and the excess is refused at once', async () => {
+it('at five times the capacity, the capacity is served and the excess is refused early', async () => {
   const steady = (await outcomesOf(every(5, 0, 8_000), () => 100)).filter(({ at }) => at >= 4_000);
   const others = steady.filter(({ code }) => code !== 'served');
   expect(steady.length - others.length).toBe((4_000 / 100) * PER_BATCH);
-  expect(new Set(others.map(({ code, waited }) => `${code} after ${waited} ms`))).toEqual(
-    new Set(['NO_LEADER after 0 ms']),
-  );
+  expect(
+    new Set(others.map(({ code, waited }) => `${code} after at most ${Math.max(waited, 10)} ms`)),
+  ).toEqual(new Set(['NO_LEADER after at most 10 ms']));
 });
 
 it('a burst after an overload can use its whole timeout', async () => {
@@ -75,7 +75,24 @@ it('an item that has timed out without a leader is not sent with the rest of its
 
 it('the queue is bounded without a leader', async () => {
   const outcomes = await outcomesOf(new Array<number>(2_000).fill(0), () => 10, Infinity);
-  expect(outcomes.filter(({ waited }) => waited > 0)).toHaveLength(400 * PER_BATCH);
+  expect(outcomes.filter(({ waited }) => waited === TIMEOUT)).toHaveLength(400 * PER_BATCH);
+});
+
+it('callers that retry a refusal without a pause do not keep the queue from draining', async () => {
+  const batcher = new Batcher<null, string>(
+    (items) => sleep(100).then(() => items.map(() => ({ value: 'served' }))),
+    TIMEOUT,
+    noLeaderError,
+  );
+  const callers = Array.from({ length: 30 }, async () => {
+    for (let attempt = 0; attempt < 1_000; attempt += 1) {
+      const result = await batcher.add(null, MAX_COMMAND_BYTES).catch(() => null);
+      if (result !== null) return result;
+    }
+    return 'gave up';
+  });
+  await vi.runAllTimersAsync();
+  expect(new Set(await Promise.all(callers))).toEqual(new Set(['served']));
 });
 
 it('nothing is refused before an item has timed out, and NO_LEADER always means that nothing was applied', async () => {

@@ -27,6 +27,12 @@ const MAX_BATCH_ITEMS = 1_000;
  */
 const MAX_SHED_ITEMS = 10_000;
 
+/**
+ * The maximum delay of a refusal, in milliseconds. Without one, a caller that retries at once would never yield to the
+ * event loop, so that the queue could not drain, and the whole process would hang.
+ */
+const REFUSAL_DELAY_MS = 10;
+
 /** The handle through which the executor of a batch checks for cancellation and reports that it was sent. */
 export interface BatchProgress {
   /** Returns whether the batch must be abandoned, because callers are no longer waiting for it. */
@@ -55,6 +61,8 @@ export class Batcher<Item, Value> {
   private bytes = 0;
   /** The error that refusals share until the next batch, because a stack trace costs more than serving an item. */
   private overloadError: RaftError | null = null;
+  /** The rejection that the callers share which are being refused now. */
+  private nextRefusal: Promise<never> | null = null;
   private running: Promise<void> | null = null;
 
   /**
@@ -73,7 +81,7 @@ export class Batcher<Item, Value> {
    * single command.
    */
   add(item: Item, bytes = 0): Promise<Value> {
-    if (this.load >= this.limit.maxLoad) return Promise.reject(this.refusal());
+    if (this.load >= this.limit.maxLoad) return this.refuseSoon();
     return new Promise((resolve, reject) => {
       const late = setTimeout(() => {
         this.limit.onUnserved();
@@ -153,6 +161,17 @@ export class Batcher<Item, Value> {
       if (each.addedAt >= oldest && (this.load <= maxLoad || this.waiting.size <= minSize)) return;
       this.end(each, this.refusal());
     }
+  }
+
+  private refuseSoon(): Promise<never> {
+    const error = this.refusal();
+    this.nextRefusal ??= new Promise((_resolve, reject) => {
+      setTimeout(() => {
+        this.nextRefusal = null;
+        reject(error);
+      }, REFUSAL_DELAY_MS);
+    });
+    return this.nextRefusal;
   }
 
   private refusal(): RaftError {
