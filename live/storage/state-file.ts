@@ -155,9 +155,11 @@ export class StateFile<Image> {
     const { path } = this.settings;
     const content = wholeFile(image, this.settings, this.ownGeneration);
     // The new file takes over the mode of the old one, on which an operator's tools may rely.
-    const mode = (await this.file?.stat())?.mode ?? PRIVATE_FILE;
-    const file = await open(unfinished(path), 'w', mode & 0o777);
+    const mode = ((await this.file?.stat())?.mode ?? PRIVATE_FILE) & 0o777;
+    const file = await open(unfinished(path), 'w', mode);
     try {
+      // The umask may have removed some bits. A file system without modes can refuse the call.
+      if (mode !== PRIVATE_FILE) await file.chmod(mode).catch(() => undefined);
       await file.appendFile(content);
       await file.sync();
       // Windows cannot replace a file that is open.

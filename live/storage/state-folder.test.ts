@@ -43,11 +43,11 @@ it.runIf(HAS_MODES)(
   async () => {
     await (await saved()).close();
     await chmod(path, 0o750);
-    await chmod(join(path, KIND.file), 0o700);
+    await chmod(join(path, KIND.file), 0o660);
     await (await saved({ raft: { incarnation: 1 }, large: 'x'.repeat(2 ** 21) })).close();
     expect({ folder: await modeOf('.'), file: await modeOf(KIND.file) }).toEqual({
       folder: 0o750,
-      file: 0o700,
+      file: 0o660,
     });
   },
 );
