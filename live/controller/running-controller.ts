@@ -163,7 +163,10 @@ export class RunningController {
       },
       message: (from, received) => {
         const message = received as ControllerTypes['Message'];
-        if (message.kind === 'append') this.lastAppend = message;
+        if (message.kind === 'append') {
+          this.lastAppend = message;
+          this.health.onAppend(from, message);
+        }
         if (message.kind === 'append-response') this.health.onAppendResponse(from, message);
         const clock = this.folder?.clock;
         if (clock === undefined) return;

@@ -74,3 +74,22 @@ it('single stalls change nothing', async () => {
   const leader = [9000, 5, 2500, 2500, 5, 600, 600, 600];
   expect(await afterSaves({ leader, followers: [5, 5] })).toEqual({ transfers: [], hasWarned: false });
 });
+
+it.each([
+  { requests: 'to its earlier incarnation', offset: 1, seconds: 60, warnings: 1 },
+  { requests: 'to an incarnation that was just removed', offset: 1, seconds: 11, warnings: 0 },
+  { requests: 'to itself', offset: 0, seconds: 60, warnings: 0 },
+])('a node that gets requests $requests logs $warnings warnings', ({ offset, seconds, warnings }) => {
+  const raft = new TestCluster({ options: { electionTimeout: 5_000_000 } }).state(1);
+  const lines: string[] = [];
+  const health = new DiskHealth({
+    raft: () => raft,
+    nameOf: String,
+    log: (_level, line) => lines.push(line),
+  });
+  for (let second = 0; second < seconds; second += 1) {
+    health.onAppend(0, { to: raft.durable.incarnation + offset });
+    vi.advanceTimersByTime(1000);
+  }
+  expect(lines.filter((line) => line.includes('ctl remove 1'))).toHaveLength(warnings);
+});

@@ -1,8 +1,9 @@
 import { hasVoter } from '../../core/raft/index.ts';
-import type { AppendResponse, MachineTypes, RaftState } from '../../core/raft/index.ts';
+import type { AppendRequest, AppendResponse, MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { HealthNotice } from './health-notice.ts';
 import { LostEntryDetector } from './lost-entries.ts';
+import { LostStateDetector } from './lost-state.ts';
 import { SaveTimes } from './save-times.ts';
 
 /** The minimum time between two attempts to hand over, in election timeouts. A failed one blocks writes for one. */
@@ -28,6 +29,7 @@ export class DiskHealth<M extends MachineTypes> {
   readonly saves = new SaveTimes();
   private readonly port: HealthPort<M>;
   private readonly lost = new LostEntryDetector();
+  private readonly lostState = new LostStateDetector();
   /** For each follower, the incarnation whose loss has been logged. */
   private readonly logged = new Map<NodeIndex, number>();
   private nextHandoverAt = 0;
@@ -46,6 +48,17 @@ export class DiskHealth<M extends MachineTypes> {
     if (wasSlow && !staysSlow) this.port.log('INFO', 'saves are no longer slow');
     if (staysSlow) for (const node of this.successors()) this.port.notify(node, { kind: 'slow-saves' });
     return lastMs / 1000;
+  }
+
+  /** Warns a controller that has lost its whole state. A member of `lockstep/raft` replaces itself instead. */
+  onAppend(from: NodeIndex, { to }: AppendRequest<M>): void {
+    const raft = this.port.raft();
+    if (raft === undefined || !this.lostState.recordRequest(to, raft)) return;
+    const name = this.port.nameOf(raft.fixed.self);
+    this.port.log(
+      'WARNING',
+      `${this.port.nameOf(from)} lists ${name} as a member, but the data directory lacks that member's state, so it takes no part: check \`dataDir\` and its disk; if the state is lost, run \`ctl remove ${name}\` and add it again (docs/repair.md)`,
+    );
   }
 
   onAppendResponse(from: NodeIndex, response: AppendResponse): void {
