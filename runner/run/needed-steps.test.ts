@@ -79,6 +79,27 @@ it('finds the steps that the violation depends on, and no heartbeats, for any de
   }
 });
 
+it("analyses a run whose monitor also reports on another family's property", async () => {
+  const input = {
+    ...system.generate(1),
+    plan: { faults: [], requests: [{ at: 1, node: 'primary', body: 'write' }] },
+  };
+  const failing = always('it fails', () => false);
+  const monitor: typeof failing.monitor = (view, report, ids) => {
+    const own = failing.monitor(view, report, ids);
+    return { ...own, onStart: () => report.exercise('other') };
+  };
+  const spec = () => ({
+    ...system.build(input),
+    families: [always('other', () => true), { ...failing, monitor }],
+  });
+  const world = createWorld(spec());
+  while (world.step());
+  const { violation } = world.result();
+  if (violation === null) throw new Error('nothing is violated');
+  await expect(neededSteps({ spec }, violation, [], () => Promise.resolve())).resolves.not.toBeUndefined();
+});
+
 it('needs all steps of a fixed order except for the automatic starts, in runs of up to 5,000 events', async () => {
   const nodes = ['a', 'b', 'c', 'off'].map((name) => ({ name, autostart: name !== 'off' }));
   const order = [

@@ -29,7 +29,7 @@ export const TERM_RULES: readonly Rule<RaftStep>[] = [
     tier: 'lemma',
     subject: 'single-leader',
     sentence:
-      'A leader or candidate adopts a later term that it learns from a member, except from a pre-vote or from a vote request that its guard ignores; a node that hears from the leader of its term follows it; responses of earlier terms change nothing.',
+      'A leader or candidate adopts a later term that it learns from a member, except from a pre-vote or from a vote request that its guard ignores; a node that hears from the leader of its term follows it; responses of earlier terms change nothing, unless they refuse a pre-vote.',
     on: ['append', 'snapshot', 'vote', 'append-response', 'vote-response'],
     when: carriesRelevantTerm,
     check(step) {
@@ -37,6 +37,8 @@ export const TERM_RULES: readonly Rule<RaftStep>[] = [
       const { term } = message;
       if (after.durable.removed) return null;
       if (term < before.durable.term) {
+        // A voter of an earlier term can refuse the current pre-vote. `votes-count-once` checks that step.
+        if (message.kind === 'vote-response' && message.preVote && !message.granted) return null;
         return after === before ? null : `changes its state on a response of the earlier term ${term}`;
       }
       if (after.durable.term < term)
