@@ -163,7 +163,8 @@ describe('a gate over a system', () => {
     const [, seed = ''] = /^seed: (\d+)$/m.exec(readFileSync(scenario, 'utf8')) ?? [];
     expect(await said(scenario, { runs: 1, seed })).toMatch(/^VIOLATED {2}at-most-one-client-holds-the-lock/);
     const calm = readFileSync(scenario, 'utf8').replace(/faults:\n.*\n/, '');
-    writeFileSync(scenario, calm);
+    // The origin would still have the faults.
+    writeFileSync(scenario, calm.replace(/ {2}origin: .*\n/, ''));
     expect(await said(scenario, { runs: 2, seed })).toBeNull();
   });
 

@@ -76,7 +76,7 @@ describe('the steps in a scenario file', () => {
     expect(await run('--scenario', './steps.yaml', '--no-shrink')).toBe(1);
     write('steps.yaml', STEPS.replace('deliver: copied', 'deliver: copeid'));
     expect(await run('--scenario', './steps.yaml')).toBe(0);
-    expect(sandbox.stdout).toContain('These steps could not happen: 4.');
+    expect(sandbox.stdout).toContain('these steps could not happen: 4');
   });
 
   it.each([
