@@ -16,14 +16,30 @@ export function optionDoubts(
   options: { readonly runs?: number },
   own: readonly string[],
 ): ObligationResult[] {
-  const known = [...COMMON, ...own];
-  const unknown = Object.keys(options)
+  if (typeof options !== 'object')
+    return [
+      doubt(
+        THE_GATE,
+        `because its options are a ${typeof options}`,
+        'Pass an object, such as { runs: 200 }.',
+      ),
+    ];
+  const unknown = unknownOptions(THE_GATE, options, [...COMMON, ...own]);
+  const { runs = 1 } = options;
+  return runs >= 1 ? unknown : [...unknown, doubt(THE_GATE, `because its option runs is ${runs}`)];
+}
+
+/** Returns a doubt about `subject` for each of its options that is not known. */
+export function unknownOptions(
+  subject: string,
+  options: object,
+  known: readonly string[],
+): ObligationResult[] {
+  return Object.keys(options)
     .filter((name) => !known.includes(name))
     .map((name) => {
       const nearest = closestMatch(name, known);
-      const remedy = nearest === null ? `Its options are ${known.join(', ')}.` : `Did you mean ${nearest}?`;
-      return doubt(THE_GATE, `because it has no option '${name}'`, remedy);
+      const remedy = nearest === null ? 'Its options are in docs/api-vitest.md.' : `Did you mean ${nearest}?`;
+      return doubt(subject, `because it has no option '${name}'`, remedy);
     });
-  const { runs = 1 } = options;
-  return runs >= 1 ? unknown : [...unknown, doubt(THE_GATE, `because its option runs is ${runs}`)];
 }

@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { FaultPlan, TimedFault, TimedRequest } from '../../sim/index.ts';
+import { withOptionDoubts } from './arbitrary-doubts.ts';
 import { faultOf } from './faults.ts';
 import { FAULT_KINDS } from './fault-kinds.ts';
 import type { FaultPlanOptions, FaultSettings } from './fault-plan-options.ts';
@@ -27,7 +28,9 @@ export function faultPlans(
   const plans = fc
     .record({ faults: swarm(settings), requests })
     .map((plan): FaultPlan => ({ faults: sortByTime(plan.faults), requests: sortByTime(plan.requests) }));
-  return shrunkBy(plans, (plan, context) => simplerPlans(plan, settings.span, context));
+  return shrunkBy(withOptionDoubts('faultPlans', options, plans), (plan, context) =>
+    simplerPlans(plan, settings.span, context),
+  );
 }
 
 function swarm(settings: FaultSettings): fc.Arbitrary<readonly TimedFault[]> {

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { Micros, NodeRef, TimedRequest } from '../../sim/index.ts';
+import { withOptionDoubts } from './arbitrary-doubts.ts';
 
 /** Options of {@link schedules}. */
 export interface ScheduleOptions {
@@ -23,11 +24,12 @@ export function schedules({
   bodies,
   span,
   atMost = 30,
+  ...others
 }: ScheduleOptions): fc.Arbitrary<readonly TimedRequest[]> {
   checkPeer(PEERS.arbitraries);
   const time = fc.integer({ min: 0, max: span - 1 });
   const moments = fc.noShrink(fc.array(time, { maxLength: 4, size: 'max' }));
-  return moments.chain((bursts) => {
+  return withOptionDoubts('schedules', { span, ...others }, moments).chain((bursts) => {
     const at = bursts.length === 0 ? time : fc.oneof(time, fc.constantFrom(...bursts));
     const request = fc.record({ at, node: fc.constantFrom(...nodes), body: bodies });
     return fc

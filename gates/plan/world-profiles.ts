@@ -11,6 +11,7 @@ import type {
   NetworkProfile,
   WorldProfile,
 } from '../../sim/index.ts';
+import { withOptionDoubts } from './arbitrary-doubts.ts';
 
 /** Upper bounds for generated networks, disks and clocks. Times are in microseconds. */
 export interface WorldOptions {
@@ -34,10 +35,11 @@ export function networkProfiles({
   loss = 0.05,
   duplicate = 0.05,
   reorder = true,
+  ...others
 }: WorldOptions = {}): fc.Arbitrary<NetworkProfile> {
   checkPeer(PEERS.arbitraries);
   return fc.record({
-    latency: delays(latency),
+    latency: withOptionDoubts('the profile', others, delays(latency)),
     loss: rates(loss),
     duplicate: rates(duplicate),
     order: reorder ? fc.constantFrom('fifo' as const, 'any' as const) : fc.constant('fifo' as const),
@@ -47,17 +49,22 @@ export function networkProfiles({
 /** Arbitrary of disks, with latencies from 0 to `diskLatency`. */
 export function diskProfiles({
   diskLatency = 10 * MILLISECOND,
+  ...others
 }: WorldOptions = {}): fc.Arbitrary<DiskProfile> {
   checkPeer(PEERS.arbitraries);
   return fc.record({
-    latency: fc.oneof({ withCrossShrink: true }, fc.constant<MicrosRange>([0, 0]), delays(diskLatency)),
+    latency: fc.oneof(
+      { withCrossShrink: true },
+      fc.constant<MicrosRange>([0, 0]),
+      withOptionDoubts('the profile', others, delays(diskLatency)),
+    ),
   });
 }
 
 /** Arbitrary of clocks, with a drift from 0 to `driftPpm`. */
-export function clockProfiles({ driftPpm = 200 }: WorldOptions = {}): fc.Arbitrary<ClockProfile> {
+export function clockProfiles({ driftPpm = 200, ...others }: WorldOptions = {}): fc.Arbitrary<ClockProfile> {
   checkPeer(PEERS.arbitraries);
-  return fc.record({ driftPpm: fc.constantFrom(0, driftPpm) });
+  return fc.record({ driftPpm: withOptionDoubts('the profile', others, fc.constantFrom(0, driftPpm)) });
 }
 
 /** Arbitrary of the network, disks and clocks of a run. Shrinks to no loss, no duplicates and constant latencies. */

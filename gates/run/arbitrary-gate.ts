@@ -15,6 +15,7 @@ import { TrialRunner } from './trial.ts';
 import * as fc from 'fast-check';
 import { doubt } from '../../sim/property/obligations.ts';
 import { THE_GATE, optionDoubts } from '../option-doubts.ts';
+import { arbitraryDoubts } from '../plan/arbitrary-doubts.ts';
 import { drawnValues, smallerValues } from '../shrink/drawn-values.ts';
 import { writeGeneratedShard } from './generated-shard.ts';
 
@@ -96,6 +97,7 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const cut = `the test's time limit left time for ${formatCount(runs, 'run')}${wanted}. Raise its timeout: test(name, { timeout: 0 }, …).`;
   evidence.tally.addDoubts([
     ...optionDoubts(given, OWN_OPTIONS),
+    ...arbitraryDoubts(given.of),
     ...doubtsOf(given),
     ...(runBudget.wasCut ? [doubt(THE_GATE, cut)] : []),
   ]);

@@ -4,6 +4,7 @@ import { expectRepeatable } from './same-run.ts';
 import { GateEvidence } from '../gate-evidence.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { watchedRun } from '../../runner/run/run-world.ts';
+import { InputUse } from './input-use.ts';
 import { propertiesOf, specObserver } from './spec-obligations.ts';
 
 /** A generated input whose run fails, with the run's result. */
@@ -59,6 +60,7 @@ export class TrialRunner<D, T extends ProcessTypes> {
   /** Set once, at the first failure, which starts the shrinking. `best` is null exactly while this is. */
   private failure: { first: FailingTrial<D>; kind: string } | null = null;
   private best: FailingTrial<D> | null = null;
+  private readonly inputUse = new InputUse();
   private attempts = 0;
 
   constructor(spec: (input: D) => RunSpec<T>, limits: TrialLimits) {
@@ -100,8 +102,9 @@ export class TrialRunner<D, T extends ProcessTypes> {
     showNextRun();
     const result = watchedRun({ ...spec, watch: [spec.watch ?? [], observer.watches].flat() });
     this.hashes.push(result.hash);
+    const { obligations = [] } = observer.findings(result);
     this.evidence.add(
-      { result, ...observer.findings(result) },
+      { result, obligations: [...obligations, ...this.inputUse.add(input, spec, result.hash)] },
       spec.seed,
       propertiesOf(spec),
       spec.plan.faults.length,

@@ -5,12 +5,15 @@ import { SECOND, SpecError, kindOfFailure, withCause } from '../../sim/index.ts'
 import type {
   DefinedSystem,
   FaultPlan,
+  ObligationResult,
   RunResult,
   SystemInput,
   TimedFault,
   WorldProfile,
 } from '../../sim/index.ts';
 import { drawingSeed } from '../environment-overrides.ts';
+import { doubt } from '../../sim/property/obligations.ts';
+import { arbitraryDoubts } from '../plan/arbitrary-doubts.ts';
 import { drawnValues, smallerValues } from '../shrink/drawn-values.ts';
 import { sortByTime } from '../shrink/simpler-plan.ts';
 import type { DrawnInputs } from './subject.ts';
@@ -27,6 +30,19 @@ export interface DrawnParts {
 }
 
 const PARTS = ['plan', 'settings', 'profile'];
+const PROFILE_KEYS: Record<keyof WorldProfile, true> = {
+  network: true,
+  disk: true,
+  clocks: true,
+  statementLatency: true,
+  handlerLatency: true,
+  ackDelay: true,
+  maxOpenCalls: true,
+  diskModel: true,
+};
+
+/** An arbitrary that draws so many empty plans in a row is taken to draw no others. */
+const MAX_EMPTY_PLANS = 200;
 
 /** The max number of fast-check's candidates that are run. The runner's shrinker continues from the best. */
 const SHRINK_RUNS = 200;
@@ -53,6 +69,7 @@ export function drawnInputs(system: DefinedSystem | string, of: unknown): DrawnI
     drawnValues(arbitrary, drawingSeed('', String(seed))).next().value;
   return {
     inputOf: (seed) => inputWith(system, seed, valueOf(seed).value),
+    doubts: [...arbitraryDoubts(arbitrary), ...emptyPlanDoubts((seed) => valueOf(seed).value)],
     async shrink(seed, failed, limitMs) {
       const end = performance.now() + (limitMs ?? Infinity) / 2;
       const first = valueOf(seed);
@@ -81,12 +98,24 @@ export function drawnInputs(system: DefinedSystem | string, of: unknown): DrawnI
   };
 }
 
+/** An empty plan takes the system's faults away, and puts nothing in their place. */
+function emptyPlanDoubts(drawnOf: (seed: Seed) => DrawnParts): readonly ObligationResult[] {
+  for (let seed = 1; seed <= MAX_EMPTY_PLANS; seed += 1) {
+    const { plan } = { ...drawnOf(seed) };
+    const { faults = [], requests = [] } = plan ?? {};
+    if (plan === undefined || faults.length + requests.length > 0) return [];
+  }
+  return [doubt('the drawn plan', 'because it is always empty', "Omit it to keep the system's faults.")];
+}
+
 /** Returns the system's input for a seed, with the drawn parts in it. */
 function inputWith(system: DefinedSystem, seed: Seed, drawn: DrawnParts): SystemInput {
   expectKnown(drawn, PARTS, 'a drawn value');
   const { plan, settings = {}, profile } = drawn;
   expectKnown(settings, Object.keys(system.settings ?? {}), 'settings');
   const usual = system.generate(seed, undefined, settings);
+  expectKnown(plan ?? {}, ['faults', 'requests', 'skipped'], 'plan');
+  expectKnown(profile ?? {}, Object.keys(PROFILE_KEYS), 'profile');
   const last = Math.max(-1, ...[...(plan?.faults ?? []), ...(plan?.requests ?? [])].map(({ at }) => at));
   const input = last < usual.span.chaos ? usual : system.generate(seed, last + SECOND, settings);
   // fast-check's records have no prototype, so they would differ from those that are read from a scenario file.

@@ -1,7 +1,7 @@
 import type { RunRequest } from '../../runner/backend/run-request.ts';
 import type { RepeatedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
 import type { GateCommand, RecheckReport, Seed, Verdict } from '../../reports/index.ts';
-import type { PropertyInfo, RunResult, SystemInput } from '../../sim/index.ts';
+import type { ObligationResult, PropertyInfo, RunResult, SystemInput } from '../../sim/index.ts';
 import type { TestLocation } from '../test-location.ts';
 import type { ObservedRun } from '../gate-evidence.ts';
 
@@ -34,6 +34,8 @@ export interface GateSubject {
 /** The inputs of a gate in which fast-check draws a part of each run. */
 export interface DrawnInputs {
   readonly inputOf: (seed: Seed) => SystemInput;
+  /** The reasons to doubt that the arbitrary draws what its author has meant. */
+  readonly doubts: readonly ObligationResult[];
   /** Shrinks what was drawn for a seed that fails, and returns the smallest input that fails in the same way. */
   shrink(seed: Seed, failed: RunResult, limitMs: number | null): Promise<SystemInput>;
 }

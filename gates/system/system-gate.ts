@@ -100,10 +100,8 @@ async function runGateSeeds(
 ): Promise<string | null> {
   const test = { location, failure: failureOptionsOf(options) };
   // Only a gate with this option needs fast-check.
-  const drawn =
-    'of' in options && options.of !== undefined
-      ? (await import('./drawn-inputs.ts')).drawnInputs(system, options.of)
-      : undefined;
+  const { of } = options as { readonly of?: unknown };
+  const drawn = of === undefined ? undefined : (await import('./drawn-inputs.ts')).drawnInputs(system, of);
   const subject =
     typeof system === 'string'
       ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test)
@@ -118,7 +116,7 @@ async function runGateSeeds(
   const isRegression = typeof system === 'string' && options.runs === 1;
   const { own, from } = seedsOfGate(subject, options, overrides, isRegression);
   const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
-  const doubts = optionDoubts(options, ['nearbyRuns', 'of']);
+  const doubts = [...optionDoubts(options, ['nearbyRuns', 'of']), ...(drawn?.doubts ?? [])];
   if (overrides.shard !== null) {
     const { runGateShard } = await import('./gate-shard.ts');
     const checked = overrides.shard.number === 1 ? await subject.recheck?.() : undefined;

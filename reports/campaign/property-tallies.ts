@@ -11,6 +11,8 @@ export interface PropertyTally extends Pick<
   readonly violated: boolean;
   /** Set if some run has reached the property without exercising it. */
   readonly isWaived?: true;
+  /** Why the checks of some run could not have failed. */
+  readonly couldNotFail?: string;
 }
 
 /** Which properties a campaign or a gate checks, and which of them it must exercise. */
@@ -38,12 +40,23 @@ export class PropertyTallies {
 
   /** Counts the next run. A generated input has no seed. */
   add(results: readonly PropertyResult[], seed?: Seed): void {
-    for (const { id, exercised, status, isWaived, undecided, remedy, excused, exemption } of results)
+    for (const {
+      id,
+      exercised,
+      status,
+      isWaived,
+      undecided,
+      remedy,
+      excused,
+      exemption,
+      couldNotFail,
+    } of results)
       this.merge(id, {
         exercised,
         runs: exercised > 0 ? 1 : 0,
         violated: status === 'violated',
         ...(isWaived && { isWaived }),
+        ...(couldNotFail !== undefined && { couldNotFail }),
         ...(undecided !== undefined && {
           undecidedRuns: 1,
           firstUndecided: {
@@ -70,7 +83,7 @@ export class PropertyTallies {
       .map((id) => ({ id, kind: 'always', requirements: [] }) as const);
     return [...properties, ...unchecked].map((info) => {
       const { id, requirements, kind } = info;
-      const { violated, isWaived, exemption, ...counts } = this.byId.get(id) ?? NOT_EXERCISED;
+      const { violated, isWaived, exemption, couldNotFail, ...counts } = this.byId.get(id) ?? NOT_EXERCISED;
       const status = violated ? 'violated' : counts.exercised > 0 ? 'held' : 'not-exercised';
       const isOpen = counts.undecidedRuns !== undefined;
       return {
@@ -78,6 +91,9 @@ export class PropertyTallies {
         requirements,
         kind,
         status,
+        ...(status === 'not-exercised' &&
+          couldNotFail !== undefined &&
+          !isPart && { undecidedRuns: 1, firstUndecided: { reason: couldNotFail } }),
         ...counts,
         // Having nothing to inspect lifts the requirement, and being undecided does not.
         required: required.includes(id)
@@ -96,11 +112,13 @@ export class PropertyTallies {
       ? sumOfExcused([...(before.excused ?? []), ...more.excused])
       : before.excused;
     const exemption = before.exemption ?? more.exemption;
+    const couldNotFail = before.couldNotFail ?? more.couldNotFail;
     this.byId.set(id, {
       exercised: before.exercised + more.exercised,
       runs: before.runs + more.runs,
       violated: before.violated || more.violated,
       ...((before.isWaived ?? more.isWaived) && { isWaived: true }),
+      ...(couldNotFail !== undefined && { couldNotFail }),
       ...(undecidedRuns > 0 && { undecidedRuns }),
       ...(firstUndecided && { firstUndecided }),
       ...(excused && { excused }),

@@ -200,11 +200,16 @@ export function observerOf(
         noEffect === undefined ? [] : [{ kind: UNUSED_CONFIGURATION, subjects: [], text: noEffect }];
       const findings = [...unused, ...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
       const counts = found.flatMap((each) => each.counts ?? []);
+      const results = [
+        ...found.flatMap((each) => each.obligations ?? []),
+        ...(system.obligations?.(input, result) ?? []),
+      ];
       return Object.assign(
         { latency: input.profile.network.latency, duration: input.span.chaos },
         input.features && { features: input.features },
         ...found,
         reached && { reached },
+        results.length > 0 && { obligations: results },
         findings.length > 0 && { findings },
         counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },
       ) as RunFindings;

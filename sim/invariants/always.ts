@@ -115,8 +115,10 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
     invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, hasReadTime, onlyHidden } = conditionMonitor(condition, view, () =>
-        report.exercise(id),
+      const { evaluate, responseHooks, hasReadTime, onlyHidden, whyCannotFail } = conditionMonitor(
+        condition,
+        view,
+        () => report.exercise(id),
       );
       const check = (node: NodeIndex | null, before?: unknown, after?: unknown): void => {
         // A program keeps the same frozen state object while its visible state is unchanged.
@@ -128,6 +130,7 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
         if (view.latestEnd !== undefined && hasReadTime()) check(null);
         const hidden = onlyHidden();
         if (hidden.length > 0) report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
+        report.couldNotFail?.(id, whyCannotFail());
       };
       return { onStep: check, onStop: check, onEnd, ...responseHooks(check) };
     },
@@ -153,6 +156,8 @@ interface ConditionMonitor {
   readonly hasReadTime: () => boolean;
   /** The programs without a state whose fields the condition has read, if it has seen nothing else. */
   readonly onlyHidden: () => readonly string[];
+  /** Says why no evaluation so far could have failed, if that is evident. */
+  readonly whyCannotFail: () => string | null;
 }
 
 /** Prepares a condition for one run. `exercise` is called whenever the condition has something to check. */
@@ -166,12 +171,14 @@ export function conditionMonitor(
   const seen = trackAccess(stateViewOf(view), responses.all);
   let memory = invariant.initial;
   const holds = (world: typeof seen.world): unknown => invariant.holds(world, memory);
+  let isMemoryLost = memory !== undefined;
   let nodeCount = -1;
   let result: unknown;
   const evaluate = (node: NodeIndex | null, isSame = false): ViolationDetail | null => {
     // Reuse the last result if nothing has changed.
     if (!isSame || nodeCount !== view.nodeCount || seen.hasReadTime()) {
       if (remember !== undefined) memory = remember(seen.world, memory);
+      isMemoryLost &&= memory === undefined;
       result = holds(seen.world);
     }
     nodeCount = view.nodeCount;
@@ -244,6 +251,8 @@ export function conditionMonitor(
     evaluate,
     hasReadTime: seen.hasReadTime,
     onlyHidden: seen.onlyHidden,
+    whyCannotFail: () =>
+      isMemoryLost ? 'because its function remember has never returned a value' : seen.whyNothingSeen(),
     responseHooks: (changed) =>
       responses.hooks((node) => {
         if (seen.hasReadResponses()) changed(node);

@@ -23,7 +23,11 @@ export function trackAccess<State, Response>(
   readonly hasReadResponses: () => boolean;
   /** The programs without a state whose fields the invariant has read, if it has seen no other state and no response. */
   readonly onlyHidden: () => readonly string[];
+  /** Says why the invariant has seen nothing that a run can change, although it has read its argument. Otherwise null. */
+  readonly whyNothingSeen: () => string | null;
 } {
+  let didReadNames = false;
+  let didReadState = false;
   let didReadTime = false;
   let didReadResponses = false;
   let didSeeState = false;
@@ -49,6 +53,7 @@ export function trackAccess<State, Response>(
         return world.now;
       },
       get nodes() {
+        didReadNames = true;
         return world.nodes;
       },
       get responses() {
@@ -56,6 +61,7 @@ export function trackAccess<State, Response>(
         return responses;
       },
       state(name) {
+        didReadState = true;
         const state = world.state(name);
         if (state === NOTHING) return probeOf(name);
         didSeeState ||= state !== undefined;
@@ -68,6 +74,16 @@ export function trackAccess<State, Response>(
     },
     hasReadTime: () => didReadTime,
     hasReadResponses: () => didReadResponses,
+    whyNothingSeen() {
+      if (didReadState || didReadTime) return null;
+      if (didReadResponses)
+        return responses.length > 0
+          ? null
+          : 'because it has read only world.responses, and no request of the plan got one';
+      return didReadNames
+        ? 'because it has read only the names in world.nodes, and never world.state(name)'
+        : null;
+    },
     onlyHidden: () => (didSeeState || didReadResponses ? [] : [...hidden]),
   };
 }

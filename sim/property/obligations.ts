@@ -1,3 +1,5 @@
+import { MILLISECOND } from '../clock/micros.ts';
+
 /** What the user has asked the runs to show, apart from the absence of violations. A trace's header stores it. */
 export interface Obligations {
   /** The ids of the properties without whose exercise the result is vacuous. */
@@ -29,6 +31,14 @@ export interface ObligationResult {
 /** Returns an obligation that no run can meet: a reason to doubt the result as a whole. */
 export function doubt(id: string, reason: string, remedy?: string): ObligationResult {
   return { id, isMet: false, reason, ...(remedy !== undefined && { remedy }), isFinal: true };
+}
+
+/** Returns a doubt if the time for faults is so short that its author must have meant seconds. */
+export function unitDoubts(id: string, option: string, micros: number): readonly ObligationResult[] {
+  // 1 is the usual way to ask for no such time.
+  if (!(micros > 1 && micros < MILLISECOND)) return [];
+  const remedy = `Times are in microseconds. Did you mean ${micros} * SECOND?`;
+  return [doubt(id, `because its option ${option} is only ${micros} µs`, remedy)];
 }
 
 /** The words with which the subject of a stated fault begins. */

@@ -177,6 +177,11 @@ export interface Reporter {
   neverStarts?(node: NodeIndex): void;
   /** Records that a check took place, but found nothing to inspect. That earns no tick, and is not vacuous either. */
   nothingToCheck?(property: string): void;
+  /**
+   * Records that none of the run's checks could have failed, so that they do not count. The property is undecided unless
+   * another run exercises it. `reason` begins with "because", and null withdraws an earlier one.
+   */
+  couldNotFail?(property: string, reason: string | null): void;
   /** Records one check that is exempt or undecided, as the excuse says. `seen` is what looked like a failure. */
   excuse?(property: string, excuse: Excuse, seen?: string): void;
   /** Records that the run ends before the property can be decided. It gets no tick, and the verdict is incomplete. */

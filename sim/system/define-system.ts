@@ -1,3 +1,4 @@
+import { definitionObligations } from './definition/definition-obligations.ts';
 import { HOUR } from '../clock/duration.ts';
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
@@ -204,6 +205,8 @@ export function defineSystem(
     }
   };
   const sampleRequests = PROBE_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
+  const hasClientsWithoutRequests =
+    standard.clients.length > 0 && programs.length + sampleRequests.length === 0;
   const ofRequests =
     sampleRequests.length > 0
       ? [...(program?.requestProperties?.(sampleRequests) ?? []), deliveryOfRequests]
@@ -305,6 +308,8 @@ export function defineSystem(
     ...(definition.findings !== undefined && {
       observe: (input) => findingsObserver((view) => definition.findings?.(view, input.settings ?? {})),
     }),
+    obligations: (input, result) =>
+      definitionObligations({ chaos, hasClientsWithoutRequests }, input, result),
     generate,
     forFile,
     *simplify(input) {

@@ -263,6 +263,9 @@ export class PropertyChecker<T extends ProcessTypes> {
       nothingToCheck: (property) => {
         this.tallyOf(property).hadNothingToCheck = true;
       },
+      couldNotFail: (property, reason) => {
+        this.tallyOf(property).couldNotFail = reason;
+      },
       excuse: (property, excuse, seen) => this.tallyOf(property).excuse(excuse, seen),
       undecided: (property, reason) => this.tallyOf(property).leaveUndecided(reason),
       exempt: (property, settings) => {

@@ -10,6 +10,8 @@ export class PropertyTally implements Counter {
   hasDiscardedViolation = false;
   /** See `Reporter.nothingToCheck`. */
   hadNothingToCheck = false;
+  /** See `Reporter.couldNotFail`. */
+  couldNotFail: string | null = null;
   /** See `Reporter.exempt`. */
   exemption: string | null = null;
   /** The first check that could not be decided. */
@@ -42,7 +44,10 @@ export class PropertyTally implements Counter {
   result(isViolated: boolean): PropertyResult {
     const { id, requirements, kind } = this.info;
     const { open, exemption } = this;
-    const exercised = isViolated || (open === null && !this.hasDiscardedViolation) ? this.exercised : 0;
+    // A property without any check stays required.
+    const couldNotFail = this.exercised > 0 ? this.couldNotFail : null;
+    const isEvidence = open === null && couldNotFail === null && !this.hasDiscardedViolation;
+    const exercised = isViolated || isEvidence ? this.exercised : 0;
     const status = isViolated ? 'violated' : exercised > 0 ? 'held' : 'not-exercised';
     const isIdle = status === 'not-exercised';
     const excused = Array.from(this.excused, ([{ effect, cause }, checks]) => ({ effect, cause, checks }));
@@ -53,6 +58,7 @@ export class PropertyTally implements Counter {
       status,
       exercised,
       ...(isIdle && (this.hadNothingToCheck || open !== null) && { isWaived: true }),
+      ...(isIdle && couldNotFail !== null && { isWaived: true, couldNotFail }),
       ...(isIdle && open),
       ...(isIdle && exemption !== null && { exemption }),
       ...(excused.length > 0 && { excused }),

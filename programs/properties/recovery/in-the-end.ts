@@ -36,10 +36,11 @@ export function inTheEnd(
     name: id,
     properties: [{ id, sentence: description, requirements: [], kind: 'eventually' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, onlyHidden } = conditionMonitor(condition, view, () => {
+      const { evaluate, responseHooks, onlyHidden, whyCannotFail } = conditionMonitor(condition, view, () => {
         const hidden = onlyHidden();
         if (hidden.length === 0) report.exercise(id);
         else report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
+        report.couldNotFail?.(id, whyCannotFail());
       });
       const hooks = responseHooks(() => {});
       const { plannedEnd, latestEnd } = view;

@@ -1,3 +1,4 @@
+import type { ObligationResult } from '../../property/obligations.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { Consensus } from '../../consensus/declaration.ts';
 import type { Variation } from '../../explain/variation.ts';
@@ -20,7 +21,7 @@ import type { RunObserver, SystemRun } from '../../results/system-run.ts';
 import type { SearchDefaults, SearchSubject } from '../../search/search-subject.ts';
 import type { ClientTerms } from '../../service/client-waits.ts';
 import type { Objectives, StatedObjectives } from '../../service/objectives.ts';
-import type { RunSpec } from '../../world/spec/run-spec.ts';
+import type { RunResult, RunSpec } from '../../world/spec/run-spec.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 import type { NetworkProfile, NodeSpec } from '../../world/spec/system.ts';
 import type { StatedFaults } from '../../input/drawn-faults.ts';
@@ -217,6 +218,8 @@ export interface DefinedSystem {
    * Creates the observer for {@link SystemTemplate.findings}. `whole` includes what is reported only for single runs.
    */
   observe?(input: SystemInput, whole: boolean): RunObserver<ProcessTypes>;
+  /** Says whether a run has done what the definition implies, such as that its clients send something. */
+  obligations?(input: SystemInput, result: RunResult): readonly ObligationResult[];
   /** Classifies client requests and responses. Default: {@link ANY_CLIENT}. */
   readonly clientTerms?: ClientTerms;
   /** Variants of a run with other settings, which `explain` tries. */

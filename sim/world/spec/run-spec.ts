@@ -62,6 +62,8 @@ export interface PropertyResult {
   readonly excused?: readonly ExcusedChecks[];
   /** The settings that rule out what the property promises, if any. Its status is then `not-exercised`. */
   readonly exemption?: string;
+  /** Why none of its checks could have failed, if so. Its status is then `not-exercised`. */
+  readonly couldNotFail?: string;
   /** Set if it is not exercised although it was reached: it is undecided, or had nothing to inspect. */
   readonly isWaived?: true;
 }

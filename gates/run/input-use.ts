@@ -1,0 +1,58 @@
+import { isDeepStrictEqual } from 'node:util';
+import { traceLine } from '../../sim/index.ts';
+import type { FaultPlan, ObligationResult, ProcessTypes, RunSpec } from '../../sim/index.ts';
+
+/** Observes whether what fast-check draws reaches the runs. A gate's function `spec` can drop it by mistake. */
+export class InputUse {
+  private first: { readonly input: unknown; readonly run: string } | null = null;
+  private hasVaried = false;
+
+  /** Returns the obligations that the run of an input meets or misses. `hash` is that of its events. */
+  add<T extends ProcessTypes>(input: unknown, spec: RunSpec<T>, hash: string): readonly ObligationResult[] {
+    return [...this.variation(input, `${spec.seed} ${hash}`), ...planUse(input, spec.plan)];
+  }
+
+  private variation(input: unknown, run: string): readonly ObligationResult[] {
+    if (this.hasVaried) return [];
+    this.first ??= { input, run };
+    if (isDeepStrictEqual(input, this.first.input)) return [];
+    this.hasVaried = run !== this.first.run;
+    const remedy = 'Build the run from the argument of spec.';
+    return [
+      {
+        id: 'the drawn values',
+        isMet: this.hasVaried,
+        reason: 'because all of them gave the same run',
+        remedy,
+      },
+    ];
+  }
+}
+
+/** Looks for the drawn faults in the plan of the run. `spec` may have changed either their times or their targets. */
+function planUse(input: unknown, used: FaultPlan): readonly ObligationResult[] {
+  const parts: readonly unknown[] = [input, ...Object.values<unknown>(input ?? {})];
+  const drawn = parts.filter(isPlan).flatMap(({ faults }) => faults);
+  if (drawn.length === 0) return [];
+  const marksOf = ({ at, fault }: FaultPlan['faults'][number]): string[] => [
+    traceLine({ fault }),
+    // Unrelated plans often have a fault at the very start.
+    ...(at === 0 ? [] : [`${fault.kind} at ${at}`]),
+  ];
+  const marks = new Set(used.faults.flatMap(marksOf));
+  const isMet = drawn.flatMap(marksOf).some((mark) => marks.has(mark));
+  const remedy = 'Put the drawn plan into what spec returns.';
+  return [{ id: 'the drawn plan', isMet, reason: 'because no run has any of its faults', remedy }];
+}
+
+function isPlan(value: unknown): value is Pick<FaultPlan, 'faults'> {
+  const faults = fieldOf(value, 'faults');
+  return (
+    Array.isArray(faults) &&
+    faults.every((each) => typeof fieldOf(fieldOf(each, 'fault'), 'kind') === 'string')
+  );
+}
+
+function fieldOf(value: unknown, key: string): unknown {
+  return typeof value === 'object' && value !== null ? Reflect.get(value, key) : undefined;
+}

@@ -1,0 +1,129 @@
+import fc from 'fast-check';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { inTheEnd } from '../programs/properties/recovery/in-the-end.ts';
+import { SECOND, always, defineSystem } from '../sim/index.ts';
+import type { DefinedSystem, FaultPlan, InvariantView, Process, ProcessTypes } from '../sim/index.ts';
+import { gate } from './gate.ts';
+import { faultPlans } from './plan/fault-plans.ts';
+import { schedules } from './plan/schedules.ts';
+import { seeds, worldProfiles } from './plan/world-profiles.ts';
+import { runGate } from './system/system-gate.ts';
+import { counterSystem } from './testing/counter-system.ts';
+
+const silent = { timers: [], start: () => 0, step: () => 1 };
+const echo: Process<ProcessTypes> = {
+  ...silent,
+  step(_state, input, _now, out) {
+    if (input.kind === 'request') out.respond(input.id, 1);
+    return 1;
+  },
+};
+const systemWith = (parts: object) =>
+  defineSystem({
+    nodes: { a: silent },
+    requests: { a: ['add'] },
+    properties: [always('p', (world) => world.state('a') !== 2)],
+    ...parts,
+  });
+const checking = (property: object) => systemWith({ properties: [property] });
+const allAreOne = ({ responses }: InvariantView<unknown>) =>
+  responses.every(({ response }) => response === 1);
+const PLANS = { nodes: ['counter'], span: 60 * SECOND, kinds: ['crash'] };
+const drawing = (options: object) => ({ of: fc.record({ plan: faultPlans({ ...PLANS, ...options }) }) });
+const STRICT = { runs: 8, requireComplete: true };
+
+function messageOf(system: DefinedSystem, options: unknown) {
+  const location = { file: 'gates/silent-mistakes.slow.test.ts', test: 'mistake' };
+  return runGate(system, options, { replay: null, seed: null, runs: null, shard: null }, location);
+}
+
+let logged: string[] = [];
+beforeEach(() => {
+  logged = [];
+  for (const name of ['log', 'warn'])
+    vi.spyOn(console, name).mockImplementation((line: string) => logged.push(line));
+});
+afterEach(() => vi.restoreAllMocks());
+
+it.each<[string, DefinedSystem, object]>([
+  ['only world.responses', checking(always('p', allAreOne)), {}],
+  ['no request of the plan got one', checking(inTheEnd('p', allAreOne)), {}],
+  ['only the names', checking(always('p', ({ nodes }) => nodes.every((node) => node.role !== 'leader'))), {}],
+  [
+    'remember has never returned',
+    checking(always('p', { initial: 0, remember() {}, holds: (_world, max) => max !== 2 })),
+    {},
+  ],
+  ['chaos is only 60 µs', systemWith({ chaos: 60, faults: [] }), {}],
+  [
+    'no run had a request',
+    systemWith({ nodes: { a: silent, ann: { process: silent, group: 'client' } }, requests: {} }),
+    {},
+  ],
+  ['span is only 60 µs', counterSystem, drawing({ span: 60 })],
+  ['Did you mean atMost?', counterSystem, drawing({ atmost: 3 })],
+  ['Did you mean latency?', counterSystem, { of: fc.record({ profile: worldProfiles({ latncy: 5 }) }) }],
+  ['always empty', counterSystem, drawing({ kinds: [] })],
+  ['runs is NaN', counterSystem, { runs: NaN }],
+])('a gate says "%s", and fails only if completeness is required', async (text, system, options) => {
+  const lenient = await messageOf(system, { runs: 8, ...options });
+  const strict = await messageOf(system, { ...STRICT, ...options });
+
+  expect(lenient).toBeNull();
+  expect(logged).toContain(strict);
+  expect(strict).toContain('INCOMPLETE');
+  expect(strict).toContain(text);
+});
+
+it('one run with a response decides an invariant about responses', async () => {
+  const system = systemWith({ nodes: { a: echo }, requests: {}, properties: [always('p', allAreOne)] });
+  const request = { at: 1, node: 'a', body: 'add' };
+  const plan = fc.constantFrom([], [request]).map((requests) => ({ faults: [], requests }));
+  expect(await messageOf(system, { ...STRICT, of: fc.record({ plan }) })).toBeNull();
+});
+
+it('arbitraries may share one object of options', async () => {
+  const options = { ...PLANS, bodies: fc.constant('add'), loss: 0 };
+  const of = fc.record({ plan: faultPlans(options, schedules(options)), profile: worldProfiles(options) });
+  expect(await messageOf(counterSystem, { ...STRICT, of })).toBeNull();
+});
+
+it('a timeout in place of the options still runs the gate, with a warning', async () => {
+  expect(await messageOf(counterSystem, 60_000)).toBeNull();
+  expect(logged.join()).toContain('its options are a number');
+});
+
+it('a drawn profile must not have an unknown key', async () => {
+  const of = fc.constant({ profile: { latency: 5 } });
+  await expect(messageOf(counterSystem, { of })).rejects.toThrow("profile has the key 'latency'");
+});
+
+function specGate(
+  partsOf: (drawn: { seed: number; plan: FaultPlan }) => { seed: number; faults?: object[] },
+) {
+  return gate({
+    ...STRICT,
+    of: fc.record({ seed: seeds(), plan: faultPlans(PLANS) }),
+    spec(drawn) {
+      const { seed, ...plan } = partsOf(drawn);
+      const input = counterSystem.generate(seed);
+      return counterSystem.build({ ...input, plan: { ...input.plan, ...plan } });
+    },
+  });
+}
+
+it('a spec that ignores its input is incomplete', () => {
+  expect(() => specGate(() => ({ seed: 1 }))).toThrow('all of them gave the same run');
+});
+
+it('a spec that drops the drawn plan is incomplete, although the system has faults of its own', () => {
+  expect(() => specGate(({ seed }) => ({ seed }))).toThrow('no run has any of its faults');
+});
+
+it('a spec may move the drawn faults, and keep one seed', () => {
+  const { runs } = specGate(({ plan }) => ({
+    seed: 1,
+    faults: plan.faults.map((each) => ({ ...each, at: each.at + 1 })),
+  }));
+  expect(runs).toBe(8);
+});
