@@ -111,3 +111,28 @@ it('a damaged origin leaves the fix undecided', async () => {
   const { undecided } = await run(systemWith(SAVE + RESPOND), '--scenario', damaged);
   expect(undecided).toEqual([expect.stringContaining('its record is damaged')]);
 });
+
+/** Returns a system whose only request is a random number, and whose node breaks under this condition. */
+const breakingIf = (condition: string): string => `import { always, defineSystem } from 'lockstep';
+export default defineSystem({
+  nodes: { a: { timers: [], start: () => false, step: (_state, { body }) => ${condition} } },
+  faults: [],
+  generate: (random) => ({ requests: [{ at: 1000, node: 'a', body: random.int(1, 100) }] }),
+  properties: [always('whole', (world) => world.state('a') !== true)],
+});`;
+
+it('new plans refute a fix of only the original request, and accept a right one', async () => {
+  await run(breakingIf('true'), '--system', './serials.ts', '--seed', '7');
+  const replay = ['replay', 'reports/out/serials-7/shrunk/trace.jsonl'];
+
+  const wrong = await run(breakingIf('body < 10'), ...replay);
+  const right = await run(breakingIf('false'), ...replay);
+
+  expect(wrong).toMatchObject({ verdict: 'violated', recheck: { failedIn: 'newPlans' } });
+  expect(right).toMatchObject({ verdict: 'passed', recheck: { origin: { newPlans: 100 } } });
+});
+
+it('a scenario that states its faults gets no new plans', async () => {
+  const { recheck } = await run(systemWith(SAVE + RESPOND), '--scenario', kept);
+  expect(recheck?.origin).not.toHaveProperty('newPlans');
+});

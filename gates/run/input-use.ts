@@ -31,7 +31,7 @@ export class InputUse {
 
 /** Looks for the drawn faults in the plan of the run. `spec` may have changed either their times or their targets. */
 function planUse(input: unknown, used: FaultPlan): readonly ObligationResult[] {
-  const parts: readonly unknown[] = [input, ...Object.values<unknown>(input ?? {})];
+  const parts: readonly unknown[] = [input, ...Object.values<unknown>({ ...(input as object) })];
   const drawn = parts.filter(isPlan).flatMap(({ faults }) => faults);
   if (drawn.length === 0) return [];
   const marksOf = ({ at, fault }: FaultPlan['faults'][number]): string[] => [

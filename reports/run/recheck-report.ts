@@ -25,7 +25,7 @@ export interface RecheckReport extends RecordedFailure {
   /** The property that the last run violated instead, such as `no-crash`. */
   readonly otherProperty?: string;
   /** The series of the run that has failed, if one has. `variants` are the original run with other seeds. */
-  readonly failedIn?: 'nearby' | 'original' | 'addedFault' | 'variants';
+  readonly failedIn?: 'nearby' | 'original' | 'addedFault' | 'variants' | 'newPlans';
   /** The number of nearby runs in which the stored faults took effect. */
   readonly withFaults: number;
   /** Present if the run that the failure was shrunk from was made too. */
@@ -36,6 +36,8 @@ export interface RecheckReport extends RecordedFailure {
     readonly addedFault: number;
     /** How many of all these runs decided the property. */
     readonly decided: number;
+    /** The number of runs with newly generated plans, if any. They can refute a fix, but do not count towards it. */
+    readonly newPlans?: number;
     /** Whether the original requests still get responses, and not only failures. */
     readonly isServing: boolean;
   };

@@ -44,16 +44,18 @@ function resultOf(report: RecheckReport): string {
     original: 'the run that it was shrunk from',
     addedFault: 'a nearby run with one more fault',
     variants: 'a variant of the run that it was shrunk from',
+    newPlans: 'a run with a new plan',
   }[failedIn];
   return otherProperty === undefined
     ? `The run passes, but the bug is still there: ${run} violates ${property}.`
     : `The run passes, but ${run} violates ${otherProperty}.`;
 }
 
-function originResult({ variants, addedFault }: NonNullable<RecheckReport['origin']>): string {
+function originResult({ variants, addedFault, newPlans = 0 }: NonNullable<RecheckReport['origin']>): string {
   const others = [
     ...(variants === 0 ? [] : [`${formatCount(variants, 'variant')} of it`]),
     ...(addedFault === 0 ? [] : [`${formatCount(addedFault, 'nearby run')} with one more fault`]),
+    ...(newPlans === 0 ? [] : [formatCount(newPlans, 'new plan')]),
   ];
   const more = others.length === 0 ? '' : ` The failure does not return in ${others.join(', or in ')}.`;
   return ` The run that it was shrunk from passes too.${more}`;

@@ -233,10 +233,16 @@ export const runDocumentSchema = z.strictObject({
       runs: count,
       decided: count,
       reproduced: z.boolean(),
-      failedIn: z.enum(['nearby', 'original', 'addedFault', 'variants']).optional(),
+      failedIn: z.enum(['nearby', 'original', 'addedFault', 'variants', 'newPlans']).optional(),
       withFaults: count,
       origin: z
-        .strictObject({ variants: count, addedFault: count, decided: count, isServing: z.boolean() })
+        .strictObject({
+          variants: count,
+          addedFault: count,
+          newPlans: count.optional(),
+          decided: count,
+          isServing: z.boolean(),
+        })
         .optional(),
       obstacle: z.string().optional(),
       otherProperty: z.string().optional(),

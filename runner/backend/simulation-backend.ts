@@ -376,6 +376,8 @@ export interface OriginRuns<Runs> {
   readonly variants?: Runs;
   /** Nearby runs with one more fault. */
   readonly addedFault?: Runs;
+  /** Runs that the system generates, if the original run was one of those. */
+  readonly newPlans?: Runs;
   /** The number of faults that took effect in the shrunk run, if it is known. */
   readonly injected?: number;
   /** The share of the original run's requests that got a response, if it is known. */

@@ -35,6 +35,7 @@ const OF_PROCESSES: Readonly<Record<SeriesName, Limit>> = {
   original: { runs: 1, events: Infinity },
   addedFault: { runs: 200, events: 120_000 },
   variants: { runs: 100, events: 100_000 },
+  newPlans: { runs: 100, events: 100_000 },
 };
 
 /** The cluster's events cost more, and its original runs are long. */
@@ -49,6 +50,7 @@ const OF_PROGRAMS: typeof OF_PROCESSES = {
   ...OF_PROCESSES,
   addedFault: { runs: 30, events: 40_000 },
   variants: { runs: 5, events: 40_000 },
+  newPlans: { runs: 5, events: 40_000 },
 };
 
 const LIMITS = { processes: OF_PROCESSES, 'built-in': OF_BUILT_IN, programs: OF_PROGRAMS };
@@ -90,7 +92,7 @@ export async function checkFix<Runs extends AnyRuns>(
   const isMeasured = usable?.variants !== undefined && before !== undefined;
   const needed = isMeasured ? Math.max(before.runs, seedsToConfirm(before.failures, before.runs)) : Infinity;
   const results: Partial<Record<SeriesName, SeriesResult>> = {};
-  for (const name of ['nearby', 'original', 'addedFault', 'variants'] as const) {
+  for (const name of ['nearby', 'original', 'addedFault', 'variants', 'newPlans'] as const) {
     const series = name === 'nearby' ? nearby : usable?.[name];
     if (series === undefined) continue;
     const result: SeriesResult = (results[name] = {
@@ -102,8 +104,9 @@ export async function checkFix<Runs extends AnyRuns>(
     });
     while (isWithin(result, limitOf(name, result, option, needed))) {
       const violated = await addRun(result, series, property, yieldNow);
-      // Nobody has shown that the system holds its other properties under the added fault.
-      if (violated === undefined || (name === 'addedFault' && violated !== property)) continue;
+      // Nobody has shown that the system holds its other properties under other faults.
+      const hasOtherFaults = name === 'addedFault' || name === 'newPlans';
+      if (violated === undefined || (hasOtherFaults && violated !== property)) continue;
       const failure =
         violated === property ? { reproduced: true } : { reproduced: false, otherProperty: violated };
       const report = { ...recorded, ...countsOf(results, origin), ...failure, failedIn: name };
@@ -162,7 +165,7 @@ function decides({ result: { properties, neverStarted } }: Outcome, property: st
 }
 
 function countsOf(
-  { nearby, original, addedFault, variants }: Partial<Record<SeriesName, SeriesResult>>,
+  { nearby, original, addedFault, variants, newPlans }: Partial<Record<SeriesName, SeriesResult>>,
   origin: StoredFailure<unknown>['origin'],
 ): Pick<RecheckReport, 'runs' | 'decided' | 'withFaults' | 'origin' | 'obstacle'> {
   const {
@@ -183,6 +186,7 @@ function countsOf(
     origin: {
       variants: variants?.runs ?? 0,
       addedFault: addedFault?.runs ?? 0,
+      ...(newPlans && { newPlans: newPlans.runs }),
       decided: original.decided + (variants?.decided ?? 0) + (addedFault?.decided ?? 0),
       isServing: responds && (original.hasTested || variants?.hasTested === true),
     },

@@ -62,12 +62,19 @@ export function fixRuns<Runs>(
     // Shrinking has cut the recovery to what the stored faults need.
     return { ...faulty, span: { ...input.span, chaos, recovery: Math.max(recovery, input.span.recovery) } };
   }
+  function generatedOf(seed: Seed): SystemInput {
+    const generated = system.generate(seed);
+    // With other settings, the system may not have the property.
+    return form.propertiesIn(generated).some(({ id }) => id === property.id) ? generated : variantOf(seed);
+  }
+  const hasNewPlans = origin.isGenerated === true && !isObjective(property);
   return {
     nearby,
     origin: {
       original: open({ inputOf: () => input, selected: [...new Set([...selected, ...promises])], scenario }),
       variants: open({ inputOf: variantOf, selected, scenario }),
       ...(allowed.length > 0 && { addedFault: open({ inputOf: withOneMore, selected }) }),
+      ...(hasNewPlans && { newPlans: open({ inputOf: generatedOf, selected, scenario }) }),
       injected: origin.injected,
       responseShare: origin.responseShare,
     },

@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import { deflateSync, inflateSync } from 'node:zlib';
 import { isMap, parseDocument, stringify } from 'yaml';
 import { TRACE_SCHEMA, streams, traceLine } from '../../sim/index.ts';
 import type {
   AnyForm,
   ChosenInput,
+  DefinedSystem,
   SystemInput,
   TimedFault,
   TraceHeader,
@@ -21,6 +23,8 @@ export interface Origin {
   readonly run: Pick<TraceHeader, 'scenario' | 'seed' | 'plan' | 'configuration'>;
   /** A sample of the faults that its scenario generates or states. */
   readonly allowed: readonly TimedFault[];
+  /** Whether its scenario leaves the whole run to the system's generator. Default: false. */
+  readonly isGenerated?: boolean;
   /** The share of the original run's requests that got a response before it failed. */
   readonly responseShare: number;
   /** The number of faults that took effect in the shrunk run. */
@@ -45,6 +49,16 @@ export function allowedFaults(failed: SystemInput, inputOf: (seed: number) => Sy
     .stream('allowed-faults')
     .shuffle([...distinct.values()])
     .slice(0, MAX_ALLOWED);
+}
+
+/** Whether a scenario's runs are those that the system generates without a file, so that more can be made later. */
+export function isGeneratedBy(system: DefinedSystem, inputOf: (seed: number) => SystemInput): boolean {
+  if (system.form !== undefined) return false;
+  const partsOf = ({ plan, profile, span, settings }: SystemInput): unknown =>
+    toPortable([plan.faults, plan.requests, profile, span, settings ?? {}]);
+  return Array.from({ length: SAMPLED_SEEDS }, (_, index) => index + 1).every((seed) =>
+    isDeepStrictEqual(partsOf(inputOf(seed)), partsOf(system.generate(seed))),
+  );
 }
 
 /** The number of faults that have taken effect in a run. */

@@ -6,6 +6,7 @@ import {
   decodeOrigin,
   encodeOrigin,
   injectedIn,
+  isGeneratedBy,
   responseShareIn,
   withOrigin,
 } from '../fix/origin.ts';
@@ -57,6 +58,7 @@ export function systemShrinking(
         configuration: form.configurationOf(failure),
       },
       allowed: allowedFaults(input, failure.inputOf),
+      isGenerated: isGeneratedBy(loaded.system, failure.inputOf),
       responseShare: responseShareIn(counts),
     };
   }
