@@ -136,3 +136,12 @@ it('a scenario that states its faults gets no new plans', async () => {
   const { recheck } = await run(systemWith(SAVE + RESPOND), '--scenario', kept);
   expect(recheck?.origin).not.toHaveProperty('newPlans');
 });
+
+it('without nearby runs, no other run is made, and the fix is undecided', async () => {
+  const halfFixed = systemWith(`if (last === 0) ${SAVE} ${RESPOND} ${SAVE}`);
+  const replay = await run(halfFixed, 'replay', 'reports/out/serials-1/shrunk/trace.jsonl', '--nearby', '0');
+  const scenario = await run(halfFixed, '--scenario', kept, '--nearby', '0');
+
+  const expected = { verdict: 'incomplete', undecided: ['the fix, because its check is turned off'] };
+  expect({ replay, scenario }).toMatchObject({ replay: expected, scenario: expected });
+});

@@ -42,16 +42,15 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
       return { result, causes: isSameRun(first, result) ? [] : await causesOfNondeterminism(prepared) };
     },
     report: (seed) => runInTest(nameOrPath, seed, test, backend),
-    ...(stored !== undefined &&
-      failure.nearbyRuns !== 0 && {
-        async recheck() {
-          const { report, failing } = await checkFix(stored, failure, yieldNow);
-          // The runner finds the same run, writes its files and shrinks it.
-          if (failing !== null) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
-          if (isStale(report)) console.log([`${named}:`, ...recheckLines(report).slice(0, -1)].join('\n'));
-          return report;
-        },
-      }),
+    ...(stored !== undefined && {
+      async recheck() {
+        const { report, failing } = await checkFix(stored, failure, yieldNow);
+        // The runner finds the same run, writes its files and shrinks it.
+        if (failing !== null) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
+        if (isStale(report)) console.log([`${named}:`, ...recheckLines(report).slice(0, -1)].join('\n'));
+        return report;
+      },
+    }),
     campaign: () =>
       Promise.resolve({ scenario: nameOrPath, open: (path, changes) => backend.open(path, changes) }),
     replay: (trace) => replayInTest(trace, failure, backend),

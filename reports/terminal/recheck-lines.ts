@@ -62,6 +62,7 @@ function originResult({ variants, addedFault, newPlans = 0 }: NonNullable<Rechec
 }
 
 function nearbyResult({ property, runs, decided, before }: RecheckReport): string {
+  if (runs === 0) return 'The run passes, but no nearby run was made.';
   if (decided === 0)
     return `The run passes, but ${formatCount(runs, 'nearby run')} did not decide ${property}.`;
   const others = decided === runs ? '' : ` Another ${runs - decided} did not decide it.`;

@@ -87,6 +87,8 @@ export async function checkFix<Runs extends AnyRuns>(
   option: NearbyOption,
   yieldNow: YieldNow,
 ): Promise<FixCheck<Runs>> {
+  if (option.nearbyRuns === 0)
+    return { report: { ...recorded, ...countsOf({}, undefined), reproduced: false }, failing: null };
   const { property, before } = recorded;
   const usable = origin !== undefined && 'original' in origin ? origin : undefined;
   const isMeasured = usable?.variants !== undefined && before !== undefined;

@@ -73,7 +73,6 @@ describe('a stored failure that needs different timings with the current simulat
   });
 
   it.each([
-    ['no nearby runs are asked for', RACE_SCENARIO, ['--nearby', '0']],
     ['shrinking did not write the file', RACE_SCENARIO.replace(/name: .*\n.*/, 'name: a\nsummary: b'), []],
     ['another seed is asked for', RACE_SCENARIO, ['--seed', '4']],
     ['another duration is asked for', RACE_SCENARIO, ['--duration', '3s']],

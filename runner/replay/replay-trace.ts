@@ -154,15 +154,15 @@ async function replayOpened(
   return { report, context: await contextOf(file, prepared, result, yieldNow), comparison };
 }
 
-/** Searches the nearby runs of a trace's failure. Returns null if it has none, or if the request asks for no runs. */
+/** Searches the nearby runs of a trace's failure. Returns null if it has none. */
 async function recheckTrace(
   { stored, prepared: { scenario, seed }, originBeside }: ReplayedTrace,
   request: ReplayRequest,
   host: Host,
   yieldNow: YieldNow,
 ): Promise<Recheck | null> {
-  const { file, mutant, out, nearbyRuns } = request;
-  if (stored === undefined || nearbyRuns === 0) return null;
+  const { file, mutant, out } = request;
+  if (stored === undefined) return null;
   const rerun = mutant === null ? [] : ['--mutant', mutant];
   const whole = stored.origin === undefined ? { ...stored, ...(await originBeside()) } : stored;
   const found = await recheck(whole, request, {

@@ -19,7 +19,7 @@ export async function recheckedRun(
   execution: Execution,
 ): Promise<RecheckedRun> {
   const { stored } = scenario;
-  if (stored === undefined || option.nearbyRuns === 0) return own;
+  if (stored === undefined) return own;
   if (own.report.result.violation !== null || !isOwnSeed(scenario, execution.seed)) return own;
   const { report, failed } = await recheck(stored, option, execution);
   execution.host.progress.notes(recheckLines(report));
