@@ -50,3 +50,16 @@ it('adds nothing again from 15 s after a heartbeat that took 2 s', () => {
   expect(extras.some(({ extra }) => extra > 0)).toBe(true);
   expect(extras.filter(({ at, extra }) => at > 15_000_000 && extra > 0)).toEqual([]);
 });
+
+it.each([
+  { after: 'a start', counts: true },
+  { after: 'a pause', counts: false },
+])('a slow heartbeat just after $after extends the deadline: $counts', ({ after, counts }) => {
+  const world = new FakeWorld(2);
+  const record = new HeartbeatDelays(documented, world, partial({ ...WORKING, runsSince: () => 9_000_000 }));
+  world.now = after === 'a start' ? 9_000_000 : 0;
+  record.onStart(1);
+  world.now = 9_000_001;
+  record.onHeartbeat(0, 1, 0);
+  expect(record.extra(0, 1) > 0).toBe(counts);
+});

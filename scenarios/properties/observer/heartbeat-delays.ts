@@ -23,6 +23,8 @@ export class HeartbeatDelays {
   private readonly usual: Micros;
   /** At the index `from * nodeCount + to`. A link has no record until it or its reverse has been slow. */
   private readonly links: (LinkDelays | undefined)[];
+  /** By node: the true time of its last start. */
+  private readonly startedAt: Micros[] = [];
 
   constructor(context: ClusterContext, view: View, connections: Connections) {
     this.view = view;
@@ -37,6 +39,7 @@ export class HeartbeatDelays {
 
   /** Forgets the averages of a node that starts. */
   onStart(node: number): void {
+    this.startedAt[node] = this.view.now;
     for (let from = 0; from < this.view.nodeCount; from += 1) {
       const link = this.links[from * this.view.nodeCount + node];
       if (link !== undefined) link.average = 0;
@@ -49,8 +52,9 @@ export class HeartbeatDelays {
     const reverse = this.links[to * view.nodeCount + from];
     const known = this.links[from * view.nodeCount + to];
     if (delay <= usual && known === undefined && reverse === undefined) return;
-    // A heartbeat that has waited for a paused node says nothing about the network.
-    if (view.now - this.connections.runsSince(to) <= SLOW_SAVE) return;
+    // A heartbeat that has waited for a paused node says nothing about the network. None waits for one that is down.
+    const runsSince = this.connections.runsSince(to);
+    if (view.now - runsSince <= SLOW_SAVE && runsSince !== this.startedAt[to]) return;
     const link = known ?? { average: 0, arrivals: [] };
     this.links[from * view.nodeCount + to] = link;
     if (delay > usual || (link.arrivals.at(-1)?.delay ?? 0) > usual)
