@@ -123,3 +123,16 @@ describe('the true status of a member', () => {
     expect(truthAfter(...changes)?.since).toBe(since);
   });
 });
+
+it.each([
+  { subject: 'a member that lacks the leader', listed: [1, 2], link: 'works', online: undefined },
+  { subject: 'such a member that is cut off', listed: [1, 2], link: 'broken', online: false },
+  { subject: 'a member that lacks only the observer', listed: [0, 2], link: 'works', online: true },
+  { subject: 'a new node that lacks itself too', listed: [1], link: 'works', online: true },
+] as const)('for a follower, the true status of $subject is $online', ({ listed, link, online }) => {
+  const world = new FakeObservation();
+  const statuses = TrueStatuses.of(world);
+  world.start().respond(0, { holdsLease: true }).setConnection(0, 2, link);
+  world.respond(2, { list: listed.map((id) => row(id)) });
+  expect(statuses.of(1, 2)).toMatchObject({ reference: 0, online });
+});

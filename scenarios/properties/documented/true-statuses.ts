@@ -163,9 +163,11 @@ export class TrueStatuses {
     if (data?.incarnation !== incarnation || data.cluster !== world.disk(observer)?.cluster) return 'broken';
     if (this.hasBeenMember[subject] === true && world.responses(subject)?.isMember === false)
       return 'degraded';
-    // A controller sends no heartbeats to non-members. A leader soon tells it of new ones.
-    const isUnknown = world.responses(subject) !== undefined && !this.lists(subject, observer);
-    return isUnknown && condition === 'works' && reference === observer ? 'degraded' : condition;
+    // A member exchanges heartbeats only with the members in its own log, which can take long to catch up. A new node
+    // that does not list itself yet responds to its leader anyway.
+    const isUnknown = world.responses(subject) !== undefined && !this.lists(subject, reference);
+    const mayIgnore = reference === observer || this.lists(subject, subject);
+    return isUnknown && mayIgnore && condition === 'works' ? 'degraded' : condition;
   }
 
   /** Replaces a true status if it or one of its connections has changed, and returns whether it did. */
