@@ -19,17 +19,12 @@ export interface ScheduleOptions {
  * Arbitrary of timed requests, spread evenly or in bursts. Within {@link faultPlans}, it shrinks to fewer and earlier
  * requests; bodies do not shrink.
  */
-export function schedules({
-  nodes,
-  bodies,
-  span,
-  atMost = 30,
-  ...others
-}: ScheduleOptions): fc.Arbitrary<readonly TimedRequest[]> {
+export function schedules(options: ScheduleOptions): fc.Arbitrary<readonly TimedRequest[]> {
+  const { nodes, bodies, span, atMost = 30 } = options;
   checkPeer(PEERS.arbitraries);
   const time = fc.integer({ min: 0, max: span - 1 });
   const moments = fc.noShrink(fc.array(time, { maxLength: 4, size: 'max' }));
-  return withOptionDoubts('schedules', { span, ...others }, moments).chain((bursts) => {
+  return withOptionDoubts('schedules', options, moments).chain((bursts) => {
     const at = bursts.length === 0 ? time : fc.oneof(time, fc.constantFrom(...bursts));
     const request = fc.record({ at, node: fc.constantFrom(...nodes), body: bodies });
     return fc

@@ -30,16 +30,11 @@ export interface WorldOptions {
 }
 
 /** Arbitrary of networks, reliable as often as unreliable. Shrinks to a fast, ordered, lossless one. */
-export function networkProfiles({
-  latency = 200 * MILLISECOND,
-  loss = 0.05,
-  duplicate = 0.05,
-  reorder = true,
-  ...others
-}: WorldOptions = {}): fc.Arbitrary<NetworkProfile> {
+export function networkProfiles(options: WorldOptions = {}): fc.Arbitrary<NetworkProfile> {
+  const { latency = 200 * MILLISECOND, loss = 0.05, duplicate = 0.05, reorder = true } = options;
   checkPeer(PEERS.arbitraries);
   return fc.record({
-    latency: withOptionDoubts('the profile', others, delays(latency)),
+    latency: withOptionDoubts('the profile', options, delays(latency)),
     loss: rates(loss),
     duplicate: rates(duplicate),
     order: reorder ? fc.constantFrom('fifo' as const, 'any' as const) : fc.constant('fifo' as const),
@@ -47,24 +42,23 @@ export function networkProfiles({
 }
 
 /** Arbitrary of disks, with latencies from 0 to `diskLatency`. */
-export function diskProfiles({
-  diskLatency = 10 * MILLISECOND,
-  ...others
-}: WorldOptions = {}): fc.Arbitrary<DiskProfile> {
+export function diskProfiles(options: WorldOptions = {}): fc.Arbitrary<DiskProfile> {
+  const { diskLatency = 10 * MILLISECOND } = options;
   checkPeer(PEERS.arbitraries);
   return fc.record({
     latency: fc.oneof(
       { withCrossShrink: true },
       fc.constant<MicrosRange>([0, 0]),
-      withOptionDoubts('the profile', others, delays(diskLatency)),
+      withOptionDoubts('the profile', options, delays(diskLatency)),
     ),
   });
 }
 
 /** Arbitrary of clocks, with a drift from 0 to `driftPpm`. */
-export function clockProfiles({ driftPpm = 200, ...others }: WorldOptions = {}): fc.Arbitrary<ClockProfile> {
+export function clockProfiles(options: WorldOptions = {}): fc.Arbitrary<ClockProfile> {
+  const { driftPpm = 200 } = options;
   checkPeer(PEERS.arbitraries);
-  return fc.record({ driftPpm: withOptionDoubts('the profile', others, fc.constantFrom(0, driftPpm)) });
+  return fc.record({ driftPpm: withOptionDoubts('the profile', options, fc.constantFrom(0, driftPpm)) });
 }
 
 /** Arbitrary of the network, disks and clocks of a run. Shrinks to no loss, no duplicates and constant latencies. */
