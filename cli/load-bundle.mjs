@@ -27,7 +27,7 @@ import { showSourcesInStacks } from './source-stacks.mjs';
  * @property {string} codeDigest
  * @property {string} programDigest
  * @property {string} [mutant] the id of its known bug
- * @property {string} [codePoints] the points that its probes record, as JSON
+ * @property {string} [codePoints] the points that its probes record, as gzipped JSON in base64
  */
 
 /** The specifier with which a shared script imports a module of `core/`. It ends with the path from the root. */

@@ -128,7 +128,7 @@ export async function variantScripts({
     codeDigest: codeDigest(description),
     programDigest: digestOf([...allSources(), ...description]),
     ...(mutant !== undefined && { mutant }),
-    ...(instrumented && { codePoints: JSON.stringify(instrumented.points) }),
+    ...(instrumented && { codePoints: gzipSync(JSON.stringify(instrumented.points)).toString('base64') }),
   };
   // Bundles are one folder below the root.
   const module = `import { loadBundle } from '../cli/load-bundle.mjs';
