@@ -82,6 +82,14 @@ export function hasUnboundMember({ view }: RefusalRecord, leader: number, node: 
   );
 }
 
+/**
+ * Returns whether a leader has begun a join whose first check may not have left yet. A step that commits a configuration
+ * holds back its messages, but not its log lines.
+ */
+export function isStartingJoin({ view }: RefusalRecord, leader: number): boolean {
+  return asController(view.state(leader))?.membership.joining.leading.job?.step === 'network';
+}
+
 /** Returns the reasons for which a leader may refuse a removal, a change of suffrage or a transfer. */
 export function operatorReasons(
   record: RefusalRecord,

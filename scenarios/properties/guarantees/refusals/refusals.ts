@@ -11,7 +11,14 @@ import type {
   View,
 } from '../../cluster.ts';
 import { declared } from '../../declaration.ts';
-import { OCCUPIED, hasUnboundMember, initReasons, joinReasons, operatorReasons } from './reasons.ts';
+import {
+  OCCUPIED,
+  hasUnboundMember,
+  initReasons,
+  isStartingJoin,
+  joinReasons,
+  operatorReasons,
+} from './reasons.ts';
 import type { JoinEnd, Reasons, StartedJoin } from './reasons.ts';
 import { RefusalRecord } from './refusal-record.ts';
 
@@ -125,7 +132,12 @@ class RefusalMonitor implements ClusterMonitor {
     const reasons: Reasons =
       join < 0 && outcome === 'JOIN_IN_PROGRESS'
         ? [
-            ['another unfinished join', running !== undefined || hasUnboundMember(this.record, leader, node)],
+            [
+              'another unfinished join',
+              running !== undefined ||
+                isStartingJoin(this.record, leader) ||
+                hasUnboundMember(this.record, leader, node),
+            ],
             [FULL_QUEUE, (this.open.get(leader)?.size ?? 0) >= MAX_PENDING],
           ]
         : joinReasons(
