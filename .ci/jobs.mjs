@@ -33,7 +33,10 @@ const NEXT_GO = 'go1.27.3';
 const SAME_AS_NODE = 'programs/node/ programs/runtime/';
 
 /** The scenarios that need more seeds than the others to exercise all their required properties. */
-const MIN_SEEDS = new Map([['changes-at-elections', 15]]);
+const MIN_SEEDS = new Map([
+  ['changes-at-elections', 15],
+  ['contested-logs', 24],
+]);
 
 const DATABASES = ['postgresql', 'redis-server'];
 const ALL_DATABASES = [...DATABASES, 'mariadb-server-core'];
