@@ -124,15 +124,15 @@ describe('the true status of a member', () => {
   });
 });
 
-it.each([
-  { subject: 'a member that lacks the leader', listed: [1, 2], link: 'works', online: undefined },
-  { subject: 'such a member that is cut off', listed: [1, 2], link: 'broken', online: false },
-  { subject: 'a member that lacks only the observer', listed: [0, 2], link: 'works', online: true },
-  { subject: 'a new node that lacks itself too', listed: [1], link: 'works', online: true },
-] as const)('for a follower, the true status of $subject is $online', ({ listed, link, online }) => {
-  const world = new FakeObservation();
-  const statuses = TrueStatuses.of(world);
-  world.start().respond(0, { holdsLease: true }).setConnection(0, 2, link);
-  world.respond(2, { list: listed.map((id) => row(id)) });
-  expect(statuses.of(1, 2)).toMatchObject({ reference: 0, online });
+describe('a member that has missed the join of its leader', () => {
+  const lacksLeader: Change = (world) => world.respond(1, { list: [row(0), row(1)] });
+  const learns: Change = (world) => world.respond(1, { list: [row(0), row(1), row(2)] });
+
+  it('must be online within 3 s, so that a stalled catch-up is found', () => {
+    expect(truthAfter(lacksLeader, leads(2))).toMatchObject({ online: true, since: 2 });
+  });
+
+  it('gets the 3 s again when it learns of that join', () => {
+    expect(truthAfter(lacksLeader, leads(2), learns)).toMatchObject({ online: true, since: 3 });
+  });
 });
