@@ -86,7 +86,7 @@ async function gateOutcomes({ directory }: Sandbox, seed: number, plan: FaultPla
   const { system } = await loadSystem('./counter.ts', directory);
   const options = { seed, runs: 2, requireComplete: true, shrinkFor: '1ms' };
   const overrides = { replay: null, seed: null, runs: null, shard: null };
-  const location = { file: 'gates/same-verdict.slow.test.ts', test: 'one verdict' };
+  const location = { file: 'gates/same-verdict.long.test.ts', test: 'one verdict' };
   const byName = async (subject: DefinedSystem | string, more = {}) =>
     outcomeOfGate(await runGate(subject, { ...options, ...more }, overrides, location));
   function bySpec() {
