@@ -41,7 +41,7 @@ const PROFILE_KEYS: Record<keyof WorldProfile, true> = {
   diskModel: true,
 };
 
-/** An arbitrary that draws so many empty plans in a row is taken to draw no others. */
+/** An arbitrary that draws this many empty plans in a row is taken to draw no others. */
 const MAX_EMPTY_PLANS = 200;
 
 /** The max number of fast-check's candidates that are run. The runner's shrinker continues from the best. */

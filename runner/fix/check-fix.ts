@@ -17,7 +17,7 @@ import { injectedIn, responseShareIn } from './origin.ts';
 type AnyRuns = Pick<OpenScenario, 'prepare'>;
 type SeriesName = NonNullable<RecheckReport['failedIn']>;
 
-/** No further run of a series starts after so many runs or events. A time limit would make the verdict depend on the machine. */
+/** No further run of a series starts after this many runs or events. A time limit would make the verdict depend on the machine. */
 interface Limit {
   readonly runs: number;
   readonly events: number;

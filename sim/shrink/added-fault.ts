@@ -4,7 +4,7 @@ import { streams } from '../random/streams.ts';
 import { intervalsOf, withIntervals } from './retime.ts';
 
 /**
- * The kinds that are never added. Some only end or follow another fault. The others last for ever or destroy data, so a
+ * The kinds that are never added. Some only end or follow another fault. The others last forever or destroy data, so a
  * system tolerates them only as often as its own generator allows.
  */
 const NOT_ADDED: ReadonlySet<Fault['kind']> = new Set([
