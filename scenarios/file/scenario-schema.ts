@@ -4,7 +4,8 @@ import { listOf } from '../../sim/format/yaml/list-schema.ts';
 import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
 import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
 import {
-  MACHINE_FIELDS,
+  CLOCKS,
+  DISK_DOC,
   NETWORK_DOC,
   SEED,
   SUMMARY,
@@ -29,6 +30,7 @@ import {
   discoverySchema,
   clusterSchema,
   networkSchema,
+  diskSchema,
   workloadSchema,
   chaosSchema,
 } from './section-schemas.ts';
@@ -96,7 +98,8 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   ),
   optional('cluster', clusterSchema, 'The nodes and their settings.'),
   optional('network', networkSchema, NETWORK_DOC),
-  ...MACHINE_FIELDS,
+  optional('disk', diskSchema, DISK_DOC),
+  CLOCKS,
   optional(
     'workload',
     workloadSchema,

@@ -14,6 +14,7 @@ import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import type {
   ClusterSettings,
   NetworkSettings,
+  DiskSettings,
   WorkloadSettings,
   ChaosSettings,
   DiscoveryKeys,
@@ -62,11 +63,6 @@ export const SYSTEM_KINDS = ['raft', 'controllers', 'either'] as const;
 
 /** One of {@link SYSTEM_KINDS}. */
 export type SystemKind = (typeof SYSTEM_KINDS)[number];
-
-/** The behaviour of the disks in the absence of faults. */
-interface DiskSettings {
-  readonly latency?: Range;
-}
 
 /** The behaviour of the clocks in the absence of faults. */
 interface ClockSettings {

@@ -9,7 +9,7 @@ import {
   rates,
   single,
 } from '../../sim/format/yaml/quantity.ts';
-import { NETWORK_FIELDS } from '../../sim/format/scenario/scenario-keys.ts';
+import { DISK_LATENCY, NETWORK_FIELDS } from '../../sim/format/scenario/scenario-keys.ts';
 import { optional, record } from '../../sim/format/yaml/record.ts';
 import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/scalars.ts';
 import type { ValueOf, Schema } from '../../sim/format/yaml/schema.ts';
@@ -131,6 +131,19 @@ export const networkSchema = record(
 
 /** The behaviour of the network in the absence of faults. */
 export type NetworkSettings = ValueOf<typeof networkSchema>;
+
+/** The schema of a scenario's `disk` section. */
+export const diskSchema = record('the disks: { latency, groupCommit }', [
+  DISK_LATENCY,
+  optional(
+    'groupCommit',
+    booleanSchema,
+    'Whether the inputs that are waiting when a save begins share that save, as in a real controller. Default: true for controllers, except in a shrunk scenario; otherwise false.',
+  ),
+]);
+
+/** The behaviour of the disks in the absence of faults. */
+export type DiskSettings = ValueOf<typeof diskSchema>;
 
 /** The schema of a scenario's `workload` section. */
 export const workloadSchema = record('the workload: { clients, rate, keys, mix, … }', [

@@ -59,7 +59,11 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const timing = generateTiming(scenario, streams, size.voters + size.spares, system);
   const loss = generateShare(scenario, 'loss', streams.stream('draw/loss'));
   const options = generateRaftOptions(scenario, streams, timing, loss);
-  const profile = generateProfile(scenario, streams, timing, loss, options.clockDriftPpm);
+  const profile = generateProfile(scenario, streams, timing, {
+    loss,
+    driftBound: options.clockDriftPpm,
+    hasControllers: system === 'controllers',
+  });
   const perNode = generateNodeSettings(scenario, streams, size.voters + size.spares);
   const controller = system === 'raft' ? undefined : generateController(scenario, streams, timing, size);
   const balancer = generateBalancer(scenario, streams);

@@ -1,3 +1,4 @@
+import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { MILLISECOND } from '../../sim/index.ts';
 import type { Stream, Streams, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
@@ -25,12 +26,12 @@ export function generateProfile(
   scenario: Scenario,
   streams: Streams,
   timing: Timing,
-  loss: number,
-  driftBound: number,
+  { loss, driftBound, hasControllers }: { loss: number; driftBound: number; hasControllers: boolean },
 ): WorldProfile {
   const swarm = scenario.chaos?.swarm === true;
   const stated = scenario.network;
-
+  // Shrinking states group commit, so a shrunk scenario without the key comes from a release that had none.
+  const groupCommit = scenario.disk?.groupCommit ?? (hasControllers && storedFailure(scenario) === null);
   const drift = streams.stream('draw/drift');
   const driftPpm = statedOr(drift, scenario.clocks?.drift, () => (swarm ? swarmDrift(drift, driftBound) : 0));
   return {
@@ -46,6 +47,7 @@ export function generateProfile(
       latency:
         scenario.disk?.latency ??
         (swarm ? swarmDiskLatency(streams.stream('draw/disk')) : DEFAULTS.diskLatency),
+      ...(groupCommit && { groupCommit }),
     },
     clocks: { driftPpm },
   };

@@ -44,7 +44,7 @@ export function freezeScenario(file: Scenario, generated: GeneratedRun, property
       order: network.order === 'any' ? undefined : network.order,
       bandwidth: network.bandwidth,
     }),
-    disk: { latency: disk.latency },
+    disk: generated.controller === undefined ? disk : { groupCommit: false, ...disk },
     clocks: clocks.driftPpm === 0 ? undefined : { drift: exactRange(clocks.driftPpm) },
     workload: frozenWorkload(scenario, generated),
     balancer:

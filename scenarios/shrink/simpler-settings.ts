@@ -17,7 +17,6 @@ const SECTIONS: readonly SettingPath[] = [
   ['cluster', 'config', 'controller'],
   ['cluster', 'config', 'raft'],
   ['network'],
-  ['disk'],
   ['clocks'],
 ];
 
@@ -54,6 +53,7 @@ export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { s
     ...SECTIONS,
     ...RECORDS.flatMap((path) => keysAt(scenario, path).map((key) => [...path, key])),
     ['cluster', 'preferredLeaders'],
+    ['disk', 'latency'],
     ...CLIENT_KEYS.map((key) => ['workload', key]),
   ];
   for (const path of gone) {

@@ -86,6 +86,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   onRequest(node: NodeIndex, _id: number, _body: T['Request'], origin: NodeIndex, sentAt: Micros): void {
     this.checkInput(node);
     if (origin >= 0) this.checkDelivery(origin, node, sentAt);
+    else this.node(node).inputSince = -1;
   }
 
   onStep(node: NodeIndex): void {
@@ -112,7 +113,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     const record = this.node(node);
     this.reportIfMismatch(node, record.disk.onDurable(before, after));
     this.countTrigger(node, 'saved');
-    const mismatch = record.endSave(this.view.now);
+    const mismatch = record.endSave(this.view.now, this.profile.disk.groupCommit);
     if (mismatch !== null) {
       const expected = 'the save in progress, in its time';
       this.fail(node, 'A save became durable that should not have.', expected, mismatch);
@@ -140,6 +141,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
   onTimer(node: NodeIndex, timer: number): void {
     this.checkInput(node);
     const record = this.node(node);
+    record.inputSince = -1;
     const waited = record.wasJustUnblocked(this.view.now);
     this.reportIfMismatch(node, record.timers.onFire(timer, this.view.localClock(node), waited));
   }
@@ -269,6 +271,7 @@ export class FidelityMonitor<T extends ProcessTypes> implements Monitor<T> {
     const { now } = this.view;
     const link = this.links.between(from, to);
     const took = now - sentAt;
+    this.node(to).inputSince = sentAt + link.everMin;
     // Fast path: a message with an ordinary delay on an undisturbed link needs no further check.
     const usual = sentAt > link.quietSince && took >= link.min && took <= link.max && !this.keepsOrder;
     if (usual && sentAt !== link.sample.sentAt) return;

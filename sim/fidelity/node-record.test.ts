@@ -73,3 +73,16 @@ it('expects a clock to advance exactly while it is not suspended', () => {
     { seed: 1 },
   );
 });
+
+it.each([
+  ['was waiting when that save began', 100, 110, true],
+  ['arrived during that save', 101, 110, false],
+  ['is handled after that save has ended', 100, 111, false],
+])('lets a save share the previous one or not, if its input %s', (_what, inputSince, at, isValid) => {
+  const node = started();
+  node.beginSave(100);
+  node.endSave(110, true);
+  node.inputSince = inputSince;
+  node.beginSave(at);
+  expect(node.endSave(at, true) === null).toBe(isValid);
+});

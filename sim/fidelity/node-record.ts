@@ -28,6 +28,10 @@ export class NodeRecord<T extends ProcessTypes> {
   isSaving = false;
   /** The time at which the node's last save became durable. */
   private freedAt: Micros = -1;
+  /** The time before which the input of the current step cannot have been waiting, or -1 if that is unknown. */
+  inputSince: Micros = -1;
+  /** The start of the last save that took time, which later saves may share. */
+  private groupBegan: Micros = -1;
   /** The largest absolute drift, in ppm, that the node's clock may have had since its last check. */
   maxPpm: number;
 
@@ -68,6 +72,8 @@ export class NodeRecord<T extends ProcessTypes> {
     this.timers.clearAll();
     this.armed.onStop();
     this.isSaving = false;
+    this.groupBegan = -1;
+    this.inputSince = -1;
     this.pausedUntil = -1;
     this.clockStops.end(now);
   }
@@ -117,13 +123,20 @@ export class NodeRecord<T extends ProcessTypes> {
   /**
    * Records that the save in progress is durable. Returns a description of the mismatch, or null if there is
    * none.
+   *
+   * With group commit, a save may take no time if it shares the previous one: its input was waiting when that save
+   * began, and the node has only now become free.
    */
-  endSave(now: Micros): string | null {
+  endSave(now: Micros, groupCommit = false): string | null {
     if (!this.up) return 'the node is down';
     if (!this.isSaving) return 'no save is in progress';
     this.isSaving = false;
-    this.freedAt = now;
     const took = now - this.saveBegan;
+    const isShared =
+      groupCommit && this.groupBegan >= Math.max(0, this.inputSince) && this.wasJustUnblocked(now);
+    this.freedAt = now;
+    if (took > 0) this.groupBegan = this.saveBegan;
+    else if (isShared) return null;
     return took < this.saveMin || took > this.saveMax
       ? `it took ${took} µs, not ${this.saveMin} to ${this.saveMax}`
       : null;

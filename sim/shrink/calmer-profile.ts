@@ -18,7 +18,7 @@ export function* calmerProfiles(profile: WorldProfile): Generator<WorldProfile> 
   if (clocks.driftPpm > 0) yield { ...profile, clocks: { driftPpm: 0 } };
   if (disk.latency[1] > 0) yield { ...profile, disk: { latency: [0, 0] } };
   for (const latency of steadier(network.latency)) yield { ...profile, network: { ...network, latency } };
-  for (const latency of steadier(disk.latency)) yield { ...profile, disk: { latency } };
+  for (const latency of steadier(disk.latency)) yield { ...profile, disk: { ...disk, latency } };
 }
 
 function* steadier([min, max]: MicrosRange): Generator<MicrosRange> {

@@ -53,26 +53,33 @@ export const NETWORK_FIELDS = [
 /** The description of the `network` section, for the JSON schema. */
 export const NETWORK_DOC = 'The network in the absence of faults.';
 
+/** The `latency` key of a scenario file's `disk` section. */
+export const DISK_LATENCY = optional(
+  'latency',
+  anyTime,
+  'How long a save takes, drawn uniformly for each. Default 0s..10ms.',
+);
+
+/** The description of the `disk` section, for the JSON schema. */
+export const DISK_DOC = 'The disks in the absence of faults.';
+
+/** The `clocks` section of a scenario file. */
+export const CLOCKS = optional(
+  'clocks',
+  record('the clocks: { drift }', [
+    optional(
+      'drift',
+      range(partsPerMillion, [0, 100_000]),
+      "Each clock's rate error is drawn from ± this. Default 0ppm.",
+    ),
+  ]),
+  'The clocks in the absence of faults.',
+);
+
 /** The `disk` and `clocks` sections of a scenario file. */
 export const MACHINE_FIELDS = [
-  optional(
-    'disk',
-    record('the disks: { latency }', [
-      optional('latency', anyTime, 'How long a save takes, drawn uniformly for each. Default 0s..10ms.'),
-    ]),
-    'The disks in the absence of faults.',
-  ),
-  optional(
-    'clocks',
-    record('the clocks: { drift }', [
-      optional(
-        'drift',
-        range(partsPerMillion, [0, 100_000]),
-        "Each clock's rate error is drawn from ± this. Default 0ppm.",
-      ),
-    ]),
-    'The clocks in the absence of faults.',
-  ),
+  optional('disk', record('the disks: { latency }', [DISK_LATENCY]), DISK_DOC),
+  CLOCKS,
 ] as const;
 
 const id = text('the id of a property', '[a-z][a-z0-9-]*', 100);

@@ -274,11 +274,20 @@ export class EffectExecutor<T extends ProcessTypes> {
       this.power.off(machine, 'disk full');
       return 0;
     }
-    machine.savingSlowly = machine.diskSlow.length > 0;
-    const [min, max] = diskLatency(machine, world.profile.disk.latency);
-    const latency = min === max ? min : machine.diskStream.int(min, max);
+    const latency = machine.groupLeft >= 0 ? 0 : this.beginWrite(machine);
     if (world.recorder !== null) world.recorder.effect({ save: latency });
     world.hooks.saving(machine.index, image);
+    return latency;
+  }
+
+  /** Starts a save that shares no earlier one, and returns its latency. */
+  private beginWrite(machine: SimulatedNode<T>): number {
+    const { disk } = this.world.profile;
+    machine.savingSlowly = machine.diskSlow.length > 0;
+    const [min, max] = diskLatency(machine, disk.latency);
+    const latency = min === max ? min : machine.diskStream.int(min, max);
+    if (latency > 0 && disk.groupCommit === true && machine.program === null)
+      machine.groupLeft = machine.inboxLength;
     return latency;
   }
 

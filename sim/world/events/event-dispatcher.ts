@@ -194,6 +194,7 @@ export class EventDispatcher<T extends ProcessTypes> {
     const { world } = this;
     const { recorder } = world;
     const node = machine.index;
+    if (machine.groupLeft >= 0) machine.groupLeft -= 1;
     let input: Input<T>;
     if (event.kind === MESSAGE) {
       const { from, sentAt, number: kind } = event;

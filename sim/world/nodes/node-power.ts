@@ -43,6 +43,7 @@ export class NodePower<T extends ProcessTypes> {
     machine.saving = null;
     machine.savingSince = -1;
     machine.busy = false;
+    machine.groupLeft = -1;
     machine.state = undefined;
     machine.released = undefined;
     machine.pendingSave = undefined;

@@ -51,6 +51,11 @@ export interface NetworkProfile {
 export interface DiskProfile {
   /** Time until a save is durable, in microseconds. With `[0, 0]`, it is durable within the step. */
   readonly latency: MicrosRange;
+  /**
+   * Whether a pure process commits in groups: the inputs that are waiting when a save begins share that save, so their
+   * own saves take no time. Default: each save takes its own time.
+   */
+  readonly groupCommit?: boolean;
 }
 
 /** Clock behaviour in the absence of faults. */

@@ -166,6 +166,12 @@ export class SimulatedNode<T extends ProcessTypes> {
   /** The queued inputs, as a linked list in order of arrival. */
   inboxHead: WorldEvent<T> | null = null;
   inboxTail: WorldEvent<T> | null = null;
+  inboxLength = 0;
+  /**
+   * The number of queued inputs that share the last save that took time; see `DiskProfile.groupCommit`. It is -1 once
+   * the current step is outside that group.
+   */
+  groupLeft = -1;
 
   /** The requests that the process has received but not responded to, by id. */
   readonly requests = new Map<number, OpenRequest<T>>();
@@ -215,6 +221,7 @@ export class SimulatedNode<T extends ProcessTypes> {
       this.inboxTail.next = event;
     }
     this.inboxTail = event;
+    this.inboxLength += 1;
   }
 
   /** Removes and returns the oldest input of the inbox, or null if it is empty. */
@@ -222,6 +229,7 @@ export class SimulatedNode<T extends ProcessTypes> {
     const event = this.inboxHead;
     if (event === null) return null;
     this.inboxHead = event.next;
+    this.inboxLength -= 1;
     if (event.next === null) this.inboxTail = null;
     event.next = null;
     return event;
