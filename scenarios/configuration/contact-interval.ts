@@ -4,7 +4,8 @@ import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { MILLISECOND, formatDuration } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import type { ControllerConfiguration } from './configuration-schema.ts';
-import { HEARTBEATS_PER_TIMEOUT, withDefaults } from './defaults.ts';
+import { HEARTBEATS_PER_TIMEOUT } from '../settings/table.ts';
+import { withDefaults } from './defaults.ts';
 import { pathInFile, valueIn } from './key-in.ts';
 import { unusedDuration } from './unused-keys.ts';
 

@@ -13,6 +13,8 @@ import { isOutsider } from '../raft-cluster/outsiders.ts';
 import { hasPeer } from '../raft-cluster/states.ts';
 import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
+import { SETTINGS } from '../settings/table.ts';
+import { statedIn } from '../settings/values.ts';
 import { actionKeyOf, nodesOfAction } from './scenario.ts';
 import type { Scenario } from './scenario.ts';
 import { DEFAULTS } from './defaults.ts';
@@ -396,12 +398,9 @@ interface IgnoredSetting {
 }
 
 /** The keys of the `raft` section that only controllers use. */
-const RAFT_KEYS_OF_CONTROLLERS = [
-  'preferredLeader',
-  'warnWhenLeaderlessFor',
-  'criticalWhenLeaderlessFor',
-  'leaderlessEndsAfter',
-] as const;
+const RAFT_KEYS_OF_CONTROLLERS = SETTINGS.filter(
+  ({ section, field }) => section === 'raft' && !field.startsWith('options.'),
+);
 
 /**
  * Returns the controller settings of a scenario whose members are plain Raft members, in the order of the
@@ -429,9 +428,11 @@ function ofConfiguration(config: ControllerConfiguration): readonly IgnoredSetti
   const sections = (['controller', 'discovery', 'eviction'] as const)
     .filter((section) => config[section] !== undefined)
     .map((section) => ({ path: [...path, section], found: `the section ${section}` }));
-  const keys = RAFT_KEYS_OF_CONTROLLERS.filter((key) => config.raft?.[key] !== undefined).map((key) => {
-    return { path: [...path, 'raft', key], found: key };
-  });
+  const keys = RAFT_KEYS_OF_CONTROLLERS.filter((setting) => statedIn(config, setting) !== undefined).map(
+    ({ key }) => {
+      return { path: [...path, 'raft', key], found: key };
+    },
+  );
   return [...keys, ...sections];
 }
 

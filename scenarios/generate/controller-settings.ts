@@ -1,14 +1,13 @@
-import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
+import type { RaftOptions } from '../../core/raft/index.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { SECOND, MILLISECOND } from '../../sim/index.ts';
-import type { Stream, Streams } from '../../sim/index.ts';
-import { CRITICAL_FACTOR } from '../configuration/defaults.ts';
+import type { Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
-import type { JoinConfig } from '../configuration/settings.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
-import { statedOr, intIn } from './random-values.ts';
+import { intIn } from './random-values.ts';
 import type { ClusterSize } from './cluster-size.ts';
-import type { Timing } from './raft-timing.ts';
+import { generateSettings } from './table-settings.ts';
 
 /** The maximum number of nodes in a cluster. */
 const MAX_NODES = 101;
@@ -17,74 +16,55 @@ const MAX_NODES = 101;
 export function generateController(
   scenario: Scenario,
   streams: Streams,
-  timing: Timing,
+  options: Partial<RaftOptions>,
   { voters, spares }: Pick<ClusterSize, 'voters' | 'spares'>,
 ): ControllerLayerSettings {
-  const defaults = {
-    ...DEFAULTS.controller,
-    ...(scenario.chaos?.swarm === true ? generateSwarmSettings(streams, voters, voters + spares) : {}),
-  };
-  const config = scenario.cluster?.config;
-  const heartbeat = config?.controller?.heartbeat;
-  const stream = streams.stream('draw/controller');
-  const warnAfter = statedOr(
-    stream,
-    config?.raft?.warnWhenLeaderlessFor,
-    () => defaults.leaderless.warnAfter,
-  );
-  const critical = statedOr(
-    stream,
-    config?.raft?.criticalWhenLeaderlessFor,
-    () => CRITICAL_FACTOR * warnAfter,
-  );
-  const { retry } = defaults;
-  const min = statedOr(stream, config?.discovery?.retry?.min, () => retry.min);
-  const max = statedOr(stream, config?.discovery?.retry?.max, () => retry.max);
-  const sync = config?.controller?.state_sync_interval;
+  const drawn = drawFromSharedStream(scenario, streams);
+  const ofSwarm =
+    scenario.chaos?.swarm === true ? generateSwarmSettings(streams, voters, voters + spares) : undefined;
+  const { controller, preferredLeader } = generateSettings(scenario, streams, 'controllers', {
+    drawn: { options, controller: drawn },
+    ofSwarm: { controller: ofSwarm },
+  });
+  const { leaderless } = controller;
   return {
-    heartbeat: {
-      interval: statedOr(stream, heartbeat?.interval, () => defaults.heartbeat.interval),
-      baseTimeout: statedOr(stream, heartbeat?.base_timeout, () => defaults.heartbeat.baseTimeout),
-      dynamicAdjustment: heartbeat?.dynamic_adjustment ?? defaults.heartbeat.dynamicAdjustment,
-    },
-    stateSyncInterval: statedOr(stream, sync, () => defaults.stateSyncInterval),
+    ...controller,
     leaderless: {
-      warnAfter,
-      criticalAfter: Math.max(critical, warnAfter + SECOND),
-      settledAfter: statedOr(stream, config?.raft?.leaderlessEndsAfter, () => timing.electionTimeout),
+      ...leaderless,
+      criticalAfter: Math.max(leaderless.criticalAfter, leaderless.warnAfter + SECOND),
     },
-    gossip: defaults.gossip,
-    joinAs: defaults.joinAs,
-    join: generateJoinTimes(stream, config?.controller?.join),
-    operate: defaults.operate,
-    preferredLeaders: statedOr(stream, scenario.cluster?.preferredLeaders, () =>
-      config?.raft?.preferredLeader === true ? MAX_NODES : defaults.preferredLeaders,
-    ),
-    preference: defaults.preference,
-    eviction: {
-      after:
-        config?.eviction?.after === undefined
-          ? defaults.eviction.after
-          : intIn(stream, config.eviction.after),
-      minimumVoters: statedOr(stream, config?.eviction?.minVoters, () => defaults.eviction.minimumVoters),
-    },
-    bootstrapExpect: statedOr(stream, config?.discovery?.bootstrapExpect, () => defaults.bootstrapExpect),
-    retry: { min, max: Math.max(max, 2 * min) },
-    // Shrinking states the setting, so a shrunk scenario without it comes from a release that had no forwarding.
-    forwarding: config?.controller?.forwarding ?? storedFailure(scenario) === null,
-    version: defaults.version,
+    preferredLeaders:
+      drawn.preferredLeaders ?? (preferredLeader === true ? MAX_NODES : (ofSwarm?.preferredLeaders ?? 0)),
   };
 }
 
-function generateJoinTimes(stream: Stream, stated: JoinConfig | undefined): ControllerLayerSettings['join'] {
-  const { join } = DEFAULTS.controller;
+/**
+ * Draws the stated ranges that share one stream. Stored files keep their plans, so the order is fixed, and no
+ * setting is added here.
+ */
+function drawFromSharedStream({ cluster }: Scenario, streams: Streams) {
+  const { raft, controller, discovery, eviction } = cluster?.config ?? {};
+  const { heartbeat, join } = controller ?? {};
+  const stream = streams.stream('draw/controller');
+  const draw = (range: Range | undefined): number | undefined => range && intIn(stream, range);
+  const thresholds = {
+    warnAfter: draw(raft?.warnWhenLeaderlessFor),
+    criticalAfter: draw(raft?.criticalWhenLeaderlessFor),
+  };
   return {
-    timeout: statedOr(stream, stated?.timeout, () => join.timeout),
-    retryInterval: join.retryInterval,
-    stepTimeout: statedOr(stream, stated?.stepTimeout, () => join.stepTimeout),
-    bindTimeout: statedOr(stream, stated?.bindTimeout, () => join.bindTimeout),
-    reservationTime: statedOr(stream, stated?.reservationTime, () => join.reservationTime),
-    standingInterval: join.standingInterval,
+    retry: { min: draw(discovery?.retry?.min), max: draw(discovery?.retry?.max) },
+    heartbeat: { interval: draw(heartbeat?.interval), baseTimeout: draw(heartbeat?.base_timeout) },
+    stateSyncInterval: draw(controller?.state_sync_interval),
+    leaderless: { ...thresholds, settledAfter: draw(raft?.leaderlessEndsAfter) },
+    join: {
+      timeout: draw(join?.timeout),
+      stepTimeout: draw(join?.stepTimeout),
+      bindTimeout: draw(join?.bindTimeout),
+      reservationTime: draw(join?.reservationTime),
+    },
+    preferredLeaders: draw(cluster?.preferredLeaders),
+    eviction: { after: draw(eviction?.after), minimumVoters: draw(eviction?.minVoters) },
+    bootstrapExpect: draw(discovery?.bootstrapExpect),
   };
 }
 
@@ -100,8 +80,8 @@ export function generateSystem({ system = 'raft' }: Scenario, streams: Streams):
 /** The controller settings that a swarm varies if the file omits them. */
 type SwarmSettings = Pick<
   ControllerLayerSettings,
-  'heartbeat' | 'stateSyncInterval' | 'leaderless' | 'preferredLeaders' | 'bootstrapExpect' | 'eviction'
->;
+  'heartbeat' | 'stateSyncInterval' | 'preferredLeaders' | 'bootstrapExpect' | 'eviction'
+> & { readonly leaderless: { readonly warnAfter: number } };
 
 /**
  * Draws the controller settings of a swarm scenario, whose seeds vary all omitted settings. Most runs keep
@@ -114,7 +94,7 @@ type SwarmSettings = Pick<
  */
 function generateSwarmSettings(streams: Streams, voters: number, nodes: number): SwarmSettings {
   const stream = streams.stream('draw/controller/swarm');
-  const { heartbeat, stateSyncInterval, leaderless, eviction } = DEFAULTS.controller;
+  const { heartbeat, stateSyncInterval, eviction } = DEFAULTS.controller;
   const documented = stream.chance(0.6);
   const interval = intIn(stream, [100 * MILLISECOND, SECOND]);
   const baseTimeout = intIn(stream, [4 * interval, 4 * interval + 4 * SECOND]);
@@ -133,7 +113,7 @@ function generateSwarmSettings(streams: Streams, voters: number, nodes: number):
     eviction: evicts && !bootstraps ? { after, minimumVoters } : eviction,
     heartbeat: documented ? heartbeat : { interval, baseTimeout, dynamicAdjustment },
     stateSyncInterval: documented ? stateSyncInterval : sync,
-    leaderless: { ...leaderless, warnAfter },
+    leaderless: { warnAfter },
     preferredLeaders: prefers ? preferred : 0,
     bootstrapExpect: bootstraps ? expected : 0,
   };

@@ -36,6 +36,7 @@ import type { Timing } from './raft-timing.ts';
 import { drawMultiple, intIn } from './random-values.ts';
 import { generateNodeSettings } from './settings-per-node.ts';
 import { generateSituation, inSituation } from './situations.ts';
+import { generateSettings } from './table-settings.ts';
 import { generateProfile, generateShare } from './world-profile.ts';
 
 /** The minimum timeout of a client's attempt, even on a network without delay. */
@@ -58,14 +59,16 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const system = generateSystem(scenario, streams);
   const timing = generateTiming(scenario, streams, size.voters + size.spares, system);
   const loss = generateShare(scenario, 'loss', streams.stream('draw/loss'));
-  const options = generateRaftOptions(scenario, streams, timing, loss);
+  const { options } = generateSettings(scenario, streams, system, {
+    drawn: { options: generateRaftOptions(scenario, streams, timing, loss) },
+  });
   const profile = generateProfile(scenario, streams, timing, {
     loss,
     driftBound: options.clockDriftPpm,
     hasControllers: system === 'controllers',
   });
   const perNode = generateNodeSettings(scenario, streams, size.voters + size.spares);
-  const controller = system === 'raft' ? undefined : generateController(scenario, streams, timing, size);
+  const controller = system === 'raft' ? undefined : generateController(scenario, streams, options, size);
   const balancer = generateBalancer(scenario, streams);
   const { warnAfter } = (controller ?? DEFAULTS.controller).leaderless;
   const episodes = generateEpisodes(

@@ -28,10 +28,12 @@ const SLOWEST_APPLYING = 100;
 const SOME_LOSS = 0.01;
 const BATCH_DESPITE_LOSS = 8;
 
-/** The names of the Raft options for which a scenario file can state a range of values. */
-type Ranged = Exclude<keyof RaftOptions & keyof RaftSettings, 'reads' | 'voteGuard'>;
+/** The names of the Raft options that have a number as their default, and for which a scenario can state a range. */
+type Ranged = {
+  [Key in keyof RaftOptions & keyof RaftSettings]: RaftOptions[Key] extends number ? Key : never;
+}[keyof RaftOptions & keyof RaftSettings];
 
-/** Draws the settings of all members. `loss` is the share of messages that the network loses without a fault. */
+/** Draws the Raft options that a swarm varies. `loss` is the share of messages that the network loses without a fault. */
 export function generateRaftOptions(
   scenario: Scenario,
   streams: Streams,

@@ -1,11 +1,12 @@
+import type { RaftOptions } from '../../core/raft/index.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros, Stream, Streams } from '../../sim/index.ts';
-import { DEFAULT_VOTE_GUARD, HEARTBEATS_PER_TIMEOUT } from '../configuration/defaults.ts';
-import type { VoteGuardRule } from '../configuration/defaults.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { electionsWithin } from '../properties/bounds.ts';
+import { HEARTBEATS_PER_TIMEOUT } from '../settings/table.ts';
+import { generateSettings } from './table-settings.ts';
 import { drawMultiple, intIn, pickWeighted, statedOr } from './random-values.ts';
 
 /** The network's latencies and Raft's timing, which must be drawn together. Times are in microseconds. */
@@ -17,7 +18,7 @@ export interface Timing {
   readonly heartbeatTimeout: Micros;
   readonly leaderLeaseTimeout: Micros;
   readonly heartbeatInterval: Micros;
-  readonly voteGuard: VoteGuardRule;
+  readonly voteGuard: NonNullable<RaftOptions['voteGuard']>;
 }
 
 /**
@@ -44,7 +45,7 @@ export function generateTiming(
   scenario: Scenario,
   streams: Streams,
   nodes: number,
-  system: keyof typeof DEFAULT_VOTE_GUARD,
+  system: 'raft' | 'controllers',
 ): Timing {
   const raft = scenario.cluster?.config?.raft;
   const swarm = scenario.chaos?.swarm === true;
@@ -70,11 +71,13 @@ export function generateTiming(
       : Math.round(heartbeatTimeout / HEARTBEATS_PER_TIMEOUT),
   );
   const heartbeatInterval = Math.max(1, Math.min(intervalDrawn, Math.floor(leaderLeaseTimeout / 2)));
-  const voteGuard =
-    raft?.voteGuard ??
-    (swarm
-      ? streams.stream('draw/vote-guard').pick(['timeout', 'known-leader'] as const)
-      : DEFAULT_VOTE_GUARD[system]);
+  const ofSwarm = swarm
+    ? { options: { voteGuard: streams.stream('draw/vote-guard').pick(['timeout', 'known-leader']) } }
+    : {};
+  const { voteGuard = 'timeout' } = generateSettings(scenario, streams, system, {
+    drawn: {},
+    ofSwarm,
+  }).options;
   return {
     latency,
     clientLatency,

@@ -1,3 +1,5 @@
+import { SETTINGS } from '../settings/table.ts';
+
 /** One way in which a simulated controller behaves differently from OpenZiti's. The texts may contain Markdown code. */
 export interface Difference {
   readonly subject: string;
@@ -156,16 +158,11 @@ const TABLE = {
     openziti: 'OpenZiti ignores them.',
     lockstep: "They apply only to Lockstep's controllers.",
     keys: [
-      'raft.voteGuard',
-      'raft.clockDriftBound',
-      'raft.reads',
-      'raft.maxInflight',
-      'raft.maxPending',
-      'raft.maxSessions',
-      'raft.maxApplyBatch',
-      'raft.applyDelay',
-      'raft.criticalWhenLeaderlessFor',
-      'raft.leaderlessEndsAfter',
+      // The row `contact-interval` explains `heartbeatInterval`.
+      ...SETTINGS.filter(
+        ({ section, key, isInOpenziti }) =>
+          section === 'raft' && isInOpenziti !== true && key !== 'heartbeatInterval',
+      ).map(({ key }) => `raft.${key}`),
       'controller',
       'discovery',
       'eviction',

@@ -246,12 +246,12 @@ export function addressIn(
 function memberProcess(layout: ClusterLayout, id: NodeIndex): NodeSpec<ClusterTypes>['process'] {
   return layout.controller === undefined
     ? raft(raftOptionsOf(layout, id), replicatedMachine)
-    : controller(settingsOf(layout, layout.controller, id));
+    : controller(settingsOfNode(layout, layout.controller, id));
 }
 
 function outsiderNode(layout: ClusterLayout, name: Outsider, id: NodeIndex): NodeSpec<ClusterTypes> {
   if (layout.controller === undefined) throw new Error('only a cluster of controllers has outsiders');
-  const real = controller(outsiderSettings(name, settingsOf(layout, layout.controller, id)));
+  const real = controller(outsiderSettings(name, settingsOfNode(layout, layout.controller, id)));
   const alone = [{ id, incarnation: id + 1, suffrage: 'voter' as const }];
   const disk: Disk<ClusterTypes> =
     name === FOREIGN ? { kind: 'durable', durable: preparedDisk(layout, alone, id + 1) } : { kind: 'blank' };
@@ -263,7 +263,8 @@ function raftOptionsOf({ options, perNode }: ClusterLayout, id: NodeIndex): Raft
   return { ...options, ...perNode?.find(({ node }) => node === id)?.options };
 }
 
-function settingsOf(
+/** Returns the settings with which one controller runs. */
+export function settingsOfNode(
   layout: ClusterLayout,
   above: ControllerLayerSettings,
   id: NodeIndex,
@@ -272,29 +273,21 @@ function settingsOf(
   const all = Array.from({ length: voters + spares }, (_, node) => node).filter((node) => node !== id);
   // The first service follows the members, the clients, the operator and the balancer.
   const first = voters + spares + clients + 1 + (balancer === undefined ? 0 : 1);
+  const { bootstrapExpect, retry, preferredLeaders: _count, ...shared } = above;
   return {
+    ...shared,
     raft: raftOptionsOf(layout, id),
-    heartbeat: above.heartbeat,
-    stateSyncInterval: above.stateSyncInterval,
-    leaderless: above.leaderless,
     address: addressIn(layout, id),
     discovery: {
       deployment: DEPLOYMENT,
       seeds: discovery?.seeds[id] ?? all,
       services: (discovery?.services ?? []).map((_, at) => first + at),
-      bootstrapExpect: above.bootstrapExpect,
-      retry: above.retry,
+      bootstrapExpect,
+      retry,
     },
-    gossip: above.gossip,
     joinAs: layout.learners?.includes(id) === true ? 'learner' : above.joinAs,
-    join: above.join,
-    operate: above.operate,
-    eviction: above.eviction,
     preferredLeader:
       perNode?.find(({ node }) => node === id)?.preferredLeader ?? isPreferred(voters, above, id),
-    preference: above.preference,
-    forwarding: above.forwarding === true,
-    version: above.version,
   };
 }
 

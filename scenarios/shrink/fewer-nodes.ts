@@ -5,7 +5,7 @@ import { memberName } from '../raft-cluster/system.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
 import { tryScenarios } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
-import { withSetting } from './settings.ts';
+import { withSetting } from '../settings/paths.ts';
 import { nodesOfAction } from '../file/scenario.ts';
 import { exactRange } from '../configuration/defaults.ts';
 

@@ -4,7 +4,7 @@ import type { Scenario, ScenarioRequest } from '../file/scenario.ts';
 import { clientName } from '../raft-cluster/system.ts';
 import { tryScenarios } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
-import { withSetting } from './settings.ts';
+import { withSetting } from '../settings/paths.ts';
 import { exactRange } from '../configuration/defaults.ts';
 
 /**

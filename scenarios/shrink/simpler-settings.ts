@@ -1,10 +1,12 @@
 import { rounderTimes } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
+import { SETTINGS } from '../settings/table.ts';
+import { pathOf } from '../settings/values.ts';
 import { tryScenarios } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
-import { keysAt, settingAt, withSetting } from './settings.ts';
-import type { SettingPath } from './settings.ts';
+import { keysAt, settingAt, withSetting } from '../settings/paths.ts';
+import type { SettingPath } from '../settings/paths.ts';
 
 /** The sections that the shrinker tries to remove as a whole, before it tries their keys one by one. */
 const SECTIONS: readonly SettingPath[] = [
@@ -87,11 +89,11 @@ function isConstant(range: Range | undefined): boolean {
 /** The names of the settings that are durations, which the shrinker tries to round. */
 const TIMES: readonly SettingPath[] = [
   ...DELAYS,
-  ['cluster', 'config', 'raft', 'electionTimeout'],
-  ['cluster', 'config', 'raft', 'heartbeatTimeout'],
-  ['cluster', 'config', 'raft', 'leaderLeaseTimeout'],
-  ['cluster', 'config', 'raft', 'heartbeatInterval'],
-  ['cluster', 'config', 'raft', 'applyDelay'],
+  ...SETTINGS.filter(({ type }) => type.kind === 'duration').map((setting) => [
+    'cluster',
+    'config',
+    ...pathOf(setting),
+  ]),
   ['workload', 'attemptTimeout'],
 ];
 

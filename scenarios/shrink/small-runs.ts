@@ -8,7 +8,7 @@ import { costOf, keyOf } from './candidate.ts';
 import type { Candidate, FailingRun, RunPass } from './candidate.ts';
 import { namesIn, sparesOf, votersOf, withMembers } from './fewer-nodes.ts';
 import { withoutWorkload } from './less-work.ts';
-import { withSetting } from './settings.ts';
+import { withSetting } from '../settings/paths.ts';
 
 /** A small run has at most this many faults. */
 export const FEW_FAULTS = 2;

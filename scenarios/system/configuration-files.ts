@@ -1,14 +1,15 @@
-import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import type { NodeConfiguration } from '../../sim/index.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
-import { DEFAULT_VOTE_GUARD, withDefaults } from '../configuration/defaults.ts';
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { SETTING_FEATURE_NAMES } from '../file/scenario-keywords.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { usesOf } from '../generate/table-settings.ts';
+import { SETTINGS } from '../settings/table.ts';
+import { settingValues, statedIn, valueIn, withStated } from '../settings/values.ts';
 import { haproxyFiles, isHaproxyFile } from '../haproxy/haproxy-files.ts';
-import { withSetting } from '../shrink/settings.ts';
+import { withSetting } from '../settings/paths.ts';
 
 /**
  * Reads a controller's or HAProxy's configuration file: `settingsOf` for `check-config`, and `applied` for `--config`. The
@@ -44,16 +45,20 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
  * which must not leak into traces or scenario files.
  */
 function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
-  const discovery = scenario.cluster?.config?.discovery ?? {};
-  const { raft, controller, eviction } = withDefaults(configuration);
-  const voteGuard = raft.voteGuard ?? DEFAULT_VOTE_GUARD.controllers;
-  const forwarding = controller.forwarding ?? scenario.cluster?.config?.controller?.forwarding;
-  const config = {
-    raft: { ...raft, voteGuard },
-    controller: { ...controller, ...ifDefined('forwarding', forwarding) },
-    eviction,
-    discovery,
-  };
+  const { discovery = {}, ...own } = scenario.cluster?.config ?? {};
+  const uses = usesOf(scenario, 'controllers').filter((use) => use !== 'scenario');
+  // A shrunk scenario keeps the behaviour that it was written with, unless the file states another.
+  const values = settingValues(
+    uses,
+    (setting) =>
+      statedIn(configuration, setting) ??
+      (setting.except?.shrunk === undefined ? undefined : statedIn(own, setting)),
+  );
+  const stated = SETTINGS.reduce<ControllerConfiguration>(
+    (each, setting) => withStated(each, setting, valueIn(values, setting) ?? null),
+    {},
+  );
+  const config = { ...stated, discovery };
   const fixed = SETTING_FEATURE_NAMES.reduce(
     (each, name) =>
       each.chaos?.features?.[name] === undefined

@@ -21,7 +21,7 @@ import { HEADLINES } from '../properties/headlines.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import { asController } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { withSetting } from '../shrink/settings.ts';
+import { withSetting } from '../settings/paths.ts';
 import { validateRequests } from '../trace/plan-requests.ts';
 import { clusterSystem } from './cluster-system.ts';
 import { ALL_PROPERTIES } from './known-properties.ts';

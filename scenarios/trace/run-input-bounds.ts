@@ -1,4 +1,7 @@
 import { ACCEPTANCE_STEPS } from '../file/scenario-keywords.ts';
+import type { Setting } from '../settings/setting.ts';
+import { SETTINGS } from '../settings/table.ts';
+
 const MILLION = 1_000_000;
 /** A thousand hours in microseconds, which is the longest run of a scenario. */
 const MAX_MICROS = 1000 * 3600 * MILLION;
@@ -88,7 +91,20 @@ export function validateBounds(generated: unknown): string | null {
     const isShare = typeof value === 'number' && value >= 0 && value <= 1;
     if (!isShare) return mismatchMessage(path, value, 'a number from 0 to 1');
   }
-  return at(generated, 'controller') === undefined ? null : validateControllerBounds(generated);
+  const wrong = at(generated, 'controller') === undefined ? null : validateControllerBounds(generated);
+  return SETTINGS.reduce((first, setting) => first ?? checkSetting(generated, setting), wrong);
+}
+
+/** Checks the type of a setting's value. A trace lacks the settings that are newer than it. */
+function checkSetting(generated: unknown, { field, type, default: usual }: Setting): string | null {
+  const value = at(generated, field);
+  if (value === undefined || value === usual) return null;
+  if (type.kind === 'boolean')
+    return typeof value === 'boolean' ? null : mismatchMessage(field, value, 'true or false');
+  if (type.kind !== 'word') return checkBound(generated, [field, Math.min(type.min, 1), 1000 * MAX_MICROS]);
+  return type.words.some((word) => word === value)
+    ? null
+    : mismatchMessage(field, value, `one of ${type.words.join(', ')}`);
 }
 
 function validateControllerBounds(generated: unknown): string | null {

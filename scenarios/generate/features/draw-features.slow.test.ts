@@ -8,7 +8,7 @@ import { hasDocumentedSettings } from '../../properties/observer/documented-cond
 import { QUERY_KINDS } from '../../raft-cluster/query.ts';
 import type { ClusterRequest } from '../../raft-cluster/system.ts';
 import { frozenConfiguration } from '../../shrink/frozen-settings.ts';
-import { settingAt, withSetting } from '../../shrink/settings.ts';
+import { settingAt, withSetting } from '../../settings/paths.ts';
 import { configurationFiles } from '../../system/configuration-files.ts';
 import { generateRun } from '../generate-run.ts';
 import type { GeneratedRun } from '../generated-run.ts';

@@ -17,9 +17,10 @@ function run(arrivals: readonly number[], groupCommit: boolean, expected = group
     members: ['a'],
     requests: arrivals.map((at) => ({ at, node: 'a', body: payloadOf('write') })),
     script: {
-      request({ out }, id, body) {
-        out.save(body);
-        out.respond(id, body);
+      input(input, out) {
+        if (input.kind !== 'request') return;
+        out.save(input.body);
+        out.respond(input.id, input.body);
       },
     },
     families: [worldFidelity(profileWith(expected))],

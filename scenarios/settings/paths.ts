@@ -1,0 +1,34 @@
+/** The keys that lead to a value in nested records. */
+export type SettingPath = readonly string[];
+
+/** Returns the value at a path, or undefined if there is none. */
+export function settingAt(root: unknown, path: SettingPath): unknown {
+  let found = root;
+  for (const key of path) found = isRecord(found) ? found[key] : undefined;
+  return found;
+}
+
+/** Returns a copy with a new value at a path. Undefined removes the key, and any section that becomes empty. */
+export function withSetting<Root extends object>(root: Root, path: SettingPath, value: unknown): Root {
+  return setAtPath(root, path, value) as Root;
+}
+
+/** Returns the sorted keys of the section at a path. */
+export function keysAt(root: unknown, path: SettingPath): readonly string[] {
+  const found = settingAt(root, path);
+  return isRecord(found) ? Object.keys(found).sort() : [];
+}
+
+function setAtPath(record: unknown, [key, ...rest]: SettingPath, value: unknown): unknown {
+  if (key === undefined) return value;
+  const before = isRecord(record) ? record : {};
+  const { [key]: inside, ...others } = before;
+  const after = setAtPath(inside, rest, value);
+  const gone =
+    after === undefined || (value === undefined && isRecord(after) && Object.keys(after).length === 0);
+  return gone ? others : { ...before, [key]: after };
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
