@@ -11,8 +11,10 @@ import type { Schema } from '../../sim/format/yaml/schema.ts';
 import type { YamlValue, YamlSource } from '../../sim/format/yaml/yaml-source.ts';
 import { isOutsider } from '../raft-cluster/outsiders.ts';
 import { hasPeer } from '../raft-cluster/states.ts';
-import { clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
+import { BALANCER, clientName, memberName, OPERATOR } from '../raft-cluster/system.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
+import { checkRegions } from '../regions/check-regions.ts';
+import { nodesNamed, regionNames } from '../regions/regions.ts';
 import { SETTINGS } from '../settings/table.ts';
 import { statedIn } from '../settings/values.ts';
 import { actionKeyOf, nodesOfAction } from './scenario.ts';
@@ -21,7 +23,7 @@ import { DEFAULTS } from './defaults.ts';
 import { SYMBOLS } from './node-schemas.ts';
 import { checkPlanSize, longestPeriods } from './plan-size.ts';
 import { systemSchema } from './scenario-schema.ts';
-import { chaosSchema, clusterSchema, workloadSchema } from './section-schemas.ts';
+import { chaosSchema, clusterSchema, networkSchema, workloadSchema } from './section-schemas.ts';
 import type { ClusterSettings, WorkloadSettings } from './section-schemas.ts';
 import { isRequiredId } from './exercise.ts';
 
@@ -45,7 +47,8 @@ export function checkScenario(
 ): void {
   // If the file is invalid, allow the properties of all objectives.
   const objectives = objectiveProperties(scenario === null ? undefined : (scenario.objectives ?? {}));
-  checkReferences(top.references, knownNames(source, vocabulary, objectives));
+  const known = knownNames(source, vocabulary, objectives);
+  checkReferences(top.references, known);
   if (scenario === null) return;
   const report = (path: Path, found: string, expected: string): void => {
     const node = nodeAt(source, path);
@@ -56,6 +59,7 @@ export function checkScenario(
   checkTimeouts(scenario, report);
   checkHeartbeats(scenario, report);
   checkGroups(scenario, report);
+  checkRegions(scenario, known.members ?? [], report);
   checkParticipants(scenario, report);
   checkWeights(scenario, report);
   checkExercise(scenario, report);
@@ -76,6 +80,7 @@ function knownNames(
   const cluster = reread(source, 'cluster', clusterSchema);
   const workload = reread(source, 'workload', workloadSchema);
   const chaos = reread(source, 'chaos', chaosSchema);
+  const network = reread(source, 'network', networkSchema);
   const { swarm } = DEFAULTS;
   const swarming = chaos !== UNREADABLE && chaos?.swarm === true;
   const names = (count: number, nameOf: (index: number) => string): string[] =>
@@ -88,6 +93,7 @@ function knownNames(
   return {
     members: cluster === UNREADABLE ? null : names(nodes(cluster), memberName),
     clients: workload === UNREADABLE ? null : names(clients(workload), clientName),
+    regions: network === UNREADABLE ? null : regionNames(network),
     properties: [...vocabulary.properties, ...objectives.map(({ id }) => id)],
     foreign: system === 'controllers' || system === 'either' ? [] : (vocabulary.ofControllers ?? []),
   };
@@ -107,6 +113,7 @@ interface KnownNames {
   /** The names of the members, or null if the cluster's size could not be parsed. */
   readonly members: readonly string[] | null;
   readonly clients: readonly string[] | null;
+  readonly regions: readonly string[] | null;
   readonly properties: readonly string[];
   /** The properties that exist, but not for this system. */
   readonly foreign: readonly string[];
@@ -139,16 +146,26 @@ function checkReferences(references: readonly NameReference[], known: KnownNames
       location.report(node, { found: name, expected, nearest: closestMatch(name, requesters) });
       continue;
     }
-    const names = of === 'member' ? known.members : [...known.members, ...known.clients, OPERATOR];
-    if (names.includes(name) || SYMBOLS.includes(name) || isParticipant(name)) continue;
-    const last = known.members.at(-1) ?? '';
-    const clients = known.clients.length === 0 ? '' : `, client1 to ${known.clients.at(-1) ?? ''}`;
-    const others = of === 'member' ? '' : `${clients}, operator`;
-    const expected = `one of this scenario's nodes: ctrl1 to ${last}${others}, or a symbol ("@leader", "@follower", "@learner", "@removed")`;
+    const regions = of === 'side' ? known.regions : [];
+    if (regions === null) continue;
+    // `--config` can add a balancer, so the file may name one that it lacks.
+    const others = of === 'member' ? [] : [OPERATOR, ...(of === 'node' ? [] : [BALANCER])];
+    const clients = of === 'member' ? [] : known.clients;
+    const names = [...known.members, ...clients, ...others, ...regions];
+    const takesSymbols = of !== 'located';
+    if (names.includes(name) || (takesSymbols && (SYMBOLS.includes(name) || isParticipant(name)))) continue;
+    const choices = [
+      `ctrl1 to ${known.members.at(-1) ?? ''}`,
+      ...clients.slice(-1).map((last) => `client1 to ${last}`),
+      ...others,
+      ...(regions.length === 0 ? [] : [`a region (${regions.join(', ')})`]),
+      ...(takesSymbols ? ['or a symbol ("@leader", "@follower", "@learner", "@removed")'] : []),
+    ];
+    const expected = `one of this scenario's nodes: ${choices.join(', ')}`;
     location.report(node, {
       found: `the unknown node ${name}`,
       expected,
-      nearest: closestMatch(name, [...SYMBOLS, ...names]),
+      nearest: closestMatch(name, [...(takesSymbols ? SYMBOLS : []), ...names]),
     });
   }
 }
@@ -228,11 +245,18 @@ function checkGroups(scenario: Scenario, report: ReportProblem): void {
       const seen = new Set<string>();
       fault.groups.forEach((group, g) => {
         group.forEach((name, n) => {
+          const nodes = nodesNamed(name, scenario.network?.regions);
           // Each further `@follower` or `@learner` is another node.
-          if (seen.has(name) && name !== '@follower' && name !== '@learner') {
-            report(['faults', index, 'partition', g, n], `${name} a second time`, 'each member in one group');
-          }
-          seen.add(name);
+          const repeated = nodes.find(
+            (node) => seen.has(node) && node !== '@follower' && node !== '@learner',
+          );
+          if (repeated !== undefined)
+            report(
+              ['faults', index, 'partition', g, n],
+              `${repeated} a second time`,
+              'each member in one group',
+            );
+          for (const node of nodes) seen.add(node);
         });
       });
     }

@@ -7,6 +7,7 @@ import { oneOf } from '../../sim/format/yaml/scalars.ts';
 import type { Schema } from '../../sim/format/yaml/schema.ts';
 import { OUTSIDERS, isOutsider } from '../raft-cluster/outsiders.ts';
 import { CLUSTER_STATES } from '../raft-cluster/states.ts';
+import { REGION_PATTERN } from '../regions/region-schemas.ts';
 
 /** The role symbols that a plan can use. The cluster resolves them when a fault is injected. */
 export const SYMBOLS: readonly string[] = ['@leader', '@follower', '@learner', '@removed', '@newcomer'];
@@ -70,7 +71,10 @@ export const requester: Schema<NodeRef> = nodeSchema(
 export const FAULT_NAMES: FaultNames = {
   member,
   anyNode,
-  groups: groupsOf(member, '[[ctrl1, ctrl2], [ctrl3]]'),
+  groups: groupsOf(
+    nodeSchema('side', `${NODE_PATTERN}|balancer|${REGION_PATTERN}`, member.expected),
+    '[[ctrl1, ctrl2], [ctrl3]]',
+  ),
   message: oneOf(MEMBER_MESSAGES),
   // Every item can have `after`, so the JSON schema would repeat the list of states dozens of times.
   state: { ...oneOf([...CLUSTER_STATES.keys()]), jsonSchema: () => ({ type: 'string' }) },

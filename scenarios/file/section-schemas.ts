@@ -15,6 +15,7 @@ import { count, countRange, oneOf, booleanSchema } from '../../sim/format/yaml/s
 import type { ValueOf, Schema } from '../../sim/format/yaml/schema.ts';
 import { drawnConfiguration } from '../configuration/configuration-schema.ts';
 import { perNodeSchema } from '../configuration/node-configuration-schema.ts';
+import { DISTANCE_FIELDS } from '../regions/region-schemas.ts';
 import {
   CHAOS_KINDS,
   EPISODES,
@@ -118,7 +119,7 @@ export type ClusterSettings = ValueOf<typeof clusterSchema>;
 
 /** The schema of a scenario's `network` section. */
 export const networkSchema = record(
-  'the network: { latency, clientLatency, loss, duplicate, order, bandwidth }',
+  'the network: { latency, clientLatency, loss, duplicate, order, bandwidth, regions, … }',
   [
     ...NETWORK_FIELDS,
     optional(
@@ -126,6 +127,7 @@ export const networkSchema = record(
       single(bandwidths),
       'Bandwidth of each link, in bytes per second. Default: unlimited.',
     ),
+    ...DISTANCE_FIELDS,
   ],
 );
 

@@ -3,6 +3,8 @@ import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import type { Absence, Finding, FindingSection, RunAccount, RunCounts, RunFacts } from '../../sim/index.ts';
 import { formatList } from '../../sim/format/text/enumeration.ts';
 import { groupBy } from '../../sim/values/group-by.ts';
+import { regionLines } from '../regions/region-service.ts';
+import type { ServedRegion } from '../regions/region-service.ts';
 import { differenceLines, isDifference } from './differences.ts';
 import { formatNames } from './node-names.ts';
 import type { NonMember, RefusedRequest, UnservedOperations } from './attention.ts';
@@ -15,6 +17,8 @@ export interface ClusterFindings {
   readonly nonMembers: readonly NonMember[];
   /** The clients' operations that were not served, or null if there were none. */
   readonly unserved: UnservedOperations | null;
+  /** How each region's clients were served. Absent without regions. */
+  readonly regions?: readonly ServedRegion[];
   /** All other findings. */
   readonly findings: readonly Finding[];
 }
@@ -28,12 +32,16 @@ const REQUESTS_NAMED = 3;
  * servers' absences and the JSON fields.
  */
 export function accountOf(found: ClusterFindings, facts: RunFacts): RunAccount {
-  const { refused, nonMembers, unserved } = found;
+  const { refused, nonMembers, unserved, regions } = found;
   const { down, absences, paused, cutOff } = facts;
   return {
     summary: summaryOf(found),
     sections: sectionsOf(found),
-    facts: { servers: serverLines(facts), OpenZiti: differenceLines(found.findings) },
+    facts: {
+      ...(regions && { regions: regionLines(regions) }),
+      servers: serverLines(facts),
+      OpenZiti: differenceLines(found.findings),
+    },
     documents: {
       findings: {
         ...(refused.length > 0 && { refusedRequests: refused.map(refusalDocument) }),
@@ -41,6 +49,7 @@ export function accountOf(found: ClusterFindings, facts: RunFacts): RunAccount {
         ...(unserved && { unservedOperations: unserved }),
       },
       facts: {
+        ...(regions && { regions }),
         ...(down && { down }),
         ...(absences && { absences: absences.map(absenceDocument) }),
         ...(paused && { paused: paused.map(absenceDocument) }),

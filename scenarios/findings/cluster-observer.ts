@@ -5,6 +5,8 @@ import type { GeneratedRun } from '../generate/generated-run.ts';
 import { operatorReport } from '../operator/operator-report.ts';
 import { operatorWatch } from '../operator/operator-watch.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { RegionService, unservedRegions } from '../regions/region-service.ts';
+import { slowestNetwork } from '../regions/regions.ts';
 import { contextOf } from '../system/prepare.ts';
 import { accountOf, countsOf } from './account.ts';
 import type { ClusterFindings } from './account.ts';
@@ -49,6 +51,7 @@ export function clusterObserver(generated: GeneratedRun, whole: boolean): RunObs
         ...(attempts && { attempts: [attempts] }),
         findings: found.findings,
         ...(isRoutine && { isRoutine }),
+        latency: slowestNetwork(generated.profile.network).latency,
         initialMembers: generated.voters,
         counts: { ...countsOf(found), activity, ...(expectedService && { expectedService }) },
         account: () => accountOf(found, facts),
@@ -89,6 +92,8 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
       const requests = new RefusedRequests(view, generated.plan);
       const nonMembers = new NonMembers(facts);
       const snapshots = new SnapshotCounter();
+      const located = generated.profile.network.regions;
+      const regionService = located && new RegionService(located, view);
       const balancer = watchBalancer(facts, report);
       const watchers: readonly FindingWatcher[] = [
         watchIneffectiveFaults(facts),
@@ -104,12 +109,15 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
         // A violation ends the run abruptly, so the membership at that time is meaningless.
         const passed = result.violation === null;
         const refused = requests.list(passed);
+        const regions = regionService?.result();
         return {
           found: {
             refused,
             nonMembers: passed ? nonMembers.list() : [],
             unserved: clients.unserved(passed),
+            ...(regions && { regions }),
             findings: [
+              ...unservedRegions(regions ?? []),
               ...watchers.flatMap((watcher) => watcher.findings()),
               ...(passed ? severalClusters(facts) : []),
             ],
@@ -120,7 +128,15 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
         };
       };
       return {
-        parts: [facts.absences, requests, nonMembers, clients, snapshots, ...watchers],
+        parts: [
+          facts.absences,
+          requests,
+          nonMembers,
+          clients,
+          snapshots,
+          ...watchers,
+          ...(regionService ? [regionService] : []),
+        ],
         onWake: () => balancer.onWake?.(),
       };
     },

@@ -36,6 +36,17 @@ it.each([
     '20s',
     { expected: { asked: 6, served: 6 }, inOutages: { asked: 1, served: 0 } },
   ],
+  [
+    'partition: [[client1], [ctrl1, ctrl2, ctrl3]]',
+    '20s',
+    { expected: { asked: 6, served: 6 }, inOutages: { asked: 1, served: 0 } },
+  ],
+  // The client still reaches a majority, so the partition excuses nothing.
+  [
+    'partition: [["@leader"], ["@follower", "@follower", client1]]',
+    '1s',
+    { expected: { asked: 7, served: 6 }, inOutages: { asked: 0 } },
+  ],
   ['isolate: "@leader"', '1s', { expected: { asked: 7, served: 6 }, inOutages: { asked: 0 } }],
 ])(
   'counts the served requests, those with a majority, and the others, after %s',

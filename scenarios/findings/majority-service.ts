@@ -14,6 +14,7 @@ import { memberNodes } from '../facts/members.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
 import { asClient } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { CutOffClients } from '../regions/cut-off-clients.ts';
 
 /** What became of a request. */
 interface Outcome {
@@ -45,6 +46,7 @@ export class MajorityService implements ClusterMonitor {
   private readonly outcomes = new Map<ClientWait, Outcome>();
   /** By request that a full queue has rejected: the request at the head of that queue. */
   private readonly blockers = new Map<ClientWait, ClientWait>();
+  private readonly cutOff: CutOffClients;
   private hasHadFault = false;
   /** The reason in the response that `waits` is handling. */
   private reason = '';
@@ -52,7 +54,8 @@ export class MajorityService implements ClusterMonitor {
   constructor(context: ClusterContext, view: View) {
     this.view = view;
     this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
+    this.cutOff = new CutOffClients(view);
+    this.parts = [this.connectivity, this.cutOff];
     this.waits = new ClientWaits(view, clientTerms, true, (wait) => this.onWait(wait));
     this.knowsMajority = isLivenessChecked(context) && isWithinVoterLimit(memberNodes(view).length);
   }
@@ -143,7 +146,9 @@ export class MajorityService implements ClusterMonitor {
 
   private settle(wait: ClientWait, count: ServedCount): void {
     this.open.delete(wait);
-    this.outcomes.set(wait, { isInOutage: this.hasHadFault && !this.hadMajority(wait.from), count });
+    const isInOutage =
+      this.hasHadFault && (!this.hadMajority(wait.from) || this.cutOff.wasSince(wait.client, wait.from));
+    this.outcomes.set(wait, { isInOutage, count });
   }
 
   /** Where links cannot be judged, only members that were down or paused show an outage. */

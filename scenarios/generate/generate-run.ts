@@ -16,7 +16,9 @@ import { nodesOfAction } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { isLivenessChecked } from '../properties/bounds.ts';
 import { OUTSIDERS } from '../raft-cluster/outsiders.ts';
-import { OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
+import { BALANCER, OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
+import { slowestNetwork, withRegionsResolved } from '../regions/regions.ts';
+import { workingLatencyOf } from '../regions/working-latency.ts';
 import { generateRecovery, generateRoutine } from './ending.ts';
 import { generateBalancer } from './balancer-settings.ts';
 import { generateChaosActions } from './chaos-actions.ts';
@@ -57,18 +59,25 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const features = drawFeatures(situated, streams, size);
   const { scenario } = features;
   const system = generateSystem(scenario, streams);
-  const timing = generateTiming(scenario, streams, size.voters + size.spares, system);
+  const local = generateTiming(scenario, streams, size.voters + size.spares, system);
   const loss = generateShare(scenario, 'loss', streams.stream('draw/loss'));
   const { options } = generateSettings(scenario, streams, system, {
-    drawn: { options: generateRaftOptions(scenario, streams, timing, loss) },
+    drawn: { options: generateRaftOptions(scenario, streams, local, loss) },
   });
-  const profile = generateProfile(scenario, streams, timing, {
+  const profile = generateProfile(scenario, streams, local, {
     loss,
     driftBound: options.clockDriftPpm,
     hasControllers: system === 'controllers',
   });
   const perNode = generateNodeSettings(scenario, streams, size.voters + size.spares);
   const controller = system === 'raft' ? undefined : generateController(scenario, streams, options, size);
+  const workingLatency = workingLatencyOf(scenario, {
+    options,
+    profile,
+    ...ifDefined('controller', controller),
+  });
+  const network = slowestNetwork(profile.network);
+  const timing = { ...local, latency: network.latency };
   const balancer = generateBalancer(scenario, streams);
   const { warnAfter } = (controller ?? DEFAULTS.controller).leaderless;
   const episodes = generateEpisodes(
@@ -80,7 +89,9 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const chaos = periods.end;
   const discovery = generateDiscovery(scenario, streams, size, chaos);
   const acceptance = controller && generateRoutine(scenario, streams);
-  const isAccepting = acceptance !== undefined && isLivenessChecked({ options, profile });
+  const isAccepting =
+    acceptance !== undefined &&
+    isLivenessChecked({ options, profile: { ...profile, network: slowestNetwork(network, workingLatency) } });
   const recovery = generateRecovery(scenario, streams, timing, isAccepting);
   const settings = { size, timing, options, controller, profile };
   const drawn = [
@@ -88,7 +99,10 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...episodes.actions(chaos),
     ...generateChaosActions(features, situation, streams, settings, periods),
   ];
-  const fixed = scenario.faults ?? [];
+  const names = namesOf(size, balancer !== undefined);
+  const fixed = (scenario.faults ?? []).map((action) =>
+    withRegionsResolved(action, profile.network.regions, (node) => names.has(node)),
+  );
   const requests = (scenario.requests ?? []).map(({ at, after, client, operation }) => {
     return { at, ...ifDefined('after', after), node: client, body: operation };
   });
@@ -101,7 +115,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...generateQueries(scenario, streams, size.voters + size.spares, chaos),
     ...(discovery?.lies ?? []),
   ];
-  const plan = planOf({ fixed, drawn, requests, workload }, size, streams, { chaos, recovery });
+  const plan = planOf({ fixed, drawn, requests, workload }, { ...size, names }, streams, { chaos, recovery });
   const hasDrawnSessionLimit =
     scenario.cluster?.config?.raft?.maxSessions !== file.cluster?.config?.raft?.maxSessions;
   const inFile = new Set(fixed.map((action) => ('fault' in action ? action.fault : null)));
@@ -126,6 +140,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...ifDefined('discovery', discovery?.layout),
     ...(scenario.workload?.through === 'balancer' ? { through: 'balancer' as const } : {}),
     profile,
+    ...ifDefined('workingLatency', workingLatency),
     span: { chaos, recovery },
     plan,
     ...ifDefined('acceptance', acceptance),
@@ -136,6 +151,14 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...ifDefined('objectives', scenario.objectives),
     ...ifDefined('properties', scenario.properties === 'all' ? undefined : scenario.properties),
   };
+}
+
+/** Returns the names of the nodes that a run's plan may name. */
+function namesOf({ voters, spares, clients }: ClusterSize, hasBalancer: boolean): ReadonlySet<NodeRef> {
+  const names = new Set<NodeRef>([OPERATOR, ...OUTSIDERS, ...(hasBalancer ? [BALANCER] : [])]);
+  for (let i = 0; i < voters + spares; i++) names.add(memberName(i));
+  for (let i = 0; i < clients; i++) names.add(clientName(i));
+  return names;
 }
 
 /** Draws the time at which each member is first powered on. */
@@ -210,15 +233,12 @@ interface PlanItems {
  */
 function planOf(
   items: PlanItems,
-  size: ClusterSize,
+  { clients, names }: ClusterSize & { readonly names: ReadonlySet<NodeRef> },
   streams: Streams,
   { chaos, recovery }: RunSpan,
 ): FaultPlan {
-  const names = new Set<NodeRef>([OPERATOR, ...OUTSIDERS]);
-  for (let i = 0; i < size.voters + size.spares; i++) names.add(memberName(i));
-  for (let i = 0; i < size.clients; i++) names.add(clientName(i));
   const known = (ref: NodeRef): boolean => ref.startsWith('@') || names.has(ref);
-  const carriers = [OPERATOR, ...Array.from({ length: size.clients }, (_, index) => clientName(index))];
+  const carriers = [OPERATOR, ...Array.from({ length: clients }, (_, index) => clientName(index))];
   const carrier = streams.stream('draw/plan/carrier');
   const faults: TimedFault[] = [];
   const plannedRequests: TimedRequest[] = [];

@@ -35,6 +35,8 @@ export interface GeneratedRun {
   /** Whom clients ask; absent: the members. */
   readonly through?: 'balancer';
   readonly profile: WorldProfile;
+  /** The longest delay at which a slowed link counts as working; absent: the longest one of `profile`. */
+  readonly workingLatency?: Micros;
   readonly span: RunSpan;
   readonly plan: FaultPlan;
   /** The routine of the acceptance phase, which follows the recovery; absent: there is no such phase. */

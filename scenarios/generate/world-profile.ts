@@ -38,6 +38,7 @@ export function generateProfile(
     network: {
       latency: timing.latency,
       ...(timing.clientLatency === undefined ? {} : { clientLatency: timing.clientLatency }),
+      ...(stated?.regions && { regions: stated.regions, distances: stated.distances ?? [] }),
       loss,
       duplicate: generateShare(scenario, 'duplicate', streams.stream('draw/duplication')),
       order: stated?.order ?? (swarm && streams.stream('draw/order').chance(0.3) ? 'fifo' : 'any'),

@@ -3,6 +3,7 @@ import type { NodeRef, Violation } from '../../sim/index.ts';
 import type { ScenarioAction, Scenario } from '../file/scenario.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import type { OperatorAction } from '../raft-cluster/operator-action.ts';
+import { withRegionNodes } from '../regions/regions.ts';
 import { tryScenarios } from './candidate.ts';
 import type { RunPass } from './candidate.ts';
 import { withSetting } from '../settings/paths.ts';
@@ -70,7 +71,7 @@ export function withMembers(scenario: Scenario, kept: readonly number[]): Scenar
     spares: exactRange(left.length - voters),
   };
   let fewer: Scenario = {
-    ...scenario,
+    ...withRegionNodes(scenario, nameOf),
     cluster,
     faults: (scenario.faults ?? []).flatMap((action) => actionAmong(action, nameOf)),
   };

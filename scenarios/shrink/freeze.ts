@@ -5,6 +5,8 @@ import type { ScenarioAction, Scenario, ScenarioRequest } from '../file/scenario
 import { DEFAULTS } from '../file/defaults.ts';
 import { BALANCER, memberName } from '../raft-cluster/system.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
+import { withRegionNodes } from '../regions/regions.ts';
+import { clusterOf } from '../system/prepare.ts';
 import type { Candidate } from './candidate.ts';
 import { frozenConfiguration, frozenPerNode } from './frozen-settings.ts';
 import { optionalRange, omitUndefined, rangeUnlessDefault } from './settings.ts';
@@ -24,7 +26,7 @@ export function freezeScenario(file: Scenario, generated: GeneratedRun, property
   const { scenario } = drawFeatures(file, streams(generated.seed), generated);
   const { network, disk, clocks } = generated.profile;
   const { balancer } = generated;
-  return omitUndefined<Scenario>({
+  const frozen = omitUndefined<Scenario>({
     name: scenario.name,
     summary: scenario.summary,
     system: generated.controller === undefined ? undefined : 'controllers',
@@ -43,6 +45,9 @@ export function freezeScenario(file: Scenario, generated: GeneratedRun, property
       duplicate: rangeUnlessDefault(network.duplicate, 0),
       order: network.order === 'any' ? undefined : network.order,
       bandwidth: network.bandwidth,
+      regions: network.regions,
+      distances: network.distances,
+      workingLatency: generated.workingLatency,
     }),
     disk: generated.controller === undefined ? disk : { groupCommit: false, ...disk },
     clocks: clocks.driftPpm === 0 ? undefined : { drift: exactRange(clocks.driftPpm) },
@@ -74,6 +79,8 @@ export function freezeScenario(file: Scenario, generated: GeneratedRun, property
     objectives: objectivesOf(generated.objectives, {}, [property]),
     properties: [property],
   });
+  const nodes = new Set(clusterOf(generated).nodes.map(({ name }) => name));
+  return withRegionNodes(frozen, (node) => (nodes.has(node) ? node : null));
 }
 
 /**

@@ -1,7 +1,8 @@
-import { farFewerItems, fewerItems, inTurn } from '../../sim/index.ts';
+import { farFewerItems, fewerItems, inTurn, mapNodes } from '../../sim/index.ts';
 import type { ListOf, Violation } from '../../sim/index.ts';
-import type { Scenario, ScenarioRequest } from '../file/scenario.ts';
+import type { Scenario, ScenarioAction, ScenarioRequest } from '../file/scenario.ts';
 import { clientName } from '../raft-cluster/system.ts';
+import { withRegionNodes } from '../regions/regions.ts';
 import { tryScenarios } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { withSetting } from '../settings/paths.ts';
@@ -60,9 +61,17 @@ function withClients(scenario: Scenario, kept: readonly number[]): Scenario {
     const client = nameOf(request.client);
     return client === null ? [] : [{ ...request, client }];
   });
-  const faults = (scenario.faults ?? []).map((action) => {
-    if (!('by' in action) || action.by === undefined) return action;
+  const faults = (scenario.faults ?? []).flatMap((action): ScenarioAction | [] => {
+    if ('fault' in action) {
+      const fault = mapNodes(action.fault, { node: nameOf });
+      return fault === null ? [] : { ...action, fault };
+    }
+    if (action.by === undefined) return action;
     return { ...action, by: nameOf(action.by) ?? 'operator' };
   });
-  return withSetting({ ...scenario, faults, requests }, ['workload', 'clients'], exactRange(kept.length));
+  return withSetting(
+    { ...withRegionNodes(scenario, nameOf), faults, requests },
+    ['workload', 'clients'],
+    exactRange(kept.length),
+  );
 }

@@ -35,6 +35,9 @@ const RECORDS: readonly SettingPath[] = [
   ['network'],
 ];
 
+/** The network keys that can only be removed together. */
+const REGION_KEYS = ['regions', 'distances'];
+
 /** The workload keys that have a default. */
 const CLIENT_KEYS = ['keys', 'visits', 'lists', 'queue', 'patience', 'backoff', 'attemptTimeout'];
 
@@ -51,9 +54,15 @@ const DELAYS: readonly SettingPath[] = [
  */
 export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   yield* withoutBalancer(scenario);
+  const { regions, distances: _distances, ...uniform } = scenario.network ?? {};
+  if (regions !== undefined) yield { ...scenario, network: uniform };
   const gone = [
     ...SECTIONS,
-    ...RECORDS.flatMap((path) => keysAt(scenario, path).map((key) => [...path, key])),
+    ...RECORDS.flatMap((path) =>
+      keysAt(scenario, path)
+        .filter((key) => !REGION_KEYS.includes(key))
+        .map((key) => [...path, key]),
+    ),
     ['cluster', 'preferredLeaders'],
     ['disk', 'latency'],
     ...CLIENT_KEYS.map((key) => ['workload', key]),

@@ -11,6 +11,7 @@ import { plannedLearners } from '../raft-cluster/planned-learners.ts';
 import { raftCluster } from '../raft-cluster/system.ts';
 import type { ClusterRequest } from '../raft-cluster/system.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { slowestNetwork } from '../regions/regions.ts';
 
 /**
  * Returns all property families of a generated run: the cluster's, the simulator's own, and those of its
@@ -40,7 +41,7 @@ export function contextOf(generated: GeneratedRun): ClusterContext {
   const hasInit = generated.plan.requests.some(({ body }) => (body as ClusterRequest).kind === 'init');
   return {
     options,
-    profile,
+    profile: { ...profile, network: slowestNetwork(profile.network, generated.workingLatency) },
     ...(hasInit && { hasInit }),
     ...chance,
     ...above,

@@ -16,6 +16,8 @@ import type { Scenario } from '../file/scenario.ts';
 import { adjustedSettings } from '../generate/adjusted-settings.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
+import { memberName } from '../raft-cluster/system.ts';
+import { withoutRegion } from '../regions/check-regions.ts';
 import type { Candidate } from '../shrink/candidate.ts';
 import { freezeScenario, withPlanOf } from '../shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
@@ -113,7 +115,7 @@ export function clusterForm(
 /** Returns the error message for a command-line option that does not fit the scenario, or null. */
 function validateOptions(
   scenario: Scenario,
-  { properties, durationMicros }: ScenarioChoices,
+  { properties, durationMicros, nodes }: ScenarioChoices,
   userProperties: readonly PropertyInfo[],
 ): string | null {
   const { system = 'raft', objectives } = scenario;
@@ -129,6 +131,12 @@ function validateOptions(
     const hint = nearest === undefined ? `available: ${names.join(', ')}` : `did you mean ${nearest}?`;
     return `objectives: there is no measure '${unknown}': ${hint}`;
   }
+  const members = nodes === null ? 0 : nodes + (scenario.cluster?.spares?.[1] ?? 0);
+  const [unplaced] = withoutRegion(
+    scenario,
+    Array.from({ length: members }, (_, index) => memberName(index)),
+  );
+  if (unplaced !== undefined) return `--nodes: ${unplaced} is in none of the regions of ${scenario.name}`;
   // A longer run has more generated faults and requests, and their number is limited.
   const excess = durationMicros === null ? null : checkPlanSize(scenario, durationMicros);
   if (excess === null) return null;

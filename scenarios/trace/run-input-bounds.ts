@@ -91,8 +91,28 @@ export function validateBounds(generated: unknown): string | null {
     const isShare = typeof value === 'number' && value >= 0 && value <= 1;
     if (!isShare) return mismatchMessage(path, value, 'a number from 0 to 1');
   }
-  const wrong = at(generated, 'controller') === undefined ? null : validateControllerBounds(generated);
+  const wrong =
+    validateDistances(generated) ??
+    (at(generated, 'controller') === undefined ? null : validateControllerBounds(generated));
   return SETTINGS.reduce((first, setting) => first ?? checkSetting(generated, setting), wrong);
+}
+
+function validateDistances(generated: unknown): string | null {
+  const [regions = {}, distances = []] = ['regions', 'distances'].map((key) =>
+    at(generated, `profile.network.${key}`),
+  );
+  const areNames = (list: unknown): boolean =>
+    Array.isArray(list) && list.every((name) => typeof name === 'string');
+  if (typeof regions !== 'object' || regions === null || !Object.values(regions).every(areNames))
+    return mismatchMessage('profile.network.regions', regions, 'a list of nodes for each region');
+  if (
+    !Array.isArray(distances) ||
+    !distances.every((each) => areNames(at(each, 'between')) && Array.isArray(at(each, 'latency')))
+  )
+    return mismatchMessage('profile.network.distances', distances, 'a list of { between, latency }');
+  return at(generated, 'workingLatency') === undefined
+    ? null
+    : checkBound(generated, ['workingLatency', 0, MAX_MICROS]);
 }
 
 /** Checks the type of a setting's value. A trace lacks the settings that are newer than it. */

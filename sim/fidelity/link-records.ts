@@ -1,5 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import { usualLatency } from '../world/network/usual-latency.ts';
 import type { NetworkProfile } from '../world/spec/system.ts';
 import type { WorldView } from '../property/world-view.ts';
 import type { FaultTracker } from './fault-tracker.ts';
@@ -12,10 +13,10 @@ export class LinkRecords {
 
   constructor(network: NetworkProfile, view: WorldView<ProcessTypes>) {
     this.nodeCount = view.nodeCount;
+    const endOf = (node: NodeIndex) => ({ name: view.name(node), member: view.isMember(node) });
     for (let from = 0; from < this.nodeCount; from += 1) {
       for (let to = 0; to < this.nodeCount; to += 1) {
-        const between = view.isMember(from) && view.isMember(to);
-        const latency = between ? network.latency : (network.clientLatency ?? network.latency);
+        const latency = usualLatency(network, endOf(from), endOf(to));
         this.links.push(new LinkRecord(latency, network.loss, network.duplicate));
       }
     }

@@ -160,7 +160,7 @@ export class Connectivity implements ClusterMonitor {
 
   /**
    * Returns whether the link from one node to another works: it is not cut or clogged, loses at most 5 %, and
-   * is no slower than the profile.
+   * is no slower than the slowest link that the time limits allow for (`slowestNetwork`).
    */
   linkWorks(from: number, to: number): boolean {
     const link = this.view.link(from, to);

@@ -8,7 +8,8 @@ import type { YamlValue, YamlSource } from './yaml-source.ts';
  * A reference to a node or property in a file. It can be resolved only after the whole file has been parsed.
  */
 export interface NameReference {
-  readonly of: 'member' | 'node' | 'asker' | 'property';
+  /** `located` is a node in a region, and `side` is a node or a region in a partition. */
+  readonly of: 'member' | 'node' | 'asker' | 'located' | 'side' | 'property';
   readonly name: string;
   readonly node: Node;
   readonly place: YamlLocation;

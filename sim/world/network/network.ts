@@ -2,8 +2,8 @@ import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Stream } from '../../random/stream.ts';
 import { LOOPBACK, Link } from '../state/link.ts';
-import type { LinkProfile } from '../state/link.ts';
 import { expediteMessages } from './slowed-messages.ts';
+import { usualLatency } from './usual-latency.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { NetworkProfile } from '../spec/system.ts';
 import { CLIENT_REQUEST, MESSAGE } from '../state/world-event.ts';
@@ -19,8 +19,7 @@ export class Network<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private nodeCount: number;
   private links: (Link<T> | undefined)[];
-  private readonly between: LinkProfile;
-  private readonly toClients: LinkProfile;
+  private readonly profile: NetworkProfile;
   private readonly fifo: boolean;
   /** The bandwidth of each link in bytes per second, or 0 for unlimited. */
   private readonly bandwidth: number;
@@ -31,9 +30,7 @@ export class Network<T extends ProcessTypes> {
     this.world = world;
     this.nodeCount = world.machines.length;
     this.links = new Array<Link<T> | undefined>(this.nodeCount * this.nodeCount).fill(undefined);
-    const { latency, loss, duplicate } = profile;
-    this.between = { latency, loss, duplicate };
-    this.toClients = { latency: profile.clientLatency ?? latency, loss, duplicate };
+    this.profile = profile;
     this.fifo = profile.order === 'fifo';
     this.bandwidth = profile.bandwidth ?? 0;
   }
@@ -173,7 +170,8 @@ export class Network<T extends ProcessTypes> {
   private open(from: NodeIndex, to: NodeIndex): Link<T> {
     const sender = this.world.machine(from);
     const receiver = this.world.machine(to);
-    const remote = sender.member && receiver.member ? this.between : this.toClients;
+    const { loss, duplicate } = this.profile;
+    const remote = { latency: usualLatency(this.profile, sender, receiver), loss, duplicate };
     const profile = from !== to && sender.host === receiver.host ? LOOPBACK : remote;
     // A program sends only packets, whatever its group.
     const carriesRequests = sender.asks && sender.program === null && receiver.member;

@@ -45,6 +45,12 @@ export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   const { network } = profile;
   checkRange('profile.network.latency', network.latency);
   if (network.clientLatency !== undefined) checkRange('profile.network.clientLatency', network.clientLatency);
+  network.distances?.forEach(({ between, latency }, at) => {
+    checkRange(`profile.network.distances[${at}].latency`, latency);
+    const unknown = between.find((region) => !Object.hasOwn(network.regions ?? {}, region));
+    if (unknown !== undefined)
+      throw new SpecError(`profile.network.distances[${at}].between`, `there is no region "${unknown}"`);
+  });
   checkRate('profile.network.loss', network.loss);
   checkRate('profile.network.duplicate', network.duplicate);
   if (network.bandwidth !== undefined && !(network.bandwidth > 0)) {

@@ -39,6 +39,10 @@ export interface NetworkProfile {
   readonly latency: MicrosRange;
   /** One-way latency between a member and a client or service. Default: `latency`. */
   readonly clientLatency?: MicrosRange;
+  /** The names of the nodes in each region. Default: there are no regions. */
+  readonly regions?: Readonly<Record<string, readonly string[]>>;
+  /** The one-way latencies between nodes in different regions. The last item that names both regions applies. */
+  readonly distances?: readonly { readonly between: readonly string[]; readonly latency: MicrosRange }[];
   readonly loss: number;
   readonly duplicate: number;
   /** `any`: messages can be reordered. `fifo`: each link preserves their order. */

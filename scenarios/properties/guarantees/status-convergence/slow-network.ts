@@ -49,7 +49,7 @@ function isSlowAndHealthy({ profile }: ClusterContext, { heartbeat }: Controller
  * When the next proof arrives, the previous one is at most two heartbeat intervals, one round trip and a few
  * saves old.
  */
-function isCalm({ profile }: ClusterContext, { heartbeat }: ControllerLayerSettings): boolean {
+export function isCalm({ profile }: ClusterContext, { heartbeat }: ControllerLayerSettings): boolean {
   const { network, disk } = profile;
   const oldest = 2 * heartbeat.interval + 2 * network.latency[1] + 4 * disk.latency[1] + MAX_DRIFT;
   return (
