@@ -7,6 +7,7 @@ import { effectsOfEvent } from '../event-effects.ts';
 import { EVENT_KINDS } from '../page-data.ts';
 import type { FaultSpan, PageWait } from '../page-data.ts';
 import { roleHistoryOf } from '../story.ts';
+import type { Lanes } from './lanes.ts';
 import { ticksIn } from './time-window.ts';
 import type { TimeWindow } from './time-window.ts';
 
@@ -43,6 +44,7 @@ export interface TimelineDrawing {
   /** The explained waits of clients. The faults that caused them are highlighted. */
   readonly waits: readonly PageWait[];
   readonly window: TimeWindow;
+  readonly lanes: Lanes;
   readonly selected: number;
   readonly palette: ReadonlyMap<string, string>;
   readonly width: number;
@@ -53,7 +55,7 @@ export interface TimelineDrawing {
 /** Draws the part of a run that is in the window. */
 export function drawTimeline(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
   const { run, width, window } = drawing;
-  context.clearRect(0, 0, width, heightOf(run));
+  context.clearRect(0, 0, width, heightOf(drawing.lanes));
   drawTicks(context, drawing);
   drawFaults(context, drawing);
   const first = Math.max(1, eventAt(run, window.from));
@@ -70,13 +72,15 @@ export function drawTimeline(context: CanvasRenderingContext2D, drawing: Timelin
 }
 
 /** Returns the height of the timeline in pixels. */
-export function heightOf({ nodes }: DecodedRun): number {
-  return AXIS + LANE * nodes.length + FOOTER;
+export function heightOf({ count }: Lanes): number {
+  return AXIS + LANE * count + FOOTER;
 }
 
 /** The lanes in which a fault is drawn. */
-export function lanesOf(run: DecodedRun, { nodes }: FaultSpan): readonly number[] {
-  return nodes.length === 0 ? [...run.nodes.keys()] : nodes;
+export function lanesOf({ count, ofNode }: Lanes, { nodes }: FaultSpan): readonly number[] {
+  return nodes.length === 0
+    ? Array.from({ length: count }, (_, lane) => lane)
+    : nodes.map((node) => ofNode[node] ?? 0);
 }
 
 /** Returns the x coordinate of a virtual time, in pixels. */
@@ -88,15 +92,20 @@ export function xOf(
 }
 
 /** Returns the y coordinate of the middle of a node's lane, in pixels. */
-export function yOf(node: number): number {
-  return AXIS + (node + 0.5) * LANE;
+export function yOf({ ofNode }: Lanes, node: number): number {
+  return middleOf(ofNode[node] ?? node);
+}
+
+/** Returns the y coordinate of the middle of a lane, in pixels. */
+export function middleOf(lane: number): number {
+  return AXIS + (lane + 0.5) * LANE;
 }
 
 function drawTicks(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
-  const { run, window, width, ink } = drawing;
+  const { window, width, ink } = drawing;
   context.fillStyle = ink('line');
   for (const at of ticksIn(window, width / 110))
-    context.fillRect(Math.round(xOf(drawing, at)), AXIS - 6, 1, 6 + LANE * run.nodes.length);
+    context.fillRect(Math.round(xOf(drawing, at)), AXIS - 6, 1, 6 + LANE * drawing.lanes.count);
 }
 
 function drawFaults(context: CanvasRenderingContext2D, drawing: TimelineDrawing): void {
@@ -109,10 +118,10 @@ function drawFaults(context: CanvasRenderingContext2D, drawing: TimelineDrawing)
     const [left, right] = [Math.max(0, start), Math.min(width, xOf(drawing, span.until))];
     if (right < left) continue;
     const path = causes.has(run.times[span.plannedIn] ?? -1) ? causeAreas : areas;
-    for (const lane of lanesOf(run, span)) {
-      const top = yOf(lane) - LANE / 2 + 2;
+    for (const lane of lanesOf(drawing.lanes, span)) {
+      const top = middleOf(lane) - LANE / 2 + 2;
       path.rect(left, top, right - left, LANE - 4);
-      if (start >= 0) starts.rect(Math.round(start), yOf(lane) - 7, 1, 14);
+      if (start >= 0) starts.rect(Math.round(start), middleOf(lane) - 7, 1, 14);
     }
   }
   for (const [path, colour] of [
@@ -134,17 +143,17 @@ function drawActivity(
 ): void {
   const { run, width, window, ink } = drawing;
   const columns = Math.ceil(width / BAR);
-  const counts = new Uint32Array(columns * run.nodes.length);
+  const counts = new Uint32Array(columns * drawing.lanes.count);
   const scale = columns / (window.to - window.from);
   let maxCount = 1;
   // Always sample the same events, so that the bars do not flicker while the timeline moves.
   const step = Math.ceil((last - first) / SAMPLED);
   for (let n = Math.ceil(first / step) * step; n <= last; n += step) {
-    const node = run.nodeOf[n] ?? -1;
+    const lane = drawing.lanes.ofNode[run.nodeOf[n] ?? -1] ?? -1;
     const column = Math.floor(((run.times[n] ?? 0) - window.from) * scale);
-    if (node < 0 || column < 0 || column >= columns) continue;
-    const count = (counts[node * columns + column] ?? 0) + 1;
-    counts[node * columns + column] = count;
+    if (lane < 0 || column < 0 || column >= columns) continue;
+    const count = (counts[lane * columns + column] ?? 0) + 1;
+    counts[lane * columns + column] = count;
     if (count > maxCount) maxCount = count;
   }
   context.fillStyle = ink('activity');
@@ -153,16 +162,16 @@ function drawActivity(
     if (count === 0) continue;
     // Edges between two pixels take several times as long to draw.
     const height = Math.ceil((13 * count) / maxCount);
-    context.fillRect((at % columns) * BAR, yOf(Math.floor(at / columns)) + 6, BAR, height);
+    context.fillRect((at % columns) * BAR, middleOf(Math.floor(at / columns)) + 6, BAR, height);
   }
   const perSecond = maxCount * step * scale * 1e6;
-  context.fillRect(0, heightOf(run) - 13, BAR, 13);
+  context.fillRect(0, heightOf(drawing.lanes) - 13, BAR, 13);
   context.fillStyle = ink('soft');
   context.font = '12px system-ui, sans-serif';
   context.fillText(
     `= ${formatApproximate(perSecond)} events/s. Zoom in to see messages.`,
     BAR + 4,
-    heightOf(run) - 3,
+    heightOf(drawing.lanes) - 3,
   );
 }
 
@@ -194,7 +203,8 @@ function drawLosses(
   context.beginPath();
   for (let n = first; n <= last; n += 1) {
     for (const target of run.lostOf(n)) traceLostMessage(context, drawing, n, target);
-    if (run.kinds[n] === DROP) cross(context, xOf(drawing, run.times[n] ?? 0), yOf(run.nodeOf[n] ?? 0));
+    if (run.kinds[n] === DROP)
+      cross(context, xOf(drawing, run.times[n] ?? 0), yOf(drawing.lanes, run.nodeOf[n] ?? 0));
   }
   context.stroke();
 }
@@ -203,9 +213,9 @@ function arrow(context: CanvasRenderingContext2D, drawing: TimelineDrawing, n: n
   const { run } = drawing;
   const cause = run.causes[n] ?? 0;
   const [from, to] = [run.fromOf[n] ?? -1, run.nodeOf[n] ?? -1];
-  if (cause === 0 || from < 0 || to < 0 || from === to) return;
-  const [x1, y1] = [xOf(drawing, run.times[cause] ?? 0), yOf(from)];
-  const [x2, y2] = [xOf(drawing, run.times[n] ?? 0), yOf(to)];
+  if (cause === 0 || from < 0 || to < 0 || yOf(drawing.lanes, from) === yOf(drawing.lanes, to)) return;
+  const [x1, y1] = [xOf(drawing, run.times[cause] ?? 0), yOf(drawing.lanes, from)];
+  const [x2, y2] = [xOf(drawing, run.times[n] ?? 0), yOf(drawing.lanes, to)];
   context.moveTo(x1, y1);
   context.lineTo(x2, y2);
   const length = Math.hypot(x2 - x1, y2 - y1);
@@ -224,8 +234,8 @@ function traceLostMessage(
   target: number,
 ): void {
   const { run } = drawing;
-  const [x, y] = [xOf(drawing, run.times[n] ?? 0), yOf(run.nodeOf[n] ?? 0)];
-  const down = target > (run.nodeOf[n] ?? 0) ? 1 : -1;
+  const [x, y] = [xOf(drawing, run.times[n] ?? 0), yOf(drawing.lanes, run.nodeOf[n] ?? 0)];
+  const down = yOf(drawing.lanes, target) > y ? 1 : -1;
   context.moveTo(x, y);
   context.lineTo(x + 5, y + down * 13);
   cross(context, x + 5, y + down * 13);
@@ -243,7 +253,7 @@ function drawLane(context: CanvasRenderingContext2D, drawing: TimelineDrawing, n
   const { run, palette, ink } = drawing;
   const state = run.states[node];
   if (state === undefined) return;
-  const y = yOf(node);
+  const y = yOf(drawing.lanes, node);
   const up = palette.size === 0 ? 'calm' : 'activity';
   forEachSpan(drawing, valueAt(state, ['is']), (left, right, condition) => {
     context.fillStyle = ink(condition === 'paused' ? 'fault' : condition === 'up' ? up : 'line');
@@ -284,7 +294,7 @@ function drawViolation(context: CanvasRenderingContext2D, drawing: TimelineDrawi
   const violation = run.run.violation?.event;
   if (violation === undefined) return;
   context.fillStyle = ink('violation');
-  context.fillRect(xOf(drawing, run.times[violation] ?? 0) - 1, AXIS - 6, 2, 6 + LANE * run.nodes.length);
+  context.fillRect(xOf(drawing, run.times[violation] ?? 0) - 1, AXIS - 6, 2, 6 + LANE * drawing.lanes.count);
 }
 
 /** Highlights the selected event, the message that caused it, and the messages that it sent. */
@@ -292,7 +302,7 @@ function drawSelection(context: CanvasRenderingContext2D, drawing: TimelineDrawi
   const { run, selected, ink } = drawing;
   const x = xOf(drawing, run.times[selected] ?? 0);
   context.fillStyle = ink('accent-soft');
-  context.fillRect(x - 1, AXIS - 6, 2, 6 + LANE * run.nodes.length);
+  context.fillRect(x - 1, AXIS - 6, 2, 6 + LANE * drawing.lanes.count);
   context.strokeStyle = ink('accent');
   context.lineWidth = 2;
   context.beginPath();
@@ -304,7 +314,7 @@ function drawSelection(context: CanvasRenderingContext2D, drawing: TimelineDrawi
   context.fillStyle = ink('accent');
   context.strokeStyle = ink('ground');
   context.beginPath();
-  context.arc(x, yOf(node), 6, 0, 2 * Math.PI);
+  context.arc(x, yOf(drawing.lanes, node), 6, 0, 2 * Math.PI);
   context.fill();
   context.stroke();
 }

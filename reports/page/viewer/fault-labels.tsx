@@ -3,7 +3,8 @@ import { useMemo } from 'preact/hooks';
 import { formatCount, durationOfMicros, moment } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { FaultSpan } from '../page-data.ts';
-import { LANE, lanesOf, xOf, yOf } from './draw-timeline.ts';
+import { LANE, lanesOf, middleOf, xOf } from './draw-timeline.ts';
+import type { Lanes } from './lanes.ts';
 import type { TimeWindow } from './time-window.ts';
 
 /** The estimated width of one character of a fault's label, in pixels. */
@@ -34,19 +35,20 @@ interface Faults {
 /** The kind of each visible fault, in the lanes of its nodes. Where there is no room for all, longer faults come first. */
 export function FaultLabels({
   run,
+  lanes,
   window,
   width,
   select,
-}: Faults & { readonly window: TimeWindow; readonly width: number }): JSX.Element {
+}: Faults & { readonly lanes: Lanes; readonly window: TimeWindow; readonly width: number }): JSX.Element {
   const visible = run.faultSpans
     .filter(({ from, until }) => until >= window.from && from <= window.to)
     .sort((a, b) => b.until - b.from - (a.until - a.from));
-  const lanes = run.nodes.map((): Label[] => []);
+  const labels = Array.from({ length: lanes.count }, (): Label[] => []);
   for (const span of visible) {
     const size = span.label.length * CHARACTER_WIDTH + PADDING;
     const start = Math.max(0, Math.round(xOf({ window, width }, span.from)));
-    for (const lane of lanesOf(run, span)) {
-      const placed = lanes[lane] ?? [];
+    for (const lane of lanesOf(lanes, span)) {
+      const placed = labels[lane] ?? [];
       if (placed.some((other) => other.span.from === span.from && other.span.label === span.label)) continue;
       const free = SLOTS.map((slot) => {
         const left = slot.side === 'right' ? start : start + 1 - size;
@@ -59,7 +61,7 @@ export function FaultLabels({
   }
   return (
     <div class="fault-labels">
-      {lanes.flat().map(({ span, lane, row, side, left, right }) => (
+      {labels.flat().map(({ span, lane, row, side, left, right }) => (
         <button
           key={`${span.plannedIn} ${lane}`}
           type="button"
@@ -68,7 +70,7 @@ export function FaultLabels({
           title={`${moment(span.from)} ${span.description}`}
           style={{
             left: `${left}px`,
-            top: `${yOf(lane) + (row === 'above' ? 2 - LANE / 2 : LANE / 2 - 2 - HEIGHT)}px`,
+            top: `${middleOf(lane) + (row === 'above' ? 2 - LANE / 2 : LANE / 2 - 2 - HEIGHT)}px`,
             width: `${right - left}px`,
           }}
           onClick={() => {

@@ -3,6 +3,7 @@ import { moment } from '../../../sim/format/text/number-format.ts';
 import type { DecodedRun } from '../decoded-run.ts';
 import type { PageMark } from '../page-data.ts';
 import { xOf, yOf } from './draw-timeline.ts';
+import type { Lanes } from './lanes.ts';
 import type { TimeWindow } from './time-window.ts';
 
 /** The name of each kind of mark in the legend. */
@@ -23,11 +24,13 @@ const MAX_DESCRIBED = 8;
 /** The visible marks, each on the line of the node that logged it. A click selects its event. */
 export function Marks({
   run,
+  lanes,
   window,
   width,
   select,
 }: {
   readonly run: DecodedRun;
+  readonly lanes: Lanes;
   readonly window: TimeWindow;
   readonly width: number;
   readonly select: (event: number) => void;
@@ -51,7 +54,7 @@ export function Marks({
             class={`lane-mark mark-${kind}`}
             tabIndex={-1}
             title={tooltipOf(group)}
-            style={{ left: `${xOf({ window, width }, at)}px`, top: `${yOf(node)}px` }}
+            style={{ left: `${xOf({ window, width }, at)}px`, top: `${yOf(lanes, node)}px` }}
             onClick={() => {
               select(event);
             }}

@@ -34,6 +34,14 @@ describe('the canvas of the timeline', () => {
     ).toMatchFileSnapshot('golden/canvas.txt');
   });
 
+  it('folds the lanes in which nothing happens, until the reader unfolds them', async () => {
+    const page = await openRun(PASSED, record([tick(500, 'bob'), tick(1000, 'bob')]));
+    const folded = page.find('.lane-names').textContent;
+    await page.fire('.fold', 'click');
+    const unfolded = page.find('.lane-names').textContent;
+    expect({ folded, unfolded }).toEqual({ folded: 'bob2 others', unfolded: 'annbobcem' });
+  });
+
   it('shows event rates instead of thousands of events', async () => {
     const burst = (length: number, ms: number, node: string) =>
       Array.from({ length }, () => ({ ms, e: 'drop', node, from: null }));

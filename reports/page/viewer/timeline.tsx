@@ -10,6 +10,8 @@ import { AXIS, LANE, drawTimeline, heightOf, xOf, yOf } from './draw-timeline.ts
 import { FailureCurve } from './failure-curve.tsx';
 import { FaultLabels, FaultList } from './fault-labels.tsx';
 import { inksOf } from './inks.ts';
+import { lanesWith, quietNodes } from './lanes.ts';
+import type { Lanes } from './lanes.ts';
 import { Legend } from './legend.tsx';
 import { Marks } from './marks.tsx';
 import { Overview } from './overview.tsx';
@@ -55,7 +57,10 @@ export function Timeline({
   const [window, setWindow] = useState(() => firstWindow(run));
   const [hovered, setHovered] = useState<number | null>(null);
   const palette = useMemo(() => paletteOf(run), [run]);
-  const height = heightOf(run);
+  const [isFolded, setFolded] = useState(true);
+  const quiet = useMemo(() => quietNodes(run), [run]);
+  const lanes = useMemo(() => lanesWith(run, isFolded ? quiet : []), [run, quiet, isFolded]);
+  const height = heightOf(lanes);
   const selectedAt = run.times[selected] ?? 0;
 
   useLayoutEffect(() => {
@@ -73,7 +78,7 @@ export function Timeline({
       if (element.width !== size[0] || element.height !== size[1]) [element.width, element.height] = size;
       context.setTransform(ratio, 0, 0, ratio, 0, 0);
       inks.current ??= inksOf(element);
-      drawTimeline(context, { run, waits, window, selected, palette, width, ink: inks.current });
+      drawTimeline(context, { run, waits, lanes, window, selected, palette, width, ink: inks.current });
     };
     const redrawWithNewTheme = (): void => {
       inks.current = null;
@@ -86,7 +91,7 @@ export function Timeline({
       cancelAnimationFrame(frame);
       theme.removeEventListener('change', redrawWithNewTheme);
     };
-  }, [run, window, selected, palette, width, height]);
+  }, [run, lanes, window, selected, palette, width, height]);
 
   useLayoutEffect(() => {
     const onKey = (pressed: KeyboardEvent): void => {
@@ -123,7 +128,7 @@ export function Timeline({
   }, [run, width, window]);
 
   const pointed = ({ offsetX, offsetY }: MouseEvent): number | null =>
-    nearest(run, { window, width }, offsetX, offsetY);
+    nearest(run, { lanes, window, width }, offsetX, offsetY);
   const described = hovered === null ? null : run.event(hovered);
   return (
     <div class="timeline">
@@ -135,6 +140,17 @@ export function Timeline({
           hasViolation={run.run.violation !== null}
         />
         <span class="steps">
+          {quiet.length > 0 && (
+            <button
+              type="button"
+              class="fold"
+              onClick={() => {
+                setFolded(!isFolded);
+              }}
+            >
+              {isFolded ? 'Show all lanes' : 'Fold quiet lanes'}
+            </button>
+          )}
           <button
             type="button"
             aria-label="Zoom out"
@@ -167,13 +183,7 @@ export function Timeline({
         <FailureCurve run={run} curve={run.run.curve} window={window} width={width} select={select} />
       )}
       {waits.length > 0 && <Waits run={run} waits={waits} select={select} />}
-      <div class="lane-names" style={{ paddingTop: `${AXIS}px` }}>
-        {run.nodes.map(({ name }) => (
-          <b key={name} title={name} style={{ height: `${LANE}px` }}>
-            {name}
-          </b>
-        ))}
-      </div>
+      <LaneNames run={run} lanes={lanes} />
       <div class="canvas">
         <Axis window={window} width={width} />
         <canvas
@@ -205,8 +215,8 @@ export function Timeline({
             setWindow(zoomWindow(run, window, ZOOM, timeAt(offsetX)));
           }}
         />
-        <Marks run={run} window={window} width={width} select={select} />
-        <FaultLabels run={run} window={window} width={width} select={select} />
+        <Marks run={run} lanes={lanes} window={window} width={width} select={select} />
+        <FaultLabels run={run} lanes={lanes} window={window} width={width} select={select} />
       </div>
       <Overview run={run} window={window} show={setWindow} />
       <p class="hovered">
@@ -219,6 +229,21 @@ export function Timeline({
         )}
       </p>
       <FaultList run={run} select={select} />
+    </div>
+  );
+}
+
+function LaneNames({ run, lanes }: { readonly run: DecodedRun; readonly lanes: Lanes }): JSX.Element {
+  const names = Array.from({ length: lanes.count }, (_, lane) =>
+    run.nodes.filter((_each, node) => lanes.ofNode[node] === lane).map(({ name }) => name),
+  );
+  return (
+    <div class="lane-names" style={{ paddingTop: `${AXIS}px` }}>
+      {names.map((sharing) => (
+        <b key={sharing[0]} title={sharing.join(', ')} style={{ height: `${LANE}px` }}>
+          {sharing.length === 1 ? sharing[0] : `${sharing.length} others`}
+        </b>
+      ))}
     </div>
   );
 }
@@ -242,7 +267,7 @@ function watchWidth(
 /** Returns the event that is closest to a point of the canvas, or null if none is near. */
 function nearest(
   run: DecodedRun,
-  place: { readonly window: TimeWindow; readonly width: number },
+  place: { readonly lanes: Lanes; readonly window: TimeWindow; readonly width: number },
   x: number,
   y: number,
 ): number | null {
@@ -252,7 +277,10 @@ function nearest(
   let [found, distance] = [0, REACH];
   for (let n = Math.max(1, middle - 2_000); n <= Math.min(run.eventCount, middle + 2_000); n += 1) {
     const node = run.nodeOf[n] ?? -1;
-    const far = Math.hypot(xOf(place, run.times[n] ?? 0) - x, node < 0 ? LANE : (yOf(node) - y) / 2);
+    const far = Math.hypot(
+      xOf(place, run.times[n] ?? 0) - x,
+      node < 0 ? LANE : (yOf(place.lanes, node) - y) / 2,
+    );
     if (far < distance) [found, distance] = [n, far];
   }
   return found === 0 ? null : found;
