@@ -57,7 +57,7 @@ export function chainLines(
       if (i === gap) return [['', '', `… ${formatCount(omitted.size, 'more step')}`]];
       return omitted.has(step) ? [] : (all[i] ?? []);
     });
-    below = [...stateLines(states, paint), ...codeLines(code, paint)];
+    below = [...stateLines(states, paint), ...codeLines(code, paint, chain.at(-1)?.isDeadline)];
     if (rows.length + below.length <= maxLines) break;
   }
   return [...columns(COLUMNS, rows, paint.bold), ...below];

@@ -3,8 +3,11 @@ import type { CodeLine } from '../failure/chain-steps.ts';
 import { TERMINAL_WIDTH, truncate } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/** The source lines behind a causal chain, after an empty line. A location is never wrapped, so that it can be clicked. */
-export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
+/**
+ * The source lines behind a causal chain, after an empty line. A location is never wrapped, so that it can be clicked.
+ * `isOverdue` says that the failure is something that never happened, whose code cannot be among the lines that ran.
+ */
+export function codeLines(code: readonly CodeLine[], paint: Paint, isOverdue = false): string[] {
   if (code.length === 0) return [];
   const nameWidth = Math.max(...code.map(({ node }) => node.length));
   const rows = code.flatMap(({ at, node, file, line, inFunction, action }) => {
@@ -16,7 +19,10 @@ export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
       ? [`${start}  ${text}`]
       : [start, truncate(`${indent}  ${text}`, TERMINAL_WIDTH)];
   });
-  return ['', `  ${paint.bold('Code that ran in these steps, most relevant first')}`, ...rows];
+  const title = isOverdue
+    ? 'Code that ran before the wait; the step that is missing may belong elsewhere'
+    : 'Code that ran in these steps, most relevant first';
+  return ['', `  ${paint.bold(title)}`, ...rows];
 }
 
 /** The whole stacks behind those source lines that have one, in the order of time and after an empty line. */
