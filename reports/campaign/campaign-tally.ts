@@ -358,9 +358,11 @@ export class CampaignTally {
     return new Map(
       rows.flatMap(({ measure = '', limit }) => {
         const pooled = this.observations.get(measure);
+        const { headline } = this.frame.properties.find((info) => info.headline?.measure === measure) ?? {};
+        const withExempt = this.observations.get(headline?.measureIfExempt ?? '');
         return pooled === undefined || limit === undefined
           ? []
-          : [[measure, pooled.histogram(limit)] as const];
+          : [[measure, pooled.histogram(limit, withExempt)] as const];
       }),
     );
   }

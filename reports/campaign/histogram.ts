@@ -4,7 +4,11 @@ export interface Histogram {
   readonly from: number;
   readonly binWidth: number;
   readonly counts: readonly number[];
+  /** The further observations in each bin, to which the limit does not apply. */
+  readonly exempt?: readonly number[];
 }
+
+type Frequencies = readonly (readonly [value: number, times: number])[];
 
 const MAX_BINS = 40;
 
@@ -14,19 +18,25 @@ const MAX_BINS = 40;
  */
 const MARGIN = 0.1;
 
-/** The histogram of values with their frequencies. Its range includes 0 and the limit. */
-export function histogramOf(
-  frequencies: readonly (readonly [value: number, times: number])[],
-  limit: number,
-): Histogram {
-  const min = frequencies.reduce((least, [value]) => Math.min(least, value), Math.min(0, limit));
-  const max = frequencies.reduce((most, [value]) => Math.max(most, value), limit + (limit - min) * MARGIN);
+/**
+ * The histogram of values with their frequencies. Its range includes 0 and the limit. `withExempt` has the same values,
+ * and those to which the limit does not apply.
+ */
+export function histogramOf(frequencies: Frequencies, limit: number, withExempt?: Frequencies): Histogram {
+  const shown = [...frequencies, ...(withExempt ?? [])];
+  const min = shown.reduce((least, [value]) => Math.min(least, value), Math.min(0, limit));
+  const max = shown.reduce((most, [value]) => Math.max(most, value), limit + (limit - min) * MARGIN);
   const binWidth = roundStep((max - min) / MAX_BINS);
   const from = Math.floor(min / binWidth) * binWidth;
   const binOf = (value: number): number => Math.max(0, Math.ceil((value - from) / binWidth) - 1);
-  const counts = Array.from({ length: binOf(max) + 1 }, () => 0);
-  for (const [value, times] of frequencies) counts[binOf(value)] = (counts[binOf(value)] ?? 0) + times;
-  return { from, binWidth, counts };
+  const binned = (values: Frequencies): number[] => {
+    const bins = Array.from({ length: binOf(max) + 1 }, () => 0);
+    for (const [value, times] of values) bins[binOf(value)] = (bins[binOf(value)] ?? 0) + times;
+    return bins;
+  };
+  const counts = binned(frequencies);
+  const exempt = withExempt && binned(withExempt).map((all, bin) => Math.max(0, all - (counts[bin] ?? 0)));
+  return { from, binWidth, counts, ...(exempt && { exempt }) };
 }
 
 /**

@@ -101,8 +101,8 @@ export class PooledMeasure {
   }
 
   /** The distribution of the observations, over a range that includes `limit`. */
-  histogram(limit: number): Histogram {
-    return histogramOf([...this.counts], limit);
+  histogram(limit: number, withExempt?: PooledMeasure): Histogram {
+    return histogramOf([...this.counts], limit, withExempt && [...withExempt.counts]);
   }
 
   /** Returns the state from which {@link PooledMeasure.from} restores the measure. */

@@ -32,7 +32,7 @@ it('shows the seeds, the failures with links to their pages, and measures with t
   expect(text).toContain('href="to reports&#47;out&#47;x-2&#47;report.html">seed 2</a>');
   expect(text).toContain('<span>seed 3</span>');
   expect(text.match(/<(?:i|a)(?: class="violated")? title="\d[^>]*>/g)).toHaveLength(3);
-  expect(text).toMatch(/failoverMs<\/td><td>6<\/td>.*<b class="held">3 s/);
+  expect(text).toMatch(/Failover <code>failoverMs<\/code><\/td><td>6<\/td>.*<b class="held">3 s/);
 });
 
 describe('a campaign with a headline that limits a measure', () => {
@@ -53,8 +53,12 @@ describe('a campaign with a headline that limits a measure', () => {
   };
   const frame = { scenario: 'test', from: 1, to: 2, properties: [property], required: [] };
 
-  function tallied(values: readonly number[], violation: RunResult['violation'] = null): CampaignTally {
-    const tally = new CampaignTally(frame);
+  function tallied(
+    values: readonly number[],
+    violation: RunResult['violation'] = null,
+    info = property,
+  ): CampaignTally {
+    const tally = new CampaignTally({ ...frame, properties: [info] });
     const status = violation === null ? 'held' : 'violated';
     const properties = [
       { id: 'converges', requirements: [], kind: 'eventually', status, exercised: 1 },
@@ -80,9 +84,9 @@ describe('a campaign with a headline that limits a measure', () => {
     [...text.matchAll(pattern)].map(([, first]) => first);
   const failure = violatedResult.violation && { ...violatedResult.violation, property: 'converges' };
 
-  it('starts with what was injected, the checklist and the chart', () => {
+  it('starts with the checklist and the chart, which the counts follow', () => {
     expect(pageOf(tallied([550, 2_150]))).toMatch(
-      /<\/h1>\n<p>.*latency 50.*200 ms.*\n<ul.*\n<li>.*✓.*convergence.*max 2.15 s.*\n<\/ul>\n<section class="charts">/,
+      /<\/h1>\n<ul.*\n<li>.*✓.*convergence.*max 2.15 s.*\n<\/ul>\n<section class="charts">[^]*latency 50.*200 ms/,
     );
   });
 
@@ -108,9 +112,11 @@ describe('a campaign with a headline that limits a measure', () => {
     expect(text).toContain('>limit 3 s<');
   });
 
-  it('shows no limit beside a measure that has none, but its description, as text', () => {
+  it('folds a measure without a limit, and shows its description as text', () => {
     const text = pageOf(tallied([550]));
-    expect(text).toMatch(/allMs<small>&#60;.*4\.34 s<\/td><td><span class="soft">none/);
+    expect(text).toMatch(
+      /<details><summary>2 measures without a limit[^]*allMs<\/code><small>&#60;.*4\.34 s<\/td><\/tr>/,
+    );
     expect(text).not.toContain('<img');
     expect(text).not.toContain('class="violated"');
   });
@@ -120,6 +126,15 @@ describe('a campaign with a headline that limits a measure', () => {
     expect(matches(text, /<rect class="(bar|over)"/g)).toEqual(['bar', 'over']);
     expect(text).toContain('<h3>convergence &#8250; converges');
     expect(text).not.toContain('stop at the violation');
+  });
+
+  it('shows the exempt samples in their own colour, and not as failures', () => {
+    const text = pageOf(
+      tallied([550], null, { ...property, headline: { ...property.headline, measureIfExempt: 'allMs' } }),
+    );
+    expect(matches(text, /<rect class="(bar|over|exempt)"/g)).toEqual(['bar', 'exempt']);
+    expect(text).toContain('4.2 s to 4.4 s: 1 exempt sample');
+    expect(text).toContain('1 more, exempt from the limit');
   });
 
   it('explains why a failed headline has no sample above its limit', () => {

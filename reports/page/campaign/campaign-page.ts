@@ -48,6 +48,7 @@ export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts)
     ...checklist(summary),
     ...section('Failures', failureCards(summary, parts)),
     ...limitCharts(summary, parts.properties),
+    ...section('What the runs did', counts(summary)),
     ...section('Seeds', seedGrid(summary, parts.linkTo)),
     ...section('Measures', measureTables(summary, parts.properties)),
     ...section('Coverage', coverageTable(summary)),
@@ -62,8 +63,8 @@ function section(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [`<section><h2>${escapeHtml(title)}</h2>`, ...lines, '</section>'];
 }
 
-function header(summary: CampaignSummary): string[] {
-  const { hash, events, realMs, injected, seeds, totals } = summary;
+function counts(summary: CampaignSummary): string[] {
+  const { injected, seeds, totals } = summary;
   const durations = formatDurations(totals.activity, summary.measures, summary.seedsOfMax);
   const facts = {
     Features: formatMissedFeatures(totals.features),
@@ -73,15 +74,19 @@ function header(summary: CampaignSummary): string[] {
     Clients:
       totals.expectedService === undefined ? null : formatExpectedService(totals.expectedService).join('; '),
   };
+  return Object.entries(facts).flatMap(([name, text]) =>
+    text === null ? [] : [`<p><span class="soft">${name}:</span> ${escapeHtml(text)}</p>`],
+  );
+}
+
+function header(summary: CampaignSummary): string[] {
+  const { hash, events, realMs } = summary;
   const [verdictLabel = '', ...rest] = campaignVerdictLine(summary, plainPaint).split('  ');
   const status = OUTCOME_STATUS[campaignVerdict(summary).outcome];
   const badge = `<strong class="${status}">${STATUS_MARKS[status]} ${escapeHtml(capitalize(verdictLabel.toLowerCase()))}</strong>`;
   return [
     `<p class="about">${badge} ${escapeHtml(`${count(events)} events in ${duration(realMs)}, hash ${hash}`)}</p>`,
     `<h1>${escapeHtml(rest.join('  '))}</h1>`,
-    ...Object.entries(facts).flatMap(([name, text]) =>
-      text === null ? [] : [`<p><span class="soft">${name}:</span> ${escapeHtml(text)}</p>`],
-    ),
     ...missingEvidence(summary).map((reason) => `<p class="not-exercised">${escapeHtml(reason)}</p>`),
   ];
 }

@@ -5,6 +5,7 @@ export const CAMPAIGN_STYLE = `
   --soft: light-dark(#586476, #98a4b6); --line: light-dark(#dfe4eb, #2b3340); --accent: light-dark(#2558c9, #7ea8ff);
   --violation: light-dark(#bf0f3c, #ff6b88); --violation-area: light-dark(#fdecef, #3a1822);
   --passed: light-dark(#00795c, #1fb98f); --warning: light-dark(#8a5200, #f2b84b); --calm: light-dark(#7fa9d6, #5b86b6);
+  --exempt: light-dark(#e69f00, #f2b84b);
   font: 14px/1.45 system-ui, -apple-system, 'Segoe UI', 'DejaVu Sans', sans-serif; }
 * { box-sizing: border-box; }
 body { margin: 0; background: var(--ground); color: var(--ink); }
@@ -52,6 +53,8 @@ line.p50 { stroke-dasharray: 1.5 3; }
 line.p99 { stroke-dasharray: 6 4; }
 line.limit { stroke: var(--violation); stroke-width: 2; }
 .bar { fill: var(--calm); }
+.exempt { fill: var(--exempt); }
+figure .legend .exempt { border-left: 10px solid var(--exempt); }
 .over { fill: var(--violation); }
 .beyond { fill: var(--violation-area); }
 
@@ -60,7 +63,7 @@ line.limit { stroke: var(--violation); stroke-width: 2; }
 .seeds > .violated { background: var(--violation); opacity: 1; }
 
 .scrolls { overflow-x: auto; }
-.scrolls + .scrolls { margin-top: 16px; }
+.scrolls + * { margin-top: 16px; }
 table { border-collapse: collapse; font-variant-numeric: tabular-nums; width: 100%; }
 th, td { text-align: start; vertical-align: top; padding: 4px 0 4px 20px; border-top: 1px solid var(--line); white-space: nowrap; }
 tr > :first-child { padding-left: 0; }

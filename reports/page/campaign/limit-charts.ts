@@ -46,6 +46,9 @@ export function limitCharts(
     const keys = STATISTICS.map(
       (name) => `<span><i class="${name}"></i> ${name} <b>${escapeHtml(format(statistics[name]))}</b></span>`,
     );
+    const exempt = histogram.exempt?.reduce((sum, samples) => sum + samples, 0) ?? 0;
+    if (exempt > 0)
+      keys.push(`<span><i class="exempt"></i> ${count(exempt)} more, exempt from the limit</span>`);
     const isCutShort = status === 'violated' && statistics.max <= limit;
     return [
       '<figure>',
@@ -62,23 +65,33 @@ export function limitCharts(
   return figures.length === 0 ? [] : ['<section class="charts">', ...figures, '</section>'];
 }
 
-function plot({ histogram: { from, binWidth, counts }, statistics, limit, show }: Plot): string[] {
+function plot({
+  histogram: { from, binWidth, counts, exempt = [] },
+  statistics,
+  limit,
+  show,
+}: Plot): string[] {
   const range = binWidth * counts.length;
   const percent = (length: number): string => `${((100 * length) / range).toFixed(2)}%`;
   const x = (value: number): string => percent(value - from);
-  const yStep = Math.max(1, roundStep(Math.max(...counts) / MAX_Y_INTERVALS));
-  const yMax = yStep * Math.max(1, Math.ceil(Math.max(...counts) / yStep));
+  const tallest = Math.max(...counts.map((samples, bin) => samples + (exempt[bin] ?? 0)));
+  const yStep = Math.max(1, roundStep(tallest / MAX_Y_INTERVALS));
+  const yMax = yStep * Math.max(1, Math.ceil(tallest / yStep));
   const y = (samples: number): number => Math.round(BASELINE - ((BASELINE - TOP) * samples) / yMax);
   const vertical = (kind: string, value: number, top: number, bottom = BASELINE): string =>
     `<line class="${kind}" x1="${x(value)}" x2="${x(value)}" y1="${top}" y2="${bottom}"/>`;
-  const bars = counts.flatMap((samples, bin) => {
-    if (samples === 0) return [];
+  const heightOf = (samples: number): number =>
+    samples === 0 ? 0 : Math.max(BASELINE - y(samples), MIN_BAR_HEIGHT);
+  const bars = counts.flatMap((checked, bin) => {
     const low = from + bin * binWidth;
-    const top = Math.min(y(samples), BASELINE - MIN_BAR_HEIGHT);
-    const title = escapeHtml(`${show(low)} to ${show(low + binWidth)}: ${formatCount(samples, 'sample')}`);
-    const place = `x="${x(low + binWidth * 0.05)}" width="${percent(binWidth * 0.9)}" y="${top}" height="${BASELINE - top}"`;
+    const bar = (kind: string, samples: number, noun: string, bottom: number): string[] => {
+      const title = escapeHtml(`${show(low)} to ${show(low + binWidth)}: ${formatCount(samples, noun)}`);
+      const place = `x="${x(low + binWidth * 0.05)}" width="${percent(binWidth * 0.9)}" y="${bottom - heightOf(samples)}" height="${heightOf(samples)}"`;
+      return samples === 0 ? [] : [`<rect class="${kind}" ${place}><title>${title}</title></rect>`];
+    };
     return [
-      `<rect class="${low >= limit && bin > 0 ? 'over' : 'bar'}" ${place}><title>${title}</title></rect>`,
+      ...bar(low >= limit && bin > 0 ? 'over' : 'bar', checked, 'sample', BASELINE),
+      ...bar('exempt', exempt[bin] ?? 0, 'exempt sample', BASELINE - heightOf(checked)),
     ];
   });
   const anchor = limit - from > range / 2 ? 'end' : 'start';

@@ -1,7 +1,7 @@
 import { isShare } from '../../../sim/index.ts';
 import type { PropertyInfo } from '../../../sim/index.ts';
 import { RESPONSE_MEASURE_PREFIX, measureFormatOf } from '../../../sim/format/text/measure-name.ts';
-import { count, formatCount, exactPercentage } from '../../../sim/format/text/number-format.ts';
+import { capitalize, count, formatCount, exactPercentage } from '../../../sim/format/text/number-format.ts';
 import { formatStates, statesSeenIn } from '../../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import { STATUS_MARKS } from '../../checklist/checklist-entries.ts';
@@ -28,7 +28,7 @@ export function descriptionOf(measure: string, properties: readonly PropertyInfo
   return new Map(properties.flatMap((info) => Object.entries(info.measureDescriptions ?? {}))).get(measure);
 }
 
-/** All measures: those that an exercised property limits, then the others, the shares and the responses by status. */
+/** All measures: those that an exercised property limits, the responses by status, and the others, collapsed. */
 export function measureTables(summary: CampaignSummary, properties: readonly PropertyInfo[]): string[] {
   const exercised = new Set(summary.properties.filter(({ runs }) => runs > 0).map(({ id }) => id));
   const limits = new Map(
@@ -42,35 +42,32 @@ export function measureTables(summary: CampaignSummary, properties: readonly Pro
       continue;
     }
     const description = descriptionOf(name, properties);
-    const title =
-      escapeHtml(name) + (description === undefined ? '' : `<small>${escapeHtml(description)}</small>`);
+    const { label, format } = measureFormatOf(name);
+    const explained = description === undefined ? '' : `<small>${escapeHtml(description)}</small>`;
+    const title = `${escapeHtml(capitalize(label))} <code>${escapeHtml(name)}</code>${explained}`;
     if (isShare(measure)) {
       const { n, right } = measure;
       shares.push([title, count(n), count(n - right), exactPercentage(right, n)]);
       continue;
     }
-    const { format } = measureFormatOf(name);
     const { n, min, p50, p99, max } = measure;
     const row = [title, count(n), ...[min, p50, p99, max].map((value) => escapeHtml(format(value)))];
     const limit = limits.get(name);
-    if (limit === undefined) unlimited.push([...row, '<span class="soft">none</span>']);
+    if (limit === undefined) unlimited.push(row);
     else
       limited.push([
         ...row,
         `<b class="${max > limit ? 'violated' : 'held'}">${escapeHtml(format(limit))}</b>`,
       ]);
   }
+  const titles = ['measure', 'samples', 'min', 'p50', 'p99', 'max'];
   return [
-    ...(unlimited.length === 0
-      ? []
-      : ['<p class="soft">Only measures with a limit are compared with a fixed value.</p>']),
-    ...table(
-      ['measure', 'samples', 'min', 'p50', 'p99', 'max', 'limit'],
-      [...limited, ...unlimited],
-      'numbers',
-    ),
-    ...table(['share', 'samples', 'false', 'true'], shares, 'numbers'),
+    ...table([...titles, 'limit'], limited, 'numbers'),
     ...table(['response', 'requests'], responses, 'numbers'),
+    ...collapsed(`${formatCount(unlimited.length + shares.length, 'measure')} without a limit`, [
+      ...table(titles, unlimited, 'numbers'),
+      ...table(['share', 'samples', 'false', 'true'], shares, 'numbers'),
+    ]),
   ];
 }
 
