@@ -292,7 +292,7 @@ export default defineConfig({
     },
     // Forbid type-only cycles too. A type that two files share belongs in a file that both import.
     {
-      files: ['cli', 'runner', 'check', 'core', 'live', 'reports', 'scenarios'].map(
+      files: ['cli', 'runner', 'check', 'core', 'gates', 'live', 'reports', 'scenarios'].map(
         (folder) => `${folder}/**/*.ts`,
       ),
       excludeFiles: TESTS,

@@ -9,7 +9,7 @@ import {
 } from '../runner/built-in/default-system.ts';
 import { configurationIn, scenarioIn } from '../runner/files/scenario-loader.ts';
 import type { FaultPlan, ProcessTypes } from '../sim/index.ts';
-import type { Gate } from './gate.ts';
+import type { Gate } from './run/gate-options.ts';
 import { documentedPlans } from './documented-plans.ts';
 import { seeds } from './plan/world-profiles.ts';
 import { withScenarios } from './run/command-report.ts';

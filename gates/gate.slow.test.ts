@@ -9,7 +9,7 @@ import { SECOND } from '../sim/index.ts';
 import type { FaultPlan, RunSpec } from '../sim/index.ts';
 import { Counterexample } from './counterexample.ts';
 import { gate } from './gate.ts';
-import type { Gate } from './gate.ts';
+import type { Gate } from './run/gate-options.ts';
 import { faultPlans } from './plan/fault-plans.ts';
 import { seeds } from './plan/world-profiles.ts';
 import { ringSpec } from './testing/ring-protocol.ts';

@@ -11,7 +11,8 @@
 
 // Tests.
 export { gate } from './gate.ts';
-export type { DrawnGate, Gate, GateSummary } from './gate.ts';
+export type { DrawnGate } from './gate.ts';
+export type { Gate, GateSummary } from './run/gate-options.ts';
 export type { DrawnParts } from './system/drawn-inputs.ts';
 export type { SystemGate } from './system/system-gate.ts';
 export { explore } from './system/explore.ts';

@@ -5,7 +5,7 @@ import { announceFailure, printNow } from '../announce-failure.ts';
 import { Counterexample } from '../counterexample.ts';
 import { thisTest, timeLeft } from '../current-test.ts';
 import { drawingSeed, readOverrides } from '../environment-overrides.ts';
-import type { Gate, GateSummary } from '../gate.ts';
+import type { Gate, GateSummary } from './gate-options.ts';
 import { commandOf } from '../test-location.ts';
 import { doubtsOf, replayByCommand, reportByCommand } from './command-report.ts';
 import { reportCounterexample } from './counterexample-report.ts';

@@ -7,7 +7,7 @@ import { PACKAGE_ROOT } from '../../runner/host/package-root.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
 import type { ObligationResult, ProcessTypes } from '../../sim/index.ts';
 import { printNow } from '../announce-failure.ts';
-import type { Gate } from '../gate.ts';
+import type { Gate } from './gate-options.ts';
 import type { TestLocation } from '../test-location.ts';
 import { directoryOf } from './counterexample-files.ts';
 import type { FoundCounterexample } from './counterexample-report.ts';

@@ -2,7 +2,6 @@ import type { Seed } from '../../reports/index.ts';
 import { firstSeed } from '../environment-overrides.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import type { GateSubject } from './subject.ts';
-import type { SystemGate } from './system-gate.ts';
 
 /** The seeds that a gate runs. */
 export interface GateSeeds {
@@ -19,7 +18,7 @@ export interface GateSeeds {
  */
 export function seedsOfGate(
   { seeds = [] }: Pick<GateSubject, 'seeds'>,
-  { seed }: Pick<SystemGate, 'seed'>,
+  { seed }: { readonly seed?: Seed },
   overrides: Pick<EnvironmentOverrides, 'seed'>,
   isRegression: boolean,
 ): GateSeeds {
