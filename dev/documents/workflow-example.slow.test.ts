@@ -3,7 +3,6 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { Ajv } from 'ajv';
 import { build } from 'esbuild';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
@@ -12,7 +11,6 @@ import { workflowFile } from '../../cli/commands/init/starter-files.ts';
 import { packageManagerOf } from '../../reports/package-manager.ts';
 
 const ROOT = new URL('../../', import.meta.url);
-const schema = readFileSync(new URL('dev/documents/testing/github-workflow/schema.json', ROOT), 'utf8');
 const example = readFileSync(new URL('docs/examples/github-actions.yml', ROOT), 'utf8');
 const own = readFileSync(new URL('.github/workflows/ci.yml', ROOT), 'utf8');
 const shards = readFileSync(new URL('docs/examples/github-shards.yml', ROOT), 'utf8');
@@ -76,22 +74,6 @@ const WORKFLOWS = [
 ] as const;
 
 describe.each(WORKFLOWS)('%s', (_name, text) => {
-  it('conforms to the published schema, which rejects a broken copy', () => {
-    const validate = new Ajv({ strict: false, validateFormats: false }).compile(
-      z.looseObject({}).parse(JSON.parse(schema)),
-    );
-    expect(validate(parse(text))).toBe(true);
-    expect(validate.errors).toBeNull();
-    for (const [right, mistake] of [
-      ['runs-on:', 'run-on:'],
-      ['uses: actions/checkout', 'use: actions/checkout'],
-      ['steps:', 'step:'],
-    ] as const) {
-      expect(text).toContain(right);
-      expect(validate(parse(text.replace(right, mistake)))).toBe(false);
-    }
-  });
-
   it('uses only actions whose runtime GitHub still supports', () => {
     const { jobs } = workflow.parse(parse(text));
     const used = Object.values(jobs).flatMap((job) => job.steps.flatMap(({ uses }) => uses ?? []));
@@ -101,6 +83,13 @@ describe.each(WORKFLOWS)('%s', (_name, text) => {
     expect([...current, ...others]).toEqual(expect.arrayContaining(used));
     expect(used).toEqual(expect.arrayContaining(current));
   });
+});
+
+it("GitHub's parser accepts every workflow, and rejects a broken copy of each", async () => {
+  const texts = WORKFLOWS.map(([, text]) => text);
+  const found = await complaints(...texts, ...texts.map((text) => text.replace('steps:', 'step:')));
+  expect(found.slice(0, texts.length).flat()).toEqual([]);
+  expect(found.slice(texts.length)).not.toContainEqual([]);
 });
 
 it("GitHub's parser accepts the project's own workflow, and checks its expressions", async () => {
