@@ -56,15 +56,7 @@ const LONG_TOOLS = [...SERVERS, 'chromium'];
  */
 const SLOW_TESTS = {
   simulation: ['core/', 'sim/', 'scenarios/'],
-  commands: [
-    'cli/',
-    'runner/',
-    'gates/',
-    'reports/',
-    'dev/documents/',
-    'dev/released/commands.',
-    'dev/released/stored.',
-  ],
+  commands: ['cli/', 'runner/', 'gates/', 'reports/', 'dev/documents/', 'dev/released/', 'live/simulated/'],
 };
 
 /**
@@ -124,20 +116,20 @@ export const GATE = [
     debian: SERVERS,
     tasks: () => [
       slowTests('simulation', 270, withNode('')),
-      slowTests('commands', 400),
+      slowTests('commands', 500, withNode('')),
       slowTests(undefined, 450),
     ],
   },
   single(
     'package',
     'the tarball, installed and used in an empty project',
-    'node .ci/package.mjs tarball',
+    `${withNode('')} node .ci/package.mjs tarball`,
     150,
   ),
   single(
     'determinism',
     `one seed, one run: twice, after other seeds, in threads, and with Node ${NODE_VERSIONS.join(', ')}`,
-    `node .ci/determinism.mjs ${NODE_VERSIONS.join(' ')}`,
+    `${withNode('')} node .ci/determinism.mjs ${NODE_VERSIONS.join(' ')}`,
     105,
   ),
   single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 35),
@@ -204,6 +196,12 @@ export const LONG = [
         after: ['build the last release', 'build the release without forwarding'],
       },
     ],
+  },
+  {
+    name: 'node-20',
+    covers: 'the slow tests of the commands, which the gate runs on a faster Node, with Node 20',
+    debian: SERVERS,
+    tasks: () => [slowTests('commands', 700, withNode('20'), 'on Node 20')],
   },
   nodeTests('24.24.0', ['slow', 'long']),
   nodeTests('26.15.1', ['slow']),
@@ -494,11 +492,12 @@ function withNode(version) {
  * @param {keyof typeof SLOW_TESTS | undefined} group undefined: the files in no group
  * @param {number} seconds
  * @param {string} prefix of the command
+ * @param {string} name
  */
-function slowTests(group, seconds, prefix = '') {
+function slowTests(group, seconds, prefix = '', name = group ?? 'programs') {
   const files = testFiles('*.slow.test.ts', SLOW_TESTS, group);
   const command = `${prefix} npm run -s test:slow -- ${files.join(' ')}`.trim();
-  return vitest(`slow tests ${group ?? 'programs'}`, command, seconds);
+  return vitest(`slow tests ${name}`, command, seconds);
 }
 
 /**

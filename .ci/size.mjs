@@ -10,7 +10,7 @@ const PARTS = [
     files: /^(core\/controller|scenarios|live\/(controller|web|cluster|identity|metrics))\//,
   },
   { name: 'the Raft library', files: /^(core|live)\// },
-  { name: 'the simulator', files: /^(sim|format)\// },
+  { name: 'the simulator', files: /^sim\// },
   { name: 'ordinary programs', files: /^programs\// },
   { name: 'reports', files: /^reports\// },
   { name: 'check', files: /^(check|experiments)\// },
@@ -19,7 +19,7 @@ const PARTS = [
   { name: 'gates and exports', files: /^(gates|exports)\// },
   { name: 'benchmarks, examples, checks', files: /./ },
 ];
-const IS_TEST = /\.test\.ts$|(^|\/)testing\/|^released\//;
+const IS_TEST = /\.test\.ts$|(^|\/)testing\/|^dev\/released\//;
 
 const names = execFileSync('git', ['ls-files', '*.ts', '*.mjs', '*.js'], { encoding: 'utf8' })
   .trim()
