@@ -1,3 +1,10 @@
+/*
+ * Finds the fixed parts of the messages that a user's code can build, so that `patternOf` can group failures whose
+ * messages differ only in their values. This is a scanner and no parser, because `sim` is pure and loads no native code,
+ * and because the text of a single method is no valid program. If it misreads a source, failures are only grouped
+ * less well: no verdict depends on it.
+ */
+
 /**
  * A string template in source code, represented by its literal parts. A value is inserted between each two
  * parts.
