@@ -1,5 +1,6 @@
 import { formatList } from '../../sim/format/text/enumeration.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { NODE_PATTERN } from './region-schemas.ts';
 import { nodesNamed, regionNames } from './regions.ts';
 
 type Report = (path: readonly (string | number)[], found: string, expected: string) => void;
@@ -10,6 +11,8 @@ export function checkRegions(scenario: Scenario, members: readonly string[], rep
   const names = regionNames(scenario.network);
   const seen = new Set<string>();
   for (const name of names) {
+    if (new RegExp(`^(?:${NODE_PATTERN})$`).test(name))
+      report(['network', 'regions', name], `a region named ${name}`, "a name that is no node's name");
     nodesNamed(name, regions).forEach((node, index) => {
       if (seen.has(node))
         report(['network', 'regions', name, index], `${node} a second time`, 'each node in one region');

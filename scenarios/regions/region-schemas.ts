@@ -14,12 +14,13 @@ export type Regions = Readonly<Record<string, readonly string[]>>;
 
 const MAX_REGIONS = 50;
 
-const NODE_PATTERN = '(?:ctrl|client)[1-9]\\d{0,2}|operator|balancer';
+/** The pattern of the names of the nodes that can be in a region. */
+export const NODE_PATTERN = '(?:ctrl|client)[1-9]\\d{0,2}|operator|balancer';
 
-/** The pattern of a region's name, which must not be that of a node. */
-export const REGION_PATTERN = '(?!(?:ctrl\\d+|client\\d+|operator|balancer)$)[A-Za-z][A-Za-z0-9_-]*';
+/** The pattern of a region's name. */
+export const REGION_PATTERN = '[A-Za-z][A-Za-z0-9_-]*';
 
-const regionName = text("the name of a region, such as eu-west, which is no node's name", REGION_PATTERN, 60);
+const regionName = text('the name of a region, such as eu-west', REGION_PATTERN, 60);
 
 const nodes = listOf(
   nodeSchema('located', NODE_PATTERN, 'a node such as ctrl1, client1 or balancer'),

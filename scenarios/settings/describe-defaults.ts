@@ -8,8 +8,10 @@ export function describeDefaults(setting: Setting): string {
   const exceptions = (Object.keys(except).sort() as Use[]).map(
     (use) => `; ${formatValue(setting, except[use] ?? null)} ${USES[use]}`,
   );
-  const real = openziti === undefined ? '' : ` OpenZiti ${openziti}.`;
-  return `Default ${formatValue(setting, setting.default)}${exceptions.join('')}.${real}`;
+  const others = `${exceptions.join('')}${openziti === undefined ? '' : `; OpenZiti ${openziti}`}`;
+  // The reference shows a default without a colon as code.
+  const colon = others === '' && typeof setting.default !== 'object' ? '' : ':';
+  return `Default${colon} ${formatValue(setting, setting.default)}${others}.`;
 }
 
 /** Formats a value as a file states it, or a derived default as its rule. */

@@ -32,6 +32,7 @@ describe('the built-in scenarios of the controller cluster', () => {
       'partial-partition',
       'partition',
       'preferred-leader',
+      'regions',
       'replacement-in-place',
       'rolling-replacement',
       'single-leader',
