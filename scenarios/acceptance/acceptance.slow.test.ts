@@ -182,9 +182,10 @@ describe('the phase', () => {
     expect(run({ ...prepare(generated), families: [] }).hash).toBe(run(prepare(generated)).hash);
   });
 
-  it('is part of the default scenario alone', () => {
+  it('is part of no released scenario but the default one', () => {
     expect(SCENARIO_NAMES.filter((name) => parsed(scenarioText(name)).acceptance !== undefined)).toEqual([
       'chaos',
+      'regions',
     ]);
   });
 

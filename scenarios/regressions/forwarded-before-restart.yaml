@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # A follower's tags of forwarded requests must differ from those before its restart. Otherwise it passes the leader's
 # late response to an earlier request on to another client.
-# npm run sim -- --scenario ./scenarios/regressions/forwarded-before-restart.yaml --seed 22 --mutant forward-tags-restart
+# npm run sim -- --scenario ./scenarios/regressions/forwarded-before-restart.yaml --seed 80 --mutant forward-tags-restart
 name: forwarded-before-restart
 summary: a follower restarts again and again while the leader's responses to its forwarded requests are under way
 system: controllers
