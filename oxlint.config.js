@@ -249,6 +249,8 @@ export default defineConfig({
     'lockstep/file-names': 'error',
     'lockstep/no-inline-config': 'error',
     eqeqeq: 'error',
+    // Naming a key beside a rest element is how a copy omits it.
+    'no-unused-vars': ['error', { argsIgnorePattern: '^_', ignoreRestSiblings: true }],
     'import/no-cycle': ['error', { ignoreTypes: true }],
     'eslint-js/no-restricted-syntax': ['error', ...SYNTAX],
     'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx'], location: 'start' }],
