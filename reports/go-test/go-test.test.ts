@@ -10,7 +10,7 @@ function testResult(
   name: string,
   status: TestResult['status'],
   run: Partial<TestRun> = {},
-  more = {},
+  more: Partial<TestResult> = {},
 ): TestResult {
   const schedule = 'random switches, and no stalls';
   const shown = {
@@ -23,12 +23,15 @@ function testResult(
     processors: 4,
     companions: 0,
     switches: [],
+    stalls: [],
     virtualMicros: 2000,
     realMs: 1,
     hash: 'c0de',
     ...run,
   } as const;
-  return { name, status, runs: 10, failedSeeds: [], shown, replay: `replay ${name}`, realMs: 10, ...more };
+  const replay = `replay ${name}`;
+  const failures = more.failedSeeds ? [{ seeds: more.failedSeeds, shown, replay }] : [];
+  return { name, status, runs: 10, failedSeeds: [], failures, shown, replay, realMs: 10, ...more };
 }
 
 const CHECK = {
@@ -61,7 +64,12 @@ const ALL = tested(
   testResult(
     'TestFlaky',
     'failed',
-    { outcome: CHECK, companions: 6, switches: SWITCHES },
+    {
+      outcome: CHECK,
+      companions: 6,
+      switches: SWITCHES,
+      stalls: ['goroutine 7 for 2 ms at app.Pay (app/a.go:2)'],
+    },
     { failedSeeds: [3, 8] },
   ),
   testResult('TestLeak', 'failed', { outcome: LEAK }, { failedSeeds: [1, 2, 3, 4, 5, 6], runs: 6 }),
@@ -69,6 +77,24 @@ const ALL = tested(
   testResult('TestQuery', 'passed', {}, { after: ['TestOk'] }),
   testResult('TestLong', 'skipped'),
   NOT_RUN,
+);
+const TWO_FAILURES = testResult(
+  'TestTwo',
+  'failed',
+  { outcome: CHECK },
+  {
+    runs: 4,
+    isExpensive: true,
+    failedSeeds: [1, 2, 4],
+    failures: [
+      {
+        seeds: [1, 4],
+        shown: { ...PASSED.shown, seed: 1, outcome: { ...CHECK, line: 'a_test.go:7' } },
+        replay: 'replay 1',
+      },
+      { seeds: [2], shown: { ...PASSED.shown, seed: 2, outcome: LEAK }, replay: 'replay 2' },
+    ],
+  },
 );
 const UNBUILT: PackageResult = {
   kind: 'not-built',
@@ -78,7 +104,12 @@ const UNBUILT: PackageResult = {
 };
 
 it('prints the failures and a line for each package, and then the verdict', async () => {
-  const packages = [ALL, UNBUILT, { kind: 'no-test-files', importPath: 'app/c', realMs: 0 } as const];
+  const packages = [
+    ALL,
+    tested(TWO_FAILURES),
+    UNBUILT,
+    { kind: 'no-test-files', importPath: 'app/c', realMs: 0 } as const,
+  ];
   const lines = [
     ...packages.flatMap((each) => packageLines(each, plainPaint)),
     ...verdictLines(packages, plainPaint),

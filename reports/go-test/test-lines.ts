@@ -2,7 +2,7 @@ import { count, duration, durationOfMicros, formatCount } from '../../sim/format
 import { seedText } from '../seed.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { testsOf } from './test-results.ts';
-import type { PackageResult, TestResult, TestRun } from './test-results.ts';
+import type { PackageResult, TestFailure, TestResult, TestRun } from './test-results.ts';
 import { NEEDS_PREDECESSORS, isUnbuilt, testVerdict } from './test-verdict.ts';
 import { formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
 
@@ -45,6 +45,7 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
       ({ after }) => after && 'runs only with the other tests, because it fails alone',
       isVerbose,
     ),
+    ...expensiveLines(tests, isVerbose),
     `${label}  ${importPath}  ${tests.length === 0 ? 'no tests to run' : formatCounts(tests)} (${duration(realMs)})`,
   ];
 }
@@ -79,28 +80,66 @@ export function verdictLines(packages: readonly PackageResult[], paint: Paint): 
 /** The first line of a failure: the test, and its failed seeds. */
 export function failureTitle({ name, runs, failedSeeds }: TestResult): string {
   if (runs === 0) return `--- FAIL: ${name} (with go test)`;
-  const seeds = listed(failedSeeds.map(seedText));
-  return `--- FAIL: ${name} (${runs === 1 ? `seed ${seeds}` : `${count(failedSeeds.length)} of ${count(runs)} seeds: ${seeds}`})`;
+  return `--- FAIL: ${name} (${formatSeeds(failedSeeds, runs)})`;
 }
 
-/** The indented details of a failure, which end with the command that replays it. */
-export function failureDetails(test: TestResult): readonly string[] {
-  const { shown, native, nativeOutput = [], replay } = test;
-  const { outcome, refused, switches } = shown;
-  if (test.runs === 0)
-    return [...nativeOutput, '', `replay  ${replay}`].map((line) => `    ${line}`.trimEnd());
+function formatSeeds(failed: TestFailure['seeds'], runs: number): string {
+  const seeds = listed(failed.map(seedText));
+  return runs === 1 ? `seed ${seeds}` : `${count(failed.length)} of ${count(runs)} seeds: ${seeds}`;
+}
+
+/** The indented details of a test's failures. Each ends with the command that replays it. */
+export function failureDetails({
+  runs,
+  failures,
+  native,
+  nativeOutput = [],
+  replay,
+}: TestResult): readonly string[] {
+  if (runs === 0) return indented([...nativeOutput, '', `replay  ${replay}`], 4);
+  const nativeLines =
+    native === undefined ? [] : [`native  ${NATIVE_RESULTS[native]}`, ...indented(nativeOutput, 10)];
+  const lines = failures.flatMap((failure, at) => {
+    const details = detailsOf(failure, at === 0 ? nativeLines : []);
+    if (failures.length === 1) return details;
+    const { outcome } = failure.shown;
+    const place = outcome.kind === 'failed' && outcome.line !== undefined ? `, at ${outcome.line}` : '';
+    const title = `failure ${at + 1} of ${failures.length}${place} (${formatSeeds(failure.seeds, runs)})`;
+    return [...(at === 0 ? [] : ['']), title, ...indented(details, 2)];
+  });
+  return indented(lines, 4);
+}
+
+function detailsOf({ shown, replay }: TestFailure, nativeLines: readonly string[]): readonly string[] {
+  const { outcome, refused, switches, stalls } = shown;
   if (outcome.kind !== 'failed') return [];
   return [
     ...(outcome.failure === 'check' && outcome.details.length > 0 ? [] : [outcome.summary]),
     ...outcome.details,
-    ...(switches.length === 0 ? [] : ['last switches:', ...switches.map((line) => `  ${line}`)]),
+    ...(stalls.length === 0 ? [] : ['stalls:', ...indented(stalls, 2)]),
+    ...(switches.length === 0 ? [] : ['last switches:', ...indented(switches, 2)]),
     '',
     ...(refused.length === 0 ? [] : [`note    it has used ${refused.join(', ')}, which is not simulated`]),
-    ...(native === undefined ? [] : [`native  ${NATIVE_RESULTS[native]}`]),
-    ...nativeOutput.map((line) => `          ${line}`),
+    ...nativeLines,
     `run     ${formatRun(shown)}`,
     `replay  ${replay}`,
-  ].map((line) => `    ${line}`.trimEnd());
+  ];
+}
+
+function indented(lines: readonly string[], spaces: number): readonly string[] {
+  return lines.map((line) => `${' '.repeat(spaces)}${line}`.trimEnd());
+}
+
+/** Names the tests that have had few seeds, the most expensive first. */
+function expensiveLines(tests: readonly TestResult[], listsAll: boolean): readonly string[] {
+  const names = tests
+    .filter(({ isExpensive }) => isExpensive)
+    .sort((a, b) => b.shown.cost - a.shown.cost)
+    .map(({ name, runs, realMs }) => `${name} (${formatCount(runs, 'seed')} in ${duration(realMs)})`);
+  if (names.length === 0) return [];
+  return [
+    `--- NOTE (too expensive for more seeds without --seeds): ${listsAll ? names.join(', ') : listed(names)}`,
+  ];
 }
 
 /** The failure of a test that is not run. It is shown because what the test lacks need not be its cause. */

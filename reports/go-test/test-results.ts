@@ -24,6 +24,8 @@ export type TestOutcome =
       readonly failure: TestFailureKind;
       /** One line that says what has happened. */
       readonly summary: string;
+      /** The file and line of the check, the panic or the blocked goroutine, if there is one. */
+      readonly line?: string;
       /** The output, stack or goroutines that show it. */
       readonly details: readonly string[];
     };
@@ -49,14 +51,26 @@ export interface TestRun {
   readonly selection: { readonly run: string; readonly skip: string | null; readonly isShared: boolean };
   /** The number of other tests that have begun in its process. */
   readonly companions: number;
-  /** The number of times that a goroutine has stopped before the failure; null if there is none. */
-  readonly failurePosition: number | null;
+  /** The moments that explain its failure, each as the number of times that a goroutine had stopped. */
+  readonly failurePositions: readonly number[];
   /** The last switches between goroutines before the failure, the oldest first. Only a repeated run has them. */
   readonly switches: readonly string[];
+  /** The stalls before the failure, the oldest first. Only a repeated run has them. */
+  readonly stalls: readonly string[];
   readonly virtualMicros: Micros;
+  /** An estimate of its whole process's CPU time in milliseconds, which is the same on every machine. */
+  readonly cost: number;
   readonly realMs: number;
   /** A hash of the run's events and output. */
   readonly hash: string;
+}
+
+/** The runs of a test that have failed in the same way, at the same line. */
+export interface TestFailure {
+  readonly seeds: readonly Seed[];
+  /** One of these runs, and the command that repeats it. */
+  readonly shown: TestRun;
+  readonly replay: string;
 }
 
 /** The result of a Go test with all its seeds. */
@@ -68,6 +82,10 @@ export interface TestResult {
   readonly failedSeeds: readonly Seed[];
   /** The first run that has failed, or else the first that decides the status. */
   readonly shown: TestRun;
+  /** Its distinct failures in the simulation, beginning with that of `shown`. */
+  readonly failures: readonly TestFailure[];
+  /** Set if it has had only a few seeds, because they cost too much for the default budget. */
+  readonly isExpensive?: true;
   /** For a test that is not run: what it needs. */
   readonly cause?: string | undefined;
   /** The earlier tests that have run in its process, because it fails without them. */

@@ -29,7 +29,16 @@ export async function listTests(
     const isAmongCompanions =
       company !== null && 'patterns' in company && company.patterns.get(name) === pattern;
     const processPattern = [companions ?? [], isAmongCompanions ? [] : pattern].flat().join('|');
-    return { name, pattern, processPattern, needsOthers: false, tally: new TestTally(failsFast), started: 0 };
+    return {
+      name,
+      pattern,
+      processPattern,
+      needsOthers: false,
+      tally: new TestTally(failsFast),
+      started: 0,
+      maxSeeds: Infinity,
+      costs: [],
+    };
   });
   return { tests, compiled: matches.compiled };
 }

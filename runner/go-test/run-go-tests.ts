@@ -14,6 +14,7 @@ import { otherGoNote } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { interruptible } from '../host/interrupt.ts';
+import { CommandBudget } from './seed-budget.ts';
 import { startTestPool } from './test-job.ts';
 import { testPackage } from './test-package.ts';
 import type { GoTestRequest } from './test-request.ts';
@@ -29,7 +30,7 @@ export interface OpenedModule {
 }
 
 /**
- * Builds and runs the tests of Go packages, one package after the other. Each gets an equal share of the time that is
+ * Builds and runs the tests of Go packages, one package after the other. Each gets an equal share of the time or budget that is
  * left. `onPackage` receives each result as soon as it is known, and the results so far before an error.
  *
  * @throws {CommandError} as {@link testPackage} does
@@ -42,6 +43,7 @@ export async function runGoTests(
 ): Promise<void> {
   const began = host.clock();
   const request = withSeedsFor(go.version, given, host);
+  const budget = request.hasBudget ? new CommandBudget() : null;
   await interruptible(host, async (interrupt) => {
     const pool = await startTestPool(request.jobs ?? host.processors, host, interrupt);
     const resultOf = async (each: TestPackage, packagesLeft: number): Promise<PackageResult> => {
@@ -61,7 +63,8 @@ export async function runGoTests(
       }
       const forMs =
         request.forMs === null ? null : Math.max(1, request.forMs - (host.clock() - began)) / packagesLeft;
-      const tests = await testPackage({ ...requested, build, pool }, forMs, (soFar) => {
+      const limits = { forMs, budget: budget?.shareOfNext(packagesLeft) ?? null };
+      const tests = await testPackage({ ...requested, build, pool }, limits, (soFar) => {
         onPackage({
           kind: 'tested',
           importPath,

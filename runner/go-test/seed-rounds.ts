@@ -2,6 +2,8 @@ import type { TestRun } from '../../reports/go-test/test-results.ts';
 import type { Seed } from '../../reports/index.ts';
 import type { Progress } from '../host/progress.ts';
 import { dependentTests } from './dependent-tests.ts';
+import { STAGES, divideBudget } from './seed-budget.ts';
+import type { PackageBudget } from './seed-budget.ts';
 import { sharesProcess } from './seed-environment.ts';
 import { failsForLack, runTogether } from './shared-process.ts';
 import { hasPassed, passesAlone, runAlone, runShared } from './test-runs.ts';
@@ -18,7 +20,7 @@ interface Job {
 /**
  * Runs the tests of a package with each seed, which is one *round*. The opening, which ends with the first round of tests
  * alone, shows which tests cannot share a process, and which need to. It ends before the other rounds begin, so the results
- * do not depend on the number of threads.
+ * do not depend on the number of threads. For the same reason, a budget is divided only between *stages* of rounds.
  */
 export class SeedRounds {
   /** For each round with a shared process, its failure outside all tests, or null. */
@@ -41,7 +43,8 @@ export class SeedRounds {
     this.canShare = built.request.companions === null && tests.length > 1;
   }
 
-  async run(): Promise<void> {
+  /** Without a budget, every test gets every seed. */
+  async run(budget: PackageBudget | null): Promise<void> {
     const { built, tests, deadline } = this;
     const { seeds } = built.request;
     const rounds = 'only' in seeds ? 1 : seeds.to - seeds.from + 1;
@@ -59,8 +62,45 @@ export class SeedRounds {
         do await this.runRounds(opening, report);
         while (await this.restartDependentTests());
       }
-      await this.runRounds(rounds, report);
+      await (budget === null ? this.runRounds(rounds, report) : this.runStages(budget, report));
     });
+  }
+
+  private async runStages(budget: PackageBudget, report: () => void): Promise<void> {
+    const spent = (): number => sum(this.tests.map((test) => sum(countedCosts(test).slice(1))));
+    for (const [at, done] of STAGES.entries()) {
+      await this.runRounds(done, report);
+      const next = STAGES[at + 1];
+      if (next === undefined) break;
+      // A test that has hung would otherwise hang in the shared processes of the others again.
+      for (const test of this.tests) if (test.tally.isOver) test.maxSeeds = Math.min(test.maxSeeds, done);
+      const open = this.tests.filter(({ maxSeeds, tally }) => maxSeeds > done && tally.runs === done);
+      const seeds = divideBudget(
+        open.map((test) => sum(countedCosts(test)) / done),
+        done,
+        budget.amount - spent(),
+      );
+      for (const [index, test] of open.entries()) {
+        const affordable = seeds[index] ?? done;
+        if (affordable < next) test.maxSeeds = affordable;
+      }
+    }
+    budget.spend(spent());
+  }
+
+  /** The tests for which a round has a shared process. */
+  private sharingIn(round: number): readonly Test[] {
+    const isSharedRound = this.canShare && sharesProcess(this.seedOf(round));
+    return this.tests.filter(
+      (test) =>
+        round < test.maxSeeds && (test.needsOthers || (isSharedRound && !this.leftOut.includes(test))),
+    );
+  }
+
+  /** The tests that the shared process of a round leaves out. A test that fails alone may need one that has had its seeds. */
+  private leftOutIn(round: number): readonly Test[] {
+    if (this.sharingIn(round).some(({ needsOthers }) => needsOthers)) return this.leftOut;
+    return [...new Set([...this.leftOut, ...this.tests.filter(({ maxSeeds }) => round >= maxSeeds)])];
   }
 
   private seedOf(round: number): Seed {
@@ -84,11 +124,9 @@ export class SeedRounds {
   private *pendingJobs(rounds: number): Generator<Job> {
     const { tests, deadline, built } = this;
     for (let round = 0; round < rounds && tests.some(({ tally }) => !tally.isOver); round += 1) {
-      const isOpen = ({ tally, started }: Test): boolean => !tally.isOver && started <= round;
-      const isSharedRound = this.canShare && sharesProcess(this.seedOf(round));
-      const sharing = new Set(
-        tests.filter((test) => test.needsOthers || (isSharedRound && !this.leftOut.includes(test))),
-      );
+      const isOpen = ({ tally, started, maxSeeds }: Test): boolean =>
+        !tally.isOver && started <= round && round < maxSeeds;
+      const sharing = new Set(this.sharingIn(round));
       const groups = [[...sharing], ...tests.flatMap((test) => (sharing.has(test) ? [] : [[test]]))];
       for (const [at, group] of groups.entries()) {
         const isLate = round > 0 && deadline !== null && built.host.clock() >= deadline;
@@ -111,11 +149,13 @@ export class SeedRounds {
     const { built, work } = this;
     const seed = this.seedOf(round);
     const keepsOutput = built.request.keepsOutput && round === 0;
-    const shared = isShared ? await this.runTogether(tests, seed, keepsOutput) : null;
+    const shared = isShared ? await this.runTogether(tests, seed, keepsOutput, this.leftOutIn(round)) : null;
+    const weights = isShared ? sum(this.sharingIn(round).map((test) => weightOf(test, round))) : 0;
     if (shared !== null && sharesProcess(seed)) this.outside.set(round, shared.get(null) ?? null);
     for (const test of tests) {
       const run = shared?.get(test.name) ?? (await runAlone(built, test, seed, keepsOutput));
       if (!isShared && round < 2 && this.canShare) this.firstRuns.set(test, run);
+      test.costs[round] = run.selection.isShared ? (run.cost * weightOf(test, round)) / weights : run.cost;
       test.tally.add(round, run);
       work.done += 1;
       work.failures += Number(run.outcome.kind === 'failed');
@@ -126,9 +166,10 @@ export class SeedRounds {
     wanted: readonly Test[],
     seed: Seed,
     keepsOutput: boolean,
+    absent = this.leftOut,
   ): Promise<ReadonlyMap<string | null, TestRun>> {
     const { built } = this;
-    const names = { all: namesOf(this.tests), wanted: namesOf(wanted), leftOut: namesOf(this.leftOut) };
+    const names = { all: namesOf(this.tests), wanted: namesOf(wanted), leftOut: namesOf(absent) };
     return runTogether(names, (members, leftOut) => {
       // Go takes the first alternative that matches even in part, so whole tests come first.
       const skip = [leftOut, built.request.skip].filter((each) => each !== null).join('|') || null;
@@ -163,6 +204,20 @@ export class SeedRounds {
     }
     return dependent.length > 0;
   }
+}
+
+/** Tests share the cost of a process in proportion to the costs of their first seeds. */
+function weightOf({ costs: [first = 1] }: Test, round: number): number {
+  return round === 0 ? 1 : first;
+}
+
+/** Further threads may have started seeds of a test that was over. Those do not count. */
+function countedCosts({ costs, tally }: Test): readonly number[] {
+  return costs.slice(0, tally.runs);
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((all, value) => all + value, 0);
 }
 
 function canShareProcess(run: TestRun): boolean {

@@ -1,9 +1,11 @@
-import type { TestResult, TestRun } from '../../reports/go-test/test-results.ts';
+import type { TestFailure, TestResult, TestRun } from '../../reports/go-test/test-results.ts';
 import { CommandError } from '../host/command-error.ts';
 import { passesSometimes } from './dependent-tests.ts';
 import { listTests } from './list-tests.ts';
 import { withNativeRun } from './native-run.ts';
 import { patternFor } from './run-patterns.ts';
+import { FEW_SEEDS } from './seed-budget.ts';
+import type { PackageBudget } from './seed-budget.ts';
 import { SeedRounds } from './seed-rounds.ts';
 import type { NamedRun } from './shared-process.ts';
 import { TestProgress } from './test-progress.ts';
@@ -11,6 +13,7 @@ import { replayCommandOf } from './test-request.ts';
 import { MAIN, passesAlone, runAlone, runShared } from './test-runs.ts';
 import type { BuiltPackage, RunningPackage, Test } from './test-runs.ts';
 import { TestTally } from './test-tally.ts';
+import type { TalliedResult } from './test-tally.ts';
 import { uncompiledResults } from './uncompiled-tests.ts';
 
 /** A result, and its test; null for a failure outside all tests. */
@@ -20,14 +23,14 @@ interface Tallied {
 }
 
 /**
- * Runs each selected test of a package with each seed. After `forMs`, it starts no further seed, but every test gets the
- * first. Before it throws, `onCutShort` receives the results so far, if there are any.
+ * Runs each selected test of a package with each seed. `forMs` or the budget can end that early, but every test gets the
+ * first seed. Before it throws, `onCutShort` receives the results so far, if there are any.
  *
  * @throws {CommandError} if it is interrupted, a failure does not repeat, or Lockstep itself fails
  */
 export async function testPackage(
   built: BuiltPackage,
-  forMs: number | null,
+  { forMs, budget }: { readonly forMs: number | null; readonly budget: PackageBudget | null },
   onCutShort: (results: readonly TestResult[]) => void,
 ): Promise<readonly TestResult[]> {
   const running = { ...built, progress: new TestProgress(built.host) };
@@ -41,7 +44,7 @@ export async function testPackage(
     const { tests, compiled } = listing;
     const rounds = new SeedRounds(running, tests, forMs === null ? null : built.host.clock() + forMs);
     tallied = () => talliedResults(built, tests, rounds);
-    await rounds.run();
+    await rounds.run(budget);
     const results = await confirmed(running, tallied());
     return [...results, ...(await uncompiledResults(built, compiled))];
   } catch (error) {
@@ -59,15 +62,14 @@ function talliedResults(built: BuiltPackage, tests: readonly Test[], rounds: See
   const own = tests.flatMap((test, at): readonly Tallied[] => {
     const tallied = test.tally.result();
     if (tallied === null) return [];
-    const { selection } = tallied.shown;
-    const settings = selection.isShared ? { companions: selection.run, skip: selection.skip } : {};
-    const replay = replayOf(
-      { ...built, request: { ...built.request, ...settings } },
-      test.pattern,
-      tallied.shown,
-    );
-    const after = test.needsOthers && { after: selectedNames(tests.slice(0, at), selection) };
-    return [{ test, result: { ...tallied, name: test.name, replay, ...after } }];
+    const result = withReplays(tallied, (run) => {
+      const { selection } = run;
+      const settings = selection.isShared ? { companions: selection.run, skip: selection.skip } : {};
+      return replayOf({ ...built, request: { ...built.request, ...settings } }, test.pattern, run);
+    });
+    const after = test.needsOthers && { after: selectedNames(tests.slice(0, at), tallied.shown.selection) };
+    const isExpensive = test.maxSeeds < FEW_SEEDS && !test.tally.isOver;
+    return [{ test, result: { ...result, name: test.name, ...after, ...(isExpensive && { isExpensive }) } }];
   });
   const failures = [...rounds.outside].sort(([a], [b]) => a - b).flatMap(([, run]) => run ?? []);
   return [...own, ...outsideResults(built, failures, rounds.outside.size)];
@@ -83,9 +85,16 @@ function outsideResults(built: BuiltPackage, failures: readonly TestRun[], runs:
   for (const [at, run] of failures.entries()) tally.add(at, run);
   const tallied = tally.result();
   if (tallied === null) return [];
-  const { run, skip } = tallied.shown.selection;
-  const replay = replayOf({ ...built, request: { ...built.request, skip } }, run, tallied.shown);
-  return [{ test: null, result: { ...tallied, runs, name: MAIN, replay } }];
+  const result = withReplays(tallied, (shown) => {
+    const { run, skip } = shown.selection;
+    return replayOf({ ...built, request: { ...built.request, skip } }, run, shown);
+  });
+  return [{ test: null, result: { ...result, runs, name: MAIN } }];
+}
+
+function withReplays(tallied: TalliedResult, commandOf: (run: TestRun) => string): Omit<TestResult, 'name'> {
+  const failures = tallied.failures.map((failure) => ({ ...failure, replay: commandOf(failure.shown) }));
+  return { ...tallied, failures, replay: commandOf(tallied.shown) };
 }
 
 function replayOf({ request, target, build }: BuiltPackage, pattern: string, { seed }: TestRun): string {
@@ -96,15 +105,20 @@ function replayOf({ request, target, build }: BuiltPackage, pattern: string, { s
 async function confirmed(built: RunningPackage, all: readonly Tallied[]): Promise<readonly TestResult[]> {
   const repeat = repeaterOf(built, all);
   const results: TestResult[] = [];
-  for (const each of all) {
-    const { test, result } = each;
+  for (const { test, result } of all) {
     // A test that passes with any seed does not need what it lacks. The replay of its failure must fail too.
     const isFlaky =
       test?.tally.mayBeFlaky === true &&
       (await passesSometimes(result.failedSeeds, (seed) => passesAlone(built, test, seed)));
     const found = isFlaky ? { ...result, status: 'failed' as const, cause: undefined } : result;
-    const shown = found.status === 'failed' ? await repeat(each) : found.shown;
-    results.push(await withNativeRun(built, { ...found, shown }));
+    const failures: TestFailure[] = [];
+    for (const failure of found.failures)
+      failures.push(
+        found.status === 'failed' ? { ...failure, shown: await repeat(test, failure.shown) } : failure,
+      );
+    results.push(
+      await withNativeRun(built, { ...found, failures, shown: failures[0]?.shown ?? found.shown }),
+    );
   }
   return results;
 }
@@ -113,14 +127,18 @@ async function confirmed(built: RunningPackage, all: readonly Tallied[]): Promis
  * Returns the function that repeats a failed run, to check that its command will replay it, and to get its output and its
  * last switches. A shared process is repeated once for all its failures.
  */
-function repeaterOf(built: RunningPackage, all: readonly Tallied[]): (failed: Tallied) => Promise<TestRun> {
+function repeaterOf(
+  built: RunningPackage,
+  all: readonly Tallied[],
+): (test: Test | null, failed: TestRun) => Promise<TestRun> {
   const { keepsOutput } = built.request;
   const processes = new Map<string, readonly NamedRun[]>();
   const keyOf = ({ seed, selection }: TestRun): string => JSON.stringify([seed, selection]);
-  const rerun = async ({ test, result: { shown } }: Tallied): Promise<TestRun | undefined> => {
+  const failed = all.flatMap(({ test, result }) => result.failures.map(({ shown }) => ({ test, shown })));
+  const rerun = async (test: Test | null, shown: TestRun): Promise<TestRun | undefined> => {
     const { seed, selection } = shown;
-    const same = all.filter(({ result }) => keyOf(result.shown) === keyOf(shown));
-    const failures = same.flatMap(({ result }) => result.shown.failurePosition ?? []);
+    const same = failed.filter((each) => keyOf(each.shown) === keyOf(shown));
+    const failures = same.flatMap((each) => each.shown.failurePositions);
     if (test !== null && !selection.isShared) return runAlone(built, test, seed, keepsOutput, failures);
     const names = same.flatMap((each) => each.test?.name ?? []);
     const runs =
@@ -128,15 +146,14 @@ function repeaterOf(built: RunningPackage, all: readonly Tallied[]): (failed: Ta
     processes.set(keyOf(shown), runs);
     return runs.find(({ name }) => name === (test?.name ?? null))?.run;
   };
-  return async (failed) => {
-    const { name, shown } = failed.result;
+  return async (test, shown) => {
     const { outcome, seed, hash } = shown;
     if (outcome.kind === 'failed' && outcome.failure === 'runaway') return shown;
-    const again = await rerun(failed);
+    const again = await rerun(test, shown);
     if (again?.hash === hash) return again;
     throw new CommandError(
       'nondeterminism',
-      `${name} with seed ${seed} has had the hash ${hash}, and then ${again?.hash ?? 'no result'}`,
+      `${test?.name ?? MAIN} with seed ${seed} has had the hash ${hash}, and then ${again?.hash ?? 'no result'}`,
       { notes: ['If no file of the module has changed meanwhile, this is a bug in Lockstep.'] },
     );
   };

@@ -34,6 +34,8 @@ export interface GoTestRequest extends TestSettings {
   readonly run: string;
   /** One seed, or a range. `to` is Infinity if only `forMs` ends it. */
   readonly seeds: { readonly only: Seed } | { readonly from: number; readonly to: number };
+  /** Whether each test gets only as many of the seeds as its share of the default budget pays for. */
+  readonly hasBudget: boolean;
   /** The version of Go with which the one seed has failed, if that is given. */
   readonly failedWith: string | null;
   readonly forMs: number | null;

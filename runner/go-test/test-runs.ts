@@ -50,6 +50,10 @@ export interface Test {
   tally: TestTally;
   /** The number of seeds that have been started. */
   started: number;
+  /** The number of seeds after which the budget has run out for it; Infinity while it has not. */
+  maxSeeds: number;
+  /** Its share of the cost of each seed's process. */
+  readonly costs: number[];
 }
 
 /** One process of the test binary. */

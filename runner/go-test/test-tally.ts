@@ -1,4 +1,9 @@
-import type { TestFailureKind, TestResult, TestRun } from '../../reports/go-test/test-results.ts';
+import type {
+  TestFailure,
+  TestFailureKind,
+  TestResult,
+  TestRun,
+} from '../../reports/go-test/test-results.ts';
 
 /** The failures that cost so much CPU time that a test gets no further seeds. */
 const SLOW_FAILURES: readonly TestFailureKind[] = ['timeout', 'runaway'];
@@ -9,6 +14,11 @@ const MAX_SKIPS = 10;
 /** The causes that are clearer than the name of their system call. */
 const CAUSES: Readonly<Record<string, string>> = { 'the system call clone': 'another process' };
 
+/** The result of a test, without what depends on its name. */
+export interface TalliedResult extends Omit<TestResult, 'name' | 'replay' | 'failures'> {
+  readonly failures: readonly Omit<TestFailure, 'replay'>[];
+}
+
 /** Sums up the runs of one test. It takes them in any order, and gives the result of their own order. */
 export class TestTally {
   private readonly failsFast: boolean;
@@ -16,8 +26,11 @@ export class TestTally {
   private readonly early = new Map<number, TestRun>();
   private readonly failedSeeds: TestRun['seed'][] = [];
   private readonly first: Partial<Record<TestRun['outcome']['kind'], TestRun>> = {};
-  private runs = 0;
+  /** The failed runs, by their kind and line. */
+  private readonly failures = new Map<string, { readonly seeds: TestRun['seed'][]; shown: TestRun }>();
   private realMs = 0;
+  /** The number of runs that count: those whose turn has come before the test was over. */
+  runs = 0;
   /** Whether further seeds would tell nothing new. */
   isOver = false;
 
@@ -44,12 +57,21 @@ export class TestTally {
       this.runs += 1;
       this.realMs += next.realMs;
       this.first[outcome.kind] ??= next;
-      if (outcome.kind === 'failed') this.failedSeeds.push(next.seed);
-      // What one run has lacked does not explain the failure of another.
-      if (outcome.kind === 'failed' && next.lacks.length === 0 && this.first.failed?.lacks.length !== 0)
-        this.first.failed = next;
+      if (outcome.kind === 'failed')
+        this.addFailure(next, `${outcome.failure} ${outcome.line ?? withoutNumbers(outcome.summary)}`);
       this.isOver = this.isLast(next);
     }
+  }
+
+  private addFailure(run: TestRun, key: string): void {
+    const failure = this.failures.get(key) ?? { seeds: [], shown: run };
+    this.failures.set(key, failure);
+    this.failedSeeds.push(run.seed);
+    failure.seeds.push(run.seed);
+    if (run.lacks.length > 0) return;
+    // What one run has lacked does not explain the failure of another.
+    if (failure.shown.lacks.length > 0) failure.shown = run;
+    if (this.first.failed?.lacks.length !== 0) this.first.failed = run;
   }
 
   private isLast(run: TestRun): boolean {
@@ -60,12 +82,15 @@ export class TestTally {
   }
 
   /** The result; null if the test is excluded, or has had no run. */
-  result(): Omit<TestResult, 'name' | 'replay'> | null {
+  result(): TalliedResult | null {
     const { runs, failedSeeds, realMs } = this;
     const { passed, failed, skipped, stopped } = this.first;
     const shown = failed ?? stopped ?? passed ?? skipped;
     if (shown === undefined) return null;
-    const common = { runs, failedSeeds, shown, realMs };
+    const failures = [...this.failures.values()].sort(
+      (a, b) => Number(b.shown === shown) - Number(a.shown === shown),
+    );
+    const common = { runs, failedSeeds, failures, shown, realMs };
     const { outcome } = shown;
     if (outcome.kind === 'stopped') return { ...common, status: 'not-run', cause: outcome.cause };
     // A test that has passed once does not need what it lacks.
@@ -79,6 +104,10 @@ export class TestTally {
 /** Whether a run has failed in a way that costs much CPU time. */
 export function isSlowFailure({ outcome }: TestRun): boolean {
   return outcome.kind === 'failed' && SLOW_FAILURES.includes(outcome.failure);
+}
+
+function withoutNumbers(text: string): string {
+  return text.replace(/[\d.]+/g, '');
 }
 
 function lacksOf({ lacks }: TestRun): readonly string[] {

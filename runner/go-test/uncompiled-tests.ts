@@ -17,7 +17,9 @@ const NO_RUN: Omit<TestRun, 'selection'> = {
   schedule: '',
   processors: 0,
   companions: 0,
-  failurePosition: null,
+  failurePositions: [],
+  stalls: [],
+  cost: 0,
   switches: [],
   virtualMicros: 0,
   realMs: 0,
@@ -38,7 +40,7 @@ export async function uncompiledResults(
     const folder = request.folder === '.' ? [] : ['-C', request.folder];
     const words = [...folder, target, '-run', run, ...sharedFlags(request)];
     const replay = `go test ${words.map(shellQuote).join(' ')}`;
-    const result = { name, cause: CAUSE, runs: 0, failedSeeds: [], shown, replay, realMs: 0 };
+    const result = { name, cause: CAUSE, runs: 0, failedSeeds: [], failures: [], shown, replay, realMs: 0 };
     results.push(await withNativeRun(requested, { ...result, status: 'not-run' }));
   }
   return results;

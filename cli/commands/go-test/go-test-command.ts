@@ -5,12 +5,13 @@ import type { PackageResult } from '../../../reports/go-test/test-results.ts';
 import { packageSuite } from '../../../reports/go-test/test-suite.ts';
 import { emptySuite, withActualCommand } from '../../../reports/index.ts';
 import { openModule, runGoTests } from '../../../runner/go-test/run-go-tests.ts';
+import { MAX_SEEDS } from '../../../runner/go-test/seed-budget.ts';
 import { DEFAULT_PARALLEL } from '../../../runner/go-test/test-request.ts';
 import { EXIT, exitCodeOfVerdict } from '../../exit-code.ts';
 import type { Subcommand } from '../../subcommand.ts';
 import { withGoFlags } from './go-flags.ts';
 import { withGoflags } from './goflags-defaults.ts';
-import { DEFAULT_SEEDS, readGoTest } from './read-go-test.ts';
+import { readGoTest } from './read-go-test.ts';
 import type { GoTestCommand } from './read-go-test.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 
@@ -47,7 +48,7 @@ export const GO_TEST: Subcommand<GoTestCommand> = {
   accepts: ['seed', 'seeds', 'for', 'jobs', 'junit', 'requireComplete', 'json', 'quiet', 'verbose'],
   describes: {
     seed: 'one run of each test, with this seed',
-    seeds: `one run of each test for each seed (default: ${DEFAULT_SEEDS})`,
+    seeds: `the seeds of every test (default: up to ${MAX_SEEDS}, by its cost)`,
     for: 'try further seeds until this wall-clock time is over, such as 10m',
     jobs: 'parallel runs (default: number of processors)',
     json: 'print the events of go test -json',

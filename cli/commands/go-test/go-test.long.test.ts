@@ -301,3 +301,54 @@ describe('go test', { timeout: 600_000 }, () => {
     expect(readFileSync(junit, 'utf8').match(/<testsuite |<failure|<error/g)).toHaveLength(9);
   });
 });
+
+describe('the report of go test', { timeout: 600_000 }, () => {
+  let tests: ReturnType<typeof testsIn>;
+  beforeAll(() => {
+    tests = testsIn(goTest('./reported -json --jobs 1 --seeds 1..20').stdout);
+  }, 600_000);
+
+  it('groups the failures of a test by line, and replays each', () => {
+    const { failures } = tests['TestTwoReasons'];
+
+    expect(failures.map(({ line }) => line).sort()).toEqual(['reported_test.go:16', 'reported_test.go:18']);
+    expect(failures.flatMap(({ seeds }) => seeds)).toHaveLength(20);
+    for (const { replay, hash } of failures)
+      expect(shell(`${replay} --jobs 1`).stdout).toContain(`hash ${hash}`);
+  });
+
+  it.each(['TestAllocationsBesideAnotherGoroutine', 'TestAllocationsOfStalls'])(
+    'counts nothing of the scheduler in %s',
+    (name) => {
+      expect(tests[name].failedSeeds).toEqual([]);
+    },
+  );
+
+  it('names the goroutine whose stall has failed a test', () => {
+    expect(tests['TestStalledWorker'].output).toMatch(
+      /TestStalledWorker\.func1 .*still stalled at the failure/,
+    );
+  });
+
+  it('shows the switches before a hang, and not those of a ticker since', () => {
+    expect(tests['TestLostSignal'].output).toMatch(
+      /sleeps at reported\.signal[^]*waits in sync\.Cond\.Wait.*\n\n/,
+    );
+  });
+
+  it('has the events of the real go test for a package that cannot be built', () => {
+    const shapesIn = ({ stdout }: { stdout: string }) => {
+      const fields = ['Action', 'ImportPath', 'Package', 'FailedBuild'];
+      return [
+        ...new Set(
+          stdout
+            .trimEnd()
+            .split('\n')
+            .map((line) => JSON.stringify(JSON.parse(line), fields)),
+        ),
+      ];
+    };
+
+    expect(shapesIn(goTest('./broken -json'))).toEqual(shapesIn(shell('go test ./broken -json')));
+  });
+});

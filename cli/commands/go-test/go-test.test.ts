@@ -19,14 +19,24 @@ function requestOf(...words: readonly string[]): GoTestCommand {
 
 describe('the arguments of go test', () => {
   it.each([
-    ['', { patterns: ['.'], seeds: { from: 1, to: 10 }, timeout: 600 * SECOND, checksLeaks: false }],
+    [
+      '',
+      {
+        patterns: ['.'],
+        seeds: { from: 1, to: 300 },
+        hasBudget: true,
+        timeout: 600 * SECOND,
+        checksLeaks: false,
+      },
+    ],
     ['-run A/b ./a -short -v ./b', { patterns: ['./a', './b'], run: 'A/b', short: true, verbose: true }],
     ['-run=A -test.short=false -json', { run: 'A', short: false, json: true, keepsOutput: true }],
     ['-run -v -skip --json', { run: '-v', skip: '--json', json: false }],
     ['-tags a,b -count=1 -p 3 -C sub', { tags: ['a', 'b'], count: 1, jobs: 3, folder: 'sub' }],
     ['-timeout 1m30s', { timeout: 90 * SECOND }],
     ['-timeout 0', { timeout: 86_400 * SECOND }],
-    ['--for 1m', { seeds: { from: 1, to: Infinity }, forMs: 60_000 }],
+    ['--for 1m', { seeds: { from: 1, to: Infinity }, forMs: 60_000, hasBudget: false }],
+    ['--seeds 1..300', { seeds: { from: 1, to: 300 }, hasBudget: false }],
     ['--seed 7 --leaks --native', { seeds: { only: 7 }, checksLeaks: true, runsNatively: true }],
     ['--env A=b=c --env B= -args -v x', { env: { A: 'b=c', B: '' }, args: ['-v', 'x'], keepsOutput: false }],
   ])('reads %j', (line, expected) => {
@@ -72,6 +82,7 @@ describe('the arguments of go test', () => {
       patterns: ['./a'],
       run: 'TestA',
       seeds: { only: 7 },
+      hasBudget: false,
       failedWith: 'go1.27.3',
       verbose: true,
       keepsOutput: true,

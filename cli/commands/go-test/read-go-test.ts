@@ -1,3 +1,4 @@
+import { MAX_SEEDS } from '../../../runner/go-test/seed-budget.ts';
 import { DEFAULT_PARALLEL, DEFAULT_TIMEOUT } from '../../../runner/go-test/test-request.ts';
 import type { GoTestRequest } from '../../../runner/go-test/test-request.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
@@ -8,9 +9,6 @@ import { jobsOf, junitOf } from '../../options/raw-options.ts';
 import type { RawOptions } from '../../options/raw-options.ts';
 import { integerValue, pathValue, seedRangeValue, seedValue } from '../../options/values.ts';
 import type { Request, SubcommandArguments } from '../../subcommand.ts';
-
-/** The seeds with which each test runs by default. */
-export const DEFAULT_SEEDS = '1..10';
 
 /** The longest timeout, which `-timeout 0` stands for. */
 const MAX_TIMEOUT = 24 * 3600 * SECOND;
@@ -61,6 +59,7 @@ export function readGoTest({
     env: Object.fromEntries((repeated['env'] ?? []).map(variableValue)),
     args: repeated['arg'] ?? [],
     seeds: seedsOf(raw),
+    hasBudget: (raw.seed ?? raw.seeds ?? raw.for) === undefined,
     failedWith: text('failedWith') ?? null,
     forMs: raw.for === undefined ? null : durationValue('--for', raw.for) / 1000,
     jobs: jobsOf(raw),
@@ -82,9 +81,9 @@ export function readGoTest({
 
 function seedsOf({ seed, seeds, for: time }: RawOptions): GoTestRequest['seeds'] {
   if (seed === undefined)
-    return seeds === undefined && time !== undefined
-      ? { from: 1, to: Infinity }
-      : seedRangeValue(seeds ?? DEFAULT_SEEDS);
+    return seeds === undefined
+      ? { from: 1, to: time === undefined ? MAX_SEEDS : Infinity }
+      : seedRangeValue(seeds);
   if (seeds !== undefined || time !== undefined)
     throw new CommandError('usage', '--seed cannot be used with --seeds or --for: use only one');
   if (seed === true) throw new CommandError('usage', '--seed needs a value with go test, such as 17');

@@ -4,6 +4,11 @@ import type { Edits } from './source-edits.ts';
 /** The edits that only a test binary gets. They call the functions of `overlay/for-tests/`. */
 export const TEST_EDITS: Edits = {
   'runtime/debug.go': ['NumCPU', 'GOMAXPROCS', 'SetDefaultGOMAXPROCS'].map((name) => rename(`func ${name}`)),
+  'runtime/lock_js.go': [
+    ['var events []*event', 'var events = eventStack[:0]'],
+    ['e := &event{', 'e := &onlyEvent; *e = event{'],
+    ['idleTimeout = &timeoutEvent{', 'idleTimeout = &onlyTimeout; *idleTimeout = timeoutEvent{'],
+  ],
   'runtime/proc.go': [
     // The host reads this variable. The runtime would start threads for it.
     ['gogetenv("GOMAXPROCS")', '""'],
@@ -14,6 +19,12 @@ export const TEST_EDITS: Edits = {
   ],
   // A pool would search the empty lists of the other processors, with scheduling points in each.
   'sync/pool.go': [['size := runtime.GOMAXPROCS(0)', 'size := min(1, runtime.GOMAXPROCS(0))']],
+  'testing/allocs.go': [
+    prepend(
+      'func AllocsPerRun(runs int, f func()) (avg float64)',
+      'hostCountsAllocations(true); defer hostCountsAllocations(false)',
+    ),
+  ],
   'testing/example.go': [
     [
       'if chatty.on && chatty.json {',

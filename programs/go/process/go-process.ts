@@ -17,7 +17,7 @@ import type { GoroutineList } from './goroutines.ts';
 import { Listings, pendingTimers } from './inspection.ts';
 import type { Layout } from './inspection.ts';
 import { PAGE_BYTES } from './instances.ts';
-import type { GoInstance, Imports, Range } from './instances.ts';
+import type { GoInstance, Imports, Range, Usage } from './instances.ts';
 import { GoOutput, GoPanic } from './output.ts';
 import type { OutputStream, Reported } from './output.ts';
 import type { ReachedCode } from './reached-code.ts';
@@ -102,6 +102,11 @@ export class GoProcess {
       output: (stream, bytes) => this.output.write(stream, bytes),
       handleSignal: (signal) => this.send(EVENTS.signal, signal),
     });
+  }
+
+  /** It is valid until another process takes the instance. */
+  get usage(): Usage {
+    return this.instance.usage;
   }
 
   start(): void {

@@ -32,6 +32,19 @@ export interface GoroutineList {
 /** The waits that are short in a healthy program. A goroutine in any other may just be idle. */
 const SUSPICIOUS = /^(?:sync\.(?:RW)?Mutex|chan send)/;
 
+/** The waits that only another goroutine or a timer can end. */
+const INTERNAL_WAIT = /^(?:chan |select|sync\.)/;
+
+/** Whether a goroutine with code of the project on its stack waits for a channel or for package sync. */
+export function isBlocked({ own, reason }: Goroutine): boolean {
+  return own !== null && INTERNAL_WAIT.test(reason);
+}
+
+/** Whether the project's code has called a function of package testing, such as `t.Log` or `t.Run`, that has not returned. */
+export function isInTesting({ frames, own }: Goroutine): boolean {
+  return own !== null && frames.slice(0, frames.indexOf(own)).some(({ name }) => name.startsWith('testing.'));
+}
+
 /** Parses a list of goroutines. `packages` are the program's packages outside the standard library. */
 export function parseGoroutines(listing: string, packages: ReadonlySet<string>): GoroutineList {
   const entries = listing.matchAll(/^goroutine (\d+) (alive|leaked) (\d+) (.*)\n((?:.+\n?)*)/gm);

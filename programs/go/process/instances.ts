@@ -1,5 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { outOfHostMemory } from '../../runtime/host-failure.ts';
+import { JUMP_COUNTER } from '../compile/jump-counter.ts';
 
 /** What is used of `WebAssembly`, which the types of Node leave out. */
 interface WebAssembly {
@@ -16,6 +17,8 @@ interface WasmInstance {
     /** Each runs the program until all its goroutines are blocked, or it exits. */
     run(argumentCount: number, argumentArray: number): void;
     resume(): void;
+    /** Only a test binary has this counter. */
+    readonly [JUMP_COUNTER]?: { value: bigint };
   };
 }
 
@@ -45,6 +48,14 @@ export interface Range {
   readonly end: number;
 }
 
+/** What one process has used of its instance. Unlike its CPU time, this is the same in each repetition. */
+export interface Usage {
+  /** The calls and jumps of its code; 0 unless it is a test binary. */
+  readonly jumps: number;
+  readonly hostCalls: number;
+  readonly memoryBytes: number;
+}
+
 /**
  * An instance of a Go module, which runs one process at a time.
  *
@@ -60,6 +71,7 @@ export class GoInstance {
   private untouched: readonly Range[] = [];
   /** An instance's imports are fixed, so each calls through a slot, which `attach` and `detach` redirect. */
   private readonly slots: { readonly module: string; readonly name: string; call: HostFunction }[] = [];
+  private hostCalls = 0;
 
   constructor(module: object) {
     const imports: Record<string, Record<string, HostFunction>> = {
@@ -69,7 +81,10 @@ export class GoInstance {
       if (imported.module === 'memory') continue;
       const slot = { ...imported, call: notRunning as HostFunction };
       this.slots.push(slot);
-      (imports[slot.module] ??= {})[slot.name] = (...values) => slot.call(...values);
+      (imports[slot.module] ??= {})[slot.name] = (...values) => {
+        this.hostCalls += 1;
+        return slot.call(...values);
+      };
     }
     this.instance = new wasm.Instance(module, imports);
     this.reserved = this.memory.length;
@@ -78,6 +93,11 @@ export class GoInstance {
   /** A view of the whole memory, which is valid until it grows. */
   get memory(): Uint8Array {
     return new Uint8Array(this.instance.exports.mem.buffer);
+  }
+
+  get usage(): Usage {
+    const jumps = Number(this.instance.exports[JUMP_COUNTER]?.value ?? 0);
+    return { jumps, hostCalls: this.hostCalls, memoryBytes: this.reserved };
   }
 
   /** Directs the module's imports to the host functions of a process. */
@@ -108,6 +128,9 @@ export class GoInstance {
     }
     memory.fill(0, from, this.reserved).set(initial);
     this.reserved = initial.length;
+    this.hostCalls = 0;
+    const counter = this.instance.exports[JUMP_COUNTER];
+    if (counter !== undefined) counter.value = 0n;
   }
 
   /** Makes the memory usable up to `end`. Returns false if it cannot grow. */

@@ -23,6 +23,8 @@ export interface Decision {
   readonly demotes: boolean;
   /** How long that goroutine pauses; 0 if it continues. */
   readonly pause: Micros;
+  /** The part of the pause that is a stall. The rest is the time that computing takes. */
+  readonly stall: Micros;
 }
 
 const SWITCH_PERIODS = [0, 0, 0, 1, 3, 10];
@@ -54,6 +56,9 @@ const GAP = { min: 16, max: 100_000 };
 /** The most points between two decisions. */
 const MAX_GRANT = 1024;
 
+/** A period of switches that is too long for any to happen. */
+const NO_SWITCHES = 2 ** 30;
+
 /**
  * The cost of computing. A process that passes `slice` points without being idle pauses the goroutine at the last one
  * for `nanos` each, so that time passes while goroutines spin. The cost rises with the square of the number of `level`s
@@ -80,6 +85,8 @@ export function formatStrategy({ switchPeriod, redraws, stalls }: Strategy): str
  */
 export class Scheduler {
   strategy: Strategy;
+  /** While this is false, a goroutine runs until it blocks or has computed for a while, as on one idle processor. */
+  preempts = true;
   private readonly random: Stream;
   /** The points since the start, or since `beginTest`. */
   private points = 0;
@@ -112,8 +119,11 @@ export class Scheduler {
 
   /** Decides at a point. `passed` is the number of points since the last decision. */
   decide(passed: number): Decision {
+    const computing = this.computingTime(passed);
+    if (!this.preempts)
+      return { points: MAX_GRANT, switchPeriod: NO_SWITCHES, demotes: false, pause: computing, stall: 0 };
     this.points += passed;
-    const pause = this.computingTime(passed) + this.stall();
+    const stall = this.stall();
     const { points } = this;
     const demotes = points >= this.nextDemotion;
     if (demotes) this.nextDemotion = this.nextAfter(true);
@@ -122,7 +132,8 @@ export class Scheduler {
       points: Math.min(MAX_GRANT, this.nextStall - points, this.nextDemotion - points),
       switchPeriod: this.strategy.switchPeriod * thinning,
       demotes,
-      pause,
+      pause: computing + stall,
+      stall,
     };
   }
 

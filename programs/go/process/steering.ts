@@ -1,4 +1,5 @@
 import { streams } from '../../../sim/index.ts';
+import type { Micros } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { GoMemory } from '../linux/memory.ts';
 import { Scheduler } from './scheduler.ts';
@@ -30,6 +31,8 @@ export class Steering {
   private granted = 0;
   /** The number of goroutines that pause. */
   private paused = 0;
+  /** The length of the stall that the running goroutine is about to begin, or 0. */
+  private stall: Micros = 0;
   /** The calls of `Gosched` that need not wait for the latest pause. */
   private freeYields = 0;
   /** Whether a test has begun. Its calls of `Gosched` do not always let the others run first. */
@@ -54,7 +57,8 @@ export class Steering {
     const { memory } = this;
     this.address = address;
     const passed = this.granted - memory.int64(address + FIELDS.untilDecision);
-    const { points, switchPeriod, demotes, pause } = this.scheduler.decide(passed);
+    const { points, switchPeriod, demotes, pause, stall } = this.scheduler.decide(passed);
+    this.stall = stall;
     this.points += passed;
     this.granted = points;
     memory.setInt64(address + FIELDS.untilDecision, points);
@@ -97,9 +101,26 @@ export class Steering {
   beginTest(): void {
     this.isInTest = true;
     this.scheduler.beginTest();
+    this.decideAtNextPoint(0);
+  }
+
+  /** See {@link Scheduler.preempts}. It takes effect at the next point. */
+  setPreemption(isOn: boolean): void {
+    this.scheduler.preempts = isOn;
+    this.decideAtNextPoint(isOn ? 0 : Number.MAX_SAFE_INTEGER);
+  }
+
+  /** Called when a goroutine stops. Returns the length of its stall, or 0 if it stops for another reason. */
+  takeStall(): Micros {
+    const { stall } = this;
+    this.stall = 0;
+    return stall;
+  }
+
+  private decideAtNextPoint(untilSwitch: number): void {
     if (this.address === null) return;
     this.granted = 0;
-    for (const field of [FIELDS.untilDecision, FIELDS.untilSwitch])
-      this.memory.setInt64(this.address + field, 0);
+    this.memory.setInt64(this.address + FIELDS.untilDecision, 0);
+    this.memory.setInt64(this.address + FIELDS.untilSwitch, untilSwitch);
   }
 }

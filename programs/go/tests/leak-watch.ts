@@ -1,5 +1,6 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
+import { isBlocked } from '../process/goroutines.ts';
 import type { Goroutine, GoroutineList } from '../process/goroutines.ts';
 
 /** The time that goroutines get to end after the tests. Each further round is `GROWTH` times as long. */
@@ -15,8 +16,15 @@ const MAX_WAKES = 1000;
 /** The scheduling points of a round beyond which a longer one would cost too much. */
 const MAX_POINTS = 2_000_000;
 
-/** The waits that only another goroutine or a timer can end. */
-const INTERNAL_WAIT = /^(?:chan |select|sync\.)/;
+/**
+ * What a round has shown of a goroutine that is blocked at its end:
+ *
+ * - `leaked`: it will never wake.
+ * - `asleep`: it has not woken in this round, but a later timer may wake it.
+ * - `woken`: it has woken in this round, but may have blocked forever after that.
+ * - `working`: it has woken in two rounds in a row.
+ */
+type Status = 'leaked' | 'asleep' | 'woken' | 'working';
 
 /**
  * Decides which goroutines are blocked forever after the tests. Go's collector proves that for most. Any other may be
@@ -60,20 +68,25 @@ export class LeakWatch {
   }
 
   /** Returns whether no further round could change the result. */
-  private decide({ goroutines, hasTimers }: GoroutineList): boolean {
-    const blocked = goroutines.filter(
-      ({ id, own, reason }) => own !== null && INTERNAL_WAIT.test(reason) && this.isOfTest(id),
-    );
-    const isStill =
-      !hasTimers && goroutines.every(({ reason }) => !['runnable', 'preempted'].includes(reason));
-    const isLast = isStill || this.round >= LAST_ROUND;
-    const hasSlept = ({ waited }: Goroutine): boolean => waited >= this.round;
-    this.leaked = blocked.filter((each) => each.isLeaked || isStill || (isLast && hasSlept(each)));
-    const open = isLast ? [] : blocked.filter(({ isLeaked }) => !isLeaked);
-    this.undecided = open.filter(hasSlept);
-    // A goroutine that has woken in one round may have blocked forever at its end.
-    const isDecided = open.every((each) => !hasSlept(each) && this.woken.has(each.id));
-    this.woken = new Set(open.flatMap((each) => (hasSlept(each) ? [] : each.id)));
-    return isDecided;
+  private decide(list: GoroutineList): boolean {
+    const found: Record<Status, Goroutine[]> = { leaked: [], asleep: [], woken: [], working: [] };
+    const isDead = !canAnythingRun(list);
+    for (const each of list.goroutines)
+      if (isBlocked(each) && this.isOfTest(each.id))
+        found[isDead ? 'leaked' : this.statusOf(each)].push(each);
+    this.leaked = found.leaked;
+    this.undecided = found.asleep;
+    this.woken = new Set([...found.woken, ...found.working].map(({ id }) => id));
+    return this.round >= LAST_ROUND || found.asleep.length + found.woken.length === 0;
   }
+
+  private statusOf({ id, isLeaked, waited }: Goroutine): Status {
+    if (isLeaked) return 'leaked';
+    if (waited < this.round) return this.woken.has(id) ? 'working' : 'woken';
+    return this.round >= LAST_ROUND ? 'leaked' : 'asleep';
+  }
+}
+
+function canAnythingRun({ goroutines, hasTimers }: GoroutineList): boolean {
+  return hasTimers || goroutines.some(({ reason }) => reason === 'runnable' || reason === 'preempted');
 }

@@ -1,8 +1,10 @@
 import type { TestFailureKind, TestOutcome } from '../../../reports/go-test/test-results.ts';
+import type { Goroutine } from '../process/goroutines.ts';
 import type { LeakWatch } from './leak-watch.ts';
-import { isTimeout, outcomeOf } from './test-outcome.ts';
+import type { FailureMoment } from './switch-log.ts';
+import { isTimeout, outcomeOf, stuckGoroutines } from './test-outcome.ts';
 import type { EndedTest, ProcessEnd } from './test-outcome.ts';
-import type { Moment, TestTracker, TrackedTest } from './test-tracker.ts';
+import type { TestTracker, TrackedTest } from './test-tracker.ts';
 
 /** What is known of a test binary's process after its run. */
 export interface EndedProcess {
@@ -18,11 +20,14 @@ export interface TrackedOutcome {
   /** Whether it has ended the process before the other tests were done. */
   readonly endsProcess: boolean;
   /** The moment of its failure, if it has failed. */
-  readonly moment: Moment;
+  readonly moment: FailureMoment;
 }
 
 /** The end of a process as a test sees it that is not to blame for it. */
 const CLEAN_EXIT = { stoppedBy: null, exitCode: 0, panic: null, violation: null } as const;
+
+/** The most places of stuck goroutines whose switches a failure shows. */
+const MAX_STUCK_PLACES = 4;
 
 /** The outcome of the one test for which a process has run. Whatever goes wrong in that process fails the test. */
 export function soleOutcome(ended: EndedProcess, test: TrackedTest): TrackedOutcome {
@@ -77,15 +82,26 @@ function momentOf(
   ended: EndedTest,
   tracker: TestTracker,
   test: TrackedTest,
-): Moment {
-  if (failure === 'leak')
-    return {
-      stops: ended.leaked.reduce((last, { id }) => Math.max(last, tracker.lastStopOf(id)), 0),
-      goroutine: 0,
-    };
+): FailureMoment {
+  if (failure === 'leak') return momentOfHang(lastStops(ended.leaked, tracker), tracker);
   // No switch explains the exit code that `TestMain` has chosen.
   if (failure === 'exit' && tracker.hasRunAll) return { stops: 0, goroutine: 0 };
-  return test.firstFailure ?? (isTimeout(ended) ? { ...tracker.now, goroutine: 0 } : tracker.now);
+  if (test.firstFailure !== null || !isTimeout(ended)) return test.firstFailure ?? tracker.now;
+  const stops = lastStops(stuckGoroutines(ended), tracker);
+  // The last switches before a deadlock show who has ended without waking the others. Before a timeout, they are tickers'.
+  return momentOfHang(failure === 'deadlock' ? [...stops, tracker.now.stops] : stops, tracker);
+}
+
+function momentOfHang(positions: readonly number[], tracker: TestTracker): FailureMoment {
+  return { stops: positions.at(-1) ?? tracker.now.stops, goroutine: 0, earlier: positions.slice(0, -1) };
+}
+
+/** For each place at which goroutines are stuck, the position at which the last of them has stopped, in ascending order. */
+function lastStops(stuck: readonly Goroutine[], tracker: TestTracker): readonly number[] {
+  const byPlace = new Map<string | undefined, number>();
+  for (const { id, own } of stuck)
+    byPlace.set(own?.place, Math.max(byPlace.get(own?.place) ?? 0, tracker.lastStopOf(id)));
+  return [...byPlace.values()].sort((a, b) => a - b).slice(-MAX_STUCK_PLACES);
 }
 
 function evaluate(

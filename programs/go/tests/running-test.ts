@@ -12,6 +12,7 @@ import { processesOf } from '../process/processes.ts';
 import { ModuleFiles } from './module-files.ts';
 import { sharedOutcomes, soleOutcome } from './process-outcomes.ts';
 import type { TrackedOutcome } from './process-outcomes.ts';
+import { COST_IF_STOPPED, costOf } from './run-cost.ts';
 import { SYSTEM_FILES, TEST_BINARY, TEST_ENVIRONMENT, testSpec } from './test-machine.ts';
 import type { ProcessEnd } from './test-outcome.ts';
 import type { PackageFolders } from './test-packages.ts';
@@ -116,12 +117,16 @@ export class RunningTest implements UnsettledRun {
     if (process === null) throw new Error(`the test binary has not started: ${stoppedBy}`);
     process.collectLacks();
     const { tracker, listed } = process;
-    const hash = createHash('sha256').update(this.world.result().hash);
+    const result = this.world.result();
+    const isStopped =
+      stoppedBy !== null || (result.violation !== null && process.go.output.crash.length === 0);
+    const hash = createHash('sha256').update(result.hash);
     for (const line of [...tracker.output, ...process.go.output.crash]) hash.update(`${line}\n`);
     const common = {
       seed: invocation.seed,
       processors: invocation.processors,
       virtualMicros: this.view.now,
+      cost: isStopped ? COST_IF_STOPPED : costOf(process.go.usage, this.view.events),
       hash: hash.digest('hex').slice(0, 16),
     };
     const runs = this.outcomes(process, stoppedBy).map((each) => ({
@@ -178,7 +183,7 @@ export class RunningTest implements UnsettledRun {
   private detailsOf(
     process: TestProcess,
     { test, outcome, endsProcess, moment }: TrackedOutcome,
-  ): Omit<ProcessResult['runs'][number]['run'], 'seed' | 'processors' | 'virtualMicros' | 'hash'> {
+  ): Omit<ProcessResult['runs'][number]['run'], 'seed' | 'processors' | 'virtualMicros' | 'cost' | 'hash'> {
     const { tracker, switches, go } = process;
     const { outside } = tracker;
     const isShared = this.invocation.subjects.kind === 'several' && test !== outside;
@@ -190,7 +195,8 @@ export class RunningTest implements UnsettledRun {
       lacks: [...(test.state === 'waiting' ? outside : test).lacks],
       schedule: process.scheduleOf(test),
       companions: tracker.begun - Number(test.state !== 'waiting'),
-      failurePosition: hasFailed ? moment.stops : null,
+      failurePositions: hasFailed ? [...(moment.earlier ?? []), moment.stops] : [],
+      stalls: hasFailed ? switches.describeStalls(test.beganAt, moment, test.name) : [],
       switches: hasFailed ? switches.describe(test.beganAt, moment, test.name) : [],
     };
   }

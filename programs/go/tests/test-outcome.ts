@@ -2,8 +2,9 @@ import type { TestFailureKind, TestOutcome } from '../../../reports/go-test/test
 import { count, durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, Violation } from '../../../sim/index.ts';
-import { formatFrame, ownFrames } from '../process/frames.ts';
-import { describeGoroutines } from '../process/goroutines.ts';
+import { formatFrame, ownFrames, shortPlace } from '../process/frames.ts';
+import type { Frame } from '../process/frames.ts';
+import { describeGoroutines, isBlocked, isInTesting } from '../process/goroutines.ts';
 import type { Goroutine, GoroutineList } from '../process/goroutines.ts';
 import type { GoPanic } from '../process/output.ts';
 import type { TestState } from './test-tracker.ts';
@@ -43,7 +44,7 @@ export interface EndedTest extends ProcessEnd {
 const SHOWN = { context: 8, messages: 5, messageLines: 30, places: 12 };
 
 /** The first line of a message of `t.Log` or `t.Error`. */
-const MESSAGE = /^\s+\S+\.go:\d+: /;
+const MESSAGE = /^\s+(\S+\.go:\d+): /;
 
 /** The lines with which package testing frames the output of tests. */
 const FRAMING = /^(?:=== [A-Z]+ |\s*--- (?:PASS|SKIP|FAIL): |(?:PASS|FAIL)$)/;
@@ -52,6 +53,21 @@ const FRAMING = /^(?:=== [A-Z]+ |\s*--- (?:PASS|SKIP|FAIL): |(?:PASS|FAIL)$)/;
 export function isTimeout({ stoppedBy, exitCode, panic, violation }: ProcessEnd): boolean {
   if (panic !== null) return panic.message.startsWith('test timed out');
   return exitCode === null && stoppedBy === null && violation === null;
+}
+
+/**
+ * The goroutines of a test that have waited for more than half of its timeout. That is true of none that a ticker has woken,
+ * whatever its period.
+ */
+export function stuckGoroutines({ list, owns, virtualMicros }: EndedTest): readonly Goroutine[] {
+  return list.goroutines.filter(
+    (each) =>
+      owns(each.id) &&
+      (isBlocked(each) || each.reason === 'IO wait') &&
+      each.own !== null &&
+      !isInTesting(each) &&
+      each.waited > virtualMicros / 2,
+  );
 }
 
 /** Decides how a run of a test has ended. */
@@ -75,11 +91,12 @@ export function outcomeOf(ended: EndedTest): TestOutcome {
     const frames = limited((own.length > 0 ? own : panic.frames).map(formatFrame));
     const [first = '', ...rest] =
       `${panic.name}: ${panic.message.replace(' [recovered, repanicked]', '')}`.split('\n');
-    return failed('panic', first, [
-      ...limited(rest),
-      ...indented(frames),
-      ...titled('output:', excerptOf(ended)),
-    ]);
+    return failed(
+      'panic',
+      first,
+      [...limited(rest), ...indented(frames), ...titled('output:', excerptOf(ended))],
+      lineOf(own[0] ?? panic.frames[0]),
+    );
   }
   if (state === 'failed') return failedCheck(ended);
   const isUnfinished = state === 'running' || state === 'paused';
@@ -98,11 +115,30 @@ export function outcomeOf(ended: EndedTest): TestOutcome {
 function failedCheck(ended: EndedTest): TestOutcome {
   const { output, failedAt } = ended;
   const message = output[messageBefore(output, failedAt[0] ?? output.length)];
-  return failed('check', message?.trim() ?? 'The test has failed.', excerptOf(ended));
+  return failed(
+    'check',
+    message?.trim() ?? 'The test has failed.',
+    excerptOf(ended),
+    MESSAGE.exec(message ?? '')?.[1],
+  );
 }
 
-function failed(failure: TestFailureKind, summary: string, details: readonly string[]): TestOutcome {
-  return { kind: 'failed', failure, summary, details };
+function failed(
+  failure: TestFailureKind,
+  summary: string,
+  details: readonly string[],
+  line?: string,
+): TestOutcome {
+  return { kind: 'failed', failure, summary, details, ...(line !== undefined && { line }) };
+}
+
+function lineOf(frame: Frame | null | undefined): string | undefined {
+  return frame ? shortPlace(frame.place) : undefined;
+}
+
+/** The line at which the oldest of some goroutines waits. That is the test's own goroutine, if it is among them. */
+function lineOfOldest(goroutines: readonly Goroutine[]): string | undefined {
+  return lineOf(goroutines.toSorted((a, b) => a.id - b.id)[0]?.own);
 }
 
 /** A timeout is a deadlock if nothing has happened for most of the time, and no goroutine sleeps. */
@@ -120,10 +156,12 @@ function timeoutOf(ended: EndedTest): TestOutcome {
   // The test's own goroutines come first.
   const groups = [own.filter(({ id }) => owns(id)), own.filter(({ id }) => !owns(id))];
   const places = limited(groups.flatMap((group) => describeGoroutines(group, list.goroutines)));
-  return failed(isDeadlock ? 'deadlock' : 'timeout', summary, [
-    ...indented(places),
-    ...titled('output:', excerptOf(ended)),
-  ]);
+  return failed(
+    isDeadlock ? 'deadlock' : 'timeout',
+    summary,
+    [...indented(places), ...titled('output:', excerptOf(ended))],
+    lineOfOldest(own.filter((each) => owns(each.id) && !isInTesting(each))),
+  );
 }
 
 function leaksOf({ list: { goroutines }, leaked, mayLeak }: EndedTest): TestOutcome | null {
@@ -134,6 +172,7 @@ function leaksOf({ list: { goroutines }, leaked, mayLeak }: EndedTest): TestOutc
     'leak',
     `Leak: ${subject} blocked forever after the test.`,
     indented(limited(describeGoroutines(leaked, goroutines))),
+    lineOfOldest(leaked),
   );
 }
 

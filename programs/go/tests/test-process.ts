@@ -45,7 +45,7 @@ export class TestProcess {
   private readonly options: TestProcessOptions;
   private readonly schedules = new Map<TrackedTest, string>();
   /** The stop whose stack Go prints next. */
-  private stop: Omit<Stop, 'goroutine'> = { position: 0, test: null };
+  private stop: Omit<Stop, 'goroutine'> = { position: 0, test: null, stall: 0 };
 
   constructor(
     create: (options: ProcessOptions) => GoProcess,
@@ -99,7 +99,12 @@ export class TestProcess {
       event: (address, size, event) => Number(this.handleEvent(text(address, size), event)),
       end: () => void (tracker.hasRunAll = true),
       created: (id) => tracker.goroutineCreated(id),
-      runs: (id) => tracker.goroutineRuns(id),
+      runs: (id) => {
+        tracker.goroutineRuns(id);
+        this.switches.goroutineRuns(tracker.now);
+      },
+      // `AllocsPerRun` takes all processors but one away, so that no other goroutine allocates meanwhile.
+      countsAllocations: (begins) => this.go.steering.setPreemption(begins === 0),
       stops: (hasEnded) => Number(this.handleStop(hasEnded === 1)),
       leakWait: (exitCode) => this.nextLeakRound(exitCode) * 1000,
     };
@@ -124,8 +129,9 @@ export class TestProcess {
   private handleStop(hasEnded: boolean): boolean {
     const { tracker } = this;
     const { stops, goroutine } = tracker.now;
-    const isWanted = this.switches.wants(stops + 1);
-    if (isWanted) this.stop = { position: stops + 1, test: tracker.ownerOf(goroutine)?.name ?? null };
+    const stall = this.go.steering.takeStall();
+    const isWanted = this.switches.wants(stops + 1, stall > 0);
+    if (isWanted) this.stop = { position: stops + 1, test: tracker.ownerOf(goroutine)?.name ?? null, stall };
     this.collectLacks();
     tracker.goroutineStops(hasEnded);
     return isWanted;

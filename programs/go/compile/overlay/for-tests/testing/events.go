@@ -39,6 +39,11 @@ func hostTestEvent(name string, event int32) bool
 //go:wasmimport tests end
 func hostTestsEnd()
 
+// hostCountsAllocations reports that AllocsPerRun begins or ends.
+//
+//go:wasmimport tests countsAllocations
+func hostCountsAllocations(begins bool)
+
 var (
 	hasAnnounced bool
 	runningMain  *M

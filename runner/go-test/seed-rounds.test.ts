@@ -1,0 +1,65 @@
+import { expect, it } from 'vitest';
+import { NO_PROGRESS } from '../host/progress.ts';
+import { MAX_SEEDS } from './seed-budget.ts';
+import { SeedRounds } from './seed-rounds.ts';
+import type { TestTask } from './test-job.ts';
+import { TestProgress } from './test-progress.ts';
+import { TestTally } from './test-tally.ts';
+
+const COSTS: Record<string, number> = { Cheap: 1, Small: 2, Medium: 100, Hangs: 5, Huge: 50_000 };
+
+/** Runs a mock package, in which one test hangs with the seed 5. The runs of several threads end out of order. */
+async function roundsWith(threads: number, amount: number | null) {
+  const started: { seed: number; cost: number }[] = [];
+  const run = async ({ invocation: { subjects, seed } }: TestTask) => {
+    const names =
+      subjects.kind === 'several' ? subjects.names : subjects.kind === 'one' ? [subjects.name] : [];
+    const cost = names.reduce((sum, name) => sum + COSTS[name], 0);
+    for (let ticks = (started.push({ seed: Number(seed), cost }) * 7) % 40; ticks > 0; ticks -= 1)
+      await Promise.resolve();
+    const outcomeOf = (name: string) =>
+      name === 'Hangs' && seed === 5
+        ? { kind: 'failed', failure: 'timeout', summary: '' }
+        : { kind: 'passed' };
+    return {
+      realMs: 1,
+      runs: names.map((name) => ({ name, run: { seed, cost, lacks: [], outcome: outcomeOf(name) } })),
+    };
+  };
+  const host = { clock: () => 0, progress: NO_PROGRESS };
+  const built = {
+    request: { seeds: { from: 1, to: MAX_SEEDS }, companions: null, skip: null, env: {}, args: [] },
+    testPackage: {},
+    host,
+    interrupt: { yieldNow: () => undefined },
+    progress: new TestProgress(host),
+    pool: { size: threads, run },
+  };
+  const tests = Object.keys(COSTS).map((name) => ({
+    name,
+    tally: new TestTally(false),
+    started: 0,
+    maxSeeds: Infinity,
+    costs: [],
+  }));
+  await new SeedRounds(built, tests, null).run(amount === null ? null : { amount, spend: () => undefined });
+  built.progress.end();
+  return { started, seeds: Object.fromEntries(tests.map(({ name, tally }) => [name, tally.runs])) };
+}
+
+it.each([1, 7])('gives cheap tests more seeds than expensive ones, with %d threads', async (threads) => {
+  const { seeds } = await roundsWith(threads, 3000);
+
+  expect(seeds).toEqual({ Cheap: MAX_SEEDS, Small: MAX_SEEDS, Medium: 21, Hangs: 5, Huge: 1 });
+});
+
+it('runs all first seeds first, and keeps the others within the budget', async () => {
+  const { started } = await roundsWith(1, 3000);
+
+  expect(started.slice(0, 6).map(({ seed }) => seed)).toEqual([1, 1, 1, 1, 1, 2]);
+  expect(started.slice(5).reduce((sum, { cost }) => sum + cost, 0)).toBeLessThanOrEqual(3000);
+});
+
+it('gives an expensive test every seed if there is no budget', async () => {
+  expect((await roundsWith(1, null)).seeds['Huge']).toBe(MAX_SEEDS);
+});
