@@ -127,6 +127,9 @@ export {
   overlapOf,
   waitedIn,
 } from './service/client-waits.ts';
+export { FaultPeriods } from './service/fault-periods.ts';
+export { withoutRestarts } from './plan/later-restarts.ts';
+export type { LaterRestarts } from './plan/later-restarts.ts';
 export { clientObserver } from './service/client-observer.ts';
 export { formatOutageFault } from './service/outage-fault.ts';
 export type { ClientTerms, Span } from './service/client-waits.ts';

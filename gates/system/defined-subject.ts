@@ -4,11 +4,12 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
+import { decidingOutcome, mayOmitRestarts } from '../../runner/run/without-restarts.ts';
 import { causesOfDifference } from '../../runner/system/first-difference.ts';
 import { faultOf, repeatLater, strictRun } from '../../runner/system/repeat-later.ts';
 import { scenarioObligations } from '../../runner/system/scenario-obligations.ts';
 import { formOf, observerOf } from '../../runner/system/system-run.ts';
-import { ImpureProcessError } from '../../sim/index.ts';
+import { ImpureProcessError, withoutRestarts } from '../../sim/index.ts';
 import type { DefinedSystem, SystemInput } from '../../sim/index.ts';
 import type { DrawnInputs, GateSubject, GateTest } from './subject.ts';
 import { resultOf, specOf, withinTest } from './test-system.ts';
@@ -36,20 +37,27 @@ export async function definedSubject(
     properties,
   );
   const inputOf = (seed: Seed): SystemInput => drawn?.inputOf(seed) ?? system.generate(seed);
+  const observe = async (input: SystemInput) => {
+    const observer = observerOf(loaded, input, false, { obligations: obligations.ofRun(input) });
+    const result = await resultOf(system, input, observer.watches);
+    return { result, ...observer.findings(result) };
+  };
+  const outcomeOf = async (input: SystemInput) =>
+    decidingOutcome(await observe(input), (omitted) =>
+      drawn === undefined && mayOmitRestarts(system) ? observe(withoutRestarts(input, omitted)) : undefined,
+    );
   return {
     properties,
     required: obligations.required,
     async run(seed) {
       const input = inputOf(seed);
-      const observer = observerOf(loaded, input, false, { obligations: obligations.ofRun(input) });
       showNextRun();
-      const result = await resultOf(system, input, observer.watches);
-      return { result, ...observer.findings(result) };
+      return outcomeOf(input);
     },
     async repeat(seed, first) {
       // Programs read clocks and random numbers, and get those of the simulation.
       if (system.programs !== undefined) {
-        const result = await resultOf(system, inputOf(seed));
+        const { result } = await outcomeOf(inputOf(seed));
         const causes = isSameRun(first, result)
           ? []
           : await causesOfDifference(() => specOf(system, inputOf(seed)));

@@ -4,6 +4,7 @@ import type { GateCommand, Seed } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
+import { mayOmitRestarts } from '../../runner/run/without-restarts.ts';
 import { definingModule } from '../../runner/system/defining-module.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { digestOfModule } from '../../runner/system/module-digest.ts';
@@ -32,7 +33,8 @@ export async function reportOfDefined(
   drawn?: DrawnInputs,
 ): Promise<string> {
   const { location, failure } = test;
-  const module = await moduleOf(system, seed, drawn ? undefined : failed);
+  // The failed run may differ from the one that the seed generates.
+  const module = await moduleOf(system, seed, drawn || mayOmitRestarts(system) ? undefined : failed);
   const loaded = module ?? withinTest(system, location, UNKNOWN_CODE);
   const smallest = await drawn?.shrink(seed, failed, failure.shrinkMs);
   const opened = {

@@ -7,6 +7,8 @@ import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
 import { causesOfNondeterminism } from '../../runner/run/execute.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
+import { decidingOutcome } from '../../runner/run/without-restarts.ts';
+import type { Outcome, PreparedRun } from '../../runner/backend/simulation-backend.ts';
 import { checkFix } from '../../runner/fix/check-fix.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
@@ -33,12 +35,12 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
     ...(opened.seeds === undefined ? {} : { seeds: opened.seeds }),
     run(seed) {
       showNextRun();
-      return opened.prepare(seed, true).run(yieldNow);
+      return outcomeOf(opened.prepare(seed, true));
     },
     async repeat(seed, first) {
       const prepared = opened.prepare(seed);
       if (prepared.system.kind === 'processes') return prepared.system.repeat();
-      const { result } = await prepared.run(yieldNow);
+      const { result } = await outcomeOf(prepared);
       return { result, causes: isSameRun(first, result) ? [] : await causesOfNondeterminism(prepared) };
     },
     report: (seed) => runInTest(nameOrPath, seed, test, backend),
@@ -55,6 +57,12 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
       Promise.resolve({ scenario: nameOrPath, open: (path, changes) => backend.open(path, changes) }),
     replay: (trace) => replayInTest(trace, failure, backend),
   };
+}
+
+async function outcomeOf(prepared: PreparedRun): Promise<Outcome> {
+  return decidingOutcome(await prepared.run(yieldNow), (omitted) =>
+    prepared.withoutRestarts?.(omitted).run(yieldNow),
+  );
 }
 
 /**

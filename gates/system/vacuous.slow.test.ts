@@ -131,7 +131,7 @@ describe('a campaign is not vacuous', () => {
   });
 });
 
-it('a campaign and a run name the request that never succeeded while others did, and pass', async () => {
+it('a campaign and a run name the request that never succeeded while others did, and are incomplete', async () => {
   write(
     'picky.ts',
     `import { createServer } from 'node:http';
@@ -140,7 +140,8 @@ it('a campaign and a run name the request that never succeeded while others did,
       response.end(request.method === 'POST' ? 'a name is needed' : '[]');
     }).listen(8080);`,
   );
-  const seats = `{ url: 'http://server:8080/seats/A1', json: {} }, { url: 'http://server:8080/seats' }`;
+  const seats = `{ url: 'http://server:8080/seats/A1', json: {} }, { url: 'http://server:8080/seats' },
+    { url: 'http://server:8080/seats/B2', json: {}, expectedStatus: 400 }`;
   const nodes = `server: program('./picky.ts'), ann: httpClient()`;
   const { code, document } = await campaignOf(nodes, `ann: [${seats}]`);
   expect(code).toBe(0);
@@ -149,6 +150,7 @@ it('a campaign and a run name the request that never succeeded while others did,
   expect(alike.map(({ what, succeeded }) => [what, succeeded > 0]).sort()).toEqual([
     ['GET http://server:8080/seats', true],
     ['POST http://server:8080/seats/A1', false],
+    ['POST http://server:8080/seats/B2', true],
   ]);
   for (const seeds of [
     ['--seed', '1'],
@@ -163,7 +165,7 @@ it('a campaign and a run name the request that never succeeded while others did,
       ...seeds,
     );
     expect(sandbox.stdout.replace(/\s+/g, ' ')).toMatch(
-      /PASSED .* POST http:\/\/server:8080\/seats\/A1 never succeeded: \d+ × 400 \(a name is needed\)/,
+      /INCOMPLETE .* POST http:\/\/server:8080\/seats\/A1 never succeeded: \d+ × 400 \(a name is needed\)/,
     );
     expect(sandbox.stdout).not.toContain('GET http://server:8080/seats never');
   }

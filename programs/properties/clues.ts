@@ -14,7 +14,7 @@ import { runningPrograms } from './running-nodes.ts';
 import { SilenceDetector } from './silence-detector.ts';
 import { goroutinesIn, placesOfWaiting } from './waits.ts';
 import { NeverListenedMonitor } from './never-listened.ts';
-import { ANSWERS_IN_THE_END } from './ready-made/answers-monitor.ts';
+import { ANSWERS_IN_THE_END } from './responses.ts';
 import { CONFIRMED_IS_KEPT } from './ready-made/confirmed-is-kept.ts';
 import { DONE_AT_LEAST_ONCE } from './ready-made/jobs.ts';
 

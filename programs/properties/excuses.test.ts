@@ -7,7 +7,13 @@ import { ABANDONED_EARLY, CUT_OFF } from './ready-made/answers-monitor.ts';
 import { UNREADABLE, converges } from './ready-made/converges.ts';
 import { NEVER_SYNCS, WITHIN_MAY_LOSE, confirmedIsKept } from './ready-made/confirmed-is-kept.ts';
 import { SEVERAL_VALUES, linearizableStore } from './ready-made/linearizable-store.ts';
-import { AFTER_A_FAULT, NEVER_READY, NOT_READY, noServerErrors } from './ready-made/no-server-errors.ts';
+import {
+  AFTER_A_FAULT,
+  LONG_AFTER_FAULTS,
+  NEVER_READY,
+  NOT_READY,
+  noServerErrors,
+} from './ready-made/no-server-errors.ts';
 import { WAIT_GIVEN_UP } from './recovery/recovery-wait.ts';
 import { ANN, BOB, DB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
@@ -49,10 +55,11 @@ testExcuse(SEVERAL_VALUES, {
   withBug: () => withAmbiguousRead().exchange(BOB, get('key1001'), { result: 'value1' }),
 });
 
-function withResponses(...steps: readonly (number | 'fault')[]): MockWorld {
+function withResponses(...steps: readonly (number | 'fault' | 'later')[]): MockWorld {
   const world = new MockWorld(noServerErrors());
   for (const status of steps) {
-    if (status === 'fault') world.emit('onFault');
+    if (status === 'fault') world.emit('onFault', { kind: 'abandon', node: 'ann' });
+    else if (status === 'later') world.at(60);
     else world.exchange(ANN, { url: '/' }, { status });
   }
   return world;
@@ -61,6 +68,11 @@ function withResponses(...steps: readonly (number | 'fault')[]): MockWorld {
 testExcuse(AFTER_A_FAULT, {
   alone: () => withResponses(200, 'fault', 500),
   withBug: () => withResponses(500, 'fault', 500),
+});
+
+testExcuse(LONG_AFTER_FAULTS, {
+  alone: () => withResponses(200, 'fault', 200, 'later', 500),
+  withBug: () => withResponses(500, 'fault', 200, 'later', 500),
 });
 
 testExcuse(NOT_READY, {

@@ -44,7 +44,8 @@ export function programAttempts(): RunObserver<ProcessTypes> {
           if (status !== undefined) connections.succeed();
           if (status !== undefined && (status === 401 || status < MIN_ERROR_STATUS))
             (status === 401 ? refused : accepted).add(credentialsOf(node, sentRequest));
-          if (error === undefined && (status ?? 0) < MIN_ERROR_STATUS) {
+          const isExpected = isFetch(sentRequest) && status === sentRequest.expectedStatus;
+          if (error === undefined && ((status ?? 0) < MIN_ERROR_STATUS || isExpected)) {
             requests.succeed();
             targetCounter.succeed();
             return;

@@ -10,6 +10,7 @@ import { silentConnections } from './silent-connections.ts';
 import { unansweredRequests } from './unanswered-requests.ts';
 import { uncheckedInvariants } from './unchecked-invariants.ts';
 import { recoveryFindings } from './recovery/recovery-findings.ts';
+import { repairingRestarts } from './recovery/repairing-restarts.ts';
 import { unendedOutage } from './recovery/unended-outage.ts';
 
 /** Combines the observers that collect warnings and statistics about programs for the report. */
@@ -17,6 +18,7 @@ export function programObserver(): RunObserver<ProcessTypes> {
   const observers = [
     programRecords(),
     programAttempts(),
+    repairingRestarts(),
     recoveryFindings(),
     unendedOutage(),
     neverListened(),
@@ -32,8 +34,8 @@ export function programObserver(): RunObserver<ProcessTypes> {
     findings(result) {
       const found = observers.map((each) => each.findings(result));
       const findings = found.flatMap((each) => each.findings ?? []);
-      const [ends, tried] = found;
-      return { ...ends, ...tried, ...(findings.length > 0 && { findings }) };
+      const [ends, tried, restarts] = found;
+      return { ...ends, ...tried, ...restarts, ...(findings.length > 0 && { findings }) };
     },
   };
 }

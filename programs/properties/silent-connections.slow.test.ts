@@ -86,13 +86,9 @@ describe('a silent connection', () => {
     expect(findings?.[0]?.text).toContain('it still waited for it to close 10 min later');
   });
 
-  it('gives a warning if the program gives it up, but does not reconnect', async () => {
-    const { violated, warnings } = await outcomeOf(heartbeat(4, 'isStopped = true; own.destroy()'));
-    expect(violated).toBe(undefined);
-    expect(warnings).toEqual([
-      expect.stringContaining('answers-in-the-end is undecided'),
-      expect.stringContaining('but then measure() gets no response'),
-    ]);
+  it('excuses no call that hangs after the program has given it up', async () => {
+    const { violated } = await outcomeOf(heartbeat(4, 'isStopped = true; own.destroy()'));
+    expect(violated).toBe('answers-in-the-end');
   });
 
   it.each([
@@ -145,9 +141,9 @@ describe('a silent connection', () => {
 });
 
 /** Runs the meter beside a program that has no connection, and whose call hangs if `hasBug`. */
-function besideSilence(guard: string, hasBug: boolean) {
+function besideSilence(guard: string, hasBug: boolean, hub = HUB) {
   const other = programWith(`export const work = () => ${hasBug ? 'new Promise(() => {})' : 'true'};`);
-  const nodes = { hub: programWith(HUB), meter: programWith(meter(guard)), other };
+  const nodes = { hub: programWith(hub), meter: programWith(meter(guard)), other };
   const calls = [
     { at: 5 * SECOND, node: 'meter', body: { call: 'measure' } },
     { at: 8 * SECOND, node: 'other', body: { call: 'work' } },
@@ -157,11 +153,13 @@ function besideSilence(guard: string, hasBug: boolean) {
 
 testExcuse(WHILE_SILENT, { alone: () => besideSilence('', false), withBug: () => besideSilence('', true) });
 
-const NO_RECONNECT = heartbeat(4, 'isStopped = true; own.destroy()');
+/** This server has a lock, which its first connection holds until it is closed. */
+const LOCKING_HUB = `let holder; ${HUB.replace('.pipe(socket)', ".on('data', (data) => (holder ??= socket) === socket && socket.write(data))")}`;
+const ONE_RECONNECT = `if (performance.now() < 1000) { socket.write('ping'); ${heartbeat(4)} }`;
 
 testExcuse(AFTER_SILENCE, {
-  alone: () => besideSilence(NO_RECONNECT, false),
-  withBug: () => besideSilence(NO_RECONNECT, true),
+  alone: () => besideSilence(ONE_RECONNECT, false, LOCKING_HUB),
+  withBug: () => besideSilence(ONE_RECONNECT, true, LOCKING_HUB),
 });
 
 it('a hanging call is undecided, and not exempt, if nothing waits on the silent connection', async () => {

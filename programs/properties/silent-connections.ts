@@ -20,7 +20,8 @@ import type { Connection } from '../os/tcp/connection.ts';
 import { programOf } from '../runtime/program-states.ts';
 import { Contacts } from './contacts.ts';
 import { REACTION_TIME } from './recovery/expiries.ts';
-import { runningPrograms } from './running-nodes.ts';
+import { ANSWERS_IN_THE_END } from './responses.ts';
+import { openSessions, runningPrograms } from './running-nodes.ts';
 
 /** The id of the property that a system has if it names the fault `blackhole`. */
 export const SURVIVES_BLACKHOLE = 'survives-blackhole';
@@ -112,6 +113,30 @@ export function silenceBehind(
   violation: () => AffectedNodes,
 ): 'pending' | 'final' | null {
   return monitors.get(view)?.silenceBehind(violation) ?? null;
+}
+
+/** The time at which the last silent connection that can affect a node has stopped doing so; Infinity if it has not. */
+export function endOfSilence(view: WorldView<ProcessTypes>, node: NodeIndex): Micros {
+  const silent = monitors.get(view)?.linkedTo({ node }) ?? [];
+  return Math.max(
+    ...silent.map((each) => (blocksServer(view, each) ? Infinity : (each.givenUpAt ?? Infinity))),
+  );
+}
+
+/**
+ * Whether others may be waiting for what the server holds for a silent connection, such as a lock. The server does not learn
+ * that the client has given the connection up.
+ */
+function blocksServer(view: WorldView<ProcessTypes>, { client, server, connection }: BlackholeNote): boolean {
+  const ends = programOf(view.state(server))?.kernel.ports.established ?? [];
+  if (!ends.some(({ id }) => id === connection)) return false;
+  const hasLocks = openSessions(view).some(
+    ({ session, isOrphaned }) =>
+      isOrphaned && session.client === client && (session.isInTransaction || session.hasSessionState),
+  );
+  const isAwaited = ({ side, peer, awaitsResponse }: Connection): boolean =>
+    side === 'client' && peer === server && awaitsResponse;
+  return hasLocks || runningPrograms(view).some(({ kernel }) => kernel.ports.established.some(isAwaited));
 }
 
 /** Whether a connection that can affect a node has gone silent in this run. */
@@ -245,7 +270,11 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     const causes = linked.filter((each) => this.lasts(each) || missedFrom <= each.givenUpAfter);
     // An idle connection may carry a subscription, but nothing shows that anybody waits for it.
     if (causes.some((each) => !this.isIdle(each)) && this.isAllLinked(violation)) return WHILE_SILENT;
-    if (this.isNamed && causes.length === 0) return null;
+    // A program that has closed the connection must fail or retry its calls. Other properties may have missed a deadline.
+    const mustHaveRecovered =
+      this.isNamed ||
+      (info.id === ANSWERS_IN_THE_END && !linked.some((each) => blocksServer(this.view, each)));
+    if (mustHaveRecovered && causes.length === 0) return null;
     if (isLiveness) this.stall ??= violation;
     return AFTER_SILENCE;
   }

@@ -46,6 +46,7 @@ export function profileOfRun(
   const syncing: string[] = [];
   const changing: string[] = [];
   const connecting: string[] = [];
+  const called = new Set<number>();
   const listening: string[] = [];
   const functions = new Map<string, readonly string[]>();
   const clockRereads = new Map<string, number>();
@@ -57,6 +58,7 @@ export function profileOfRun(
     if (profile.syncsFiles) syncing.push(name);
     if (profile.changesFiles === true) changing.push(name);
     if (profile.connects === true) connecting.push(name);
+    for (const peer of profile.dependencies ?? []) called.add(peer);
     if (typeof profile.port === 'number') listening.push(name);
     if (profile.functions !== undefined) functions.set(name, profile.functions);
     const { clockRereads: rereads = 0 } = profile;
@@ -69,6 +71,7 @@ export function profileOfRun(
     syncing,
     changing,
     connecting,
+    dependencies: spec.system.nodes.filter((_, node) => called.has(node)).map(({ name }) => name),
     listening,
     silent,
     functions,

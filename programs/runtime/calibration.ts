@@ -248,6 +248,7 @@ function mergeProfiles(a: ProgramProfile, b: ProgramProfile): ProgramProfile {
     syncing: union(a.syncing, b.syncing),
     changing: union(a.changing, b.changing),
     connecting: union(a.connecting, b.connecting),
+    dependencies: union(a.dependencies, b.dependencies),
     silent: (a.silent ?? []).filter((node) => b.silent?.includes(node)),
     functions: new Map([...(b.functions ?? []), ...(a.functions ?? [])]),
     clockRereads: new Map([...(a.clockRereads ?? []), ...(b.clockRereads ?? [])]),

@@ -62,6 +62,8 @@ export interface ObservedBehaviour {
   readonly changesFiles?: boolean;
   /** Whether a user's program has opened a TCP connection to another machine. */
   readonly connects?: boolean;
+  /** The indexes of the other nodes to which a user's program has opened TCP connections. */
+  readonly dependencies?: readonly number[];
   /**
    * The names of the functions that the program's module exports, or of all its exports while it is still
    * loading. Absent if loading failed.

@@ -205,8 +205,17 @@ export function createProgramProcess(
       for (const each of [code, code?.next?.code]) await each?.measure?.(meter);
     },
     habits(state) {
-      const { timerLists, files, kernel, hasLoaded, exports, termination, loader, childProcesses } =
-        runningOf(state);
+      const {
+        timerLists,
+        files,
+        kernel,
+        hasLoaded,
+        exports,
+        termination,
+        loader,
+        childProcesses,
+        goroutines,
+      } = runningOf(state);
       // A module that awaits at its top level has declared its exports, but has not given them values yet.
       const declared = termination.exitCode === null && { functions: Object.keys(Object(exports) as object) };
       for (const each of [code, code?.next?.code]) each?.project?.hide(files.written);
@@ -216,6 +225,7 @@ export function createProgramProcess(
         changesFiles: kernel.hasChanged,
         // Lockstep's own servers and clients load no modules.
         connects: loader !== null && kernel.ports.activity.hasLeftMachine,
+        dependencies: loader === null && goroutines === null ? [] : kernel.ports.dependencies,
         port: kernel.ports.first,
         clockRereads: Math.max(
           kernel.maxRereads,

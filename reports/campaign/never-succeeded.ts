@@ -16,16 +16,20 @@ const MAX_REASONS = 2;
 const EMPTY_BODIES: ReadonlySet<string> = new Set(['', '""', '{}', '[]', 'null']);
 
 /**
- * Returns sentences about the requests that were attempted repeatedly and never succeeded, although others
- * did. This can be intended, as with a request for a missing resource, so it does not affect the verdict.
- * `nothingTested` covers the case in which nothing succeeded.
+ * Returns the requests that were attempted repeatedly and never succeeded, although others did. The code behind them is
+ * untested, so they leave the verdict incomplete. `nothingTested` covers the case in which nothing succeeded.
  */
-export function describeNeverSucceeded({ attempts }: Evidence): readonly string[] {
-  const alwaysFailed = attempts
+export function neverSucceeded({ attempts }: Pick<Evidence, 'attempts'>): readonly AlikeAttempts[] {
+  return attempts
     .filter(({ succeeded }) => succeeded > 0)
     .flatMap(({ alike = [] }) => alike)
     .filter(({ tried, succeeded }) => succeeded === 0 && tried >= MIN_ATTEMPTS)
     .sort((a, b) => b.tried - a.tried);
+}
+
+/** Returns sentences about the most frequent of those requests, with their errors. */
+export function describeNeverSucceeded(evidence: Evidence): readonly string[] {
+  const alwaysFailed = neverSucceeded(evidence);
   const more = alwaysFailed.length - MAX_NAMED;
   return [
     ...alwaysFailed.slice(0, MAX_NAMED).map(formatAttempts),

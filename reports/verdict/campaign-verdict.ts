@@ -5,6 +5,7 @@ import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import type { RemarkKind } from '../campaign/attention-tally.ts';
 import { resultOf, verdictOf } from './verdict.ts';
 import type { Claim, Outcome, Verdict, VerdictEvidence } from './verdict.ts';
+import { neverSucceeded } from '../campaign/never-succeeded.ts';
 import { NOTHING_TESTED, neverRuns } from '../campaign/nothing-tested.ts';
 
 /** What the verdict of a campaign depends on. */
@@ -29,6 +30,7 @@ export function campaignEvidence(campaign: JudgedCampaign): VerdictEvidence {
       ...properties.map(claimOf),
       ...failedStartClaims(campaign),
       ...obligationClaims(campaign),
+      ...requestClaims(campaign),
     ],
     untested: seeds.done === 0 ? ['no run was made'] : vacuous,
     isCutShort: end !== 'ended',
@@ -63,6 +65,24 @@ function failedStartClaims({ evidence, attention }: JudgedCampaign): readonly Cl
         reason: 'which was given up before it had succeeded',
       },
     }));
+}
+
+/** Returns the claims of the requests that never succeeded. They may succeed in another shard, or after a violation is fixed. */
+function requestClaims({ evidence, isShard, kinds }: JudgedCampaign): readonly Claim[] {
+  if (evidence === undefined || isShard === true || kinds.length > 0) return [];
+  return neverSucceeded(evidence).map(({ what }) => ({
+    id: what,
+    held: 0,
+    violated: 0,
+    undecided: 1,
+    isRequired: false,
+    example: {
+      reason: 'which never succeeded',
+      ...(!what.endsWith('()') && {
+        remedy: 'If a request is meant to be rejected, give it a field such as `expectedStatus: 404`.',
+      }),
+    },
+  }));
 }
 
 function claimOf({ id, runs, undecidedRuns = 0, firstUndecided, required }: CampaignProperty): Claim {

@@ -15,6 +15,7 @@ import type {
   CatalogueEntry,
   AdjustedSetting,
   ClientTerms,
+  LaterRestarts,
   Micros,
   ClientWait,
   EventOrder,
@@ -149,9 +150,9 @@ export interface OpenScenario {
   prepare(seed: Seed, quick?: boolean): PreparedRun;
   /**
    * Starts shrinking the failure of this seed. `directory` is the absolute path of the folder that will hold
-   * the shrunk scenario.
+   * the shrunk scenario. `omitted` is given if the seed fails only without those restarts.
    */
-  shrink(seed: Seed, violation: Violation, directory: string): ShrinkSearch;
+  shrink(seed: Seed, violation: Violation, directory: string, omitted?: LaterRestarts): ShrinkSearch;
   /**
    * Returns the system for a search of every order, with the settings of this seed.
    *
@@ -206,6 +207,10 @@ export interface PreparedRun {
   runBranch(branch: Branch, violation: Violation, yieldNow: YieldNow): Promise<boolean>;
   /** After the violation of a conformance rule, returns this run with the promises alone. Null after any other. */
   withoutRules?(violation: Violation): PreparedRun | null;
+  /** Returns this run without some of its restarts. Absent unless the seed alone has chosen the faults of programs. */
+  withoutRestarts?(restarts: LaterRestarts): PreparedRun;
+  /** For a result of `withoutRestarts`: its argument. */
+  readonly omittedRestarts?: LaterRestarts;
   /** Executes the run up to a time, and lists the goroutines of its Go programs. Absent if it cannot be repeated. */
   goroutinesAt?(at: Micros, yieldNow: YieldNow): Promise<GoroutineSnapshot>;
   /**
@@ -264,6 +269,8 @@ export interface RepeatedRun {
 /** The result of executing a run, with its observations. */
 export interface Outcome extends RunEvidence {
   readonly result: RunResult;
+  /** See `RunFindings.repairingRestarts`. */
+  readonly repairingRestarts?: LaterRestarts;
   /** Every single observation of each measure. */
   readonly observations: ReadonlyMap<string, readonly number[]>;
   /** What operators would have seen. Absent if the system has no operators, or if the run was not watched. */

@@ -109,7 +109,7 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
     traced ?? (await guarded(execution, () => prepared.run(execution.yieldNow, execution.watched)));
   const realMs = host.clock() - start;
   const { result, observations, reached } = outcome;
-  const preferred = await runWithBrokenPromise(prepared, result, execution);
+  const preferred = await preferredRun(prepared, outcome, execution);
   if (preferred !== null) return execute(() => preferred, execution);
   const report = { ...reportOf(prepared, outcome, realMs, execution), files: traced?.files ?? {} };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
@@ -142,24 +142,30 @@ export async function repeatWithFiles(
   execution: Execution,
 ): Promise<FailureFiles> {
   const whole = await guarded(execution, () => Promise.resolve(prepare()));
-  // The result may be that of the promises alone.
-  const first = whole.withoutRules && (await guarded(execution, () => whole.run(execution.yieldNow))).result;
-  const prepared = (first && (await runWithBrokenPromise(whole, first, execution))) ?? whole;
+  // The result may be that of a variant.
+  const hasVariants = whole.withoutRules !== undefined || whole.withoutRestarts !== undefined;
+  const first = hasVariants ? await guarded(execution, () => whole.run(execution.yieldNow)) : null;
+  const prepared = (first && (await preferredRun(whole, first, execution))) ?? whole;
   const before = reportOf(prepared, { result }, realMs, execution);
   const { report, context } = await writeFailureFiles(before, prepared, execution, null);
   return { ...report.files, chain: context.chain };
 }
 
-/** If a run has violated a conformance rule, and breaks a promise without the rules, returns the run that does so. */
-async function runWithBrokenPromise(
+/**
+ * Returns the variant of a run that is reported in its place, if that fails. After the violation of a conformance rule, it is
+ * the run without such rules. After a pass, it is the run without the restarts that may have hidden a bug.
+ */
+async function preferredRun(
   prepared: PreparedRun,
-  { violation }: RunResult,
+  { result: { violation }, repairingRestarts }: Outcome,
   execution: Execution,
 ): Promise<PreparedRun | null> {
-  const promises = (violation && prepared.withoutRules?.(violation)) ?? null;
-  if (promises === null) return null;
-  const { result } = await guarded(execution, () => promises.run(execution.yieldNow));
-  return result.violation === null ? null : promises;
+  const variant = violation
+    ? prepared.withoutRules?.(violation)
+    : repairingRestarts && prepared.withoutRestarts?.(repairingRestarts);
+  if (!variant) return null;
+  const { result } = await guarded(execution, () => variant.run(execution.yieldNow));
+  return result.violation === null ? null : variant;
 }
 
 function reportOf(

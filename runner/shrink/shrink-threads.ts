@@ -1,7 +1,7 @@
 import { changesOf } from '../backend/run-request.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import type { Seed } from '../../reports/index.ts';
-import type { Violation } from '../../sim/index.ts';
+import type { LaterRestarts, Violation } from '../../sim/index.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
 import type { CandidateResult, TrialHelpers } from '../backend/shrink-search.ts';
 import type { OpenScenario, ShrinkSearch } from '../backend/simulation-backend.ts';
@@ -28,6 +28,7 @@ export interface ShrinkSubject {
   readonly seed: Seed;
   readonly violation: Violation;
   readonly directory: string;
+  readonly omitted?: LaterRestarts | undefined;
 }
 
 interface Setup {
@@ -53,8 +54,8 @@ export const SHRINK_JOB: ThreadJob<Setup, Task, CandidateResult | null> = {
     async function run(task: Task): Promise<CandidateResult | null> {
       const isCancelled = (): boolean => Atomics.load(round, 0) !== task?.round;
       if (task === null || isCancelled()) return null;
-      const { seed, violation, directory } = task.subject;
-      const search = searches.get(seed) ?? scenario.shrink(seed, violation, directory);
+      const { seed, violation, directory, omitted } = task.subject;
+      const search = searches.get(seed) ?? scenario.shrink(seed, violation, directory, omitted);
       searches.set(seed, search);
       return search.run(task.candidate, () =>
         isCancelled() ? Promise.reject(new OutOfTime()) : Promise.resolve(),

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
 import { seedsOfScenario, storedFailure } from '../../sim/format/scenario/stored-failure.ts';
-import { isObjective } from '../../sim/index.ts';
+import { isObjective, withoutRestarts } from '../../sim/index.ts';
 import type { CommonScenario, SystemInput } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { searchableOf } from './searchable.ts';
@@ -14,7 +14,8 @@ import type { OpenScenario, ScenarioChanges, SimulationBackend } from '../backen
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { isSystemPath, pathFromScenario } from '../files/system-path.ts';
-import { formOf } from './system-run.ts';
+import { mayOmitRestarts } from '../run/without-restarts.ts';
+import { formOf, systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 import { moduleNamedIn, releaseNamedIn } from './system-scenario.ts';
 import { substituteOf } from '../../reports/index.ts';
@@ -152,6 +153,9 @@ export function openSystem(
   const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
   const failure = storedFailure(scenario);
   const isHandWritten = original !== null && !generated.includes('faults') && failure === null;
+  // Faults that a user has written, drawn or stored are run as they are.
+  const isUpToSeed = stated === null || (generated.includes('all') && !('faults' in scenario));
+  const omitsRestarts = isUpToSeed && drawn === undefined && mayOmitRestarts(loaded.system);
   const opened = (inputOf: typeof statedInput, differences: Partial<RunRecipe> = {}): OpenScenario => ({
     name,
     ...substituteOf(named),
@@ -168,27 +172,32 @@ export function openSystem(
     prepare(seed, quick) {
       loaded.probes?.prepareRun();
       const input = inputOf(seed, quick);
-      return runPreferringPromises(
-        loaded,
-        {
-          scenario: name,
-          ...substituteOf(named),
-          input,
-          obligations: obligations.ofRun(input),
-          selected,
-          properties,
-          isHandWritten,
-          ...(noEffect !== undefined && { noEffect }),
-          ...(changes.measuresToEnd && { measuresToEnd: true }),
-          ...differences,
-        },
-        host,
-        quick,
-      );
+      const recipe: RunRecipe = {
+        scenario: name,
+        ...substituteOf(named),
+        input,
+        obligations: obligations.ofRun(input),
+        selected,
+        properties,
+        isHandWritten,
+        ...(noEffect !== undefined && { noEffect }),
+        ...(changes.measuresToEnd && { measuresToEnd: true }),
+        ...differences,
+      };
+      const whole = runPreferringPromises(loaded, recipe, host, quick);
+      if (!omitsRestarts) return whole;
+      return {
+        ...whole,
+        withoutRestarts: (omittedRestarts) => ({
+          ...systemRun(loaded, { ...recipe, input: withoutRestarts(input, omittedRestarts) }, host, quick),
+          omittedRestarts,
+        }),
+      };
     },
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
-    shrink(seed, violation, directory) {
-      const failed = { scenario, violation, selected, input: inputOf(seed), smallest: drawn?.smallest };
+    shrink(seed, violation, directory, omitted) {
+      const input = withoutRestarts(inputOf(seed), omitted);
+      const failed = { scenario, violation, selected, input, smallest: drawn?.smallest };
       return systemShrinking(
         loaded,
         { ...failed, inputOf: (other) => statedInput(other, true) },

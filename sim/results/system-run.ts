@@ -1,5 +1,6 @@
 import type { Micros } from '../clock/micros.ts';
 import type { FaultPlan, MicrosRange } from '../plan/fault-plan.ts';
+import type { LaterRestarts } from '../plan/later-restarts.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { ReportFormatters } from '../property/report-formatters.ts';
 import type { PropertyInfo, Watch } from '../property/property.ts';
@@ -100,6 +101,8 @@ export interface RunFindings {
    * hold vacuously. Absent if there were none, or if they are not counted.
    */
   readonly attempts?: readonly Attempts[];
+  /** The injected restarts that may have repaired a stuck program before the final checks. Set only if the run has passed. */
+  readonly repairingRestarts?: LaterRestarts;
 }
 
 /** The starts and exits of one program in a run. */

@@ -168,6 +168,11 @@ export function defineSystem(
       ...(pausesInCallbacks && { clockRereads: known.clockRereads }),
       delays: known.delays,
       hasFinalFaults: !isForFile && !isList(definition.faults),
+      // The members of a declared cluster get faults that are aimed at their roles.
+      dependencies:
+        system.cluster === null ? servers.filter((node) => known.dependencies?.includes(node)) : [],
+      mayKill: serviceFaults(definition.faults, true).includes('kill'),
+      mayLengthen: length === chaos && (definition.chaos ?? definition.recovery ?? objectives) === undefined,
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };

@@ -59,6 +59,8 @@ export class Ports implements ConnectionHost {
   queuesConnections = false;
   /** Whether the program has ever listened, accepted a connection, and connected to another machine. */
   private readonly history = { hasListened: false, hasAccepted: false, hasLeftMachine: false };
+  /** The nodes to which the program has tried to connect. */
+  private readonly called = new Set<NodeIndex>();
   /** Whether the next connection that sends data to another machine goes silent. */
   private silencesNext = false;
   /** The accept queue length of each port that does not use the default. */
@@ -115,6 +117,11 @@ export class Ports implements ConnectionHost {
       hasConnected: family.some(({ opened }) => opened > 0),
       hasLeftMachine: family.some(({ history }) => history.hasLeftMachine),
     };
+  }
+
+  /** The other nodes to which any program of the node has tried to connect. */
+  get dependencies(): readonly NodeIndex[] {
+    return this.family.flatMap(({ called }) => [...called]).filter((peer) => peer !== this.kernel.self);
   }
 
   /** The established connections of all programs of the node. */
@@ -344,6 +351,7 @@ export class Ports implements ConnectionHost {
     const peer = this.listenerAt(node, port, 'tcp');
     const { incarnation } = this.kernel;
     this.opened += 1;
+    this.called.add(peer);
     this.history.hasLeftMachine ||= !this.kernel.host.has(peer);
     const id = `${incarnation}-${this.opened}`;
     const sender =

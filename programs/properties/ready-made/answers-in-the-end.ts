@@ -1,6 +1,7 @@
 import type { PropertyWithWorkload, Workload } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
-import { ANSWERS_IN_THE_END as ID, AnswersMonitor, TRIES } from './answers-monitor.ts';
+import { ANSWERS_IN_THE_END as ID } from '../responses.ts';
+import { AnswersMonitor, TRIES } from './answers-monitor.ts';
 import { kindOf } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';

@@ -17,7 +17,7 @@ import { isServiceFault } from '../../services/service-faults.ts';
 import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
-import { isServed, responseKind } from '../responses.ts';
+import { ANSWERS_IN_THE_END, isServed, responseKind } from '../responses.ts';
 import { halfOpenConnections, runningPrograms } from '../running-nodes.ts';
 import {
   eventsOf,
@@ -40,9 +40,6 @@ import {
   isBehindSilence,
   unexplainedFirst,
 } from '../silent-connections.ts';
-
-/** The id of the property of `answersInTheEnd`. */
-export const ANSWERS_IN_THE_END = 'answers-in-the-end';
 
 /** Later calls had overtaken a call before any fault, and then its program ended. It may have been merely slow. */
 export const CUT_OFF = defineExcuse({

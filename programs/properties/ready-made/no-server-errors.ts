@@ -1,14 +1,22 @@
-import type { PropertyWithWorkload } from '../../../sim/index.ts';
+import type { Micros, PropertyWithWorkload } from '../../../sim/index.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
-import { isServiceFault } from '../../services/service-faults.ts';
-import { eventsOf, formatOperation, trackOperations } from './operations.ts';
+import { FaultAftermath } from './fault-aftermath.ts';
+import { eventsOf, formatOperation, kindOf, trackOperations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { defineExcuse } from '../../../sim/index.ts';
 
 const ID = 'no-server-errors';
 
-/** The property promises nothing once a fault has been injected. */
+/** A fault explains the errors during it and soon after it, and those of a route that is still recovering from it. */
 export const AFTER_A_FAULT = defineExcuse({ effect: 'exempt', cause: 'after a fault' });
+
+/** The property promises nothing after the first fault, but no fault is seen to cause this error. */
+export const LONG_AFTER_FAULTS = defineExcuse({
+  effect: 'undecided',
+  cause: 'for a server error long after the last fault',
+  remedy:
+    'If it also occurs with `faults: []`, no fault has caused it. Otherwise, a fault has left the service damaged.',
+});
 
 /** A server may respond with 503 until its first other response. */
 export const NOT_READY = defineExcuse({ effect: 'exempt', cause: 'before the server was ready' });
@@ -22,7 +30,7 @@ export const NEVER_READY = defineExcuse({
 
 /**
  * Declares that no request gets a status of 500 or more before the first fault. A server may respond with 503
- * until it is ready.
+ * until it is ready. A later error that no fault explains leaves the property undecided.
  *
  * ```ts
  * properties: [noServerErrors()],
@@ -40,30 +48,47 @@ export function noServerErrors(): PropertyWithWorkload {
       },
     ],
     monitor(view, report) {
-      let hasFault = false;
+      const faults = new FaultAftermath(view);
       let isReady = false;
       let firstRefusal: Operation | undefined;
+      /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
+      const servedAt = new Map<string, Micros>();
+      const unrecovered = new Map<string, Operation[]>();
+      const checkAfterFault = (operation: Operation, status: number): void => {
+        const route = kindOf(operation.request);
+        const earlier = unrecovered.get(route) ?? [];
+        report.nothingToCheck?.(ID);
+        if (status < 500) {
+          servedAt.set(route, operation.requestedAt);
+          while (earlier.pop() !== undefined) report.excuse?.(ID, AFTER_A_FAULT);
+        } else if (faults.explains(operation)) report.excuse?.(ID, AFTER_A_FAULT);
+        else if ((servedAt.get(route) ?? -Infinity) >= faults.endFor(operation.node))
+          report.excuse?.(ID, LONG_AFTER_FAULTS, formatOperation(operation));
+        else {
+          earlier.push(operation);
+          unrecovered.set(route, earlier);
+        }
+      };
       return {
+        parts: [faults],
         onEnd() {
           if (!isReady && firstRefusal !== undefined)
             report.excuse?.(ID, NEVER_READY, formatOperation(firstRefusal));
-        },
-        onFault() {
-          hasFault = true;
-        },
-        onNote(_node, note) {
-          hasFault ||= isServiceFault(note);
+          for (const operation of [...unrecovered.values()].flat())
+            report.excuse?.(ID, LONG_AFTER_FAULTS, formatOperation(operation));
         },
         ...trackOperations(view, (operation) => () => {
           const { status } = Object(operation.response) as HttpResponse;
           if (status === undefined) return;
           isReady ||= status < 500;
-          const isExcused = hasFault || (status === 503 && !isReady);
-          if (isExcused) report.nothingToCheck?.(ID);
-          else report.exercise(ID);
+          if (faults.hasBegun) return checkAfterFault(operation, status);
+          if (status === 503 && !isReady) {
+            firstRefusal ??= operation;
+            report.nothingToCheck?.(ID);
+            return report.excuse?.(ID, NOT_READY);
+          }
+          report.exercise(ID);
           if (status < 500) return;
-          if (isExcused && !hasFault) firstRefusal ??= operation;
-          if (isExcused) return report.excuse?.(ID, hasFault ? AFTER_A_FAULT : NOT_READY);
           report.violate(ID, {
             node: operation.node,
             message: 'A request gets a server error without any fault.',

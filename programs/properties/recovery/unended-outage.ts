@@ -1,7 +1,7 @@
 import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { UNENDED_OUTAGE } from '../../../sim/index.ts';
 import type { Finding, ProcessTypes, RunObserver, WorldView } from '../../../sim/index.ts';
-import { ANSWERS_IN_THE_END } from '../ready-made/answers-monitor.ts';
+import { ANSWERS_IN_THE_END } from '../responses.ts';
 import {
   formatOperation,
   hasResponse,

@@ -28,6 +28,8 @@ export interface HttpRequest {
   readonly body?: string;
   /** Timeout in milliseconds. Default: 5000. */
   readonly timeout?: number;
+  /** A status from 400 to 499 that counts as a success, for a request that is meant to be rejected. It is not asserted. */
+  readonly expectedStatus?: number;
   /**
    * Names the response: with `as: 'order'`, later requests refer to its fields as `{order.id}`. A bare `{id}` prefers
    * unnamed responses.

@@ -62,6 +62,7 @@ const HTTP_REQUEST_KEYS: Readonly<Record<keyof HttpRequest, true>> = {
   body: true,
   timeout: true,
   as: true,
+  expectedStatus: true,
 };
 
 async function dispatchRequest(request: unknown): Promise<Outcome> {
@@ -93,6 +94,11 @@ function validateRequest(request: unknown): void {
     throw new TypeError(`a request has no field '${unknown}'; available: ${Object.keys(parts).join(', ')}`);
   if (isFetch(request) && request.timeout !== undefined && typeof request.timeout !== 'number')
     throw new TypeError(`timeout must be a number of milliseconds, not ${JSON.stringify(request.timeout)}`);
+  const { expectedStatus = 400 } = isFetch(request) ? request : {};
+  if (!Number.isInteger(expectedStatus) || expectedStatus < 400 || expectedStatus > 499)
+    throw new TypeError(
+      `expectedStatus must be a number from 400 to 499, not ${JSON.stringify(expectedStatus)}`,
+    );
   // A module that is still loading may not have defined its exports. Calls with `whenLoaded` come from built-in
   // properties, which find the exporting nodes in a first run.
   if (isCall(request) && request.whenLoaded !== true && program().hasLoaded)

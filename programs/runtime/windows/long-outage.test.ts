@@ -39,3 +39,39 @@ it.each<ServiceChanges>([
 ])('adds nothing with %j', (changes) => {
   expect(generatedFaults(withLongOutage, { ...choices, ...changes })).toEqual([]);
 });
+
+it('lets the dependencies take turns, also in a system that is no service', () => {
+  const faults = generatedFaults(withLongOutage, {
+    ...choices,
+    calibration: null,
+    dependencies: ['api'],
+    seeds: 20,
+  }).flat();
+  expect(faults.map(({ fault }) => 'node' in fault && fault.node)).toEqual(['db', 'api', 'db', 'api']);
+});
+
+it('isolates a dependency that must not be killed', () => {
+  const [[{ fault }]] = generatedFaults(withLongOutage, { ...choices, mayKill: false, general: ['isolate'] });
+  expect(fault).toMatchObject({ kind: 'isolate', node: 'db' });
+});
+
+it('lengthens outages to over five minutes, with requests throughout, and moves the final requests along', () => {
+  const requests = Array.from({ length: 70 }, (_, second) => ({
+    at: second * SECOND,
+    node: 'app',
+    body: {},
+  }));
+  const inputs = generatedInputs(withLongOutage, { ...choices, mayLengthen: true, requests });
+  expect(
+    rangeOf(
+      inputs.flatMap(({ plan }) => plan.faults),
+      'for',
+    )[1],
+  ).toBeGreaterThan(300_000);
+  for (const { plan, span } of inputs) {
+    const gaps = plan.requests.slice(1).map(({ at }, before) => at - plan.requests[before].at);
+    expect(Math.min(...gaps)).toBe(SECOND);
+    expect(Math.max(...gaps)).toBeLessThan(35 * SECOND);
+    expect(plan.requests.at(-1)?.at).toBe(span.chaos + 7 * SECOND);
+  }
+});

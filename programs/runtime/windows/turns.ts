@@ -10,3 +10,10 @@ export function hasTurn(fault: keyof typeof TURNS, seed: number | string, stream
   const turn = Number.isSafeInteger(Number(seed)) ? Number(seed) : stream.int(1, TURNS_IN_A_ROUND);
   return turn % TURNS_IN_A_ROUND === TURNS[fault];
 }
+
+/** Counts the turns of one fault from 0, so that its variants can take turns too. A seed that is a text draws a number. */
+export function roundOf(seed: number | string, stream: Stream): number {
+  return Number.isSafeInteger(Number(seed))
+    ? Math.floor(Number(seed) / TURNS_IN_A_ROUND)
+    : stream.int(0, 2 ** 30);
+}

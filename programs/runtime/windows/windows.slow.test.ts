@@ -5,6 +5,7 @@ import {
   always,
   defineSystem,
   httpClient,
+  httpService,
   oneOwner,
   postgres,
   program,
@@ -103,3 +104,30 @@ it.each([
     expect((await observedRun(system, { requests })).responses).toHaveLength(skips ? 7 : 0);
   },
 );
+
+it.each([
+  ['stays open after a failed trial', 'if (hasTried) return; hasTried = true;', 'answers-in-the-end'],
+  ['tries again', '', undefined],
+])('the outage of a mock outlasts the minute of a circuit breaker that %s', async (_name, bug, property) => {
+  const app = programWith(`import { createServer, get } from 'node:http';
+    let isOpen = false, hasTried = false;
+    function open() {
+      if (isOpen) return;
+      isOpen = true;
+      ${bug}
+      setTimeout(() => (isOpen = false), 60_000);
+    }
+    createServer((_, response) => {
+      if (isOpen) return void response.writeHead(503).end();
+      get('http://rates/', { agent: false }, (rates) => (rates.resume(), (hasTried = false), response.end()))
+        .on('error', ({ code }) => (code === 'ECONNREFUSED' && open(), response.headersSent || response.writeHead(502).end()));
+    }).listen(80);`);
+  const rates = httpService({ routes: { 'GET /': () => ({ status: 200 }) }, faults: [] });
+  const system = defineSystem({
+    nodes: { rates, app, ann: httpClient() },
+    requests: { ann: [{ url: 'http://app/' }] },
+  });
+  const run = await observedRun(system, { seed: 2 });
+  expect(run.violation?.property).toBe(property);
+  expect(run.properties.filter(({ undecided }) => undecided !== undefined)).toEqual([]);
+});

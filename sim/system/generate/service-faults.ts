@@ -29,6 +29,12 @@ export interface ServiceChoices {
   readonly delays?: readonly Micros[];
   /** Whether the faults may end with stalls or a long outage. Those of a list or a scenario file do not. Default: false. */
   readonly hasFinalFaults?: boolean;
+  /** The servers that get long outages beside the databases, because programs depend on them. Default: none. */
+  readonly dependencies?: readonly string[];
+  /** Whether such an outage may stop its server. Default: whether `kinds` has `kill`. */
+  readonly mayKill?: boolean;
+  /** Whether it may lengthen the fault phase, because the user has stated no times or objectives. Default: false. */
+  readonly mayLengthen?: boolean;
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
