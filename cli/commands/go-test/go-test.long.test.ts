@@ -309,7 +309,12 @@ describe('the report of go test', { timeout: 600_000 }, () => {
   }, 600_000);
 
   it('groups the failures of a test by line, and replays each', () => {
-    const { failures } = tests['TestTwoReasons'];
+    const failures = tests['TestTwoReasons'].failures as {
+      line: string;
+      seeds: number[];
+      replay: string;
+      hash: string;
+    }[];
 
     expect(failures.map(({ line }) => line).sort()).toEqual(['reported_test.go:16', 'reported_test.go:18']);
     expect(failures.flatMap(({ seeds }) => seeds)).toHaveLength(20);
