@@ -6,7 +6,7 @@ it('combines what the running programs do, and counts delays from 50 ms to 20 s 
   const process = { ...inlineProgram(() => ({})), habits: (state: unknown) => state };
   const nodes = [...['a', 'b', 'down'].map((name) => ({ name, process })), { name: 'pure', process: {} }];
   const states = [
-    { delays: [20_001, 20_000, 49], syncsFiles: true, connects: true, port: 80 },
+    { delays: [20_001, 20_000, 49], syncsFiles: true, connects: true, dependencies: [0], port: 80 },
     { delays: [50, 20_000], changesFiles: true, functions: ['f'] },
     undefined,
     {},
@@ -19,6 +19,7 @@ it('combines what the running programs do, and counts delays from 50 ms to 20 s 
     ),
   ).toEqual({
     delays: [50_000, 20_000_000],
+    dependencies: ['a'],
     clockRereads: new Map(),
     syncing: ['a'],
     changing: ['b'],
