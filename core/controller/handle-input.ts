@@ -180,7 +180,7 @@ function onRequest(
 ): ControllerState {
   switch (body.kind) {
     case 'connect':
-      out.respond(id, { kind: 'connected', tag: body.tag });
+      out.respond(id, { ...body, kind: 'connected' });
       return state;
     case 'http':
       out.respond(id, handleHttpRequest(state.raft, body, now));

@@ -68,10 +68,19 @@ export interface BalancerSettings {
    */
   readonly timeout?: Micros;
   /**
-   * HAProxy's `timeout connect`. It applies to checks only if `timeout` is set, and is then capped at
-   * `inter`. It also limits the delay of a retry.
+   * HAProxy's `timeout connect`: the time for opening a client's connection to a server. It applies to checks only if
+   * `timeout` is set, and is then capped at `inter`. It also limits the delay of a retry.
    */
   readonly connectTimeout?: Micros;
+  /**
+   * Set if each new connection to a server begins with handshakes. Older traces and shrunk scenarios lack it: their
+   * checks connect in one round trip, and their clients in none.
+   */
+  readonly handshakes?: true;
+  /** HAProxy's `check-ssl`: whether checks use TLS. Default: all but plain checks do. */
+  readonly checkSsl?: boolean;
+  /** HAProxy's `ssl` on a server: whether the balancer opens TLS in place of the client. Default: in `http` mode. */
+  readonly ssl?: boolean;
   readonly mode: BalancerMode;
   /**
    * Set for a plain `check` without `option httpchk`, which any server that accepts connections passes. By
@@ -89,7 +98,7 @@ export interface BalancerSettings {
    * marked down.
    */
   readonly shutdownSessions?: true;
-  /** The number of further attempts after a server has refused a client's connection. Default: {@link DEFAULT_RETRIES}. */
+  /** The number of further attempts after a client's connection was refused or has timed out. Default: {@link DEFAULT_RETRIES}. */
   readonly retries?: number;
   /**
    * HAProxy's `option redispatch`: every Nth retry chooses the server again. A negative number counts from the last

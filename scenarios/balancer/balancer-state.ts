@@ -2,6 +2,7 @@ import type { JoinRequest, OperateRequest, Replicated } from '../../core/control
 import type { RaftRequest } from '../../core/raft/index.ts';
 import type { Micros, NodeIndex } from '../../sim/index.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
+import type { Handshake } from './handshakes.ts';
 import type { ServerHealth } from './server-health.ts';
 
 /** The state of a simulated load balancer. */
@@ -35,6 +36,8 @@ export interface Backend {
   readonly check: number;
   /** Whether the check's connection is established and its request has been sent. */
   readonly connected: boolean;
+  /** The handshake that the check waits for, if any. */
+  readonly handshake?: Handshake;
 }
 
 /** A client's connection to the balancer. It carries one request at a time. */
@@ -61,7 +64,7 @@ export interface Connection {
 /** A client's request, which the load balancer forwards. */
 export type ForwardedRequest = RaftRequest<Replicated> | JoinRequest | OperateRequest;
 
-/** A request that the balancer keeps in case the server refuses the connection. */
+/** A request that the balancer keeps until the connection is open, and in case the server refuses it. */
 export interface PendingRequest {
   readonly request: ForwardedRequest;
   /** The number of retries, including one that waits. */
@@ -70,6 +73,8 @@ export interface PendingRequest {
   readonly retryAt: Micros | null;
   /** The index of the server that has last refused it, or -1. */
   readonly refusedBy: number;
+  /** The handshake that the request waits for, and the local time at which that times out, if it can. */
+  readonly opening?: { readonly handshake: Handshake; readonly deadline: Micros | null };
 }
 
 /** An error from the balancer itself: no server is up, or the client's connection was closed. */

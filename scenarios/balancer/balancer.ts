@@ -4,7 +4,9 @@ import type { ClusterTypes } from '../raft-cluster/types.ts';
 import { CHECK_TARGET } from './balancer-settings.ts';
 import type { Backend, BalancerAction, BalancerFixed, BalancerState, CheckResult } from './balancer-state.ts';
 import { connectLimit, intervalAfter } from './check-times.ts';
-import { closeConnections, onRefused, retry, route, withoutIdle } from './routing.ts';
+import { handshakeAfter, handshakeIn, handshakeRequest } from './handshakes.ts';
+import type { Handshake } from './handshakes.ts';
+import { closeConnections, onConnected, onRefused, retry, route, withoutIdle } from './routing.ts';
 import { healthAfterCheck, isUp, initialHealth } from './server-health.ts';
 
 type Out = Outbox<ClusterTypes> & Pick<HostOutbox<ClusterTypes>, 'tell'>;
@@ -64,13 +66,28 @@ function beginCheck(state: BalancerState, server: number, out: Out): BalancerSta
   const tag = state.tag + 1;
   const node = fixed.servers[server];
   if (node === undefined) return state;
-  out.send(node, { kind: 'connect', tag });
+  out.send(node, handshakeRequest('tcp', tag));
   const limit = connectLimit(fixed.settings);
   out.setTimer(fixed.servers.length + server, limit, limit);
-  const begun = backends.map((backend, i) =>
-    i === server ? { health: backend.health, check: tag, connected: false } : backend,
+  const begun = backends.map((backend, i): Backend =>
+    i === server ? { health: backend.health, check: tag, connected: false, handshake: 'tcp' } : backend,
   );
   return { fixed, backends: begun, connections, turn, tag };
+}
+
+/** Continues a check after a handshake. A duplicate response has no effect. */
+function continueCheck(state: BalancerState, server: number, completed: Handshake, out: Out): BalancerState {
+  const { fixed, backends } = state;
+  const node = fixed.servers[server];
+  const backend = backends[server];
+  if (node === undefined || backend?.handshake !== completed) return state;
+  const handshake = handshakeAfter(completed, fixed.settings, 'check');
+  if (handshake === null)
+    return fixed.settings.check === 'tcp'
+      ? endCheck(state, server, 'connected', out)
+      : sendCheck(state, server, out);
+  out.send(node, handshakeRequest(handshake, backend.check));
+  return { ...state, backends: backends.with(server, { ...backend, handshake }) };
 }
 
 /**
@@ -82,7 +99,7 @@ function sendCheck(state: BalancerState, server: number, out: Out): BalancerStat
   const { timeout } = fixed.settings;
   const node = fixed.servers[server];
   const backend = backends[server];
-  if (node === undefined || backend === undefined || backend.connected) return state;
+  if (node === undefined || backend === undefined) return state;
   out.send(node, { kind: 'http', tag: backend.check, method: 'GET', target: CHECK_TARGET });
   if (timeout !== undefined) out.setTimer(fixed.servers.length + server, timeout, timeout);
   const { health, check } = backend;
@@ -129,12 +146,13 @@ function onMessage(
   const { kind } = message;
   if (kind === 'connected' || kind === 'http-response' || kind === 'connection-refused') {
     const server = state.backends.findIndex(({ check }) => check !== 0 && check === message.tag);
+    if (kind === 'connected')
+      return server < 0
+        ? onConnected(state, message.tag, handshakeIn(message), out)
+        : continueCheck(state, server, handshakeIn(message), out);
     if (server < 0) return kind === 'connection-refused' ? onRefused(state, message.tag, now, out) : state;
     if (kind === 'http-response') return endCheck(state, server, message.status, out);
-    if (kind === 'connection-refused') return endCheck(withoutIdle(state, server), server, 'refused', out);
-    return state.fixed.settings.check === 'tcp'
-      ? endCheck(state, server, 'connected', out)
-      : sendCheck(state, server, out);
+    return endCheck(withoutIdle(state, server), server, 'refused', out);
   }
-  return route(state, from, message, out);
+  return route(state, from, message, now, out);
 }

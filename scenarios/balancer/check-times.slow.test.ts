@@ -61,13 +61,21 @@ it('reports a health check timeout as too short if no response can arrive within
   const ms = (each: number): number => each * MILLISECOND;
   const short = (settings: Partial<BalancerSettings>): unknown =>
     findShortLimit({ ...standard, ...settings }, ms(100));
-  expect(short({ inter: ms(200) })).toEqual({ setting: 'inter', limit: ms(200), roundTrips: 2 });
+  expect(short({ inter: ms(200) })).toEqual({
+    purpose: 'check',
+    setting: 'inter',
+    limit: ms(200),
+    roundTrips: 2,
+  });
   expect(short({ inter: ms(201) })).toBeNull();
   const timeout = ms(101);
   expect(short({ timeout })).toBeNull();
-  expect(short({ timeout: ms(100) })).toMatchObject({ setting: 'timeout', roundTrips: 1 });
-  expect(short({ timeout, inter: ms(100) })).toMatchObject({ setting: 'inter' });
-  expect(short({ timeout, connectTimeout: ms(100) })).toMatchObject({ setting: 'connectTimeout' });
+  expect(short({ timeout: ms(100) })).toMatchObject({ purpose: 'check', setting: 'timeout', roundTrips: 1 });
+  expect(short({ timeout, inter: ms(100) })).toMatchObject({ purpose: 'check', setting: 'inter' });
+  expect(short({ timeout, connectTimeout: ms(100) })).toMatchObject({
+    purpose: 'check',
+    setting: 'connectTimeout',
+  });
 });
 
 it('counts the intervals and the duration of each check, of which a plain one only connects', () => {

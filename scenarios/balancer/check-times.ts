@@ -1,5 +1,7 @@
 import type { Micros } from '../../sim/index.ts';
 import type { BalancerSettings } from './balancer-settings.ts';
+import { handshakesOf, timedHandshakesOf } from './handshakes.ts';
+import type { ConnectionPurpose } from './handshakes.ts';
 import { isFullyUp } from './server-health.ts';
 import type { ServerHealth } from './server-health.ts';
 
@@ -44,30 +46,42 @@ export function upWithin(settings: BalancerSettings, passing: Micros): Micros {
   return longest + downinter + (rise - 1) * fastinter + rise * Math.min(passing, longest);
 }
 
-/** A balancer setting that is too short for any check to pass at a given round-trip time. */
-export interface ShortLimit {
-  readonly setting: 'inter' | 'timeout' | 'connectTimeout';
-  readonly limit: Micros;
-  /**
-   * The number of round trips that the setting must cover. An HTTP check connects and then sends a request; a
-   * plain check only connects.
-   */
-  readonly roundTrips: 1 | 2;
+/** Returns the number of round trips of a check: its handshakes, and its request if it has one. */
+export function checkRoundTrips(settings: BalancerSettings): number {
+  return handshakesOf(settings, 'check').length + (settings.check === 'tcp' ? 0 : 1);
 }
 
-/**
- * Returns the setting that prevents any check from passing at this round-trip time, or null if checks can
- * pass.
- */
-export function findShortLimit(settings: BalancerSettings, roundTrip: Micros): ShortLimit | null {
-  const { inter, timeout, check } = settings;
-  if (timeout === undefined && check !== 'tcp') {
-    return 2 * roundTrip < inter ? null : { setting: 'inter', limit: inter, roundTrips: 2 };
-  }
+/** A timeout of the balancer, and the number of round trips that it must cover. */
+export interface RoundTripLimit {
+  readonly purpose: ConnectionPurpose;
+  readonly setting: 'inter' | 'timeout' | 'connectTimeout';
+  readonly limit: Micros;
+  readonly roundTrips: number;
+}
+
+/** Returns the first timeout with which no check passes, or no client connects, at this round-trip time, or null. */
+export function findShortLimit(settings: BalancerSettings, roundTrip: Micros): RoundTripLimit | null {
+  const ofClients: RoundTripLimit = {
+    purpose: 'client',
+    setting: 'connectTimeout',
+    limit: settings.connectTimeout ?? Infinity,
+    roundTrips: timedHandshakesOf(settings, 'client').length,
+  };
+  return (
+    [...checkLimits(settings), ofClients].find(({ limit, roundTrips }) => roundTrips * roundTrip >= limit) ??
+    null
+  );
+}
+
+function checkLimits(settings: BalancerSettings): readonly RoundTripLimit[] {
+  const { inter, timeout } = settings;
+  const purpose = 'check';
+  const all = checkRoundTrips(settings);
+  if (timeout === undefined) return [{ purpose, setting: 'inter', limit: inter, roundTrips: all }];
   const limit = connectLimit(settings);
-  if (roundTrip >= limit)
-    return { setting: limit === inter ? 'inter' : 'connectTimeout', limit, roundTrips: 1 };
-  return timeout === undefined || check === 'tcp' || roundTrip < timeout
-    ? null
-    : { setting: 'timeout', limit: timeout, roundTrips: 1 };
+  const handshakes = timedHandshakesOf(settings, purpose).length;
+  return [
+    { purpose, setting: limit === inter ? 'inter' : 'connectTimeout', limit, roundTrips: handshakes },
+    { purpose, setting: 'timeout', limit: timeout, roundTrips: all - handshakes },
+  ];
 }

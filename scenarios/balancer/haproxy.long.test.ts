@@ -28,6 +28,7 @@ const published: BalancerSettings = {
   ...BALANCER_PROFILES.standard,
   mode: 'tcp',
   connectTimeout: 5 * SECOND,
+  handshakes: true,
 };
 
 /** The additional backend settings, both for the real HAProxy and for the simulated one. */

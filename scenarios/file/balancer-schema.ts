@@ -43,7 +43,22 @@ export const balancerSchema = record(
     optional(
       'connectTimeout',
       haproxyTime,
-      "HAProxy's `timeout connect`: with `timeout`, connecting may take this long, and at most `inter`. Default: `inter`.",
+      "HAProxy's `timeout connect`: the time for opening a client's connection to a server. With `timeout`, it also limits the handshakes of a check, as `inter` does. Default: none.",
+    ),
+    optional(
+      'checkSsl',
+      booleanSchema,
+      "HAProxy's `check-ssl`: a check takes another round trip for TLS. Default: true, unless `check` is `tcp`.",
+    ),
+    optional(
+      'ssl',
+      booleanSchema,
+      "HAProxy's `ssl` on a server: the balancer opens TLS in place of the client, so `connectTimeout` covers that handshake too. Default: true in `http` mode.",
+    ),
+    optional(
+      'handshakes',
+      booleanSchema,
+      'Whether a new connection to a server takes one round trip for TCP and one for TLS. If not, a check connects in one round trip, and a client in none. Default: true, except in a shrunk scenario.',
     ),
     optional(
       'check',
@@ -68,7 +83,7 @@ export const balancerSchema = record(
     optional(
       'retries',
       count(0, 100),
-      "The number of further attempts after a killed server has refused a client's connection. They are 1s apart, or `connectTimeout` if that is shorter. Default 3.",
+      "The number of further attempts after a client's connection has timed out, or a killed server has refused it. After a refusal, the balancer waits for 1s, or `connectTimeout` if that is shorter. Default 3.",
     ),
     optional(
       'redispatch',

@@ -81,12 +81,12 @@ it('reports checks that cannot find the leader', () => {
 });
 
 it.each([
-  [undefined, 'after 300 ms, and the two round trips of one take up to 400 ms'],
+  [undefined, 'after 500 ms, and the three round trips of one take up to 600 ms'],
   [150_000, 'after 150 ms, and a round trip takes up to 200 ms'],
 ])('reports checks that cannot be answered in time with the timeout %s', (timeout, text) => {
   const slow = {
     'profile.network.clientLatency': [1, 100_000],
-    'balancer.inter': 300_000,
+    'balancer.inter': 500_000,
     'balancer.timeout': timeout,
   };
   expect(findingsOf([], [], slow)).toEqual([`health checks time out ${text}`]);

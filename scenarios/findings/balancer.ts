@@ -98,9 +98,13 @@ function healthChecks({ context: { balancer, profile }, generated }: FindingCont
   const found: Finding[] = [];
   const short = findShortLimit(balancer, roundTrip);
   if (short !== null) {
-    const { setting, limit, roundTrips } = short;
-    const trips = roundTrips === 1 ? 'a round trip takes' : 'the two round trips of one take';
-    const text = `health checks time out after ${durationOfMicros(limit)}, and ${trips} up to ${durationOfMicros(roundTrips * roundTrip)}`;
+    const { purpose, setting, limit, roundTrips } = short;
+    const trips =
+      roundTrips === 1
+        ? 'a round trip takes'
+        : `the ${roundTrips === 2 ? 'two' : 'three'} round trips of one take`;
+    const subject = purpose === 'check' ? 'health checks' : 'connections to servers';
+    const text = `${subject} time out after ${durationOfMicros(limit)}, and ${trips} up to ${durationOfMicros(roundTrips * roundTrip)}`;
     const hint = `Raise the \`${setting}\` of the balancer.`;
     found.push({ kind: 'short-checks', subjects: [], text, remedy: hint });
   }

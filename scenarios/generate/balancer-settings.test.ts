@@ -18,7 +18,7 @@ describe('generating a load balancer (S3.3, S3.4)', () => {
     const { standard, fast } = BALANCER_PROFILES;
     const all = new Set(generated.map((each) => JSON.stringify(each)));
     const expected = [standard, fast].flatMap((profile) =>
-      (['tcp', 'http'] as const).map((mode) => JSON.stringify({ ...profile, mode })),
+      (['tcp', 'http'] as const).map((mode) => JSON.stringify({ ...profile, mode, handshakes: true })),
     );
     expect([...all].sort()).toEqual(expected.sort());
   });

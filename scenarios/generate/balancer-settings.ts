@@ -1,3 +1,4 @@
+import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import type { Streams } from '../../sim/index.ts';
 import {
@@ -13,13 +14,16 @@ import type { Scenario } from '../file/scenario.ts';
 import { statedOr, intIn } from './random-values.ts';
 
 /** Draws the settings of the load balancer, or returns undefined if the scenario has none. */
-export function generateBalancer({ balancer }: Scenario, streams: Streams): BalancerSettings | undefined {
+export function generateBalancer(scenario: Scenario, streams: Streams): BalancerSettings | undefined {
+  const { balancer } = scenario;
   if (balancer === undefined) return undefined;
   const stream = streams.stream('draw/balancer');
   const drawnProfile = stream.pick(BALANCER_PROFILE_NAMES);
   const profile = BALANCER_PROFILES[balancer.profile ?? drawnProfile];
   const mode = balancer.mode ?? stream.pick(BALANCER_MODES);
   const { timeout, connectTimeout, fastinter, downinter, check, balance } = balancer;
+  // A shrunk scenario without the key was written for the model without handshakes.
+  const { handshakes = storedFailure(scenario) === null } = balancer;
   return {
     inter: statedOr(stream, balancer.inter, () => profile.inter),
     fall: statedOr(stream, balancer.fall, () => profile.fall),
@@ -31,6 +35,9 @@ export function generateBalancer({ balancer }: Scenario, streams: Streams): Bala
     ...(check === 'tcp' ? { check } : {}),
     ...balanceSettingsOf(balance),
     mode,
+    ...(handshakes && { handshakes }),
+    ...ifDefined('checkSsl', balancer.checkSsl),
+    ...ifDefined('ssl', balancer.ssl),
     ...(balancer.shutdownSessions === true ? { shutdownSessions: true } : {}),
     ...ifDefined('retries', balancer.retries),
     ...ifDefined('redispatch', balancer.redispatch),

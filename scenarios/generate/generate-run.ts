@@ -11,6 +11,8 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../sim/index.ts';
+import type { BalancerSettings } from '../balancer/balancer-settings.ts';
+import { handshakesOf } from '../balancer/handshakes.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import { nodesOfAction } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
@@ -146,7 +148,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
     ...ifDefined('acceptance', acceptance),
     ...(stated.length + statedWaits.length === 0 && drawn.length > 0 ? {} : { stated }),
     ...(statedWaits.length === 0 ? {} : { statedWaits }),
-    clientSettings: generateClientSettings(scenario, streams, timing, size.voters + size.spares),
+    clientSettings: generateClientSettings(scenario, streams, timing, size.voters + size.spares, balancer),
     ...(scenario.chaos?.features === undefined ? {} : { features: featureLabels(features) }),
     ...ifDefined('objectives', scenario.objectives),
     ...ifDefined('properties', scenario.properties === 'all' ? undefined : scenario.properties),
@@ -180,11 +182,13 @@ function generateClientSettings(
   streams: Streams,
   timing: Timing,
   members: number,
+  balancer: BalancerSettings | undefined,
 ): ClientSettings {
   const stated = scenario.workload;
   const stream = streams.stream('draw/clients/settings');
   const swarm = scenario.chaos?.swarm === true;
-  const roundTrips = 5 * timing.latency[1] + MIN_ATTEMPT;
+  const handshakes = balancer && stated?.through === 'balancer' ? handshakesOf(balancer, 'client').length : 0;
+  const roundTrips = (5 + 2 * handshakes) * timing.latency[1] + MIN_ATTEMPT;
   const attempt = swarm ? swarmAttempt(stream, timing) : timing.electionTimeout;
   const attemptTimeout =
     stated?.attemptTimeout === undefined

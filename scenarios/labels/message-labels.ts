@@ -100,9 +100,9 @@ export class MessageFormatter {
       case 'forward-response':
         return `for a follower's client: ${this.message(payload.response)}`;
       case 'connect':
-        return 'connection to its web listener';
+        return payload.tls === true ? 'TLS handshake' : 'connection to its web listener';
       case 'connected':
-        return 'connection accepted';
+        return payload.tls === true ? 'TLS handshake completed' : 'connection accepted';
       case 'connection-refused':
         return 'connection refused';
       case 'http':

@@ -57,7 +57,7 @@ it.each([
 it("keeps the balancer's settings and the stated actions, without the initial starts", () => {
   const scenario = scenarioOf(`system: controllers
 cluster: { nodes: 3, starts: 0s..100ms }
-balancer: { inter: 1s, fall: 2, rise: 3, fastinter: 200ms, downinter: 3s, timeout: 1s, connectTimeout: 2s, check: tcp, balance: random(3), mode: tcp, shutdownSessions: true }
+balancer: { inter: 1s, fall: 2, rise: 3, fastinter: 200ms, downinter: 3s, timeout: 1s, connectTimeout: 2s, check: tcp, balance: random(3), mode: tcp, shutdownSessions: true, handshakes: true, checkSsl: true, ssl: true }
 faults:
   - { at: 200ms, remove: ctrl3, by: client1 }
   - { at: 300ms, crash: ctrl1 }

@@ -9,12 +9,15 @@ export interface ConnectRequest {
   readonly kind: 'connect';
   /** A number chosen by the client, which the response echoes. */
   readonly tag: number;
+  /** Set for the TLS handshake, which follows that of TCP. The response echoes it. */
+  readonly tls?: true;
 }
 
-/** The web listener has accepted the connection and completed the TLS handshake. */
+/** The web listener has completed a handshake. */
 export interface ConnectResponse {
   readonly kind: 'connected';
   readonly tag: number;
+  readonly tls?: true;
 }
 
 /** A request to a controller's web listener, as far as health checks need it. */

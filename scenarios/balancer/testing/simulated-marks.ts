@@ -27,7 +27,7 @@ export function simulatedMarks(
     return {
       name: server.name,
       group: 'member',
-      process: checkResponder(server, settings.check === 'tcp'),
+      process: checkResponder(server),
       ...ON,
     };
   });
@@ -79,8 +79,8 @@ export function simulatedMarks(
 
 const ON = { disk: { kind: 'blank' }, autostart: true } as const;
 
-/** Returns a member that only responds to health checks. A plain check needs no TLS handshake. */
-function checkResponder({ responses }: CheckedServer, isPlain: boolean): Process<ClusterTypes> {
+/** Returns a member that only responds to health checks. */
+function checkResponder({ responses }: CheckedServer): Process<ClusterTypes> {
   let checks = 0;
   // Use an idle client's state as a constant placeholder.
   const idle = clientProcess({ servers: [0], attemptTimeout: 1, backoff: [1, 1], patience: 1, maxQueue: 1 });
@@ -90,10 +90,10 @@ function checkResponder({ responses }: CheckedServer, isPlain: boolean): Process
     step(state, input, _now, out) {
       if (input.kind !== 'request') return state;
       const { id, body } = input;
-      if (body.kind === 'connect') checks += 1;
+      if (body.kind === 'connect' && body.tls !== true) checks += 1;
       const reaction = responses[checks - 1] ?? 200;
-      if (body.kind === 'connect' && (isPlain || reaction !== 'no-handshake')) {
-        out.respond(id, { kind: 'connected', tag: body.tag });
+      if (body.kind === 'connect' && (body.tls !== true || reaction !== 'no-handshake')) {
+        out.respond(id, { ...body, kind: 'connected' });
       }
       if (body.kind === 'http' && typeof reaction === 'number') {
         out.respond(id, { kind: 'http-response', tag: body.tag, status: reaction, allow: null, body: null });

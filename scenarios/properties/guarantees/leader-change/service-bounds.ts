@@ -1,6 +1,13 @@
 import type { Micros } from '../../../../sim/index.ts';
 import type { BalancerSettings } from '../../../balancer/balancer-settings.ts';
-import { downWithin, findShortLimit, longestCheck, upWithin } from '../../../balancer/check-times.ts';
+import {
+  checkRoundTrips,
+  downWithin,
+  findShortLimit,
+  longestCheck,
+  upWithin,
+} from '../../../balancer/check-times.ts';
+import { handshakesOf } from '../../../balancer/handshakes.ts';
 import type { ClientFixed } from '../../../raft-cluster/client-state.ts';
 import { everywhereWithin, isLivenessChecked, leadersAreSteady, longestRoundTrip } from '../../bounds.ts';
 import type { ClusterContext } from '../../cluster.ts';
@@ -51,8 +58,13 @@ export function requestTimes(
   // A request to a member may have to wait for a save.
   const clientTrip = 2 * (network.clientLatency ?? network.latency)[1] + disk.latency[1];
   const memberTrip = longestRoundTrip(context) + disk.latency[1];
+  const handshakes = context.balancer === undefined ? 0 : handshakesOf(context.balancer, 'client').length;
   // From the client to the balancer, the follower and the leader, and back once the follower has applied the entry.
-  return { clientTrip, memberTrip, attempt: 2 * clientTrip + memberTrip + everywhereWithin(context) };
+  return {
+    clientTrip,
+    memberTrip,
+    attempt: (2 + handshakes) * clientTrip + memberTrip + everywhereWithin(context),
+  };
 }
 
 /** Returns the times within which a balancer notices a change of leader. */
@@ -63,7 +75,7 @@ export function markingTimes(
   const { clientTrip, memberTrip } = requestTimes(context);
   return {
     // A leader passes the check once a majority has acknowledged it.
-    markedUp: 2 * memberTrip + upWithin(balancer, 2 * clientTrip),
+    markedUp: 2 * memberTrip + upWithin(balancer, checkRoundTrips(balancer) * clientTrip),
     markedDown: clientTrip + downWithin(balancer, longestCheck(balancer)),
   };
 }

@@ -14,8 +14,8 @@ import { NodeAlarms } from '../../tracking/alarms.ts';
  */
 const MAX_DELAY: Micros = 50_000;
 
-/** The time within which a running node responds to a check: two round trips and a few saves. */
-const MAX_RESPONSE_TIME: Micros = 4 * MAX_DELAY + 400_000;
+/** The time within which a running node responds to a check: three round trips and a few saves. */
+const MAX_RESPONSE_TIME: Micros = 6 * MAX_DELAY + 300_000;
 
 /**
  * Checks balancer-follows: the balancer sends no request to a node that has long been unable to return 200,

@@ -2,6 +2,7 @@ import type { HttpRequest, HttpResponse } from '../../../../core/controller/inde
 import { kindOf, payloadKinds } from '../../../raft-cluster/digest.ts';
 import type { BalancerState } from '../../../balancer/balancer-state.ts';
 import { FORWARDED_KINDS, isReused } from '../../../balancer/connections.ts';
+import { handshakeAfter, handshakeIn } from '../../../balancer/handshakes.ts';
 import { asBalancer, asController, asMember } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import type { Micros } from '../../../../sim/index.ts';
@@ -88,9 +89,11 @@ class LeaderEndpointMonitor implements ClusterMonitor {
   private readonly isTcpCheck: boolean;
   /**
    * Whether the request that the balancer forwards in this step uses an existing connection that it must keep
-   * open, or is a retry that must go to the same server. Each step of the balancer sets it, and `onSend` then reads it for that step's messages.
+   * open or has just opened, or is a retry that must go to the same server. Each step of the balancer sets it, and `onSend` then reads it for that step's messages.
    */
   private usesKeptConnection = false;
+  /** The clients' connections after the balancer's latest step. */
+  private connections: BalancerState['connections'] = [];
 
   constructor(context: ClusterContext, view: View, report: Reporter) {
     this.context = context;
@@ -134,14 +137,23 @@ class LeaderEndpointMonitor implements ClusterMonitor {
 
   onSend(from: number, to: number, payload: Payload): void {
     if (from !== this.balancer) return;
-    if (payload.kind === 'connect') this.checkCounter?.onCheckSent(to, payload);
-    else if (!this.usesKeptConnection && FORWARDED_KINDS.includes(payloadKinds[kindOf(payload)] ?? ''))
+    if (payload.kind === 'connect') {
+      if (payload.tls === true) return;
+      if (!this.connections.some(({ tag }) => tag === payload.tag))
+        this.checkCounter?.onCheckSent(to, payload);
+      else if (!this.usesKeptConnection) this.routing?.checkForwarded(to);
+    } else if (!this.usesKeptConnection && FORWARDED_KINDS.includes(payloadKinds[kindOf(payload)] ?? ''))
       this.routing?.checkForwarded(to);
   }
 
   onDeliver(from: number, to: number, payload: Payload, sentAt: Micros): void {
-    if (to !== this.balancer) return;
-    if (payload.kind === 'connected' && this.isTcpCheck)
+    const { balancer: settings } = this.context;
+    if (to !== this.balancer || settings === undefined) return;
+    if (
+      payload.kind === 'connected' &&
+      this.isTcpCheck &&
+      handshakeAfter(handshakeIn(payload), settings, 'check') === null
+    )
       this.checkCounter?.onResponse(from, payload.tag, true);
     if (payload.kind === 'connection-refused') this.checkCounter?.onResponse(from, payload.tag, false);
     if (payload.kind !== 'http-response') return;
@@ -199,8 +211,10 @@ class LeaderEndpointMonitor implements ClusterMonitor {
   private onBalancerStep(before: State | undefined, after: State): void {
     const state = asBalancer(after);
     if (state === undefined) return;
+    const was = asBalancer(before);
+    this.connections = state.connections;
     this.usesKeptConnection =
-      forwardsOverKeptConnection(asBalancer(before), state) || retriesSameServer(asBalancer(before), state);
+      forwardsOverKeptConnection(was, state) || retriesSameServer(was, state) || endsOpening(was, state);
     const fallen = this.checkCounter?.onStep(state) ?? [];
     for (const node of fallen) this.routing?.onMarkedDown(node);
     this.failover.checkBalancer();
@@ -237,6 +251,14 @@ function forwardsOverKeptConnection(
   return connections.some(({ client, server, clientTag, tag }) => {
     const was = before?.connections.find((each) => each.client === client);
     return tag !== 0 && was?.server === server && isReused(was, clientTag);
+  });
+}
+
+/** Returns whether a step ends the handshakes of a connection. Its server was judged when they began. */
+function endsOpening(before: BalancerState | undefined, { connections }: BalancerState): boolean {
+  return connections.some(({ tag, pending }, at) => {
+    const was = before?.connections[at];
+    return was?.tag === tag && was.pending?.opening !== undefined && pending?.opening === undefined;
   });
 }
 
