@@ -4,6 +4,7 @@ import { missing } from '../../errors/missing.ts';
 import { lookAlikeIn } from '../../index.ts';
 import type { FileDiagnostic } from '../../index.ts';
 import { tooDeepAt } from './nesting.ts';
+import { pastedTextProblem } from './pasted-text.ts';
 import { mistakesOf } from './problem.ts';
 import type { Problem } from './problem.ts';
 import { resolveAliases } from './resolve-aliases.ts';
@@ -42,6 +43,8 @@ export interface DocumentKind {
 const MAX_CHARACTERS = 256 * 1024;
 const MAX_DEPTH = 12;
 
+const FENCE = 'a fence (```)';
+
 /** Parses YAML 1.2 text into a tree with source positions, or returns all its syntax problems. */
 export function readYaml(file: string, text: string, kind: DocumentKind): YamlSource | readonly Problem[] {
   const first = { file, line: 1, column: 1, path: '', nearest: null };
@@ -65,7 +68,10 @@ export function readYaml(file: string, text: string, kind: DocumentKind): YamlSo
   const problems = errors
     .filter((error) => !ignored.includes(error))
     .map((error) => syntaxProblem(file, text, lines, error, kind));
-  if (problems.length > 0) return problems;
+  if (problems.length > 0) {
+    const cause = problems.find(({ found }) => found === FENCE) ?? pastedTextProblem(file, text, isValidYaml);
+    return cause === null ? problems : [cause];
+  }
   const root: Node | null = document.contents;
   if (root === null || (isScalar(root) && root.value === null)) {
     return [{ ...first, found: 'an empty file', expected: kind.expected }];
@@ -88,6 +94,12 @@ export function readYaml(file: string, text: string, kind: DocumentKind): YamlSo
       return { message: 'only the first document of the file is read', line, column: col };
     }),
   };
+}
+
+function isValidYaml(text: string): boolean {
+  return (
+    tooDeepAt(text) < 0 && parseDocument(text, { prettyErrors: false, uniqueKeys: false }).errors.length === 0
+  );
 }
 
 /** Describes a syntax error of a document that was parsed elsewhere, in the same words as {@link readYaml}. */
@@ -123,7 +135,7 @@ function syntaxProblem(
   }
   if (/^\s*```/m.test(text.slice(error.pos[0]))) {
     const expected = `the ${kind.noun} alone, without the fences of Markdown`;
-    return { ...position, found: 'a fence (```)', expected, nearest: null };
+    return { ...position, found: FENCE, expected, nearest: null };
   }
   if (error.code === 'BAD_SCALAR_START' && text[error.pos[0]] === '@') {
     const word = /^@[\w-]*/.exec(text.slice(error.pos[0]))?.[0] ?? '@';
