@@ -35,6 +35,7 @@ import {
   printSystemScenario,
   scenarioOf,
 } from './system-scenario.ts';
+import { keepsStated } from './keeps-stated.ts';
 import type { SystemScenario } from './system-scenario.ts';
 
 /**
@@ -133,7 +134,12 @@ export function plainForm(
         inputOf: (candidate) => candidate,
         withPlanOf: (_candidate, other) => other,
         isSame: (other) => kindOf(other) === kind,
-        search: (failing) => inputShrinker(failing, (candidate) => simplerInputs(loaded, candidate)),
+        search: (failing) =>
+          inputShrinker(
+            failing,
+            (candidate) => simplerInputs(loaded, candidate),
+            (candidate, start) => missed === undefined || keepsStated(scenario, candidate, start),
+          ),
         fileOf(candidate, nearby) {
           const measured = title.shrunkWith && nearby && { shrunkWith: { ...title.shrunkWith, nearby } };
           const text = printSystemScenario(scenarioOf({ ...title, ...measured }, candidate), system);

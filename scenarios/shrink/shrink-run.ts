@@ -4,12 +4,14 @@ import {
   fewerItems,
   followedBy,
   inTurn,
+  isObjectiveId,
   redrawn,
   repeated,
   signatureOf,
   withCause,
 } from '../../sim/index.ts';
 import type { ListOf, Violation } from '../../sim/index.ts';
+import { restricted } from '../../sim/shrink/shrink-search.ts';
 import { toPortable } from '../../sim/values/portable-json.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
@@ -33,6 +35,7 @@ import {
 } from './times.ts';
 import { farLessWork, lessWork, noWork } from './less-work.ts';
 import { FEW_FAULTS, smallRuns } from './small-runs.ts';
+import { asksSameQuestion } from './same-question.ts';
 import { chainedFaults } from './chained-faults.ts';
 
 const actions: ListOf<Candidate, ScenarioAction> = {
@@ -147,7 +150,8 @@ export function runShrinker(
   seed: number | string,
   violation: Violation,
 ): Shrinker<Candidate, Violation> {
-  return new Shrinker({ candidate: { scenario, seed }, failure: violation }, allPasses, keyOf);
+  const passes = isObjectiveId(violation.property) ? restricted(allPasses, asksSameQuestion) : allPasses;
+  return new Shrinker({ candidate: { scenario, seed }, failure: violation }, passes, keyOf);
 }
 
 /** Whether a violation is of the same kind as another, and has the same cause. */

@@ -5,6 +5,7 @@ import { withAcceptance } from '../acceptance/with-acceptance.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
+import { withLostMajority } from '../properties/lost-majority.ts';
 import { clientTerms } from '../raft-cluster/client-terms.ts';
 import { outsidersIn } from '../raft-cluster/outsiders.ts';
 import { plannedLearners } from '../raft-cluster/planned-learners.ts';
@@ -19,10 +20,13 @@ import { slowestNetwork } from '../regions/regions.ts';
  */
 export function familiesOf(generated: GeneratedRun): readonly PropertyFamily<ClusterTypes>[] {
   const { objectives, profile, plan } = generated;
+  const context = contextOf(generated);
   return [
-    ...clusterFamilies(contextOf(generated)),
+    ...clusterFamilies(context),
     worldFidelity<ClusterTypes>(profile),
-    ...(objectives === undefined ? [] : [objectiveFamily(objectives, clientTerms, plan.requests)]),
+    ...(objectives === undefined
+      ? []
+      : [withLostMajority(objectiveFamily(objectives, clientTerms, plan.requests), context)]),
   ];
 }
 

@@ -105,3 +105,14 @@ export function eachTried<C, F>(of: (from: Failing<C, F>) => Iterable<C>): Pass<
     }
   };
 }
+
+/** Returns a pass that tries only the candidates that `admits` accepts, given the one at which the pass starts. */
+export function restricted<C, F>(pass: Pass<C, F>, admits: (candidate: C, start: C) => boolean): Pass<C, F> {
+  return function* (from) {
+    const search = pass(from);
+    let step = search.next();
+    while (step.done !== true)
+      step = search.next(admits(step.value, from.candidate) ? yield step.value : null);
+    return step.value;
+  };
+}

@@ -5,7 +5,7 @@ import { selectSteps } from '../plan/event-order.ts';
 import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
 import { calmerProfiles } from './calmer-profile.ts';
 import { prolonged } from './retime.ts';
-import { eachTried, followedBy, inTurn, redrawn, repeated } from './shrink-search.ts';
+import { eachTried, followedBy, inTurn, redrawn, repeated, restricted } from './shrink-search.ts';
 import type { Failing, Pass } from './shrink-search.ts';
 import { farFewerItems, fewerItems, lastItems, oneOrTwoItems } from './shrink-list.ts';
 import type { ListOf } from './shrink-list.ts';
@@ -169,18 +169,20 @@ function allPasses(custom: InputPass): InputPass {
 
 /**
  * Returns a shrinker that searches for a smaller input whose run fails in the same way as `start`. `simpler`
- * yields the system's own simplifications of an input.
+ * yields the system's own simplifications of an input, and `admits` can rule candidates out.
  */
 export function inputShrinker(
   start: Failing<SystemInput, Violation>,
   simpler: (input: SystemInput) => Iterable<SystemInput> = () => [],
+  admits: (candidate: SystemInput, start: SystemInput) => boolean = () => true,
 ): Shrinker<SystemInput, Violation> {
   const keyOf = (input: SystemInput): string => JSON.stringify(input);
   const custom: InputPass = eachTried(function* ({ candidate }) {
     // Skip an unchanged input, so that it is not retried with other seeds.
     for (const other of simpler(candidate)) if (keyOf(other) !== keyOf(candidate)) yield other;
   });
-  return new Shrinker(start, start.candidate.order === undefined ? allPasses(custom) : fewerSteps, keyOf);
+  const passes = start.candidate.order === undefined ? allPasses(custom) : fewerSteps;
+  return new Shrinker(start, restricted(passes, admits), keyOf);
 }
 
 /**
