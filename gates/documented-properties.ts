@@ -7,7 +7,8 @@ import {
   documentedRuns,
   withQuietEnd,
 } from '../runner/built-in/default-system.ts';
-import { configurationIn, scenarioIn } from '../runner/files/scenario-loader.ts';
+import { configuredScenario } from '../runner/files/configuration-loader.ts';
+import { scenarioIn } from '../runner/files/scenario-loader.ts';
 import type { FaultPlan, ProcessTypes } from '../sim/index.ts';
 import type { Gate } from './run/gate-options.ts';
 import { documentedPlans } from './documented-plans.ts';
@@ -69,22 +70,28 @@ export function documentedProperties(
   const { form } = DEFAULT_SYSTEM;
   const complete = scenarioIn('documented', DOCUMENTED_SCENARIO, form);
   const documented = acceptance ? complete : withQuietEnd(complete);
-  const { value: scenario, ignored = [] } =
-    config === undefined
-      ? { value: documented }
-      : configurationIn(config, form, testHost(), (configuration, ...file) =>
-          configuration.applied(documented, ...file),
-        );
+  const { scenario, findingsIn } = configuredScenario(
+    documented,
+    config === undefined ? [] : [config],
+    form,
+    testHost(),
+  );
   const settings = JSON.stringify([scenario, nodes, conformance]);
   const name = `documented-${createHash('sha256').update(settings).digest('hex').slice(0, 8)}`;
   const cluster = documentedRuns({ ...scenario, name }, nodes, conformance);
-  const notes = ignored.map(({ line, message }) => `${config}:${line}: ${message}`);
+  const { notes, configurationDefect = [] } = findingsIn(scenario, {
+    nodes,
+    durationMicros: null,
+    properties: null,
+  });
   if (notes.length > 0) console.warn(notes.join('\n'));
   const gate: ReturnType<typeof documentedProperties> = {
     of: fc.record({ seed: seeds(), plan: documentedPlans(cluster) }),
     spec: withScenarios(({ seed, plan }) => cluster.specOf(seed, plan), {
       name,
-      doubts: cluster.exemptions.map((sentence) => doubt('your configuration', `because ${sentence}`)),
+      doubts: cluster.exemptions
+        .concat(configurationDefect)
+        .map((sentence) => doubt('your configuration', `because ${sentence}`)),
       fileOf: ({ seed, plan }, property) => cluster.fileOf(seed, plan, property),
     }),
     runs,

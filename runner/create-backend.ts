@@ -16,7 +16,8 @@ import { isScenarioPath } from './files/inputs.ts';
 import { DEFAULT_SYSTEM } from './built-in/default-system.ts';
 import { isSystemConfiguration } from './system/plain-form.ts';
 import type { SystemConfiguration } from './system/plain-form.ts';
-import { configurationIn, configuredScenario, loadScenario } from './files/scenario-loader.ts';
+import { checkedConfiguration, configuredScenario } from './files/configuration-loader.ts';
+import { loadScenario } from './files/scenario-loader.ts';
 import { backendFor, openSystem } from './system/system-backend.ts';
 import { openSystemTrace } from './system/system-trace.ts';
 
@@ -42,17 +43,12 @@ export function createBackend(host: Host): SimulationBackend {
         ? defaultScenario(changes, mutant, fileURLToPath(PACKAGE_ROOT))
         : { scenario: loadScenario(nameOrPath, form, catalogue, host.directory), notes: [] };
       const { config } = changes;
-      const { notes: configNotes, ...configured } = configuredScenario(scenario, config ?? [], form, host);
+      const configured = configuredScenario(scenario, config ?? [], form, host);
       const source = isDefault ? 'default' : isScenarioPath(nameOrPath) ? 'user' : 'built-in';
       const opened = openSystem({ loaded, source, ...configured, ...named }, changes, host);
-      return { ...opened, notes: [...notes, ...configNotes] };
+      return { ...opened, notes: [...notes, ...(opened.notes ?? [])] };
     },
-    checkConfiguration(path) {
-      const { value, ignored = [] } = configurationIn(path, form, host, (configuration, ...file) =>
-        configuration.settingsOf(...file),
-      );
-      return { ...value, ignored };
-    },
+    checkConfiguration: (...paths) => checkedConfiguration(paths, form, host),
     async openTrace(path, yieldNow, mutant = null) {
       const trace = await runSliced(traceInSlices(path, host.directory), yieldNow);
       const { configuration } = trace.header;

@@ -96,6 +96,7 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
       schema: 1,
       file: 'ctrl1.yaml',
       verdict: 'sound',
+      complete: true,
       settings: { raft: { electionTimeout: '7s', reads: 'lease' } },
     });
     again.remove();
@@ -110,10 +111,11 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
     const address = 'tls:ctrl1.example:${PORT}';
     const ctrl = `ctrl: { listener: "${address}", options: { advertiseAddress: "${address}" } }`;
     expect(await check(`v: 3\nidentity: { cert: c, key: k }\ncluster: { dataDir: data }\n${ctrl}\n`)).toBe(0);
-    expect(sandbox.stdout.split('\n').slice(0, 3)).toEqual([
+    expect(sandbox.stdout.split('\n').slice(0, 4)).toEqual([
       'INCOMPLETE  ctrl1.yaml: OpenZiti does not start with this file',
-      '  ctrl.listener has no port, for its variable is not set: tls:ctrl1.example:',
-      '  ctrl.options.advertiseAddress has no port, for its variable is not set: tls:ctrl1.example:',
+      '',
+      'ctrl1.yaml:1:1: incomplete: ctrl.listener has no port, for its variable is not set: tls:ctrl1.example:',
+      'ctrl1.yaml:1:1: incomplete: ctrl.options.advertiseAddress has no port, for its variable is not set: tls:ctrl1.example:',
     ]);
   });
 
@@ -122,10 +124,10 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
     expect(await check(text)).toBe(0);
     expect(sandbox.stdout.split('\n').slice(0, 9)).toEqual([
       'INCOMPLETE  ctrl1.yaml: OpenZiti does not start with this file',
-      "  identity is missing: the controller's certificates and key",
-      '  cluster.dataDir is missing: the folder of the log and the snapshots',
-      '  ctrl.options.advertiseAddress is missing: where the others reach this controller',
       '',
+      "ctrl1.yaml:1:1: incomplete: identity is missing: the controller's certificates and key",
+      'ctrl1.yaml:1:1: incomplete: cluster.dataDir is missing: the folder of the log and the snapshots',
+      'ctrl1.yaml:1:1: incomplete: ctrl.options.advertiseAddress is missing: where the others reach this controller',
       'ctrl1.yaml:3:19: ctrl.listener: the environment variable HOST is not set: OpenZiti substitutes an empty string',
       'ctrl1.yaml:4:1: the unknown key mgmt is ignored',
       '',
@@ -138,7 +140,9 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
       verdict: 'sound',
       settings: { raft: { electionTimeout: '7s' } },
       start: { outcome: 'refused', reasons: [{}, {}, {}].map(() => expect.any(String) as string) },
+      complete: false,
       warnings: [
+        ...[1, 2, 3].map(() => ({ line: 1, incomplete: true })),
         { line: 3, column: 19 },
         { line: 4, column: 1 },
       ],
@@ -197,7 +201,7 @@ describe("--config runs a scenario with a controller's file", () => {
   it('names what is ignored before the run', () => {
     writeFileSync(join(sandbox.directory, 'ctrl1.yaml'), 'raft: {}\nmgmt: {}\n');
     const opened = createBackend(sandbox.host()).open('swarm', { ...changes, config: ['ctrl1.yaml'] });
-    expect(opened.notes).toEqual(['ctrl1.yaml:2:1: the unknown key mgmt is ignored']);
+    expect(opened.notes).toContain('ctrl1.yaml:2:1: the unknown key mgmt is ignored');
   });
 
   it('leaves discovery to the scenario', async () => {
@@ -248,7 +252,7 @@ describe('an haproxy.cfg (S3.3)', () => {
   it('is sound if its check finds the leader, and shows its settings', async () => {
     expect(await run(tuned, 'check-config', 'haproxy.cfg')).toBe(0);
     expect(sandbox.stdout).toMatch(
-      /^SOUND {2}haproxy\.cfg: with the backend `ctrl`, HAProxy finds the leader$/m,
+      /^SOUND {2}haproxy\.cfg: with the backend `ctrl`, clients reach the leader of 3 controllers$/m,
     );
     expect(sandbox.stdout).toMatch(/^ {2}balancer\.inter +500ms$/m);
     expect(sandbox.stdout).toMatch(/^ {2}balancer\.fall +3 +default$/m);

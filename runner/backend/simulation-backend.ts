@@ -76,11 +76,11 @@ export interface SimulationBackend {
    */
   open(nameOrPath: string, changes: ScenarioChanges): OpenScenario;
   /**
-   * Reads a controller's configuration.
+   * Reads a controller's configuration, or the files of HAProxy's.
    *
    * @throws {CommandError} of kind `configuration` if it does not exist or is wrong
    */
-  checkConfiguration(path: string): CheckedConfiguration;
+  checkConfiguration(...paths: readonly string[]): CheckedConfiguration;
   /**
    * Reads a trace in slices, calling `yieldNow` between them. `mutant` is a known bug with which a user's
    * system is loaded.
@@ -94,7 +94,7 @@ export interface SimulationBackend {
   ): OpenTrace | Promise<OpenTrace>;
 }
 
-/** The settings that a configuration file gives a node, and the entries of the file that have no effect. */
+/** The settings that a configuration file gives a node, and the findings about the file. */
 export interface CheckedConfiguration extends NodeSettings {
   readonly ignored?: readonly FileDiagnostic[];
 }

@@ -1,18 +1,8 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
-import type {
-  AnyForm,
-  CommonScenario,
-  FileDiagnostic,
-  NodeConfiguration,
-  ReadFile,
-  Reading,
-  ScenarioCatalogue,
-  Variables,
-} from '../../sim/index.ts';
+import type { AnyForm, CommonScenario, FileDiagnostic, ScenarioCatalogue } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
-import type { Host } from '../host/host.ts';
 import { MAX_YAML_BYTES, UnreadableFile, readInputFile } from './input-file.ts';
 import { isScenarioPath } from './inputs.ts';
 
@@ -60,71 +50,20 @@ export function scenarioIn(file: string, text: string, form: AnyForm): CommonSce
   throw invalidFileError('scenario', file, reading.mistakes);
 }
 
-/**
- * Reads a node's configuration file, and passes its text to `read`.
- *
- * @throws {CommandError} of kind `configuration`
- */
-export function configurationIn<V>(
-  path: string,
-  { configuration }: AnyForm,
-  { directory, environment }: Pick<Host, 'directory' | 'environment'>,
-  read: (
-    configuration: NodeConfiguration<CommonScenario>,
-    file: string,
-    text: string,
-    environment: Variables,
-  ) => Reading<V>,
-): ReadFile<V> {
-  const text = readInputText('configuration', path, resolve(directory, path));
-  if (configuration === undefined)
-    throw new CommandError('usage', 'the nodes of this system have no configuration');
-  const reading = read(configuration, path, text, environment);
-  if ('value' in reading) return reading;
-  throw invalidFileError('configuration', path, reading.mistakes);
-}
-
-/**
- * Applies configuration files to a scenario, and returns it with their warnings, and with the cause if one of them has no effect.
- *
- * @throws {CommandError} if a file is invalid, or if two configure the same thing
- */
-export function configuredScenario(
-  original: CommonScenario,
-  paths: readonly string[],
-  form: AnyForm,
-  host: Pick<Host, 'directory' | 'environment'>,
-): { readonly scenario: CommonScenario; readonly notes: readonly string[]; readonly noEffect?: string } {
-  let scenario = original;
-  let noEffect: string | undefined;
-  const notes: string[] = [];
-  const targets = new Set<string>();
-  for (const path of paths) {
-    const before = scenario;
-    const reading = configurationIn(path, form, host, (configuration, file, text, environment) => {
-      const target = configuration.targetOf?.(file, text) ?? 'the nodes';
-      if (targets.has(target)) throw new CommandError('usage', `--config is given twice for ${target}`);
-      targets.add(target);
-      return configuration.applied(before, file, text, environment);
-    });
-    scenario = reading.value;
-    noEffect ??= reading.noEffect;
-    notes.push(...notesOf(path, reading.ignored ?? []));
-  }
-  return { scenario, notes, ...(noEffect !== undefined && { noEffect }) };
-}
+/** A finding or an error. It names its `file` if the configuration has several. */
+export type LocatedDiagnostic = FileDiagnostic & { readonly file?: string };
 
 /** Returns the error for an invalid file: its first problem, with the others as notes. */
 export function invalidFileError(
   kind: 'scenario' | 'configuration',
   file: string,
-  mistakes: readonly FileDiagnostic[],
+  mistakes: readonly LocatedDiagnostic[],
 ): CommandError {
   const [first, ...others] = mistakes;
   if (first === undefined) throw new Error(`${file} was rejected without a reason`);
   const { message, line, column } = first;
   return new CommandError(kind, message, {
-    position: { file, line, column },
+    position: { file: first.file ?? file, line, column },
     notes: notesOf(file, others),
     mistakes,
   });
@@ -133,11 +72,15 @@ export function invalidFileError(
 /** The maximum number of errors that are shown. More than this are usually repetitions of one error. */
 const MAX_SHOWN = 20;
 
-/** Formats each error of a file as one line with its position. */
-export function notesOf(file: string, mistakes: readonly FileDiagnostic[]): string[] {
-  const shown = mistakes
-    .slice(0, MAX_SHOWN - 1)
-    .map(({ message, line, column }) => `${file}:${line}:${column}: ${message}`);
+/** Formats each error or finding as one line with its position. Those that decide the verdict are all shown, and first. */
+export function notesOf(file: string, mistakes: readonly LocatedDiagnostic[]): string[] {
+  const shown = [
+    ...mistakes.filter(({ incomplete }) => incomplete),
+    ...mistakes.filter(({ incomplete }) => incomplete !== true).slice(0, MAX_SHOWN - 1),
+  ].map(
+    ({ file: own = file, message, line, column, incomplete }) =>
+      `${own}:${line}:${column}: ${incomplete === true ? 'incomplete: ' : ''}${message}`,
+  );
   const more = mistakes.length - shown.length;
   return more === 0 ? shown : [...shown, `and ${more} more`];
 }

@@ -22,6 +22,7 @@ import { substituteOf } from '../../reports/index.ts';
 import { adjustedByKeys, adviceOnKeys, withKeysSet } from './set-keys.ts';
 import { scenarioObligations } from './scenario-obligations.ts';
 import type { ScenarioSource } from './scenario-obligations.ts';
+import type { ConfiguredScenario } from '../files/configuration-loader.ts';
 import { fixRuns } from '../fix/fix-runs.ts';
 import { checkedOf, propertyChoice, selectedOf } from './checked-properties.ts';
 import { systemShrinking } from './system-shrinking.ts';
@@ -29,8 +30,8 @@ import { runPreferringPromises } from './prefer-promises.ts';
 
 /** A loaded system, and the scenario to run with it. */
 interface OpenedSystem {
-  /** The cause, if the configuration file that was applied to the scenario has no effect. */
-  readonly noEffect?: string;
+  /** Returns the findings about the configuration files that were applied to the scenario. */
+  readonly findingsIn?: ConfiguredScenario['findingsIn'];
   readonly loaded: LoadedSystem;
   /** The inputs that a gate draws in place of the system's. Shrinking starts at `smallest`, if the gate has begun it. */
   readonly drawn?: {
@@ -115,7 +116,14 @@ async function openedSystem(
  * @throws {CommandError} of kind `usage` if the changes do not fit it
  */
 export function openSystem(
-  { loaded, scenario: original, noEffect, drawn, source = drawn ? 'drawn' : 'user', ...named }: OpenedSystem,
+  {
+    loaded,
+    scenario: original,
+    findingsIn,
+    drawn,
+    source = drawn ? 'drawn' : 'user',
+    ...named
+  }: OpenedSystem,
   changes: ScenarioChanges,
   host: Host,
 ): OpenScenario {
@@ -130,6 +138,7 @@ export function openSystem(
     throw new CommandError('usage', '--properties excludes every property that it selects');
   const adjusted = keys === undefined ? [] : adjustedByKeys(original ?? form.plainest, scenario, form);
   const { name } = scenario;
+  const { notes, ...defect } = findingsIn?.(scenario, changes) ?? {};
   const all = form.propertiesOf(scenario);
   // An objective that an option states is checked even if `--properties` omits it.
   const objectives = keys === undefined ? [] : all.filter(isObjective).map(({ id }) => id);
@@ -161,6 +170,7 @@ export function openSystem(
     ...substituteOf(named),
     digest: createHash('sha256').update(content).digest('hex').slice(0, 16),
     inputs: () => loaded.inputs?.() ?? {},
+    ...(notes && { notes }),
     ...(loaded.upgrade && { notes: [loaded.upgrade.note] }),
     ...(adjusted.length > 0 && { adjusted }),
     ...(keys && { advice: () => adviceOnKeys(original ?? form.plainest, scenario, keys, form) }),
@@ -180,7 +190,7 @@ export function openSystem(
         selected,
         properties,
         isHandWritten,
-        ...(noEffect !== undefined && { noEffect }),
+        ...defect,
         ...(changes.measuresToEnd && { measuresToEnd: true }),
         ...differences,
       };

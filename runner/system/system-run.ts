@@ -51,8 +51,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly substitute?: string;
   /** Whether a user has written all faults of the run into a scenario file. Default: false. */
   readonly isHandWritten?: boolean;
-  /** The cause, if the configuration file that the user has named has no effect on the run. */
-  readonly noEffect?: string;
+  /** Why the user's configuration files make the run incomplete, if they do. */
+  readonly configurationDefect?: string;
   /** See {@link ScenarioChanges.measuresToEnd}. */
   readonly measuresToEnd?: true;
   /** How often nearby runs failed when this run was shrunk, for the header of its trace. */
@@ -179,9 +179,9 @@ export function observerOf(
   whole: boolean,
   {
     isHandWritten = false,
-    noEffect,
+    configurationDefect,
     obligations,
-  }: Pick<RunRecipe, 'isHandWritten' | 'noEffect' | 'obligations'> = {},
+  }: Pick<RunRecipe, 'isHandWritten' | 'configurationDefect' | 'obligations'> = {},
 ): RunObserver<ProcessTypes> {
   const { system, probes } = loaded;
   probes?.startRun();
@@ -197,7 +197,9 @@ export function observerOf(
       const reached = probes?.reached();
       const found = observers.map((observer) => observer.findings(result));
       const unused =
-        noEffect === undefined ? [] : [{ kind: UNUSED_CONFIGURATION, subjects: [], text: noEffect }];
+        configurationDefect === undefined
+          ? []
+          : [{ kind: UNUSED_CONFIGURATION, subjects: [], text: configurationDefect }];
       const findings = [...unused, ...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
       const counts = found.flatMap((each) => each.counts ?? []);
       const results = [

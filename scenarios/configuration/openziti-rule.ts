@@ -55,6 +55,8 @@ export type KeyRule = ValueRule & {
   readonly needed?: string;
   readonly unless?: string;
   readonly overriddenBy?: string;
+  /** The sibling that this integer must not exceed, and the defaults of both. */
+  readonly atMost?: { readonly sibling: string; readonly defaults: readonly [own: number, sibling: number] };
 };
 
 /** A key of a section, with its name. */
@@ -115,7 +117,24 @@ function validateKeys(
     if (found !== undefined) validateValue(key, found.value, at, context);
     else if (key.needed !== undefined && (key.unless === undefined || keyIn(node, key.unless) === undefined))
       context.missing.push(`${at.path} is missing: ${key.needed}`);
+    if (key.atMost !== undefined)
+      validateOrder([name, key.atMost.sibling], key.atMost.defaults, node, location);
   }
+}
+
+/** Reports an integer that exceeds its sibling, at the first of the two that the file states. */
+function validateOrder(
+  names: readonly [string, string],
+  defaults: readonly [number, number],
+  section: Node,
+  location: YamlLocation,
+): void {
+  const nodes = names.map((name) => valueIn(section, name));
+  const [min = defaults[0], max = defaults[1]] = nodes.map((node) => node && Number(goValueOf(node).text));
+  if (!(min > max)) return;
+  if (nodes[0] === undefined)
+    reportProblem(nodes[1], location.key(names[1]), { expected: `at least ${names[0]}, which is ${min}` });
+  else reportProblem(nodes[0], location.key(names[0]), { expected: `at most ${names[1]}, which is ${max}` });
 }
 
 /** The expected value, and a suggested correction. */

@@ -29,9 +29,9 @@ const bounded = (from: number, to: number): ValueRule => ({ is: 'number', from, 
 const hostAndPort: ValueRule = { is: 'host and port' };
 
 /** The keys of a rate limiter whose window has these bounds. */
-const limiter = (from: number, to?: number): readonly NamedKey[] => [
-  ['minSize', numberFrom(from, to)],
+const limiter = (from: number, to?: number, defaultMax = 250): readonly NamedKey[] => [
   ['maxSize', numberFrom(from, to)],
+  ['minSize', { ...numberFrom(from, to), atMost: { sibling: 'maxSize', defaults: [5, defaultMax] } }],
   ['timeout', duration],
 ];
 
@@ -206,6 +206,21 @@ const bindPoint = section(
 const timeout: ValueRule = { is: 'duration', text: true, from: 1 };
 const tlsVersion: ValueRule = { is: 'word', choices: ['TLS1.0', 'TLS1.1', 'TLS1.2', 'TLS1.3'] };
 
+/** The APIs that a controller can serve. */
+const binding: ValueRule = {
+  is: 'word',
+  choices: [
+    'edge-client',
+    'edge-management',
+    'edge-oidc',
+    'fabric',
+    'health-checks',
+    'metrics',
+    'spa',
+    'zac',
+  ],
+};
+
 const listener = section(
   requiredKey('name', text, 'what the listener is called'),
   requiredKey(
@@ -213,7 +228,7 @@ const listener = section(
     {
       is: 'list',
       atLeastOne: true,
-      of: section(requiredKey('binding', text, 'such as health-checks'), ['options', section()]),
+      of: section(requiredKey('binding', binding, 'such as health-checks'), ['options', section()]),
     },
     'what is served, as in [{ binding: health-checks }]',
   ),
@@ -270,7 +285,10 @@ export const OPENZITI: ValueRule = section(
   ['commandRateLimiter', { ...commandLimiter, overriddenBy: 'command.rateLimiter' }],
   [
     'tls',
-    optional(['handshakeTimeout', duration], ['rateLimiter', section(...limiter(5, 10_000), ...adaptation)]),
+    optional(
+      ['handshakeTimeout', duration],
+      ['rateLimiter', section(...limiter(5, 10_000, 2_500), ...adaptation)],
+    ),
   ],
   ['routerDataModel', section(['logSize', numberFrom(0)], ['listenerBufferSize', numberFrom(0)])],
   ['edge', { is: 'section', keys: edge, orNothing: true }],

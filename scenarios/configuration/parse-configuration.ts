@@ -34,7 +34,7 @@ import { templateProblem } from './template.ts';
  * - `ignored` are warnings about parts of the file that have no effect. Parsing succeeds.
  * - `differences` are warnings about settings with which OpenZiti behaves differently. Parsing succeeds.
  */
-type ParsedConfiguration =
+export type ParsedConfiguration =
   | {
       readonly ok: true;
       readonly configuration: ControllerConfiguration;
@@ -52,6 +52,8 @@ type ParsedConfiguration =
        * take invalid values into account; those are in `faults`.
        */
       readonly start: ServerStart;
+      /** Whether the file has neither `v` nor `identity`, with which a controller's whole file begins. */
+      readonly isExcerpt: boolean;
       readonly server: ServerKeys;
       /**
        * Whether Lockstep's own live controller would start with this file, and if not, which required keys
@@ -138,9 +140,11 @@ export function parseConfiguration(
       ignored: notes,
       differences: sortByPosition(differences),
       noEffect: whyNoKeyApplies(configuration, root, notes),
+      isExcerpt: keyIn(root, 'v') === undefined && keyIn(root, 'identity') === undefined,
       server,
       ...starts,
-      faults: sortByPosition(faults),
+      // A value that breaks several rules is reported once.
+      faults: sortByPosition(faults).filter((fault, at, all) => fault.path !== all[at - 1]?.path),
     };
   }
   return { ok: false, problems: sortByPosition(problems) };

@@ -44,11 +44,14 @@ function startFor(root: Node, reasons: readonly string[]): ServerStart {
     return { outcome: 'refused', summary: 'OpenZiti does not start with this file', reasons };
   }
   return keyIn(root, 'cluster') !== undefined
-    ? { outcome: 'cluster', summary: 'OpenZiti starts a member of a cluster with this file', reasons }
+    ? {
+        outcome: 'cluster',
+        summary: 'no known obstacle keeps OpenZiti from starting a member of a cluster',
+        reasons,
+      }
     : {
         outcome: 'alone',
-        summary:
-          'OpenZiti starts a single controller without Raft with this file: it has db, but no cluster. Lockstep simulates a member of a cluster all the same',
+        summary: 'no known obstacle keeps OpenZiti from starting a single controller without Raft',
         reasons,
       };
 }

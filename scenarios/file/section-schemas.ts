@@ -80,11 +80,14 @@ const pace = durationRange(10 * MILLISECOND, MAX_RUN);
 
 const share = single(percentages);
 
+/** The max number of voters at the start of a run. */
+export const MAX_NODES = 101;
+
 /** The schema of a scenario's `cluster` section. */
 export const clusterSchema = record('the cluster: { nodes, spares, config, … }', [
   optional(
     'nodes',
-    countRange(1, 101),
+    countRange(1, MAX_NODES),
     'Voters at the start: `ctrl1`, `ctrl2`, … `--nodes` overrides it. Default 5.',
   ),
   optional(

@@ -1,19 +1,15 @@
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
-import { HOUR, MILLISECOND } from '../../sim/index.ts';
+import { HOUR, MILLISECOND, formatDuration } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import { BALANCER_MODES, BALANCE_ALGORITHMS, drawsOf } from '../balancer/balancer-settings.ts';
 import type { BalanceAlgorithm, BalancerMode } from '../balancer/balancer-settings.ts';
 import { quoted } from './diagnostics.ts';
 import type { Diagnostics } from './diagnostics.ts';
-import { CHECK_OPTIONS } from './health-check.ts';
-import { NEUTRAL_DIRECTIVES, UNMODELLED_DIRECTIVES } from './keywords.ts';
-import { SECTION_KEYWORDS, lineageOf } from './sections.ts';
+import { lastDirective } from './directives.ts';
 import type { Section } from './sections.ts';
-import { SERVER_DIRECTIVES, unknown } from './servers.ts';
 import type { Server } from './servers.ts';
 import { MAX_COUNT, countIn, reject, timeIn } from './values.ts';
 import type { Argument } from './values.ts';
-import { leadingWords } from './words.ts';
 
 /** The settings that the options of a server state. */
 export interface ServerSettings {
@@ -35,12 +31,18 @@ export interface BackendSettings {
   readonly redispatch?: number;
 }
 
-const MODELLED = ['timeout check', 'timeout connect', 'balance', 'mode', 'retries', 'option redispatch'];
+/** The directives that {@link backendSettingsOf} reads. */
+export const MODELLED_DIRECTIVES: readonly string[] = [
+  'timeout check',
+  'timeout connect',
+  'balance',
+  'mode',
+  'retries',
+  'option redispatch',
+];
 
-/** The directives that this or another part of the reader evaluates. */
-const READ = [...MODELLED, ...CHECK_OPTIONS, ...SERVER_DIRECTIVES, 'http-check', 'tcp-check'];
-
-const KNOWN = [...READ, ...UNMODELLED_DIRECTIVES.keys(), ...NEUTRAL_DIRECTIVES, ...SECTION_KEYWORDS];
+/** A shorter timeout can expire during a TLS handshake on a healthy network. */
+const MIN_TIMEOUT = 100 * MILLISECOND;
 
 /** The longest time that HAProxy accepts. */
 const MAX_TIME = (2 ** 31 - 1) * MILLISECOND;
@@ -52,7 +54,7 @@ const BY_CONTENT = /^(?:uri|url_param|hdr|rdp-cookie|hash)\b/;
 export function serverSettingsOf({ options }: Server, diagnostics: Diagnostics): ServerSettings {
   const time = (name: string): Micros | undefined => {
     const argument = options.get(name);
-    return argument && timeIn(argument, [MILLISECOND, HOUR], diagnostics);
+    return argument && (name === 'inter' ? timeoutIn : timeIn)(argument, [MILLISECOND, HOUR], diagnostics);
   };
   const count = (name: string): number | undefined => {
     const argument = options.get(name);
@@ -71,17 +73,19 @@ export function serverSettingsOf({ options }: Server, diagnostics: Diagnostics):
   };
 }
 
-/** Reads the directives of a backend and of its `defaults`, and warns about those that are not modelled. */
+/** Reads the directives of a backend and of its `defaults`. */
 export function backendSettingsOf(backend: Section, diagnostics: Diagnostics): BackendSettings {
-  const directives = directivesOf(backend, diagnostics);
-  for (const { name, keyword } of directives.values()) {
-    const effect = UNMODELLED_DIRECTIVES.get(name);
-    if (effect !== undefined) diagnostics.warn(keyword, notModelled(name, effect));
-  }
-  const [check, connect, balance, mode, retries, redispatch] = MODELLED.map((name) => directives.get(name));
+  const [check, connect, balance, mode, retries, redispatch] = MODELLED_DIRECTIVES.map((name) =>
+    lastDirective(backend, name),
+  );
+  if (balance === undefined)
+    diagnostics.warn(
+      backend.keyword,
+      'without `balance`, the simulation uses `roundrobin`, but HAProxy uses `random` since version 3.3',
+    );
   // A timeout of 0 is none.
-  const timeout = (check && timeIn(check, [0, HOUR], diagnostics)) ?? 0;
-  const connectTimeout = (connect && timeIn(connect, [0, MAX_TIME], diagnostics)) ?? 0;
+  const timeout = (check && timeoutIn(check, [0, HOUR], diagnostics)) ?? 0;
+  const connectTimeout = (connect && timeoutIn(connect, [0, MAX_TIME], diagnostics)) ?? 0;
   return {
     ...(timeout > 0 && { timeout }),
     ...(connectTimeout > 0 && { connectTimeout }),
@@ -95,26 +99,21 @@ export function backendSettingsOf(backend: Section, diagnostics: Diagnostics): B
   };
 }
 
-/** Returns the warning about a keyword whose effect the simulation lacks. */
-export function notModelled(name: string, effect: string): string {
-  return `\`${name}\` is not modelled: ${effect}`;
-}
-
-/** Returns the last occurrence of each directive, without the options that `no` has switched off. */
-function directivesOf(backend: Section, diagnostics: Diagnostics): ReadonlyMap<string, Argument> {
-  const directives = new Map<string, Argument>();
-  for (const statement of lineageOf(backend).flatMap(({ statements }) => statements)) {
-    const [keyword] = statement;
-    const isOff = keyword.text === 'no' || keyword.text === 'default';
-    const words = isOff ? statement.slice(1) : statement;
-    const isPair =
-      ['option', 'timeout'].includes(words[0]?.text ?? '') || KNOWN.includes(leadingWords(words, 2));
-    const name = leadingWords(words, isPair ? 2 : 1);
-    if (!KNOWN.includes(name)) diagnostics.warn(keyword, unknown({ ...keyword, text: name }, KNOWN));
-    else if (isOff) directives.delete(name);
-    else directives.set(name, { name, keyword, value: words[isPair ? 2 : 1] });
+/** Reads a time that limits a check or a connection, and reports one that is too short to be safe. */
+function timeoutIn(
+  argument: Argument,
+  range: readonly [Micros, Micros],
+  diagnostics: Diagnostics,
+): Micros | undefined {
+  const time = timeIn(argument, range, diagnostics);
+  if (time !== undefined && time > 0 && time < MIN_TIMEOUT) {
+    const { name, keyword, value } = argument;
+    diagnostics.defect(
+      keyword,
+      `${quoted(`${name} ${value?.text ?? ''}`)} allows only ${formatDuration(time)}, which a healthy controller can miss`,
+    );
   }
-  return directives;
+  return time;
 }
 
 function modeIn(argument: Argument, diagnostics: Diagnostics): BalancerMode | undefined {

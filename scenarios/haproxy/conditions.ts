@@ -77,7 +77,10 @@ export class Conditions {
     const assumed = OF_BUILD.get(name);
     if (assumed === undefined) return '?';
     const text = quoted(`${name}(${list})`);
-    this.diagnostics.warn(keyword, `${text} depends on your HAProxy, and counts as ${String(assumed)} here`);
+    this.diagnostics.defect(
+      keyword,
+      `${text} depends on your HAProxy, and counts as ${String(assumed)} here`,
+    );
     return assumed ? '1' : '0';
   }
 }

@@ -22,6 +22,12 @@ export class Diagnostics {
     if (!this.warningsByMessage.has(message)) this.warningsByMessage.set(message, { message, line, column });
   }
 
+  /** Records a reason why a client may not reach the leader. It is listed among the warnings. */
+  defect({ line, column }: Position, message: string): void {
+    if (!this.warningsByMessage.has(message))
+      this.warningsByMessage.set(message, { message, line, column, incomplete: true });
+  }
+
   get errors(): readonly FileDiagnostic[] {
     return inOrder(this.errorsByMessage);
   }

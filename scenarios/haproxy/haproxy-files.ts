@@ -1,9 +1,11 @@
+import { formatCount } from '../../sim/format/text/number-format.ts';
 import { HOUR, formatDuration } from '../../sim/index.ts';
-import type { NodeConfiguration, NodeSettings, SettingLine } from '../../sim/index.ts';
+import type { FileDiagnostic, NodeConfiguration, NodeSettings, SettingLine } from '../../sim/index.ts';
 import { BALANCER_PROFILES, DEFAULT_RETRIES } from '../balancer/balancer-settings.ts';
 import { optionalRange, omitUndefined } from '../shrink/settings.ts';
 import type { BalancerKeys } from '../file/balancer-schema.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { sizeFindings, withSizeOf } from './cluster-size.ts';
 import { quoted } from './diagnostics.ts';
 import { CHECK_OUTCOMES, readHaproxy } from './read-haproxy.ts';
 import type { HaproxyBackend } from './read-haproxy.ts';
@@ -25,7 +27,9 @@ export function isHaproxyFile(file: string, text: string): boolean {
 export const haproxyFiles: NodeConfiguration<Scenario> = {
   settingsOf(_file, text, environment) {
     const reading = readHaproxy(text, environment);
-    return 'value' in reading ? { ...reading, value: settingsOf(reading.value) } : reading;
+    return 'value' in reading
+      ? { ...reading, value: settingsOf(reading.value, reading.ignored ?? []) }
+      : reading;
   },
   applied(scenario, _file, text, environment) {
     const reading = readHaproxy(text, environment);
@@ -35,13 +39,13 @@ export const haproxyFiles: NodeConfiguration<Scenario> = {
       return { mistakes: [{ message, line: 1, column: 1 }] };
     }
     const workload = { ...scenario.workload, through: 'balancer' } as const;
-    const value = { ...scenario, balancer: balancerKeysOf(reading.value), workload };
-    const { passes, defect } = reading.value;
-    if (defect !== undefined)
-      return { ...reading, value, noEffect: `the file's servers are not simulated as stated: ${defect}` };
-    if (passes === 'leader' || passes === 'all') return { ...reading, value };
-    const noEffect = `the file's health check is not simulated: with it, HAProxy ${CHECK_OUTCOMES[passes]}`;
-    return { ...reading, value, noEffect };
+    const backend = reading.value;
+    const sized = withSizeOf(backend, scenario);
+    return {
+      ...reading,
+      value: { ...sized, balancer: balancerKeysOf(backend), workload },
+      findingsIn: (final, { nodes }) => sizeFindings(backend, final, nodes, sized !== scenario),
+    };
   },
 };
 
@@ -56,7 +60,7 @@ const DEFAULTS = {
 } as const;
 
 /** Returns a backend as the `balancer` of a scenario. It has all defaults, so that no seed draws a setting. */
-function balancerKeysOf({ stated, check }: HaproxyBackend): BalancerKeys {
+function balancerKeysOf({ stated, check, tls }: HaproxyBackend): BalancerKeys {
   const all = { ...DEFAULTS, ...stated };
   return omitUndefined<BalancerKeys>({
     ...all,
@@ -66,9 +70,11 @@ function balancerKeysOf({ stated, check }: HaproxyBackend): BalancerKeys {
     fall: optionalRange(all.fall),
     rise: optionalRange(all.rise),
     timeout: optionalRange(all.timeout),
-    // `inter` and the delay of a retry limit it, so a longer time than a scenario accepts makes no difference.
+    // No client waits for longer than a scenario accepts here.
     connectTimeout: optionalRange(all.connectTimeout && Math.min(all.connectTimeout, HOUR)),
     check,
+    handshakes: true,
+    ...tls,
   });
 }
 
@@ -76,7 +82,10 @@ const TIMES = ['inter', 'fastinter', 'downinter', 'timeout', 'connectTimeout'] a
 const OTHERS = ['fall', 'rise', 'balance', 'mode', 'shutdownSessions', 'retries', 'redispatch'] as const;
 
 /** Returns the effective settings of a backend for `check-config`, with the names of a scenario's keys. */
-function settingsOf({ name, passes, check, stated, defect }: HaproxyBackend): NodeSettings {
+function settingsOf(
+  { name, passes, check, stated, controllers }: HaproxyBackend,
+  findings: readonly FileDiagnostic[],
+): NodeSettings {
   const inter = stated.inter ?? DEFAULTS.inter;
   const all = { ...DEFAULTS, fastinter: inter, downinter: inter, ...stated };
   const values = [
@@ -91,12 +100,15 @@ function settingsOf({ name, passes, check, stated, defect }: HaproxyBackend): No
       stated: key === 'check' || key in stated,
     };
   });
+  const isMet = !findings.some(({ incomplete }) => incomplete);
+  const failure =
+    passes === 'leader' ? 'clients may not reach the leader' : `HAProxy ${CHECK_OUTCOMES[passes]}`;
+  const outcome = isMet
+    ? `clients reach the leader of ${formatCount(controllers ?? 0, 'controller')}`
+    : failure;
   return {
-    settings: { backend: name, passes, balancer: Object.fromEntries<unknown>(values) },
+    settings: { backend: name, passes, controllers, balancer: Object.fromEntries<unknown>(values) },
     lines,
-    purpose: {
-      isMet: passes === 'leader' && defect === undefined,
-      summary: `with the backend ${quoted(name)}, ${defect ?? `HAProxy ${CHECK_OUTCOMES[passes]}`}`,
-    },
+    purpose: { isMet, summary: `with the backend ${quoted(name)}, ${outcome}` },
   };
 }

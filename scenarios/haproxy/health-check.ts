@@ -1,7 +1,7 @@
 import { CHECK_TARGET } from '../balancer/balancer-settings.ts';
 import { quoted } from './diagnostics.ts';
 import type { Position } from './diagnostics.ts';
-import { exchangesOf, responseTo, satisfies } from './http-check.ts';
+import { exchangesOf, lacksHost, responseTo, satisfies, unknownPartOf } from './http-check.ts';
 import { lineageOf } from './sections.ts';
 import type { Section } from './sections.ts';
 import type { Server } from './servers.ts';
@@ -16,6 +16,7 @@ export interface HealthCheck {
   readonly cause: string;
   /** Whether it tests a response, as the leader check of another product does. */
   readonly isSelective: boolean;
+  readonly usesTls: boolean;
   readonly position: Position;
 }
 
@@ -34,6 +35,9 @@ export const CHECK_OPTIONS: readonly string[] = [
 /** The directives that make a check find the leader. */
 export const LEADER_CHECK = `\`option httpchk GET ${CHECK_TARGET}\``;
 
+/** Matches an `http-check connect` that reaches the server as its clients do. */
+const PLAIN_CONNECT = /^http-check connect(?: (?:default|ssl|linger|alpn http\/1\.1))*$/;
+
 /** Evaluates the check of a backend's server. */
 export function healthCheckOf(backend: Section, server: Server): HealthCheck {
   const lineage = lineageOf(backend);
@@ -42,8 +46,9 @@ export function healthCheckOf(backend: Section, server: Server): HealthCheck {
     .findLast((statement) => CHECK_OPTIONS.includes(leadingWords(statement, 2)));
   const position = option?.[0] ?? server.keyword;
   const kind = option?.[1]?.text;
-  const plain = (cause: string): HealthCheck => ({ passes: 'all', cause, isSelective: false, position });
-  const opaque = (cause: string): HealthCheck => ({ passes: 'unknown', cause, isSelective: true, position });
+  const common = { position, usesTls: usesTls([], server) };
+  const plain = (cause: string): HealthCheck => ({ passes: 'all', cause, isSelective: false, ...common });
+  const opaque = (cause: string): HealthCheck => ({ passes: 'unknown', cause, isSelective: true, ...common });
   if (!server.options.has('check'))
     return { ...plain('no server has the option `check`'), position: server.keyword };
   if (kind === undefined || kind === 'ssl-hello-chk') return plain('the check only connects');
@@ -51,7 +56,8 @@ export function healthCheckOf(backend: Section, server: Server): HealthCheck {
   if (PROTOCOL_CHECKS.includes(kind))
     return { ...plain(`controllers do not speak the protocol of \`option ${kind}\``), passes: 'none' };
   const rules = rulesOf(lineage, kind === 'httpchk' ? 'http-check' : kind, `option ${kind}`);
-  if (kind === 'httpchk') return { ...httpOutcome(rules, server), isSelective: true, position };
+  if (kind === 'httpchk')
+    return { ...httpOutcome(rules, server), isSelective: true, usesTls: usesTls(rules, server), position };
   const expects = rules.some((rule) => leadingWords(rule, 2) === 'tcp-check expect');
   return expects
     ? opaque('the rules of `tcp-check` are not evaluated')
@@ -81,6 +87,10 @@ function httpOutcome(rules: readonly Statement[], server: Server): Pick<HealthCh
     return { passes: 'unknown', cause: `${requests[foreign]} is none of OpenZiti's health checks` };
   if (!usesTls(rules, server))
     return { passes: 'none', cause: 'the check does not use TLS, which controllers require (`check-ssl`)' };
+  if (exchanges.some(lacksHost))
+    return { passes: 'none', cause: 'a request with HTTP/1.1 and no `Host` header gets status 400' };
+  const unknown = unknownRuleOf(rules) ?? exchanges.map(unknownPartOf).find((part) => part !== undefined);
+  if (unknown !== undefined) return { passes: 'unknown', cause: `${quoted(unknown)} is not evaluated` };
   const [leader, follower] = [true, false].map((isLeader) => {
     const results = exchanges.map((exchange) => {
       const response = responseTo(exchange, isLeader);
@@ -101,10 +111,21 @@ function httpOutcome(rules: readonly Statement[], server: Server): Pick<HealthCh
   return { passes: leader === true ? 'all' : follower === true ? 'followers' : 'none', cause };
 }
 
+/** Returns the first rule that goes beyond one plain connection, one request, and tests of its response, in that order. */
+function unknownRuleOf(rules: readonly Statement[]): string | undefined {
+  const lines = rules
+    .map((rule) => leadingWords(rule, Infinity))
+    .filter((line) => !/^option |^http-check comment /.test(line));
+  if (PLAIN_CONNECT.test(lines[0] ?? '')) lines.shift();
+  if (/^http-check send\b(?!.* body)/.test(lines[0] ?? '')) lines.shift();
+  return lines.find((line) => !line.startsWith('http-check expect '));
+}
+
 /** Whether a check connects with TLS. A server's `ssl` does not apply to a check of another address or port. */
 function usesTls(rules: readonly Statement[], { options }: Server): boolean {
   const byDefault =
-    options.has('check-ssl') || (options.has('ssl') && !options.has('port') && !options.has('addr'));
+    options.has('check-ssl') ||
+    (options.has('ssl') && !['port', 'addr', 'no-check-ssl'].some((name) => options.has(name)));
   const connects = rules.filter((rule) => leadingWords(rule, 2) === 'http-check connect');
   if (connects.length === 0) return byDefault;
   return connects.every((rule) =>

@@ -6,6 +6,9 @@ import type { Statement } from './words.ts';
 export interface Exchange {
   readonly method: string;
   readonly uri: string;
+  readonly version: string;
+  /** The request's header lines. */
+  readonly headers: readonly string[];
   /** The words of each `http-check expect`. */
   readonly expectations: readonly (readonly string[])[];
 }
@@ -16,19 +19,31 @@ interface Response {
   readonly body: string;
 }
 
-/** By option of `http-check send`: the number of its values. */
-const SEND_VALUES: ReadonlyMap<string, number> = new Map([['hdr', 2]]);
+/** The options before the match of an `http-check expect` that only change the log. Each takes one value. */
+const EXPECT_OPTION = /^(?:comment|(?:error|tout)-status|on-success|on-error|status-code)$/;
 
-/** The options that may precede the match of an `http-check expect`. Each takes one value. */
-const EXPECT_OPTION = /^(?:min-recv|comment|(?:ok|error|tout)-status|on-success|on-error|status-code)$/;
+/** Matches the header lines that do not change a controller's response. */
+const HARMLESS_HEADER = /^(?:Host: ?[\w.:[\]-]+$|(?:Accept|Connection|User-Agent|X-[\w-]+):)/i;
+
+const DEFAULT_REQUEST = {
+  method: 'OPTIONS',
+  uri: '/',
+  version: 'HTTP/1.0',
+  headers: [] as readonly string[],
+};
 
 /** Returns the exchanges that the `option httpchk` and the `http-check` rules of one section describe. */
 export function exchangesOf(rules: readonly Statement[]): readonly Exchange[] {
   const texts = (statement: Statement): readonly string[] => statement.slice(2).map(({ text }) => text);
   const option = rules.findLast((rule) => leadingWords(rule, 2) === 'option httpchk');
-  const [first, second] = option === undefined ? [] : texts(option);
+  const [first, second, ...rest] = option === undefined ? [] : texts(option);
+  // In the older syntax, headers follow the version.
+  const [version = DEFAULT_REQUEST.version, ...headers] =
+    rest.length === 0 ? [] : rest.join(' ').split('\r\n');
   const initial =
-    second === undefined ? { method: 'OPTIONS', uri: first ?? '/' } : { method: first ?? '', uri: second };
+    second === undefined
+      ? { ...DEFAULT_REQUEST, uri: first ?? '/' }
+      : { method: first ?? '', uri: second, version, headers };
   const exchanges = [{ ...initial, expectations: [] as (readonly string[])[] }];
   let sends = 0;
   for (const rule of rules) {
@@ -36,24 +51,45 @@ export function exchangesOf(rules: readonly Statement[]): readonly Exchange[] {
     if (directive === 'http-check expect') exchanges.at(-1)?.expectations.push(texts(rule));
     if (directive !== 'http-check send') continue;
     // The first `send` completes the request of `option httpchk`.
-    const base = (sends === 0 ? exchanges.pop() : undefined) ?? {
-      method: 'OPTIONS',
-      uri: '/',
-      expectations: [],
-    };
-    const options = sendOptions(texts(rule));
-    const uri = options.get('uri') ?? options.get('uri-lf') ?? base.uri;
-    exchanges.push({ ...base, method: options.get('meth') ?? base.method, uri });
+    const base = (sends === 0 ? exchanges.pop() : undefined) ?? { ...DEFAULT_REQUEST, expectations: [] };
+    exchanges.push({ ...base, ...requestOf(texts(rule), base) });
     sends += 1;
   }
   return exchanges;
 }
 
-function sendOptions(words: readonly string[]): ReadonlyMap<string, string> {
+/** Returns a request with the parts that the words of an `http-check send` replace. */
+function requestOf(words: readonly string[], base: Exchange): Omit<Exchange, 'expectations'> {
   const options = new Map<string, string>();
-  for (let at = 0; at < words.length; at += 1 + (SEND_VALUES.get(words[at] ?? '') ?? 1))
-    options.set(words[at] ?? '', words[at + 1] ?? '');
-  return options;
+  const headers = [];
+  for (let at = 0; at < words.length; at += words[at] === 'hdr' ? 3 : 2) {
+    const [name = '', value = '', content = ''] = words.slice(at, at + 3);
+    if (name === 'hdr') headers.push(`${value}: ${content}`);
+    else options.set(name, value);
+  }
+  return {
+    method: options.get('meth') ?? base.method,
+    uri: options.get('uri') ?? options.get('uri-lf') ?? base.uri,
+    version: options.get('ver') ?? base.version,
+    headers: headers.length > 0 ? headers : base.headers,
+  };
+}
+
+/** Returns the part of a request whose effect is unknown, if there is one. */
+export function unknownPartOf({ method, uri, version, headers }: Exchange): string | undefined {
+  if (!['GET', 'HEAD', 'OPTIONS'].includes(method)) return method;
+  if (/[\s%]/.test(uri)) return uri;
+  if (!/^HTTP\/1\.[01]$/.test(version)) return version;
+  return headers.find((header) => !HARMLESS_HEADER.test(header)) ?? headers.filter(isHost)[1];
+}
+
+/** Whether a request lacks the header that HTTP/1.1 requires. */
+export function lacksHost({ version, headers }: Exchange): boolean {
+  return version === 'HTTP/1.1' && !headers.some(isHost);
+}
+
+function isHost(header: string): boolean {
+  return /^host:/i.test(header);
 }
 
 /** Returns the response of a healthy OpenZiti controller. */

@@ -1,12 +1,17 @@
-import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import type { Reading, Variables } from '../../sim/index.ts';
-import { backendSettingsOf, notModelled, serverSettingsOf } from './backend-settings.ts';
+import { backendSettingsOf, serverSettingsOf } from './backend-settings.ts';
 import type { BackendSettings, ServerSettings } from './backend-settings.ts';
 import { Diagnostics, quoted } from './diagnostics.ts';
+import type { Position } from './diagnostics.ts';
+import { directivesOf, isProxy } from './directives.ts';
 import { LEADER_CHECK, healthCheckOf } from './health-check.ts';
 import type { HealthCheck } from './health-check.ts';
-import { UNMODELLED_GLOBALS, UNMODELLED_OPTIONS } from './keywords.ts';
-import { lineageOf, sectionsOf } from './sections.ts';
+import { checkGlobals } from './path/check-keywords.ts';
+import { checkServerOptions, countControllers } from './path/check-servers.ts';
+import { followClients } from './path/follow-clients.ts';
+import { frontendsOf, leadsTo } from './path/frontends.ts';
+import type { Frontend } from './path/frontends.ts';
+import { sectionsOf } from './sections.ts';
 import type { Section } from './sections.ts';
 import { serversOf } from './servers.ts';
 import type { Server } from './servers.ts';
@@ -18,8 +23,11 @@ export interface HaproxyBackend {
   readonly passes: HealthCheck['passes'];
   /** The simulated check: `http` finds the leader, and `tcp` passes for every controller. */
   readonly check: 'http' | 'tcp';
-  /** Why a server that leads gets no clients, or a follower does, although the check finds the leader. A clause. */
-  readonly defect?: string;
+  readonly position: Position;
+  /** The number of controllers that it has servers for, or null if a defect leaves that open. */
+  readonly controllers: number | null;
+  /** Whether HAProxy opens TLS for checks, and for clients. */
+  readonly tls: { readonly checkSsl: boolean; readonly ssl: boolean };
   /** The settings that the file states. */
   readonly stated: BackendSettings & ServerSettings;
 }
@@ -35,20 +43,19 @@ interface Candidate {
 /** The maximum length of a file, in characters. */
 const MAX_LENGTH = 1_000_000;
 
-const NEEDS_SSL = 'in http mode, a server needs `ssl`, because controllers require TLS';
-
 const START = { line: 1, column: 1 };
 
 /**
  * Reads the backend of an HAProxy configuration that leads to the controllers. Its warnings name everything that
- * affects a failover and is not simulated. It validates only the values that it uses.
+ * may keep a client from the leader, or affects a failover and is not simulated. It validates only the values that it uses.
  */
 export function readHaproxy(text: string, environment: Variables = {}): Reading<HaproxyBackend> {
   if (text.length > MAX_LENGTH)
     return { mistakes: [{ ...START, message: `the file is longer than ${MAX_LENGTH} characters` }] };
   const diagnostics = new Diagnostics();
   const sections = sectionsOf(text, environment, diagnostics);
-  const chosen = chooseBackend(sections, diagnostics);
+  const frontends = frontendsOf(sections);
+  const chosen = chooseBackend(sections, frontends, diagnostics);
   if (chosen === undefined) {
     if (diagnostics.errors.length === 0)
       diagnostics.error(START, 'no `backend` or `listen` section has a `server`');
@@ -56,11 +63,25 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
   }
   const { section, server, check } = chosen;
   const stated = { ...serverSettingsOf(server, diagnostics), ...backendSettingsOf(section, diagnostics) };
-  compareServers(chosen, diagnostics);
-  warnAboutOthers(sections, section, diagnostics);
-  const defect = check.passes === 'leader' ? defectOf(section, stated, diagnostics) : undefined;
+  const servers = serversOf(section, diagnostics);
+  const globals = sections.filter(({ keyword }) => keyword.text === 'global').flatMap(directivesOf);
+  const context = {
+    parsesHttp: stated.mode === 'http',
+    checksWithTls: check.usesTls,
+    verifiesByDefault: globals.findLast(({ name }) => name === 'ssl-server-verify')?.values !== 'none',
+  };
+  const hasFrontend = sections.some(
+    ({ keyword }) => keyword.text === 'frontend' || keyword.text === 'listen',
+  );
+  checkGlobals(globals, diagnostics);
+  followClients(hasFrontend ? frontends : null, { section, servers }, diagnostics);
+  for (const each of servers) {
+    checkServerOptions(each, context, diagnostics);
+    compareServer(each, chosen, diagnostics);
+  }
+  const controllers = countControllers(servers, diagnostics);
   const simulated = check.isSelective && check.passes !== 'all' ? 'http' : 'tcp';
-  if (check.passes !== 'leader') diagnostics.warn(check.position, checkWarning(check, simulated));
+  if (check.passes !== 'leader') diagnostics.defect(check.position, checkWarning(check, simulated));
   if (diagnostics.errors.length > 0) return { mistakes: diagnostics.errors };
   return {
     value: {
@@ -68,15 +89,26 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
       passes: check.passes,
       check: simulated,
       stated,
-      ...ifDefined('defect', defect),
+      position: { line: section.keyword.line, column: section.keyword.column },
+      controllers,
+      tls: { checkSsl: simulated === 'http' || check.usesTls, ssl: server.options.has('ssl') },
     },
     ignored: diagnostics.warnings,
   };
 }
 
-/** Returns the first backend whose check finds the leader, or else the first that tests a response, or else the first. */
-function chooseBackend(sections: readonly Section[], diagnostics: Diagnostics): Candidate | undefined {
-  const candidates = sections.flatMap((section) => candidateOf(section) ?? []);
+/**
+ * Returns the first backend whose check finds the leader, or else the first that tests a response, or else the first.
+ * Those that clients reach come before the others.
+ */
+function chooseBackend(
+  sections: readonly Section[],
+  frontends: readonly Frontend[],
+  diagnostics: Diagnostics,
+): Candidate | undefined {
+  const all = sections.flatMap((section) => candidateOf(section) ?? []);
+  const reached = all.filter(({ section }) => frontends.some((frontend) => leadsTo(frontend, section)));
+  const candidates = [...new Set([...reached, ...all])];
   const chosen =
     candidates.find(({ check }) => check.passes === 'leader') ??
     candidates.find(({ check }) => check.isSelective) ??
@@ -86,18 +118,14 @@ function chooseBackend(sections: readonly Section[], diagnostics: Diagnostics): 
     const { keyword, name } = chosen.section;
     diagnostics.warn(
       keyword,
-      `only the backend ${quoted(name)} is simulated, and not ${quoted(others.join(', '))}`,
+      `only the backend ${quoted(name)} is judged and simulated, and not ${quoted(others.join(', '))}`,
     );
   }
   return chosen;
 }
 
 function candidateOf(section: Section): Candidate | undefined {
-  if (section.keyword.text !== 'backend' && section.keyword.text !== 'listen') return undefined;
-  const state = lineageOf(section)
-    .flatMap(({ statements }) => statements)
-    .findLast(([{ text }]) => text === 'disabled' || text === 'enabled');
-  if (state?.[0].text === 'disabled') return undefined;
+  if (!isProxy(section, 'backend')) return undefined;
   // The problems of the chosen backend are reported when it is read again.
   const servers = serversOf(section, new Diagnostics());
   const checked = servers.filter(({ options }) => options.has('check') && !options.has('disabled'));
@@ -106,63 +134,24 @@ function candidateOf(section: Section): Candidate | undefined {
   return server && { section, server, check: healthCheckOf(section, server) };
 }
 
-/** Warns about the options that are not modelled, and about servers that differ from the one that stands for all. */
-function compareServers({ section, server: model, check }: Candidate, diagnostics: Diagnostics): void {
-  const settingsOf = (server: Server): string => JSON.stringify(serverSettingsOf(server, diagnostics));
-  for (const server of serversOf(section, diagnostics)) {
-    for (const { name, keyword, value } of server.options.values()) {
-      const effect = UNMODELLED_OPTIONS.get(name);
-      const isOwnPort = name === 'port' && server.address.endsWith(`:${value?.text}`);
-      if (effect !== undefined && !isOwnPort) diagnostics.warn(keyword, notModelled(name, effect));
-    }
-    const isSame =
-      settingsOf(server) === settingsOf(model) &&
-      server.options.has('check') === model.options.has('check') &&
-      healthCheckOf(section, server).passes === check.passes;
-    const name = quoted(server.name);
-    if (server.options.has('disabled'))
-      diagnostics.warn(
-        server.keyword,
-        `the server ${name} is disabled, but the simulation uses every controller`,
-      );
-    else if (!isSame)
-      diagnostics.warn(
-        server.keyword,
-        `the server ${name} is checked in another way than ${quoted(model.name)}, whose options the simulation uses for all`,
-      );
-  }
-}
-
-/** Returns the first defect of the servers that are controllers. A backup without a check is taken for an error page. */
-function defectOf(section: Section, { mode }: BackendSettings, diagnostics: Diagnostics): string | undefined {
-  const controllers = serversOf(section, diagnostics).filter(
-    ({ options }) => !options.has('disabled') && (options.has('check') || !options.has('backup')),
-  );
-  const plain = controllers.find(({ options }) => mode === 'http' && !options.has('ssl'));
-  if (plain !== undefined) diagnostics.warn(plain.keyword, NEEDS_SSL);
-  for (const server of controllers) {
-    const { passes, cause } = healthCheckOf(section, server);
+/** Reports how a server is checked differently from the one that stands for all. */
+function compareServer(
+  server: Server,
+  { section, server: model, check }: Candidate,
+  diagnostics: Diagnostics,
+): void {
+  const settingsOf = (each: Server): string => JSON.stringify(serverSettingsOf(each, diagnostics));
+  const name = quoted(server.name);
+  const { passes, cause } = healthCheckOf(section, server);
+  if (passes !== 'leader' && cause !== check.cause) {
     const reason = server.options.has('check') ? cause : 'it has no option `check`';
-    if (passes !== 'leader') return `HAProxy cannot tell whether ${quoted(server.name)} leads: ${reason}`;
+    diagnostics.defect(server.keyword, `HAProxy cannot tell whether ${name} leads: ${reason}`);
   }
-  return plain && `no client reaches ${quoted(plain.name)}: ${NEEDS_SSL}`;
-}
-
-/** Warns about the directives outside the backend that affect a failover. */
-function warnAboutOthers(sections: readonly Section[], backend: Section, diagnostics: Diagnostics): void {
-  for (const { keyword: header, statements } of sections) {
-    const routes = statements.filter(([{ text }]) => text === 'use_backend' || text === 'default_backend');
-    const rule = routes.find((route) => route[0].text === 'use_backend' && route.length > 2);
-    if (rule !== undefined && routes.some(([, target]) => target?.text === backend.name))
-      diagnostics.warn(
-        rule[0],
-        notModelled('use_backend', 'its condition decides which backend gets a client'),
-      );
-    for (const [keyword] of header.text === 'global' ? statements : []) {
-      const effect = UNMODELLED_GLOBALS.get(keyword.text);
-      if (effect !== undefined) diagnostics.warn(keyword, notModelled(keyword.text, effect));
-    }
-  }
+  if (settingsOf(server) !== settingsOf(model))
+    diagnostics.warn(
+      server.keyword,
+      `the server ${name} is checked in another way than ${quoted(model.name)}, whose options the simulation uses for all`,
+    );
 }
 
 /** By the controllers that pass a check: what that means for clients. */

@@ -24,6 +24,9 @@ export const SECTION_KEYWORDS: readonly string[] = [
   ...'log-forward log-profile fcgi-app crt-store traces acme'.split(' '),
 ];
 
+/** The line that separates the files of one configuration. As in HAProxy, a section ends with its file. */
+export const FILE_SEPARATOR = '\u001C';
+
 /** Matches the delimiters of Jinja, Go and ERB templates. */
 const TEMPLATE = /\{\{|\{%|<%/;
 
@@ -31,13 +34,19 @@ const TEMPLATE = /\{\{|\{%|<%/;
 export function sectionsOf(text: string, variables: Variables, diagnostics: Diagnostics): readonly Section[] {
   const sections: (Section & { readonly statements: Statement[] })[] = [];
   const allDefaults: Section[] = [];
+  const proxies = new Set<string>();
+  let section: (typeof sections)[number] | undefined;
   for (const statement of statementsOf(text, variables, diagnostics)) {
     const [keyword, name] = statement;
-    const section = sections.at(-1);
-    if (SECTION_KEYWORDS.includes(keyword.text)) {
+    if (keyword.text === FILE_SEPARATOR) section = undefined;
+    else if (SECTION_KEYWORDS.includes(keyword.text)) {
       const defaults = inherited(statement, allDefaults, diagnostics);
       const next = { keyword, name: name?.text ?? '', statements: [], defaults };
       sections.push(next);
+      section = next;
+      const title = `${keyword.text} ${next.name}`;
+      if (proxies.has(title)) diagnostics.defect(keyword, `HAProxy refuses a second ${quoted(title)}`);
+      if (PROXIES.includes(keyword.text)) proxies.add(title);
       if (keyword.text === 'defaults') allDefaults.push(next);
     } else if (section !== undefined) section.statements.push(statement);
     else if (diagnostics.errors.length === 0) {

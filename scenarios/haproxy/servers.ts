@@ -38,6 +38,7 @@ export function serversOf(backend: Section, diagnostics: Diagnostics): readonly 
     for (const word of statement) {
       const cause = whyUnreadable(word);
       if (cause !== null) diagnostics.error(word, cause);
+      if (word.unset !== undefined) diagnostics.defect(word, unknown(word, []));
     }
     const isDefault = keyword.text === 'default-server';
     const options = isDefault ? defaults : new Map(defaults);
@@ -65,7 +66,10 @@ function readOptions(words: readonly Word[], options: Map<string, Argument>, dia
       at += 1;
     } else if (negated !== name && isKnown) options.delete(negated);
     else if (isKnown) options.set(name, { name, keyword, value: undefined });
-    else if (!followsUnknown) diagnostics.warn(keyword, unknown(keyword, [...OPTIONS_WITH_VALUE, ...FLAGS]));
+    else if (!followsUnknown)
+      diagnostics.defect(keyword, unknown(keyword, [...OPTIONS_WITH_VALUE, ...FLAGS]));
+    // This one also overrides `ssl`, so it is more than the absence of `check-ssl`.
+    if (name === 'no-check-ssl') options.set(name, { name, keyword, value: undefined });
     followsUnknown = !isKnown;
   }
 }
@@ -77,5 +81,5 @@ const MAX_KEYWORD = 40;
 export function unknown({ text, unset }: Pick<Word, 'text' | 'unset'>, known: readonly string[]): string {
   if (unset !== undefined) return `the environment variable ${unset} is not set, so its settings are missing`;
   const nearest = text.length > MAX_KEYWORD ? null : closestMatch(text, known);
-  return `${quoted(text)} is unknown to Lockstep, and ignored${nearest === null ? '' : `; did you mean ${nearest}?`}`;
+  return `${quoted(text)} is unknown to Lockstep, and may affect clients${nearest === null ? '' : `; did you mean ${nearest}?`}`;
 }

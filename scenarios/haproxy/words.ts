@@ -1,3 +1,4 @@
+import { quoted } from './diagnostics.ts';
 import type { Diagnostics, Position } from './diagnostics.ts';
 
 /** A word of a line, after its quotes, escapes and variables have been resolved. */
@@ -37,7 +38,10 @@ export function wordsOf(
     PART.lastIndex = at;
     const [part, spaces, comment, literal, weak, plain = ''] = PART.exec(text) ?? [];
     if (part === undefined) {
-      diagnostics.error({ line, column: at + 1 }, `the quote in line ${line} is not closed`);
+      diagnostics.error(
+        { line, column: at + 1 },
+        `the quote before ${quoted(text.slice(at + 1))} is not closed`,
+      );
       return [];
     }
     if (comment !== undefined) break;

@@ -1,6 +1,7 @@
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import type { NodeConfiguration } from '../../sim/index.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
+import { fileFindings, findingsBehindBalancer } from '../configuration/file-findings.ts';
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { SETTING_FEATURE_NAMES } from '../file/scenario-keywords.ts';
@@ -10,31 +11,45 @@ import { SETTINGS } from '../settings/table.ts';
 import { settingValues, statedIn, valueIn, withStated } from '../settings/values.ts';
 import { haproxyFiles, isHaproxyFile } from '../haproxy/haproxy-files.ts';
 import { withSetting } from '../settings/paths.ts';
+import { FILE_SEPARATOR } from '../haproxy/sections.ts';
+import { assumedDefaults } from '../settings/assumed-defaults.ts';
+
+const BALANCER_TARGET = 'the load balancer';
 
 /**
  * Reads a controller's or HAProxy's configuration file: `settingsOf` for `check-config`, and `applied` for `--config`. The
- * parser's `faults` fail the former, but are only notes for the latter, which can simulate the file anyway.
+ * parser's `faults` fail the former, and make the latter incomplete, which can simulate the file anyway.
  */
 export const configurationFiles: NodeConfiguration<Scenario> = {
-  targetOf: (file, text) => (isHaproxyFile(file, text) ? 'the load balancer' : 'the controllers'),
+  targetOf: (file, text) => (isHaproxyFile(file, text) ? BALANCER_TARGET : 'the controllers'),
+  separatorOf: (target) => (target === BALANCER_TARGET ? FILE_SEPARATOR : undefined),
   settingsOf(file, text, environment) {
     if (isHaproxyFile(file, text)) return haproxyFiles.settingsOf(file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
-    const { ignored, differences, faults, noEffect } = parsed;
+    const { faults, noEffect } = parsed;
     const causes = noEffect === null ? [] : [noEffect];
     if (faults.length > 0) return { mistakes: [...causes, ...mistakesOf(faults)] };
     const reasons = [...causes.map(({ message }) => message), ...parsed.start.reasons];
     const start = { ...parsed.start, reasons };
-    return { value: { ...settingsOf(parsed.configuration), start }, ignored: [...ignored, ...differences] };
+    return { value: { ...settingsOf(parsed.configuration), start }, ignored: fileFindings(parsed, 'check') };
   },
   applied(scenario, file, text, environment) {
     if (isHaproxyFile(file, text)) return haproxyFiles.applied(scenario, file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
-    const ignored = [...parsed.ignored, ...mistakesOf(parsed.faults), ...parsed.differences];
-    const value = withConfiguration(scenario, parsed.configuration);
-    return { value, ignored, ...(parsed.noEffect && { noEffect: parsed.noEffect.message }) };
+    return {
+      value: withConfiguration(scenario, parsed.configuration),
+      ignored: fileFindings(parsed, 'run'),
+      findingsIn: ({ balancer, cluster }) => [
+        ...(balancer === undefined || balancer.check === 'tcp' ? [] : findingsBehindBalancer(parsed)),
+        ...assumedDefaults(parsed.configuration, cluster?.config ?? {}).map((message) => ({
+          message,
+          line: 1,
+          column: 1,
+        })),
+      ],
+    };
   },
 };
 

@@ -27,7 +27,7 @@ export const PROGRAM_ENDED = 'program-ended';
 /** The kind of the finding that a property is undecided. */
 export const UNDECIDED = 'undecided';
 
-/** The kind of the finding that a run has used no setting of the user's configuration file, which it leaves untested. */
+/** The kind of the finding that the user's configuration has a defect, or is not simulated as it is stated. */
 export const UNUSED_CONFIGURATION = 'unused-configuration';
 
 /** The kind of the finding that steps of a fixed order could not happen. */

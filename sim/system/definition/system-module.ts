@@ -72,9 +72,22 @@ export interface NodeConfiguration<S> {
    */
   settingsOf(file: string, text: string, environment?: Variables): Reading<NodeSettings>;
   /** Returns the scenario with all its nodes configured by the given file. */
-  applied(scenario: S, file: string, text: string, environment?: Variables): Reading<S>;
+  applied(
+    scenario: S,
+    file: string,
+    text: string,
+    environment?: Variables,
+  ): Reading<S> & RunDependentFindings<S>;
   /** Returns what a file configures, such as `the controllers`. A run takes one file for each. Default: the nodes. */
   targetOf?(file: string, text: string): string;
+  /** If a target takes several files, returns the line that separates them in the one text that is read. */
+  separatorOf?(target: string): string | undefined;
+}
+
+/** The findings about a configuration file that depend on what it runs with. */
+interface RunDependentFindings<S> {
+  /** Returns them, given the scenario after all files and options have changed it. */
+  findingsIn?(scenario: S, choices: ScenarioChoices): readonly FileDiagnostic[];
 }
 
 /** Environment variables by name. */
@@ -116,9 +129,9 @@ export type Reading<V> = ReadFile<V> | { readonly mistakes: readonly FileDiagnos
 /** A successfully parsed file. */
 export interface ReadFile<V> {
   readonly value: V;
-  /** Warnings about the parts of the file that have no effect, in file order. Absent if there are none. */
+  /** The findings about the file, such as the parts that have no effect. Absent if there are none. */
   readonly ignored?: readonly FileDiagnostic[];
-  /** The cause, if the file, or the part that decides its results, has no effect. Runs with such a file are incomplete. */
+  /** The cause, if the whole file has no effect. It counts as a finding that is `incomplete`. */
   readonly noEffect?: string;
 }
 
@@ -127,6 +140,8 @@ export interface FileDiagnostic {
   readonly message: string;
   readonly line: number;
   readonly column: number;
+  /** Set for a finding that makes the verdict on the file, and on runs with it, incomplete. */
+  readonly incomplete?: true;
 }
 
 /** The user's overrides for a scenario. Null keeps the scenario's own value. */

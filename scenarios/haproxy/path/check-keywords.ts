@@ -1,0 +1,64 @@
+import { MODELLED_DIRECTIVES } from '../backend-settings.ts';
+import { quoted } from '../diagnostics.ts';
+import type { Diagnostics } from '../diagnostics.ts';
+import { directivesOf } from '../directives.ts';
+import type { Directive } from '../directives.ts';
+import { CHECK_OPTIONS } from '../health-check.ts';
+import { ROUTING_DIRECTIVES } from '../keywords.ts';
+import { SECTION_KEYWORDS } from '../sections.ts';
+import type { Section } from '../sections.ts';
+import { SERVER_DIRECTIVES, unknown } from '../servers.ts';
+import type { Argument } from '../values.ts';
+import { HARMLESS_DIRECTIVES, HARMLESS_GLOBALS } from './harmless.ts';
+import type { HarmlessKeywords } from './harmless.ts';
+
+/** The directives of a proxy that other parts of the reader evaluate. */
+const EVALUATED = [
+  ...MODELLED_DIRECTIVES,
+  ...CHECK_OPTIONS,
+  ...SERVER_DIRECTIVES,
+  ...['http-check', 'tcp-check', 'bind', 'default_backend', 'use_backend', 'disabled', 'enabled'],
+];
+
+const KNOWN = [...EVALUATED, ...HARMLESS_DIRECTIVES.keys(), ...ROUTING_DIRECTIVES, ...SECTION_KEYWORDS];
+
+/** Matches the usual rule that waits for the start of a client's TLS handshake. */
+const AWAITS_HELLO = /^content accept if \{ req[._]ssl_hello_type 1 \}$/;
+
+/** Reports a directive or an option as a defect unless it is listed as harmless, and warns if it is not modelled. */
+export function checkKeyword(
+  setting: Argument | Directive,
+  harmless: HarmlessKeywords,
+  diagnostics: Diagnostics,
+): void {
+  const { name, keyword } = setting;
+  const values = 'values' in setting ? setting.values : (setting.value?.text ?? '');
+  const terms = harmless.get(name);
+  if (terms === undefined || terms.values?.test(values) === false) {
+    const unit =
+      name.startsWith('timeout ') && /^\d+$/.test(values)
+        ? ' (a time without a unit is in milliseconds)'
+        : '';
+    diagnostics.defect(
+      keyword,
+      `Lockstep cannot tell whether clients are served with ${quoted(`${name} ${values}`.trim())}${unit}`,
+    );
+  } else if (terms.unmodelled !== undefined)
+    diagnostics.warn(keyword, `\`${name}\` is not modelled: ${terms.unmodelled}`);
+}
+
+/** Checks the directives of a proxy on a client's path. `isPassthrough` tells whether it gets the client's TLS unopened. */
+export function checkDirectives(proxy: Section, isPassthrough: boolean, diagnostics: Diagnostics): void {
+  for (const directive of directivesOf(proxy)) {
+    const { name, keyword, values } = directive;
+    if (EVALUATED.includes(name) || (isPassthrough && name === 'tcp-request' && AWAITS_HELLO.test(values)))
+      continue;
+    if (KNOWN.includes(name)) checkKeyword(directive, HARMLESS_DIRECTIVES, diagnostics);
+    else diagnostics.defect(keyword, unknown({ ...keyword, text: name }, KNOWN));
+  }
+}
+
+/** Checks the directives of the sections `global`. */
+export function checkGlobals(globals: readonly Directive[], diagnostics: Diagnostics): void {
+  for (const directive of globals) checkKeyword(directive, HARMLESS_GLOBALS, diagnostics);
+}

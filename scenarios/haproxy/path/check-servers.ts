@@ -1,0 +1,109 @@
+import { quoted } from '../diagnostics.ts';
+import type { Diagnostics } from '../diagnostics.ts';
+import { list } from '../keywords.ts';
+import type { Server } from '../servers.ts';
+import type { Argument } from '../values.ts';
+import { checkKeyword } from './check-keywords.ts';
+import { HARMLESS_SERVER_OPTIONS } from './harmless.ts';
+
+/** What a server's options depend on in the rest of the file. */
+export interface ServerContext {
+  readonly parsesHttp: boolean;
+  readonly checksWithTls: boolean;
+  /** Whether a server without `verify` verifies certificates. */
+  readonly verifiesByDefault: boolean;
+}
+
+/** The options that other parts of the reader evaluate. */
+const EVALUATED = list(
+  'check check-ssl no-check-ssl disabled downinter fall fastinter inter on-marked-down rise ssl verify',
+);
+
+const ADDRESS = /^(?:ipv[46]@)?([^@/*]+):([1-9]\d*)$/;
+
+/** Reports each server that is not one controller of its own, and returns the number of controllers, or null if unknown. */
+export function countControllers(servers: readonly Server[], diagnostics: Diagnostics): number | null {
+  const names = new Map<string, string>();
+  for (const { keyword, name, address, options } of servers) {
+    const key = address
+      .toLowerCase()
+      .replace(/^ipv[46]@/, '')
+      .replace(/^localhost:/, '127.0.0.1:');
+    const first = names.get(key);
+    const report = (text: string): void => diagnostics.defect(keyword, `the server ${quoted(name)} ${text}`);
+    if (keyword.text === 'server-template')
+      report('is a template, so DNS decides which controllers get a server');
+    else if (options.has('disabled')) report('is disabled, so nobody is served while its controller leads');
+    else if (!ADDRESS.test(address) || address.startsWith('0.0.0.0:'))
+      report(`has the address ${quoted(address)}, which is not a host and a port`);
+    else if (first !== undefined)
+      report(`has the same address as ${quoted(first)}, so a controller may have no server`);
+    else names.set(key, name);
+  }
+  return names.size === servers.length ? names.size : null;
+}
+
+/** Reports the options of a server with which checks or clients may not reach its controller. */
+export function checkServerOptions(server: Server, context: ServerContext, diagnostics: Diagnostics): void {
+  const { keyword, options } = server;
+  const verify = options.get('verify')?.value?.text;
+  const verifies =
+    (options.has('ssl') || context.checksWithTls) &&
+    (verify === undefined ? context.verifiesByDefault : verify !== 'none');
+  if (verifies && options.has('ca-file'))
+    diagnostics.warn(
+      keyword,
+      'certificates are not opened: those of the controllers must be valid, and signed by the `ca-file`',
+    );
+  else if (verifies)
+    diagnostics.defect(
+      keyword,
+      'HAProxy refuses a server with TLS that has neither `ca-file` nor `verify none`',
+    );
+  for (const option of options.values()) {
+    if (EVALUATED.includes(option.name)) continue;
+    const problem = problemOf(option, server, context.parsesHttp, verifies);
+    if (problem === undefined) checkKeyword(option, HARMLESS_SERVER_OPTIONS, diagnostics);
+    else if (problem !== null)
+      diagnostics.defect(
+        option.keyword,
+        `${quoted(`${option.name} ${option.value?.text ?? ''}`.trim())} ${problem}`,
+      );
+  }
+}
+
+/** Returns what is wrong with an option that depends on others, null if nothing is, or undefined for any other option. */
+function problemOf(
+  { name, value }: Argument,
+  { address, options }: Server,
+  parsesHttp: boolean,
+  verifies: boolean,
+): string | null | undefined {
+  const text = value?.text ?? '';
+  const [, host = '', port] = ADDRESS.exec(address) ?? [];
+  if (name.includes('send-proxy')) return 'sends the PROXY protocol, which controllers do not speak';
+  switch (name) {
+    case 'addr':
+    case 'port':
+      return text === host || text === port
+        ? null
+        : 'sends checks to another address than clients, and Lockstep cannot tell what responds there';
+    case 'alpn':
+    case 'check-alpn': {
+      // Without `check-alpn`, checks offer the protocols of `alpn`.
+      const isUnderstood =
+        name === 'alpn' && options.has('check-alpn') && parsesHttp && text === 'h2,http/1.1';
+      return text === 'http/1.1' || isUnderstood
+        ? null
+        : 'lets the controller choose a protocol that the check or the client may not speak';
+    }
+    case 'sni':
+    case 'check-sni':
+    case 'verifyhost':
+      return !verifies || text === host || text === `str(${host})`
+        ? null
+        : "requires a name that the controller's certificate may lack, because it is not the server's host";
+    default:
+      return undefined;
+  }
+}
