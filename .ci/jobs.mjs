@@ -71,6 +71,7 @@ const LONG_TESTS = {
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
+  deployment: ['scenarios/haproxy/sound-files.', 'dev/bench/deployments/'],
   live: ['live/'],
   'live-bugs': ['live/simulated/known-bugs.'],
   'mixed-cluster': ['dev/released/mixed-cluster.'],
@@ -299,6 +300,9 @@ export const LONG = [
     tasks: mysqlTasks,
   },
   longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
+  longTests('deployment', "operators' files mean the same to the simulation as to the real HAProxy", [
+    'deployment',
+  ]),
   {
     name: 'servers',
     covers: 'standbys, PgBouncer, Sentinel and HAProxy: 50 seeds each, the same in two processes',

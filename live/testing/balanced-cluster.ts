@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { availablePorts } from '../cluster/available-ports.ts';
@@ -30,6 +30,10 @@ export interface BalancedClusterSettings {
   readonly checkouts?: Readonly<Record<string, string>>;
   /** Returns the options of Node for a controller's process. Default: none. */
   readonly nodeOptions?: (id: string) => readonly string[];
+  /** Changes the text of each controller's file. */
+  readonly edit?: (text: string) => string;
+  /** Starts a relay between HAProxy's backend and a controller's port, and resolves with its own port. */
+  readonly relay?: (port: number) => Promise<number>;
 }
 
 /** The timeout of a request sent directly to a controller, in milliseconds. */
@@ -58,7 +62,7 @@ export class BalancedCluster {
    * members.
    */
   static async start(options: BalancedClusterSettings): Promise<BalancedCluster> {
-    const { settings, lines, network } = options;
+    const { settings, lines, network, edit, relay } = options;
     const folder = mkdtempSync(join(tmpdir(), 'lockstep-live-'));
     const cluster = new BalancedCluster(folder, options);
     const ports = await availablePorts(CONTROLLERS.flatMap(() => [0, 0]));
@@ -72,8 +76,16 @@ export class BalancedCluster {
       };
     });
     await writeClusterFiles(folder, { controllers, settings });
-    const servers = controllers.map(({ id, webPort }): BalancedServer => {
-      return { id, webPort, ...(network === undefined ? {} : { namespace: network.namespaceOf(id) }) };
+    for (const file of CONTROLLERS.map((id) => join(folder, `${id}.yml`)))
+      if (edit !== undefined) writeFileSync(file, edit(readFileSync(file, 'utf8')));
+    const relayPorts = relay && (await Promise.all(controllers.map(({ webPort }) => relay(webPort))));
+    const servers = controllers.map(({ id, webPort }, at): BalancedServer => {
+      return {
+        id,
+        webPort,
+        relayPort: relayPorts?.[at],
+        ...(network === undefined ? {} : { namespace: network.namespaceOf(id) }),
+      };
     });
     for (const id of CONTROLLERS) cluster.run(id);
     for (const mode of MODES) {

@@ -15,6 +15,8 @@ export type BalancerMode = (typeof MODES)[number];
 export interface BalancedServer {
   readonly id: string;
   readonly webPort: number;
+  /** The port through which the backend reaches `webPort`. Default: that port itself. */
+  readonly relayPort?: number | undefined;
   /** The network namespace in which the controller listens. Default: this machine's own. */
   readonly namespace?: string;
 }
@@ -55,7 +57,11 @@ export function writeHaproxyFile(folder: string, { mode, servers, lines }: Balan
     .replace('\nbackend ctrl\n', ['', 'backend ctrl', ...lines.map((line) => `    ${line}`), ''].join('\n'))
     .replaceAll('check-ssl verify none', isHttp ? `ssl crt ${chainOf(folder, 'client')} ${authority}` : '$&');
   const balanced = servers.reduce(
-    (changed, server) => changed.replace(new RegExp(`(server ${server.id}) \\S+`), `$1 ${addressOf(server)}`),
+    (changed, server) =>
+      changed.replace(
+        new RegExp(`(server ${server.id}) \\S+`),
+        `$1 ${addressOf({ ...server, webPort: server.relayPort ?? server.webPort })}`,
+      ),
     text,
   );
   const direct = isHttp ? [] : servers.map((server) => directListener(folder, server));
