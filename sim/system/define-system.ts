@@ -2,7 +2,7 @@ import { definitionObligations } from './definition/definition-obligations.ts';
 import { HOUR } from '../clock/duration.ts';
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
-import { withConsensusHeadlines } from '../consensus/headlines.ts';
+import { withConsensusHeadlines } from '../consensus/properties/headlines.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../input/calibration.ts';
 import {

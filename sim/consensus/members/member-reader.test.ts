@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { always } from '../invariants/always.ts';
-import { defineSystem } from '../system/define-system.ts';
-import { scriptedProcess, scriptedProgram } from '../testing/scripted-process.ts';
+import { always } from '../../invariants/always.ts';
+import { defineSystem } from '../../system/define-system.ts';
+import { scriptedProcess, scriptedProgram } from '../../testing/scripted-process.ts';
 import { MemberReader } from './member-reader.ts';
-import { BY_NAME, runCluster } from './testing/scripted-cluster.ts';
+import { BY_NAME, runCluster } from '../testing/scripted-cluster.ts';
 
 const reader = new MemberReader(BY_NAME, ['a', 'b'], [0, 1]);
 const read = (state: unknown) => reader.of({ state: () => state, name: () => 'a' }, 0);

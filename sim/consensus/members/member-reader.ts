@@ -1,10 +1,10 @@
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { WorldView } from '../property/world-view.ts';
-import { isMap } from '../values/any-realm.ts';
-import { toPortable } from '../values/portable-json.ts';
-import { thrownText } from '../values/thrown-text.ts';
-import { SpecError } from '../world/spec/spec-check.ts';
-import type { Consensus } from './declaration.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { WorldView } from '../../property/world-view.ts';
+import { isMap } from '../../values/any-realm.ts';
+import { toPortable } from '../../values/portable-json.ts';
+import { thrownText } from '../../values/thrown-text.ts';
+import { SpecError } from '../../world/spec/spec-check.ts';
+import type { Consensus } from '../declaration.ts';
 
 type Role = 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'learner' | 'removed';
 

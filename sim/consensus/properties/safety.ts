@@ -1,8 +1,8 @@
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { PropertyFamily, PropertyInfo } from '../property/property.ts';
-import { contentOf, shorten } from './member-reader.ts';
-import type { AppliedEntry, MemberReader } from './member-reader.ts';
-import { memberWatch } from './member-watch.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
+import { contentOf, shorten } from '../members/member-reader.ts';
+import type { AppliedEntry, MemberReader } from '../members/member-reader.ts';
+import { memberWatch } from '../members/member-watch.ts';
 import { TermLeaders } from './term-leaders.ts';
 
 /** Raft's Election Safety. */

@@ -1,6 +1,6 @@
-import { propertiesUnder } from '../property/headline.ts';
-import type { Headline } from '../property/headline.ts';
-import type { Consensus } from './declaration.ts';
+import { propertiesUnder } from '../../property/headline.ts';
+import type { Headline } from '../../property/headline.ts';
+import type { Consensus } from '../declaration.ts';
 import { CATCH_UP, FAILOVER, FOLLOWERS_CATCH_UP, LEADER_RETURNS } from './liveness.ts';
 import { EQUAL_ENTRIES, ONE_LEADER_PER_TERM } from './safety.ts';
 

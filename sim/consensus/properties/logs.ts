@@ -1,4 +1,4 @@
-import type { LogEntry } from './member-reader.ts';
+import type { LogEntry } from '../members/member-reader.ts';
 
 /** Returns the entry at an index, or undefined if it is compacted or beyond the end. */
 export function entryAt(log: readonly LogEntry[], index: bigint): LogEntry | undefined {

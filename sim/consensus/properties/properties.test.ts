@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { MINUTE, SECOND } from '../clock/micros.ts';
-import type { TimedFault } from '../plan/fault-plan.ts';
-import { MemberReader } from './member-reader.ts';
-import { BY_NAME, logOf, runCluster } from './testing/scripted-cluster.ts';
-import type { Timeline } from './testing/scripted-cluster.ts';
+import { MINUTE, SECOND } from '../../clock/micros.ts';
+import type { TimedFault } from '../../plan/fault-plan.ts';
+import { MemberReader } from '../members/member-reader.ts';
+import { BY_NAME, logOf, runCluster } from '../testing/scripted-cluster.ts';
+import type { Timeline } from '../testing/scripted-cluster.ts';
 import { voteLemmas } from './vote-lemmas.ts';
 
 const leads = (term: unknown, others = {}) => ({ role: 'leader', term, ...others });

@@ -1,5 +1,5 @@
-import type { Narrator } from '../property/report-formatters.ts';
-import type { Member } from './member-reader.ts';
+import type { Narrator } from '../../property/report-formatters.ts';
+import type { Member } from '../members/member-reader.ts';
 
 /** A member's new role, as a trace records it. It is null if the member's program has ended. */
 type RoleChange = { readonly role: string | null; readonly term?: string };

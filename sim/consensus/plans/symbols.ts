@@ -1,7 +1,7 @@
-import type { NodeRef } from '../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { WorldView } from '../property/world-view.ts';
-import type { MemberReader } from './member-reader.ts';
+import type { NodeRef } from '../../plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { WorldView } from '../../property/world-view.ts';
+import type { MemberReader } from '../members/member-reader.ts';
 
 /** The running leader of the highest term. */
 export const LEADER: NodeRef = '@leader';

@@ -1,9 +1,9 @@
-import { ACTOR, PEER } from '../plan/awaited-state.ts';
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { WorldView } from '../property/world-view.ts';
-import type { StateDefinition } from '../world/spec/state-definition.ts';
-import { appliedIndexOf } from './member-reader.ts';
-import type { Member, MemberReader } from './member-reader.ts';
+import { ACTOR, PEER } from '../../plan/awaited-state.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { WorldView } from '../../property/world-view.ts';
+import type { StateDefinition } from '../../world/spec/state-definition.ts';
+import { appliedIndexOf } from '../members/member-reader.ts';
+import type { Member, MemberReader } from '../members/member-reader.ts';
 import { LEADER, resolveSymbol } from './symbols.ts';
 
 /** The states of a consensus cluster that faults and requests can wait for. */

@@ -1,14 +1,14 @@
-import { formatDuration } from '../clock/duration.ts';
-import { MILLISECOND, MINUTE, SECOND } from '../clock/micros.ts';
-import type { Micros } from '../clock/micros.ts';
-import type { Fault } from '../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { Monitor, PropertyFamily, PropertyInfo, Reporter } from '../property/property.ts';
-import type { WorldView } from '../property/world-view.ts';
-import { Connectivity } from './connectivity.ts';
-import { appliedIndexOf, hasExited } from './member-reader.ts';
-import type { Member, MemberReader } from './member-reader.ts';
-import { memberWatch } from './member-watch.ts';
+import { formatDuration } from '../../clock/duration.ts';
+import { MILLISECOND, MINUTE, SECOND } from '../../clock/micros.ts';
+import type { Micros } from '../../clock/micros.ts';
+import type { Fault } from '../../plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { Monitor, PropertyFamily, PropertyInfo, Reporter } from '../../property/property.ts';
+import type { WorldView } from '../../property/world-view.ts';
+import { Connectivity } from '../members/connectivity.ts';
+import { appliedIndexOf, hasExited } from '../members/member-reader.ts';
+import type { Member, MemberReader } from '../members/member-reader.ts';
+import { memberWatch } from '../members/member-watch.ts';
 
 /**
  * The time after which a wait is a violation, unless the run's recovery is longer. A library's timeouts are unknown, and

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../clock/micros.ts';
-import { defineSystem } from '../system/define-system.ts';
-import { run } from '../world/run.ts';
+import { SECOND } from '../../clock/micros.ts';
+import { defineSystem } from '../../system/define-system.ts';
+import { run } from '../../world/run.ts';
 import { roleNarrator } from './role-story.ts';
-import { BASIC, namesOf, smallRaft } from './testing/small-raft.ts';
+import { BASIC, namesOf, smallRaft } from '../testing/small-raft.ts';
 
 it('records each change of role in the trace, without changing the run', () => {
   const system = defineSystem({

@@ -1,12 +1,12 @@
-import type { Fault } from '../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
-import type { Monitor, PropertyFamily, Reporter } from '../property/property.ts';
-import type { WorldView } from '../property/world-view.ts';
+import type { Fault } from '../../plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { Monitor, PropertyFamily, Reporter } from '../../property/property.ts';
+import type { WorldView } from '../../property/world-view.ts';
 import { lemma } from './lemma.ts';
 import { entryAt, formatEntry, formatLogEnd, isBehind, lacks } from './logs.ts';
-import { appliedIndexOf } from './member-reader.ts';
-import type { LogEntry, Member, MemberReader } from './member-reader.ts';
-import { memberWatch, memberWithLostDisk } from './member-watch.ts';
+import { appliedIndexOf } from '../members/member-reader.ts';
+import type { LogEntry, Member, MemberReader } from '../members/member-reader.ts';
+import { memberWatch, memberWithLostDisk } from '../members/member-watch.ts';
 
 const LOG_MATCHING = lemma(
   'log-matching',
