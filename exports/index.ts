@@ -47,6 +47,7 @@ export type {
   AnsweredRequest,
   RequestWithResponse,
   Consensus,
+  ConsensusOperations,
   DefinedSystem,
   InputParts,
   InvariantDetails,

@@ -199,6 +199,15 @@ export type { Setting, SettingValues, Settings, StatedSettings } from './input/s
 export { REQUESTS_DELIVERED } from './invariants/delivery.ts';
 export type { PropertyWithWorkload, Workload, WorkloadRun } from './input/workload.ts';
 export { requestsForObjectives } from './consensus/plans/aimed-requests.ts';
+export { BASIC_STEPS, OPERATION_STEPS, withoutFaultSteps } from './consensus/acceptance/steps.ts';
+export {
+  OPERATION_KINDS,
+  isPlannedOperation,
+  namesMember,
+  plannedOperation,
+} from './consensus/operations.ts';
+export type { ConsensusOperations, OperationKind, PlannedOperation } from './consensus/operations.ts';
+export { LEADER as DEFAULT_RECEIVER } from './consensus/plans/symbols.ts';
 export type { Consensus } from './consensus/declaration.ts';
 export { TermLeaders } from './consensus/properties/term-leaders.ts';
 export type { StatedNetwork } from './input/stated-network.ts';

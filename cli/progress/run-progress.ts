@@ -22,17 +22,21 @@ export function runProgress(
   let start = host.clock();
   let before = 0;
   return {
-    update({ now, share = 0 }) {
+    update({ now, share = 0, waitingFor }) {
       // Reading a trace can take long before the first event, so start the clock only then.
       if (before === 0 || share < before) start = host.clock();
       before = share;
       const elapsedMs = host.clock() - start;
       if (share > 0 && elapsedMs >= SHOW_AFTER_MS) {
+        const rest =
+          waitingFor === undefined
+            ? formatLeft((elapsedMs * (1 - share)) / share)
+            : `waits for ${waitingFor}`;
         const status = fitLine(
           [
             { text: what, rank: 1 },
             { text: `${duration(now / 1000)} of virtual time`, rank: 2 },
-            { text: formatLeft((elapsedMs * (1 - share)) / share), rank: 0 },
+            { text: rest, rank: 0 },
           ],
           statusWidth(stream),
         );

@@ -1,7 +1,7 @@
 import type * as fc from 'fast-check';
 import type { Seed } from '../../reports/index.ts';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
-import { SECOND, SpecError, kindOfFailure, withCause } from '../../sim/index.ts';
+import { SECOND, withoutFaultSteps, SpecError, kindOfFailure, withCause } from '../../sim/index.ts';
 import type {
   DefinedSystem,
   FaultPlan,
@@ -121,7 +121,7 @@ function inputWith(system: DefinedSystem, seed: Seed, drawn: DrawnParts): System
   // fast-check's records have no prototype, so they would differ from those that are read from a scenario file.
   const { faults = [], requests = [] } = structuredClone(plan) ?? {};
   return {
-    ...input,
+    ...(plan === undefined ? input : withoutFaultSteps(input)),
     profile: { ...input.profile, ...structuredClone(profile) },
     ...(plan && {
       plan: {

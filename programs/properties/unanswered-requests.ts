@@ -27,9 +27,12 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
         let hasFault = false;
         /** A silent connection is a fault that never ends. */
         let hasBlackhole = false;
+        /** An acceptance phase can inject faults after the start of the recovery. */
+        let calmFrom = view.recoveryFrom;
         return {
           onFault(_fault, ended) {
             if (!ended) hasFault = true;
+            if (!ended && view.now >= view.recoveryFrom) calmFrom = Infinity;
           },
           onNote(_node, note) {
             if (isServiceFault(note)) hasFault = true;
@@ -44,7 +47,7 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             if (request === undefined) return;
             open.delete(key);
             const kind = responseKind(response);
-            if (kind === NOT_MADE || hasBlackhole || (hasFault && request.at < view.recoveryFrom)) return;
+            if (kind === NOT_MADE || hasBlackhole || (hasFault && request.at < calmFrom)) return;
             requestCount += 1;
             if (typeof response === 'object' && response !== null && 'status' in response) return;
             cause ??= waitsIn(view)[0];

@@ -8,6 +8,8 @@ export interface RunPosition {
   readonly events: number;
   /** The completed fraction of the run, from 0 to 1, if known. The run may end before it reaches 1. */
   readonly share?: number;
+  /** What a run waits for after its planned end, if its system says so. */
+  readonly waitingFor?: string;
 }
 
 /** Yields to the event loop and reports a run's progress. It throws if the work should stop. */

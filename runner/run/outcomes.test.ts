@@ -10,7 +10,7 @@ import {
   run,
 } from '../../sim/index.ts';
 import { causesOfDifference } from '../system/first-difference.ts';
-import { inputOf } from '../system/system-scenario.ts';
+import { inputOf } from '../system/scenario-input.ts';
 import { differenceOf, isSameRun } from './nondeterminism.ts';
 
 const HANGS = undefined;

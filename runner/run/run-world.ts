@@ -24,6 +24,7 @@ interface SteppableRun extends UnsettledRun {
   /** Absent if its steps cannot be stopped. */
   readonly runningStep?: RunningStep;
   readonly view: RunPosition;
+  readonly waitingFor?: string | null;
 }
 
 /**
@@ -58,9 +59,13 @@ export async function inSlices(
       if ((hasPrograms || world.unsettled) && !(await advance())) return;
       const { now, events } = world.view;
       const position = { now, events };
-      await yieldNow(
-        shareOf === undefined ? position : { ...position, share: Math.min(1, shareOf(position)) },
-      );
+      const share = shareOf && Math.min(1, shareOf(position));
+      const waitingFor = share === 1 ? (world.waitingFor ?? null) : null;
+      await yieldNow({
+        ...position,
+        ...(share !== undefined && { share }),
+        ...(waitingFor !== null && { waitingFor }),
+      });
     }
   } finally {
     driver.end();

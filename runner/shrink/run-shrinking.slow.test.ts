@@ -3,7 +3,7 @@ import { plainVocabulary } from '../../reports/index.ts';
 import { SECOND, SpecError, always, defineSystem, inputShrinker } from '../../sim/index.ts';
 import type { SystemInput } from '../../sim/index.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
-import { inputOf } from '../system/system-scenario.ts';
+import { inputOf } from '../system/scenario-input.ts';
 import { RunShrinking } from './run-shrinking.ts';
 
 /** Fails if `read` arrives 1 s to 1.3 s after `write`. */

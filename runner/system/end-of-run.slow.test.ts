@@ -7,7 +7,8 @@ import { campaignDocumentSchema, runDocumentSchema } from '../../reports/testing
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { SystemInput } from '../../sim/index.ts';
 import { createBackend } from '../create-backend.ts';
-import { inputOf, parseSystemScenario, printSystemScenario, scenarioOf } from './system-scenario.ts';
+import { inputOf, scenarioOf } from './scenario-input.ts';
+import { parseSystemScenario, printSystemScenario } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
 
 /** Runs the command on a system with one program. `parts` are more options of the system. */

@@ -7,13 +7,12 @@ import { scriptedProgram } from '../../sim/testing/scripted-process.ts';
 import { asLoaded } from '../testing/loaded-system.ts';
 import { isSystemConfiguration, plainForm } from './plain-form.ts';
 import { withKeysSet } from './set-keys.ts';
+import { inputOf, scenarioOf } from './scenario-input.ts';
 import {
-  inputOf,
   moduleNamedIn,
   parseSystemScenario,
   printSystemScenario,
   releaseNamedIn,
-  scenarioOf,
 } from './system-scenario.ts';
 
 const idle = { timers: [], start: () => 0, step: () => 0 };

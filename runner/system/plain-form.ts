@@ -25,17 +25,9 @@ import type {
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { pathFrom } from '../files/system-path.ts';
 import { callUserCode, generatedInput, simplerInputs } from './own-inputs.ts';
-import {
-  generates,
-  inputOf,
-  jsonSchemaOf,
-  objectivesIn,
-  withAllGenerated,
-  parseSystemScenario,
-  printSystemScenario,
-  scenarioOf,
-} from './system-scenario.ts';
 import { keepsStated } from './keeps-stated.ts';
+import { inputOf, objectivesIn, withAllGenerated, scenarioOf } from './scenario-input.ts';
+import { generates, jsonSchemaOf, parseSystemScenario, printSystemScenario } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
 
 /**
@@ -149,7 +141,10 @@ export function plainForm(
         },
       };
     },
-    configurationOf({ input: { profile, span, settings, objectives, order, calibration }, selected }) {
+    configurationOf({
+      input: { profile, span, settings, objectives, order, calibration, acceptanceSteps },
+      selected,
+    }) {
       return {
         system: MODULE,
         module: path,
@@ -159,6 +154,7 @@ export function plainForm(
         span,
         selected,
         ...upgraded,
+        ...(acceptanceSteps !== undefined && { acceptanceSteps }),
         ...(order !== undefined && { order }),
         ...(calibration !== undefined && { calibration }),
         ...(settings !== undefined && { settings }),
@@ -167,8 +163,10 @@ export function plainForm(
     },
     inputIn({ seed, plan, configuration }) {
       if (!isSystemConfiguration(configuration)) return 'this is not the trace of a system';
-      const { profile, span, settings, objectives, order, selected, calibration } = configuration;
+      const { profile, span, settings, objectives, order, selected, calibration, acceptanceSteps } =
+        configuration;
       const stated = {
+        ...(acceptanceSteps !== undefined && { acceptanceSteps }),
         ...(calibration !== undefined && { calibration }),
         ...(order !== undefined && { order }),
         ...(settings !== undefined && { settings }),
@@ -204,6 +202,8 @@ export interface SystemConfiguration {
    * service.
    */
   readonly calibration?: NonNullable<SystemInput['calibration']>;
+  /** The steps of the acceptance phase, if the run has one. */
+  readonly acceptanceSteps?: readonly string[];
   /** The service-level objectives, if there are any. */
   readonly objectives?: Objectives;
 }
@@ -222,11 +222,13 @@ export function isSystemConfiguration(value: unknown): value is SystemConfigurat
     selected,
     objectives,
     order,
+    acceptanceSteps = [],
   } = value as Partial<Record<keyof SystemConfiguration, unknown>>;
   return (
     system === MODULE &&
     typeof module === 'string' &&
     typeof moduleDigest === 'string' &&
+    Array.isArray(acceptanceSteps) &&
     typeof go === 'string' &&
     typeof upgradeFrom === 'string' &&
     [profile, span].every((part) => typeof part === 'object' && part !== null) &&

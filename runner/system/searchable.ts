@@ -10,7 +10,8 @@ import { attributeError, withUserErrors } from './user-errors.ts';
 import { withImpureCalls } from './impure-calls.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { specOf, systemRun } from './system-run.ts';
-import { inputOf, printSystemScenario, scenarioOf } from './system-scenario.ts';
+import { inputOf, scenarioOf } from './scenario-input.ts';
+import { printSystemScenario } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
 import { locateLoopsWith, stoppableSearch } from '../run/endless-steps.ts';
 

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { always, defineSystem } from '../../sim/index.ts';
+import { OPERATION_KINDS, always, defineSystem } from '../../sim/index.ts';
 import { scriptedProcess } from '../../sim/testing/scripted-process.ts';
-import { inputOf, parseSystemScenario, scenarioOf } from './system-scenario.ts';
+import { inputOf, scenarioOf } from './scenario-input.ts';
+import { parseSystemScenario, printSystemScenario } from './system-scenario.ts';
 
 const system = defineSystem({
   nodes: { a: scriptedProcess({}) },
@@ -34,7 +35,7 @@ it.each([
   [cluster, "{ at: 1s, crash: '@leader' }", undefined],
   [cluster, "{ at: 1s, after: elected, crash: '@actor' }", undefined],
   [cluster, "{ at: 1s, crash: '@actor' }", '@actor without a state'],
-  [cluster, "{ at: 1s, crash: '@learner' }", '@learner'],
+  [cluster, "{ at: 1s, crash: '@witness' }", '@witness'],
   [system, "{ at: 1s, crash: '@leader' }", '@leader'],
 ])('accepts only the symbols that mean something (%#)', (of, fault, found) => {
   const text = `name: some\nsummary: some\nsystem: ./system.ts\nfaults:\n  - ${fault}\n`;
@@ -65,4 +66,19 @@ it('says which option gives a system a leader', () => {
   const read = parseSystemScenario('some.yaml', text, { system, properties: [] });
 
   expect('problems' in read && read.problems[0]?.expected).toContain('the option consensus');
+});
+
+it('reads the operations and the acceptance steps of generated runs as it has printed them', () => {
+  const operations = Object.fromEntries(OPERATION_KINDS.map((kind) => [kind, () => ({})]));
+  const operated = defineSystem({
+    nodes: { a: scriptedProcess({}), b: scriptedProcess({}) },
+    consensus: { role: String, term: Number, configuration: () => null, operations },
+  });
+  for (let seed = 1; seed <= 20; seed += 1) {
+    const input = operated.generate(seed);
+    const text = printSystemScenario(scenarioOf(title, input), operated);
+    const read = parseSystemScenario('some.yaml', text, { system: operated, properties: [] });
+
+    expect(inputOf(read, seed, operated)).toEqual(input);
+  }
 });

@@ -2,7 +2,7 @@ import { isMap, isScalar } from 'yaml';
 import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-schemas.ts';
 import { afterField } from '../../sim/format/faults/after-field.ts';
 import { faultVariants } from '../../sim/format/faults/fault-schemas.ts';
-import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
+import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
 import {
   MACHINE_FIELDS,
   NETWORK_DOC,
@@ -14,46 +14,32 @@ import {
   readScenario,
 } from '../../sim/format/scenario/scenario-keys.ts';
 import { OBJECTIVES } from '../../sim/format/scenario/objectives.ts';
-import { settingField, statedValue } from '../../sim/format/scenario/setting-schema.ts';
+import { settingField } from '../../sim/format/scenario/setting-schema.ts';
 import { SHRUNK_WITH } from '../../sim/format/scenario/shrunk-with.ts';
-import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { stepSchema } from '../../sim/format/scenario/step-schemas.ts';
-import type { Seed } from '../../sim/format/seed.ts';
-import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { keyedUnion } from '../../sim/format/yaml/keyed-union.ts';
 import { listOf } from '../../sim/format/yaml/list-schema.ts';
 import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { formatYaml } from '../../sim/format/yaml/format-yaml.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
-import type { Range } from '../../sim/format/yaml/quantity.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
 import { count, oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
+  BASIC_STEPS,
   DISK_MODELS,
-  SECOND,
-  drawnFrom,
+  OPERATION_STEPS,
   faultKey,
   isParticipant,
   nodesOfFault,
   objectiveProperties,
   objectivesOf,
-  requestsForObjectives,
-  streams,
 } from '../../sim/index.ts';
-import type {
-  DefinedSystem,
-  DiskModel,
-  Objectives,
-  ProgramTiming,
-  Settings,
-  StatedSettings,
-  SystemInput,
-  TimedFault,
-} from '../../sim/index.ts';
+import type { DefinedSystem, Settings, StatedSettings, TimedFault } from '../../sim/index.ts';
 import { isSystemPath } from '../files/system-path.ts';
+import { operationSchema } from './operation-schema.ts';
 
 const DOCUMENT = { noun: 'scenario', expected: 'a scenario: at least name, summary and system' };
 
@@ -69,10 +55,10 @@ const anything: Schema<Plain> = {
 };
 
 /** The parts of a run that a seed can generate where a file does not state them. */
-const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
+export const GENERATED = ['network', 'disk', 'clocks', 'faults', 'requests'] as const;
 
 /** Generates every part as a run without a file does, with a service's calibration and the newest default faults. */
-const ALL = 'all';
+export const ALL = 'all';
 
 /**
  * The keys that a scenario file must not have together with `steps` (an explicit order of events), because
@@ -166,6 +152,16 @@ const FIELDS = [
     'The requests to send to nodes, and when.',
   ),
   optional(
+    'operations',
+    listOf(operationSchema(anyNode, line), 'operations'),
+    "The operations of the system's option `consensus`, and when.",
+  ),
+  optional(
+    'acceptance',
+    listOf(oneOf([...BASIC_STEPS, ...OPERATION_STEPS]), 'steps'),
+    'With `consensus`, what must succeed after the faults. Default: nothing, unless all parts are generated.',
+  ),
+  optional(
     'steps',
     listOf(stepSchema(anyNode, anything), 'steps'),
     'All events of the run, one after the other. Default: the seed decides their order.',
@@ -233,7 +229,10 @@ export function parseSystemScenario(
         found: `${idle} together with steps`,
         expected: 'steps alone: they define the whole run',
       });
-    const unbound = scenario === null ? undefined : unboundParticipant(scenario);
+    const common = scenario && withoutSettings(scenario, system);
+    const unsupported = common && unsupportedOperation(common, system);
+    if (unsupported) top.report(root, unsupported);
+    const unbound = common === null ? undefined : unboundParticipant(common);
     if (unbound !== undefined)
       top.report(root, {
         found: `${unbound} without a state`,
@@ -254,9 +253,33 @@ export function parseSystemScenario(
   });
 }
 
+/** Finds an operation or a step of the acceptance phase that the system or the kind of scenario does not have. */
+function unsupportedOperation(
+  { operations = [], acceptance = [], steps }: SystemScenario,
+  system: DefinedSystem,
+): { readonly found: string; readonly expected: string } | null {
+  const known =
+    system.operations === undefined || steps !== undefined ? [] : [...BASIC_STEPS, ...system.operations];
+  const found = [...operations.map(({ body }) => body['@operation']), ...acceptance].find(
+    (name) => !known.includes(name),
+  );
+  if (found === undefined) return null;
+  const option = system.operations === undefined ? 'consensus' : `consensus.operations.${found}`;
+  return {
+    found,
+    expected:
+      steps === undefined ? `a system with the option ${option}` : 'steps alone: they define the whole run',
+  };
+}
+
 /** Finds `@actor` or `@peer` in an item that waits for no state. */
-function unboundParticipant({ faults = [], requests = [] }: SystemScenario): string | undefined {
-  return [...faults, ...requests]
+function unboundParticipant({
+  faults = [],
+  requests = [],
+  operations = [],
+}: SystemScenario): string | undefined {
+  const subjects = operations.map((each) => ({ ...each, node: each.body.member ?? each.node }));
+  return [...faults, ...requests, ...operations, ...subjects]
     .filter(({ after }) => after === undefined)
     .flatMap((item) => ('fault' in item ? nodesOfFault(item.fault) : [item.node]))
     .find(isParticipant);
@@ -272,42 +295,19 @@ export function jsonSchemaOf({ settings = {} }: DefinedSystem): object {
   return schemaWith(settings).jsonSchema();
 }
 
-/** Generates an input whose plan depends on neither the system's speed nor the release. */
-function generateForFile(
-  system: DefinedSystem,
-  seed: Seed,
-  chaos?: number,
-  stated?: StatedSettings,
-): SystemInput {
-  const generate = (): SystemInput => (system.service?.uncalibrated ?? system).generate(seed, chaos, stated);
-  return system.forFile?.(generate) ?? generate();
-}
-
-/** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */
-export function withAllGenerated(scenario: SystemScenario, system: DefinedSystem): SystemScenario {
-  const { chaos, recovery, maxRecovery, maxClockJump } = generateForFile(system, 0).span;
-  const durations = {
-    duration: [chaos, chaos] as const,
-    recovery,
-    ...ifDefined('maxRecovery', maxRecovery),
-    ...ifDefined('maxClockJump', maxClockJump),
-  };
-  return { ...scenario, summary: scenario.name, generate: [ALL], ...durations };
-}
-
 /** Whether a scenario leaves a part of its runs to the seed. */
 export function generates({ generate = [] }: SystemScenario, part: (typeof GENERATED)[number]): boolean {
   return generate.includes(ALL) || generate.includes(part);
 }
 
 /** Returns a scenario's values for the system's own settings. */
-function statedIn(scenario: SystemScenario, { settings = {} }: DefinedSystem): StatedSettings {
+export function statedIn(scenario: SystemScenario, { settings = {} }: DefinedSystem): StatedSettings {
   const fields: Readonly<Record<string, unknown>> = scenario;
   return Object.fromEntries(Object.entries(fields).filter(([key]) => key in settings)) as StatedSettings;
 }
 
 /** Returns a scenario without the values of the system's own settings. */
-function withoutSettings(scenario: SystemScenario, { settings = {} }: DefinedSystem): SystemScenario {
+export function withoutSettings(scenario: SystemScenario, { settings = {} }: DefinedSystem): SystemScenario {
   return Object.fromEntries(Object.entries(scenario).filter(([key]) => !(key in settings))) as SystemScenario;
 }
 
@@ -318,173 +318,4 @@ function nodesOf(system: DefinedSystem, scenario: SystemScenario): readonly stri
     return [key, typeof value === 'object' ? ([value[1], value[1]] as const) : value] as const;
   });
   return system.nodesOf(system.generate(0, undefined, Object.fromEntries(maxima)));
-}
-
-/** Returns the service-level objectives that apply to a scenario's runs. */
-export function objectivesIn(scenario: SystemScenario, system: DefinedSystem): Objectives | undefined {
-  return objectivesOf(system.objectives, scenario.objectives, scenario.properties);
-}
-
-/**
- * Returns the extra duration for an old shrunk scenario of programs. Such a file ends at the moment of its
- * failure. If it has no seed, it comes from a release in which file operations took no time, so the failure
- * now comes later.
- */
-function extraDurationOf(scenario: SystemScenario, { programs }: DefinedSystem): number {
-  return programs !== undefined && storedFailure(scenario)?.possibleSeeds !== undefined ? SECOND : 0;
-}
-
-/** A shrunk scenario that names no disk model is older than the models, and keeps the rules that it was shrunk with. */
-function diskModelOf(scenario: SystemScenario, system: DefinedSystem): DiskModel | undefined {
-  const wasShrunk = storedFailure(scenario) !== null;
-  return scenario.diskModel ?? (wasShrunk ? undefined : system.diskModel);
-}
-
-/** The input that follows from a scenario and a seed. */
-export function inputOf(withSettings: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
-  const scenario = withoutSettings(withSettings, system);
-  const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
-  const { clientLatency } = network;
-  const random = streams(seed);
-  const drawn = (key: string, ends: Range | undefined, kind?: 'share'): number =>
-    ends === undefined ? 0 : drawnFrom(ends, random.stream(`generate/scenario/${key}`), kind);
-  const chaos = drawn('duration', scenario.duration) || SCENARIO_DEFAULTS.duration;
-  const objectives = objectivesIn(scenario, system);
-  const isGenerated = generate.length > 0 || system.settings !== undefined;
-  const generatesAll = generate.includes(ALL);
-  const stated = statedIn(withSettings, system);
-  const generateInput = (): SystemInput =>
-    generatesAll ? system.generate(seed, chaos, stated) : generateForFile(system, seed, chaos, stated);
-  const generated = isGenerated ? generateInput() : null;
-  const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
-    generated !== null && generates(scenario, part) ? of(generated) : null;
-  const whole = generatesAll ? generated : null;
-  return {
-    seed,
-    profile: {
-      ...timingOf(whole?.profile ?? {}),
-      ...timingOf(scenario),
-      ...ifDefined('diskModel', diskModelOf(scenario, system)),
-      network: {
-        latency: network.latency ?? system.network?.latency ?? SCENARIO_DEFAULTS.latency,
-        ...(clientLatency === undefined ? {} : { clientLatency }),
-        loss: drawn('loss', network.loss, 'share'),
-        duplicate: drawn('duplicate', network.duplicate, 'share'),
-        order: network.order ?? 'any',
-        // A shrunk file omits a loss of 0 %, so beside this key only the system's latency applies.
-        ...(scenario.network === undefined &&
-          (from('network', ({ profile }) => profile.network) ?? system.network)),
-      },
-      disk: {
-        latency: disk.latency ?? SCENARIO_DEFAULTS.diskLatency,
-        ...(scenario.disk === undefined && from('disk', ({ profile }) => profile.disk)),
-      },
-      clocks: {
-        driftPpm: drawn('drift', clocks.drift),
-        ...(scenario.clocks === undefined && from('clocks', ({ profile }) => profile.clocks)),
-      },
-    },
-    plan: {
-      faults: mergeByTime(
-        faults,
-        from('faults', ({ plan }) => plan.faults),
-      ),
-      requests: mergeByTime(
-        requests,
-        from('requests', ({ plan }) => requestsForObjectives(plan.requests, objectives)),
-      ),
-    },
-    span: {
-      chaos: (whole?.span.chaos ?? chaos) + extraDurationOf(scenario, system),
-      recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
-      ...ifDefined('maxRecovery', scenario.maxRecovery),
-      ...ifDefined('maxClockJump', scenario.maxClockJump),
-    },
-    ...ifDefined('calibration', whole?.calibration),
-    ...(scenario.steps !== undefined && { order: scenario.steps }),
-    ...(generated?.settings !== undefined && { settings: generated.settings }),
-    ...(objectives !== undefined && { objectives }),
-  };
-}
-
-/** Returns the fields that a profile and a scenario have in common. */
-function timingOf({
-  statementLatency,
-  handlerLatency,
-  ackDelay,
-  maxOpenCalls,
-}: ProgramTiming): ProgramTiming {
-  return {
-    ...ifDefined('statementLatency', statementLatency),
-    ...ifDefined('handlerLatency', handlerLatency),
-    ...ifDefined('ackDelay', ackDelay),
-    ...ifDefined('maxOpenCalls', maxOpenCalls),
-  };
-}
-
-function mergeByTime<A extends { readonly at: number }>(
-  stated: readonly A[],
-  generated: readonly A[] | null,
-): readonly A[] {
-  return generated === null ? stated : [...stated, ...generated].toSorted((a, b) => a.at - b.at);
-}
-
-/** A range of one value. */
-function singleValueRange(value: number): Range {
-  return [value, value];
-}
-
-/**
- * Converts an input to the scenario that reproduces it, with its seed and without default values.
- *
- * `inputOf` must turn the printed result back into an equal input, or the shrunk run gets no file (`fileOf`
- * in `plain-form.ts`). A new field of the input therefore belongs in `FIELDS` and in both functions.
- */
-export function scenarioOf(
-  title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties' | 'shrunkWith'>,
-  { seed, profile, plan, span, settings = {}, objectives, order }: SystemInput,
-): SystemScenario {
-  const { network, disk, clocks } = profile;
-  const { name, summary, system, upgradeFrom, properties, shrunkWith } = title;
-  const common = {
-    name,
-    summary,
-    system,
-    seed,
-    ...(upgradeFrom === undefined ? {} : { upgradeFrom }),
-    ...(properties === undefined ? {} : { properties }),
-    ...(shrunkWith === undefined ? {} : { shrunkWith }),
-    ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, statedValue(value)])),
-  };
-  if (order !== undefined) return { ...common, steps: order };
-  return {
-    ...common,
-    network: {
-      latency: network.latency,
-      ...(network.clientLatency === undefined ? {} : { clientLatency: network.clientLatency }),
-      ...(network.loss === 0 ? {} : { loss: singleValueRange(network.loss) }),
-      ...(network.duplicate === 0 ? {} : { duplicate: singleValueRange(network.duplicate) }),
-      ...(network.order === 'any' ? {} : { order: network.order }),
-    },
-    disk: { latency: disk.latency },
-    ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: singleValueRange(clocks.driftPpm) } }),
-    ...timingOf(profile),
-    ...ifDefined('diskModel', profile.diskModel),
-    duration: singleValueRange(span.chaos),
-    recovery: span.recovery,
-    ...ifDefined('maxRecovery', span.maxRecovery),
-    ...ifDefined('maxClockJump', span.maxClockJump),
-    ...(plan.faults.length === 0 ? {} : { faults: plan.faults }),
-    ...(plan.requests.length === 0
-      ? {}
-      : {
-          requests: plan.requests.map(({ at, after, node, body }) => ({
-            at,
-            ...(after && { after }),
-            node,
-            body: body as Plain,
-          })),
-        }),
-    ...(objectives === undefined ? {} : { objectives }),
-  };
 }

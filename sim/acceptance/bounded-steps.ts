@@ -31,14 +31,24 @@ export class BoundedSteps<T extends ProcessTypes> {
 
   /** Waits until `obstacleOf` returns null. If the goal is missed, the phase ends, and this never returns. */
   *reach(goal: Goal, obstacleOf: () => Obstacle | null): Routine {
+    yield* this.reachWhile(() => true, goal, obstacleOf);
+  }
+
+  /** Like {@link BoundedSteps.reach}, but returns false, without a result, as soon as the goal no longer applies. */
+  *reachWhile(applies: () => boolean, goal: Goal, obstacleOf: () => Obstacle | null): Routine<boolean> {
     const { controls, current: step } = this;
     const since = controls.view.now;
-    for (let obstacle = obstacleOf(); obstacle !== null; obstacle = obstacleOf()) {
+    while (applies()) {
+      const obstacle = obstacleOf();
+      if (obstacle === null) {
+        controls.report({ kind: 'reached', step, goal, since });
+        return true;
+      }
       const isMissed = obstacle.isFinal === true || controls.view.now - since >= goal.within;
       if (isMissed) controls.report({ kind: 'missed', step, goal, since, obstacle });
       yield isMissed ? 'stop' : undefined;
     }
-    controls.report({ kind: 'reached', step, goal, since });
+    return false;
   }
 
   /** Returns the steps that were excluded. */

@@ -244,6 +244,7 @@ describe('reports', () => {
       'same data',
       'leader returns',
       'followers catch up',
+      'leader commits',
     ]);
   });
 

@@ -1,26 +1,39 @@
-import type { FaultOption } from '../input/drawn-faults.ts';
 import type { SystemInput } from '../input/system-input.ts';
+import type { PropertyWithWorkload } from '../input/workload.ts';
+import { isInvariant } from '../invariants/always.ts';
 import type { NodeRef } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import type { ReportFormatters } from '../property/report-formatters.ts';
+import type { WorldView } from '../property/world-view.ts';
 import { isSettling } from '../world/spec/settling-process.ts';
 import type { NodeSpec, System } from '../world/spec/system.ts';
-import { withAimedFaults } from './plans/aimed-faults.ts';
+import { ClusterAcceptance } from './acceptance/cluster-acceptance.ts';
+import { withoutFaultSteps } from './acceptance/steps.ts';
 import type { Consensus } from './declaration.ts';
-import { followingLeader } from './plans/aimed-requests.ts';
-import type { Receivers } from './plans/aimed-requests.ts';
-import { liveness } from './properties/liveness.ts';
-import { logLemmas } from './properties/log-lemmas.ts';
+import { formatConfiguration } from './members/configuration.ts';
 import { MemberReader } from './members/member-reader.ts';
-import { roleChangeOf, roleNarrator } from './story/role-story.ts';
-import { equalEntries, singleLeader } from './properties/safety.ts';
+import { ObservedCluster } from './members/observed-cluster.ts';
+import { isPlannedOperation } from './operations.ts';
+import { limitsService } from './plans/aimed-requests.ts';
+import { aimedInput } from './plans/cluster-inputs.ts';
+import type { Latitude } from './plans/cluster-inputs.ts';
+import { argumentsOf, operationRequest } from './plans/declared-requests.ts';
 import { statesOf } from './plans/states.ts';
 import { LEADER, SYMBOLS, receiverOf, resolveSymbol } from './plans/symbols.ts';
+import { writeSourceOf } from './plans/write-source.ts';
+import type { Senders, WriteSource } from './plans/write-source.ts';
+import { learnerLemma } from './properties/learner-lemma.ts';
+import { liveness } from './properties/liveness.ts';
+import { logLemmas } from './properties/log-lemmas.ts';
+import { equalEntries, singleLeader } from './properties/safety.ts';
 import { voteLemmas } from './properties/vote-lemmas.ts';
+import { roleChangeOf, roleNarrator } from './story/role-story.ts';
 
-/** The number of disk operations that may take as long as one message. A library needs several to save an entry. */
-const OPERATIONS_PER_MESSAGE = 4;
+/** The parts of a system beside its declaration. `properties` are its own. */
+interface Surroundings extends Senders {
+  readonly nodes: readonly NodeSpec<ProcessTypes>[];
+}
 
 /** All that follows from a system's option `consensus` and its nodes. */
 export class DeclaredCluster {
@@ -29,9 +42,15 @@ export class DeclaredCluster {
   private readonly families: readonly PropertyFamily<ProcessTypes>[];
   private readonly reader: MemberReader;
   private readonly names: readonly string[];
+  private readonly members: readonly string[];
+  private readonly surroundings: Surroundings;
+  private readonly writes: WriteSource | null;
+  /** The observer of each run. */
+  private readonly observed = new WeakMap<WorldView<ProcessTypes>, ObservedCluster>();
 
   /** @throws {TypeError} if no node can be a member */
-  constructor(declared: Consensus, nodes: readonly NodeSpec<ProcessTypes>[]) {
+  constructor(declared: Consensus, surroundings: Surroundings) {
+    const { nodes } = surroundings;
     this.names = nodes.map(({ name }) => name);
     const members = nodes.flatMap((node, index) => (isMember(node) ? [index] : []));
     if (members.length === 0)
@@ -45,12 +64,17 @@ export class DeclaredCluster {
       showsUnsaved: nodes.some((node) => isMember(node) && isSettling(node.process)),
     };
     this.reader = reader;
+    this.surroundings = surroundings;
+    this.members = nodes.filter(isMember).map(({ name }) => name);
+    this.writes = writeSourceOf(declared, this.members, surroundings);
+    const { clusterOf } = this;
     this.families = [
       singleLeader(reader),
       ...(declared.applied === undefined ? [] : [equalEntries(reader)]),
-      liveness(reader),
+      liveness(declared, clusterOf),
       ...(declared.vote === undefined ? [] : [voteLemmas(reader, evidence)]),
-      ...(declared.log === undefined ? [] : [logLemmas(reader)]),
+      ...(declared.log === undefined ? [] : [logLemmas(clusterOf)]),
+      ...(declared.configuration === undefined ? [] : [learnerLemma(clusterOf)]),
     ];
   }
 
@@ -72,6 +96,9 @@ export class DeclaredCluster {
             log: last === undefined ? 'empty' : `${last.index} of term ${last.term}`,
           }),
           ...(declared.applied !== undefined && { applied: String(applied.at(-1)?.index ?? 'none') }),
+          ...(declared.configuration !== undefined && {
+            configuration: formatConfiguration(member.configuration, (node) => this.names[node] ?? ''),
+          }),
         };
       },
     };
@@ -92,51 +119,63 @@ export class DeclaredCluster {
     return [...this.families, ...own];
   }
 
-  /** Returns the system with the cluster's symbols, and with the states that its plans can wait for. */
-  extend(system: System<ProcessTypes>): System<ProcessTypes> {
-    const { reader, names } = this;
+  /** Returns the system of one run, with the cluster's symbols, states, operations and acceptance phase. */
+  extend(system: System<ProcessTypes>, input: SystemInput): System<ProcessTypes> {
+    const { reader, names, clusterOf, writes } = this;
+    // No client would show how the service recovers from a fault of the acceptance phase.
+    const hasObjectives = limitsService(input.objectives);
+    const { acceptanceSteps = [] } = hasObjectives ? withoutFaultSteps(input) : input;
+    const needsQuiet = hasObjectives || this.surroundings.properties.some(mayCheckRecovery);
     return {
       ...system,
       symbols: this.symbols,
       roles: [LEADER],
-      states: statesOf(reader),
+      states: statesOf(reader, clusterOf),
       roleChange: (node, before, after) =>
         reader.members.includes(node)
           ? roleChangeOf(reader.ofAnyState(before), reader.ofAnyState(after))
           : undefined,
-      resolve: (symbol, view) => resolveSymbol(reader, symbol, view),
-      translate: (node, body, view) =>
-        system.translate(names[receiverOf(reader, node, view) ?? -1] ?? node, body, view),
+      resolve: (symbol, view) => resolveSymbol(clusterOf(view), symbol),
+      translate(ref, body, view) {
+        const cluster = clusterOf(view);
+        const request = system.translate(names[receiverOf(cluster, ref) ?? -1] ?? ref, body, view);
+        if (request === null || !isPlannedOperation(body)) return request;
+        const nodes = argumentsOf(cluster, body, request.node);
+        return nodes && { ...request, body: operationRequest(cluster, body['@operation'], nodes) };
+      },
+      // Even a phase without steps keeps the observer running, whichever properties are selected.
+      acceptance: (controls) =>
+        new ClusterAcceptance(
+          { controls, cluster: clusterOf(controls.view), writes },
+          acceptanceSteps,
+          needsQuiet,
+        ),
+      pending: (view) => clusterOf(view).awaited,
     };
   }
 
-  /** Aims a generated input at the leader and at elections. Its faults stay as they are if `kinds` is empty. */
-  aim(input: SystemInput, requests: Receivers['requests'], kinds: readonly FaultOption[]): SystemInput {
-    const { reader, names } = this;
-    const members = names.filter((_, node) => reader.members.includes(node));
-    const [first = [], ...others] = members.map((name) => requests[name] ?? []);
-    const bodies = first.filter((body) =>
-      others.every((listed) => listed.some((each) => JSON.stringify(each) === JSON.stringify(body))),
+  /** See {@link aimedInput}. */
+  aim(input: SystemInput, latitude: Latitude): SystemInput {
+    const { reader, members, writes, surroundings } = this;
+    return aimedInput(
+      input,
+      { declared: reader.declared, members, writes, requests: surroundings.requests },
+      latitude,
     );
-    const showsCommits = reader.declared.applied !== undefined;
-    return withAimedFaults(followingLeader(withFittingDisks(input), { members, requests }), {
-      kinds,
-      members,
-      bodies,
-      showsCommits,
-    });
   }
+
+  private readonly clusterOf = (view: WorldView<ProcessTypes>): ObservedCluster => {
+    const cluster = this.observed.get(view) ?? new ObservedCluster(view, this.reader);
+    this.observed.set(view, cluster);
+    return cluster;
+  };
 }
 
-/**
- * Raft needs both messages and saves to be far quicker than its election timeout. A system states only the network's latency, so
- * that also limits the disks. Slower ones come as faults.
- */
-function withFittingDisks(input: SystemInput): SystemInput {
-  const { network, disk } = input.profile;
-  const limit = Math.floor(network.latency[1] / OPERATIONS_PER_MESSAGE);
-  const latency = [Math.min(disk.latency[0], limit), Math.min(disk.latency[1], limit)] as const;
-  return { ...input, profile: { ...input.profile, disk: { ...disk, latency } } };
+/** Whether a property may assume an undisturbed recovery. Invariants and workloads without final requests do not. */
+function mayCheckRecovery(family: PropertyWithWorkload): boolean {
+  if (family.recovery !== undefined || family.properties.some(({ kind }) => kind === 'eventually'))
+    return true;
+  return family.workload === undefined && !isInvariant(family);
 }
 
 /** Databases, mocks, HTTP clients and programs without a state have the group `member` by default, too. */

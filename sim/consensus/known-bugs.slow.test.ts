@@ -10,10 +10,11 @@ interface Campaign {
   readonly bug?: RaftBug;
   readonly consensus: Consensus;
   readonly last: number;
+  readonly properties?: readonly string[];
 }
 
 /** Returns the first property that the default seeds up to `last` violate. */
-function firstViolation({ size = 3, bug, consensus, last }: Campaign): string | null {
+function firstViolation({ size = 3, bug, consensus, last, properties }: Campaign): string | null {
   const names = namesOf(size);
   const system = defineSystem({
     nodes: Object.fromEntries(names.map((name) => [name, smallRaft(size, bug)])),
@@ -21,7 +22,7 @@ function firstViolation({ size = 3, bug, consensus, last }: Campaign): string | 
     consensus,
   });
   for (let seed = 1; seed <= last; seed += 1) {
-    const { violation } = run(system.build(system.generate(seed), true));
+    const { violation } = run({ ...system.build(system.generate(seed), true), properties });
     if (violation !== null) return violation.property;
   }
   return null;
@@ -36,9 +37,19 @@ it.each([
   ['stale-vote-counts', 'one-leader-per-term'],
   ['votes-for-shorter-log', 'equal-entries'],
   ['no-second-election', 'leader-returns'],
-  ['never-backs-up', 'followers-catch-up'],
+  ['needs-every-vote', 'leader-returns'],
+  ['successor-refuses', 'leader-commits-again'],
+  ['never-backs-up', 'leader-commits-again'],
 ])('role, term and applied entries show the bug %s, by %s', (bug, property) => {
   expect(firstViolation({ bug, consensus: BASIC, last: 100 })).toBe(property);
+});
+
+it('followers-catch-up alone shows the bug never-backs-up', () => {
+  const properties = ['followers-catch-up'];
+
+  expect(firstViolation({ bug: 'never-backs-up', consensus: BASIC, last: 100, properties })).toBe(
+    properties[0],
+  );
 });
 
 it.each([

@@ -30,6 +30,8 @@ export interface SystemInput {
   readonly settings?: SettingValues;
   /** Service-level objectives. Default: none. */
   readonly objectives?: Objectives;
+  /** For a system with `consensus`: the steps of its acceptance phase. Default: none. */
+  readonly acceptanceSteps?: readonly string[];
   /** The features that the seed has drawn, for summaries. They do not affect the run. */
   readonly features?: Features;
 }

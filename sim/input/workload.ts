@@ -42,6 +42,14 @@ export interface Workload {
    */
   readonly repeats?: boolean;
   requests(random: Stream, run: WorkloadRun): readonly TimedRequest[];
+  /**
+   * Returns a function that creates one more write for each new number, if each of the `receivers` takes such writes. The
+   * option `consensus` sends them to see whether a cluster still works.
+   */
+  writesAt?(
+    receivers: readonly string[],
+    nodes: WorkloadRun['nodes'],
+  ): ((serial: number) => unknown) | undefined;
 }
 
 /** A property that brings its own workload. */

@@ -181,7 +181,17 @@ export function inputShrinker(
     // Skip an unchanged input, so that it is not retried with other seeds.
     for (const other of simpler(candidate)) if (keyOf(other) !== keyOf(candidate)) yield other;
   });
-  const passes = start.candidate.order === undefined ? allPasses(custom) : fewerSteps;
+  const { order, acceptanceSteps, span } = start.candidate;
+  // A failure of the acceptance phase cannot be truncated, so each run is long. The cuts that need no other seed go first.
+  const first =
+    acceptanceSteps !== undefined && start.failure.atMicros >= span.chaos
+      ? [
+          custom,
+          fewerItems<SystemInput, Violation, TimedFault>(faults),
+          fewerItems<SystemInput, Violation, TimedRequest>(requests),
+        ]
+      : [];
+  const passes = order === undefined ? inTurn(...first, allPasses(custom)) : fewerSteps;
   return new Shrinker(start, restricted(passes, admits), keyOf);
 }
 

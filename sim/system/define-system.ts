@@ -2,6 +2,11 @@ import { definitionObligations } from './definition/definition-obligations.ts';
 import { HOUR } from '../clock/duration.ts';
 import { MINUTE, SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
+import { simplerClusterInputs } from '../consensus/acceptance/steps.ts';
+import { operationsOf } from '../consensus/declaration.ts';
+import { isPlannedOperation } from '../consensus/operations.ts';
+import { afterCustomGenerator } from '../consensus/plans/cluster-inputs.ts';
+import { isOwnRequest } from '../consensus/plans/declared-requests.ts';
 import { withConsensusHeadlines } from '../consensus/properties/headlines.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../input/calibration.ts';
@@ -185,8 +190,6 @@ export function defineSystem(
         ? faulty
         : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
     const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
-    // A lagging replica has a pattern of faults of its own.
-    const aimedKinds = isList(definition.faults) || lag !== null ? [] : faults;
     const profile = { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) };
     const input = {
       ...whole,
@@ -194,13 +197,19 @@ export function defineSystem(
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
     };
-    return isForFile ? input : (system.cluster?.aim(input, requests, aimedKinds) ?? input);
+    if (isForFile || system.cluster === null) return input;
+    return system.cluster.aim(input, {
+      kinds: faults,
+      isListed: isList(definition.faults),
+      hasPattern: lag !== null,
+      mayEndEarly: length === chaos,
+    });
   };
   let isInFile = false;
-  const generate: DefinedSystem['generate'] = (...given) =>
-    own.applyGenerator(
-      draw(isInFile ? FOR_FILE : { calibration: currentCalibration, isForFile: false }, ...given),
-    );
+  const generate: DefinedSystem['generate'] = (...given) => {
+    const drawn = draw(isInFile ? FOR_FILE : { calibration: currentCalibration, isForFile: false }, ...given);
+    return afterCustomGenerator(drawn, own.applyGenerator(drawn));
+  };
   const forFile = (generateInputOfFile: () => SystemInput): SystemInput => {
     isInFile = true;
     try {
@@ -209,7 +218,9 @@ export function defineSystem(
       isInFile = false;
     }
   };
-  const sampleRequests = PROBE_SEEDS.flatMap((seed) => generate(seed).plan.requests.map(({ body }) => body));
+  const sampleRequests = PROBE_SEEDS.flatMap((seed) =>
+    generate(seed).plan.requests.map(({ body }) => body),
+  ).filter((body) => !isPlannedOperation(body));
   const hasClientsWithoutRequests =
     standard.clients.length > 0 && programs.length + sampleRequests.length === 0;
   const ofRequests =
@@ -240,11 +251,12 @@ export function defineSystem(
       : (response: unknown) =>
           program?.isAbandoned?.(response) === true ? null : isServedAsStated(response);
   const clientTerms =
-    isServed === undefined
+    isServed === undefined && definition.consensus?.operations === undefined
       ? undefined
       : {
           ...ANY_CLIENT,
-          isServed,
+          ...(isServed !== undefined && { isServed }),
+          ...(standard.cluster !== null && { asks: (body: unknown) => (isOwnRequest(body) ? null : '') }),
           ...(program?.runsAfter !== undefined && { runsAfter: program.runsAfter }),
           ...(program?.faultIn !== undefined && { faultIn: program.faultIn }),
           ...(program?.operationIn !== undefined && { operationIn: program.operationIn }),
@@ -265,6 +277,7 @@ export function defineSystem(
   return {
     nodes: names,
     ...(standard.cluster !== null && { symbols: standard.cluster.symbols }),
+    ...(definition.consensus !== undefined && { operations: operationsOf(definition.consensus) }),
     get properties() {
       return withHeadlines(allProperties(), headlines);
     },
@@ -318,6 +331,7 @@ export function defineSystem(
     generate,
     forFile,
     *simplify(input) {
+      yield* simplerClusterInputs(input);
       yield* own.simpler(input);
       for (const values of smallerSettings(settings, input.settings ?? {}))
         yield restrictToNodes({ ...input, settings: values }, configured(values).names);

@@ -196,6 +196,11 @@ export class World<T extends ProcessTypes> {
     };
   }
 
+  /** See {@link System.pending}. */
+  get waitingFor(): string | null {
+    return this.spec.system.pending?.(this.view) ?? null;
+  }
+
   /** Whether any node runs a program. */
   get hasPrograms(): boolean {
     return this.world.machines.some(({ program }) => program !== null);
@@ -279,7 +284,7 @@ export class World<T extends ProcessTypes> {
       ...(this.stalled ? { stalled: true } : {}),
       ...(checker.neverStarted !== null && { neverStarted: checker.neverStarted }),
       ...(this.order?.skipped[0] !== undefined && { skippedSteps: this.order.skipped }),
-      waitingFor: this.spec.system.pending?.(this.view) ?? null,
+      waitingFor: this.waitingFor,
     };
   }
 
@@ -445,6 +450,6 @@ export class World<T extends ProcessTypes> {
     });
     if (this.order === undefined) this.agenda.schedule(spec.span.chaos, this.end);
     if (this.view.latestEnd !== undefined) this.probes.startAt(spec.span.chaos);
-    this.acceptance?.startAt(this.end);
+    this.acceptance?.schedule(spec.span);
   }
 }

@@ -49,6 +49,9 @@ const MAX_REQUESTS = 800;
 /** The keys of other workloads begin at 1. */
 const FIRST_KEY = 1001;
 
+/** The values of a plan's workloads have lower numbers. */
+const FIRST_EXTRA_VALUE = 1_000_000;
+
 /** The most keys of a run. */
 const MAX_KEYS = 4;
 
@@ -202,6 +205,11 @@ function steadyWorkload(
         requests.push({ at: time, node: random.pick(nodes), body: template.with({ key, value }) });
       }
       return requests;
+    },
+    writesAt(receivers, nodes) {
+      const writers = write.targetNodes({ nodes, habits: { delays: [], syncing: [] } }, at);
+      if (!receivers.every((name) => writers.includes(name))) return undefined;
+      return (serial) => write.with({ key: `key${FIRST_KEY}`, value: `value${FIRST_EXTRA_VALUE + serial}` });
     },
   };
 }

@@ -85,7 +85,10 @@ export class RequestTemplate {
    *
    * @throws {TypeError} if no node qualifies, or `at` names an unknown node
    */
-  targetNodes({ nodes, habits }: WorkloadRun, at: readonly string[] | undefined): readonly string[] {
+  targetNodes(
+    { nodes, habits }: Pick<WorkloadRun, 'nodes' | 'habits'>,
+    at: readonly string[] | undefined,
+  ): readonly string[] {
     const names = nodes.map(({ name }) => name);
     const unknown = at?.find((name) => !names.includes(name));
     if (unknown !== undefined)

@@ -4,7 +4,9 @@ import { isMap } from '../../values/any-realm.ts';
 import { toPortable } from '../../values/portable-json.ts';
 import { thrownText } from '../../values/thrown-text.ts';
 import { SpecError } from '../../world/spec/spec-check.ts';
-import type { Consensus } from '../declaration.ts';
+import type { Consensus, Reading } from '../declaration.ts';
+import { configurationOf } from './configuration.ts';
+import type { Configuration } from './configuration.ts';
 
 type Role = 'leader' | 'follower' | 'candidate' | 'pre-candidate' | 'learner' | 'removed';
 
@@ -41,7 +43,11 @@ export interface Member {
   readonly vote: NodeIndex | null;
   /** With consecutive indexes. */
   readonly log: readonly LogEntry[];
+  /** Null if it reports none, or one without voters. */
+  readonly configuration: Configuration | null;
 }
+
+const CONFIGURATION_KEYS = ['voters', 'oldVoters', 'learners'];
 
 /** The most characters of a value that a message shows. */
 const SHOWN_LENGTH = 100;
@@ -105,7 +111,7 @@ export class MemberReader {
   private parse(state: unknown, name: string): Member | null {
     /** `convert` returns undefined for an invalid value. */
     const field = <V>(
-      key: keyof Consensus,
+      key: Reading,
       expected: string,
       convert: (value: unknown) => V | undefined,
     ): V | null => {
@@ -141,7 +147,25 @@ export class MemberReader {
         this.members.find((node) => this.names[node] === vote),
       ),
       log: field('log', 'a list of { index, term } with consecutive indexes', logOf) ?? [],
+      configuration: field(
+        'configuration',
+        "{ voters, learners?, oldVoters? } with lists of the members' names",
+        (value) => this.configurationIn(value),
+      ),
     };
+  }
+
+  private configurationIn(value: unknown): Configuration | null | undefined {
+    if (typeof value !== 'object' || value === null || !('voters' in value)) return undefined;
+    if (Reflect.ownKeys(value).some((key) => !CONFIGURATION_KEYS.includes(String(key)))) return undefined;
+    const [voters, oldVoters, learners] = CONFIGURATION_KEYS.map((key) => {
+      const names = fieldOf(value, key) ?? [];
+      if (!Array.isArray(names)) return undefined;
+      const nodes = this.members.filter((node) => names.includes(this.names[node]));
+      return nodes.length === names.length ? nodes : undefined;
+    });
+    if (voters === undefined || oldVoters === undefined || learners === undefined) return undefined;
+    return voters.length === 0 ? null : configurationOf(voters, oldVoters, learners);
   }
 }
 
@@ -177,7 +201,8 @@ function isEmpty(state: unknown): boolean {
   return typeof state === 'object' && state !== null && !isMap(state) && Reflect.ownKeys(state).length === 0;
 }
 
-function shown(value: unknown): string {
+/** Formats any value for a message. */
+export function shown(value: unknown): string {
   if (typeof value === 'bigint') return `${value}n`;
   return typeof value === 'function' ? 'a function' : shorten(JSON.stringify(toPortable(value)));
 }

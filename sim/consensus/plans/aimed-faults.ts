@@ -66,7 +66,7 @@ export function withAimedFaults(input: SystemInput, choices: AimChoices): System
 }
 
 /** Whether a fault is a node's first start, or a step of a deployment. */
-function isPlannedChange(fault: Fault): boolean {
+export function isPlannedChange(fault: Fault): boolean {
   return fault.kind === 'start' || (fault.kind === 'restart' && fault.version !== undefined);
 }
 

@@ -91,13 +91,18 @@ export function requestsForObjectives(
   requests: readonly TimedRequest[],
   objectives: Objectives = {},
 ): readonly TimedRequest[] {
-  if (Object.keys(objectives).every((key) => key === 'measures')) return requests;
+  if (!limitsService(objectives)) return requests;
   return requests.map((request) => {
     const { after, ...prompt } = request;
     return after?.state === WAIT_FOR_LEADER.state && after.within === WAIT_FOR_LEADER.within
       ? prompt
       : request;
   });
+}
+
+/** Whether some objective concerns the requests of clients. */
+export function limitsService(objectives: Objectives = {}): boolean {
+  return Object.keys(objectives).some((key) => key !== 'measures');
 }
 
 /** Stretches the requests between two times over that whole period. Fast clients would otherwise be done within one election. */

@@ -1,9 +1,10 @@
 import { ACTOR, PEER } from '../../plan/awaited-state.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { WorldView } from '../../property/world-view.ts';
 import type { StateDefinition } from '../../world/spec/state-definition.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { Member, MemberReader } from '../members/member-reader.ts';
+import { hasQuorum } from '../members/configuration.ts';
+import type { ClusterOf, ObservedCluster } from '../members/observed-cluster.ts';
 import { LEADER, resolveSymbol } from './symbols.ts';
 
 /** The states of a consensus cluster that faults and requests can wait for. */
@@ -13,7 +14,10 @@ export type ConsensusState = 'leader-serving' | 'election-begun' | 'voted' | 'el
 const NO_PEER = -1;
 
 /** Returns the states that a declaration can show. */
-export function statesOf(reader: MemberReader): ReadonlyMap<ConsensusState, StateDefinition<ProcessTypes>> {
+export function statesOf(
+  reader: MemberReader,
+  clusterOf: ClusterOf,
+): ReadonlyMap<ConsensusState, StateDefinition<ProcessTypes>> {
   const step = (
     label: string,
     reachedBy: (before: Member, after: Member) => NodeIndex | null,
@@ -37,8 +41,9 @@ export function statesOf(reader: MemberReader): ReadonlyMap<ConsensusState, Stat
         kind: 'condition',
         label: `${ACTOR} serves as the leader`,
         holds(view) {
-          const [actor] = resolveSymbol(reader, LEADER, view);
-          return actor !== undefined && reachesMajority(reader, actor, view) ? { actor } : null;
+          const cluster = clusterOf(view);
+          const [actor] = resolveSymbol(cluster, LEADER);
+          return actor !== undefined && reachesQuorum(cluster, actor) ? { actor } : null;
         },
       },
     ],
@@ -56,24 +61,12 @@ export function statesOf(reader: MemberReader): ReadonlyMap<ConsensusState, Stat
   return states;
 }
 
-/** Whether a member can exchange messages with most voters, itself included. A member that is down counts as a voter. */
-function reachesMajority(reader: MemberReader, member: NodeIndex, view: WorldView<ProcessTypes>): boolean {
-  const isOpen = (from: NodeIndex, to: NodeIndex): boolean => {
-    const { cut, clogged } = view.link(from, to);
-    return !cut && !clogged;
-  };
-  const voters = reader.members.filter((node) => isVoter(reader.of(view, node)));
-  const reached = voters.filter(
-    (node) =>
-      reader.of(view, node) !== null &&
-      !view.isPaused(node) &&
-      (node === member || (isOpen(member, node) && isOpen(node, member))),
+/** Whether a leader runs, and can exchange messages with a quorum of its configuration. */
+function reachesQuorum(cluster: ObservedCluster, leader: NodeIndex): boolean {
+  const reached = cluster.reader.members.filter(
+    (node) => cluster.member(node) !== null && cluster.reaches(leader, node),
   );
-  return reached.includes(member) && 2 * reached.length > voters.length;
-}
-
-function isVoter(member: Member | null): boolean {
-  return member?.role !== 'learner' && member?.role !== 'removed';
+  return reached.includes(leader) && hasQuorum(cluster.membership.seenBy(leader), reached);
 }
 
 /** Without the votes, this is the best sign of one. */

@@ -1,7 +1,15 @@
 import { propertiesUnder } from '../../property/headline.ts';
 import type { Headline } from '../../property/headline.ts';
 import type { Consensus } from '../declaration.ts';
-import { CATCH_UP, FAILOVER, FOLLOWERS_CATCH_UP, LEADER_RETURNS } from './liveness.ts';
+import {
+  CATCH_UP,
+  FAILOVER,
+  FOLLOWERS_CATCH_UP,
+  LEADER_COMMITS,
+  LEADER_RETURNS,
+  OPERATIONS_SUCCEED,
+  livenessPropertiesOf,
+} from './liveness-properties.ts';
 import { EQUAL_ENTRIES, ONE_LEADER_PER_TERM } from './safety.ts';
 
 const OF_ELECTIONS: readonly Headline[] = [
@@ -26,7 +34,14 @@ const OF_ENTRIES: readonly Headline[] = [
     measure: CATCH_UP,
     figure: `in ≤ {${CATCH_UP}.max} (median {${CATCH_UP}.p50})`,
   },
+  { title: 'leader commits', property: LEADER_COMMITS.id, figure: '{checks} time(s) after the faults' },
 ];
+
+const OF_OPERATIONS: Headline = {
+  title: 'operations succeed',
+  property: OPERATIONS_SUCCEED.id,
+  figure: '{checks} operation(s) after the faults',
+};
 
 /** Returns the headlines of a declaration, followed by the system's own. Those replace any with the same title or property. */
 export function withConsensusHeadlines(
@@ -37,9 +52,11 @@ export function withConsensusHeadlines(
   const isReplaced = ({ title, property }: Headline): boolean =>
     own.some((each) => each.title === title || propertiesUnder(each).includes(property));
   return [
-    ...[...OF_ELECTIONS, ...(declared.applied === undefined ? [] : OF_ENTRIES)].filter(
-      (each) => !isReplaced(each),
-    ),
+    ...[
+      ...OF_ELECTIONS,
+      ...(declared.applied === undefined ? [] : OF_ENTRIES),
+      ...(livenessPropertiesOf(declared).includes(OPERATIONS_SUCCEED) ? [OF_OPERATIONS] : []),
+    ].filter((each) => !isReplaced(each)),
     ...own,
   ];
 }

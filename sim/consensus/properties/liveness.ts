@@ -1,220 +1,232 @@
-import { formatDuration } from '../../clock/duration.ts';
-import { MILLISECOND, MINUTE, SECOND } from '../../clock/micros.ts';
+import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor, PropertyFamily, PropertyInfo, Reporter } from '../../property/property.ts';
-import type { WorldView } from '../../property/world-view.ts';
-import { Connectivity } from '../members/connectivity.ts';
-import { appliedIndexOf, hasExited } from '../members/member-reader.ts';
-import type { Member, MemberReader } from '../members/member-reader.ts';
+import type { AcceptanceResult } from '../../property/acceptance-result.ts';
+import { defineExcuse } from '../../property/excuse.ts';
+import type { Monitor, PropertyFamily, Reporter } from '../../property/property.ts';
+import { SpecError } from '../../world/spec/spec-check.ts';
+import type { GoalName } from '../acceptance/cluster-goals.ts';
+import type { Consensus } from '../declaration.ts';
+import { appliedIndexOf } from '../members/member-reader.ts';
 import { memberWatch } from '../members/member-watch.ts';
+import type { ClusterOf, Leadership, ObservedCluster } from '../members/observed-cluster.ts';
+import { timeLimitOf } from '../members/time-limit.ts';
+import { ClusterHistory } from '../story/cluster-history.ts';
+import {
+  CATCH_UP,
+  FAILOVER,
+  FOLLOWERS_CATCH_UP,
+  LEADER_COMMITS,
+  LEADER_RETURNS,
+  OPERATIONS_SUCCEED,
+  livenessPropertiesOf,
+} from './liveness-properties.ts';
+import { StallReporter } from './stall-reporter.ts';
 
-/**
- * The time after which a wait is a violation, unless the run's recovery is longer. A library's timeouts are unknown, and
- * the backoff of TCP or gRPC alone can reach 2 minutes. Objectives on the measures give tighter bounds.
- */
-const MIN_TIME_LIMIT = 3 * MINUTE;
+/** The connected members are a quorum of only some of the configurations that may be in force. */
+export const UNCERTAIN_QUORUM = defineExcuse({
+  effect: 'undecided',
+  cause: 'while a change of the members left the quorum uncertain',
+  remedy:
+    'To decide it, end the fault sooner, and keep a removed member running until its removal is committed.',
+});
 
-/** The measure of the wait for a new leader. */
-export const FAILOVER = 'failoverMs';
-/** The measure of a member's lag. */
-export const CATCH_UP = 'catchUpMs';
-
-/** The liveness of elections. */
-export const LEADER_RETURNS: PropertyInfo = {
-  id: 'leader-returns',
-  sentence: 'A connected majority gets a leader.',
-  requirements: [],
-  kind: 'eventually',
-  measureDescriptions: { [FAILOVER]: 'Time for which a connected majority waits for its next leader' },
-};
-
-/** The liveness of replication. */
-export const FOLLOWERS_CATCH_UP: PropertyInfo = {
-  id: 'followers-catch-up',
-  sentence: 'Each member of a connected majority applies what its leader has applied.',
-  requirements: [],
-  kind: 'eventually',
-  measureDescriptions: {
-    [CATCH_UP]: 'Time until a connected member has applied what its leader had applied',
-  },
-};
-
-/** Checks {@link LEADER_RETURNS}, and {@link FOLLOWERS_CATCH_UP} if the declaration has applied entries. */
-export function liveness(reader: MemberReader): PropertyFamily<ProcessTypes> {
+/** Checks the waits of the connected majority during the whole run, and the goals of the acceptance phase. */
+export function liveness(declared: Consensus, clusterOf: ClusterOf): PropertyFamily<ProcessTypes> {
   return {
     name: 'consensus-liveness',
-    properties:
-      reader.declared.applied === undefined ? [LEADER_RETURNS] : [LEADER_RETURNS, FOLLOWERS_CATCH_UP],
-    // A given order of events has no time.
-    monitor: (view, report, selected) =>
-      view.plannedEnd === undefined
-        ? {}
-        : new LivenessMonitor({ view, report, reader, selected }, view.plannedEnd),
+    properties: livenessPropertiesOf(declared),
+    monitor(view, report, selected) {
+      // Only the acceptance phase exercises these, and a run may lack it or its requests.
+      for (const { id } of [LEADER_COMMITS, OPERATIONS_SUCCEED])
+        if (selected.has(id)) report.nothingToCheck?.(id);
+      // A given order of events has no time.
+      if (view.plannedEnd === undefined) return {};
+      const cluster = clusterOf(view);
+      return new LivenessMonitor({ cluster, report, selected }, new ClusterHistory(cluster), view.plannedEnd);
+    },
   };
 }
 
 interface Context {
-  readonly view: WorldView<ProcessTypes>;
+  readonly cluster: ObservedCluster;
   readonly report: Reporter;
-  readonly reader: MemberReader;
   readonly selected: ReadonlySet<string>;
-}
-
-interface Leadership {
-  readonly node: NodeIndex;
-  readonly term: bigint;
 }
 
 /** A member's wait for an index that its leader had applied at the time `since`. */
 interface Lag {
   readonly since: Micros;
+  readonly leader: NodeIndex;
   readonly index: bigint;
+}
+
+/** The majority's wait for a leader. */
+interface Vacancy {
+  /** The start of the failover. */
+  readonly since: Micros;
+  /** Whether the majority is a certain quorum, and since when that has been as it is. The limit counts from there. */
+  readonly isCertain: boolean;
+  readonly unchangedSince: Micros;
+  /** Whether a fault has ended while the quorum was uncertain. It is then unknown when an election became possible. */
+  readonly hasUnknownStart: boolean;
 }
 
 /** Times the waits of the connected majority. The run continues beyond its planned end until they are decided. */
 class LivenessMonitor implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
   private readonly context: Context;
-  private readonly connectivity: Connectivity;
+  private readonly stalls: StallReporter;
   private readonly limit: Micros;
-  /** The last reading of each member that has had one, even if it is down now. */
-  private readonly lastSeen = new Map<NodeIndex, Member>();
-  /** The connected majority with its learners, or nobody. */
+  /** The majority to which the open waits belong. */
   private majority: readonly NodeIndex[] = [];
   /** The last leader of a connected majority. */
   private leader: Leadership | null = null;
-  private leaderlessSince: Micros | null = null;
+  private vacancy: Vacancy | null = null;
   private readonly lags = new Map<NodeIndex, Lag>();
   /** Only waits that have begun by this time prolong the run, since a busy cluster always has some. */
   private lastStart: Micros;
   private nextWake = Infinity;
 
-  constructor(context: Context, plannedEnd: Micros) {
-    const { view, reader } = context;
+  constructor(context: Context, history: ClusterHistory, plannedEnd: Micros) {
+    const { cluster, report } = context;
     this.context = context;
-    this.connectivity = new Connectivity(view, reader.members);
-    this.limit = Math.max(MIN_TIME_LIMIT, plannedEnd - view.recoveryFrom);
+    this.stalls = new StallReporter(cluster, history, report);
+    this.limit = timeLimitOf(cluster);
     this.lastStart = plannedEnd;
-    this.parts = [
-      memberWatch(view, reader, (node, before, after) => {
-        if (after !== null) this.lastSeen.set(node, after);
-        if (after === null || before?.role !== after.role) this.findMajority();
-        this.update();
-      }),
-    ];
-  }
-
-  onFault(fault: Fault, hasEnded: boolean): void {
-    this.connectivity.onFault(fault, hasEnded);
+    this.parts = [cluster, history, memberWatch(cluster.view, cluster.reader, () => this.update())];
   }
 
   onConditions(): void {
-    this.findMajority();
     this.update();
   }
 
+  onAcceptance(result: AcceptanceResult): void {
+    if (result.kind === 'missed') this.stalls.missed(result);
+    if (result.kind !== 'reached') return;
+    const goal = result.goal.name as GoalName;
+    if (goal === 'commit') this.context.report.exercise(LEADER_COMMITS.id);
+    if (goal === 'operation') this.context.report.exercise(OPERATIONS_SUCCEED.id);
+  }
+
   onWake(): void {
-    const { now } = this.context.view;
+    const { cluster, report } = this.context;
+    const { vacancy, limit } = this;
+    const { now } = cluster.view;
     this.nextWake = Infinity;
-    if (this.leaderlessSince !== null && now >= this.leaderlessSince + this.limit)
-      this.reportNoLeader(this.leaderlessSince);
-    for (const [node, lag] of this.lags) if (now >= lag.since + this.limit) this.reportLag(node, lag);
+    if (vacancy !== null && now >= vacancy.unchangedSince + limit) {
+      this.vacancy = { ...vacancy, unchangedSince: now };
+      if (vacancy.isCertain) this.stalls.noLeader(vacancy.unchangedSince);
+      else report.excuse?.(LEADER_RETURNS.id, UNCERTAIN_QUORUM);
+    }
+    for (const [node, { since, leader, index }] of this.lags) {
+      if (now < since + limit) continue;
+      this.lags.delete(node);
+      const seen = `${cluster.view.name(node)} has applied index ${appliedIndexOf(cluster.member(node))} of ${index}`;
+      this.stalls.lag(node, leader, seen, since);
+    }
     this.scheduleWake();
   }
 
   overtime(end: Micros): Micros {
-    return this.oldestWait() <= this.lastStart ? end + SECOND : end;
+    const isWaiting = this.oldestWait() <= this.lastStart;
+    const awaited = this.vacancy === null ? 'all members to catch up' : 'a leader';
+    this.context.cluster.awaited = isWaiting ? awaited : null;
+    return isWaiting ? end + SECOND : end;
   }
 
-  private member(node: NodeIndex): Member | null {
-    return this.context.reader.of(this.context.view, node);
-  }
-
-  /** Whether the nodes include most voters. A member counts as a voter unless it was last seen as a learner. */
-  private isMajority(nodes: readonly NodeIndex[]): boolean {
-    const voters = this.context.reader.members.filter((node) => this.lastSeen.get(node)?.role !== 'learner');
-    return 2 * voters.filter((node) => nodes.includes(node)).length > voters.length;
-  }
-
-  private findMajority(): void {
-    const { view, reader } = this.context;
-    const running = reader.members.filter(
-      (node) =>
-        view.isUp(node) &&
-        !view.isPaused(node) &&
-        !hasExited(view.state(node)) &&
-        this.member(node)?.role !== 'removed',
-    );
-    const majority = this.connectivity.groupsAmong(running).find((group) => this.isMajority(group)) ?? [];
-    // A wait continues if the majority only grows.
-    if (this.majority.some((node) => !majority.includes(node))) {
-      this.leaderlessSince = null;
-      this.lags.clear();
-    }
-    this.majority = majority;
-  }
-
-  /** Returns the member of the majority that leads a term which most voters have not left behind. */
-  private findLeader(): Leadership | null {
-    let found: Leadership | null = null;
-    for (const node of this.majority) {
-      const member = this.member(node);
-      if (member?.role !== 'leader' || (found !== null && found.term > member.term)) continue;
-      const { term } = member;
-      if (this.isMajority(this.majority.filter((other) => (this.member(other)?.term ?? 0n) <= term)))
-        found = { node, term };
-    }
-    return found;
+  onEnd(): void {
+    const { reader, membership } = this.context.cluster;
+    if (reader.declared.configuration !== undefined && this.leader !== null && !membership.isReported)
+      throw new SpecError(
+        'consensus.configuration',
+        'returns no voters in the whole run, not even for a leader',
+      );
   }
 
   private update(): void {
-    if (this.majority.length === 0) return;
-    const leader = this.findLeader();
-    if (leader === null) {
-      this.leaderlessSince ??= this.context.view.now;
+    const { cluster, selected } = this.context;
+    const { majority, membership } = cluster;
+    // A wait continues unless a fault has taken a member away.
+    if (
+      majority !== this.majority &&
+      this.majority.some((node) => !majority.includes(node) && membership.mayBeMember(node))
+    ) {
+      this.vacancy = null;
       this.lags.clear();
-    } else {
-      this.recordLeader(leader);
-      if (this.context.selected.has(FOLLOWERS_CATCH_UP.id)) this.updateLags(leader);
     }
+    const hasGrown = majority.length > this.majority.length;
+    this.majority = majority;
+    const leader = cluster.leader();
+    if (leader !== null) this.recordLeader(leader);
+    else this.vacancy = majority.length === 0 ? null : this.currentVacancy(hasGrown);
+    if (leader !== null && cluster.isCertain && selected.has(FOLLOWERS_CATCH_UP.id))
+      this.updateLags(leader.node);
+    else this.lags.clear();
     this.scheduleWake();
   }
 
+  private currentVacancy(hasGrown: boolean): Vacancy {
+    const {
+      isCertain,
+      view: { now },
+    } = this.context.cluster;
+    const { vacancy } = this;
+    if (vacancy === null) return { since: now, isCertain, unchangedSince: now, hasUnknownStart: false };
+    if (hasGrown && !vacancy.isCertain)
+      return {
+        since: now,
+        isCertain,
+        unchangedSince: now,
+        hasUnknownStart: vacancy.hasUnknownStart || vacancy.since < now,
+      };
+    return vacancy.isCertain === isCertain ? vacancy : { ...vacancy, isCertain, unchangedSince: now };
+  }
+
   private recordLeader(leader: Leadership): void {
-    const { view, report } = this.context;
-    const { leader: last, leaderlessSince: since } = this;
-    if (since !== null && since <= this.lastStart) this.lastStart = Math.max(this.lastStart, view.now);
-    this.leaderlessSince = null;
+    const {
+      cluster: { view },
+      report,
+    } = this.context;
+    const { leader: last, vacancy } = this;
+    if (vacancy !== null && vacancy.since <= this.lastStart)
+      this.lastStart = Math.max(this.lastStart, view.now);
+    this.vacancy = null;
     if (last?.node === leader.node && last.term === leader.term) return;
     this.leader = leader;
     this.lags.clear();
     report.exercise(LEADER_RETURNS.id);
     // The first election is no failover.
-    if (last !== null && since !== null) report.measure(FAILOVER, (view.now - since) / MILLISECOND);
+    if (last === null || vacancy === null) return;
+    const length = (view.now - vacancy.since) / MILLISECOND;
+    // The known part of a failover can miss an objective, but never meet it.
+    if (vacancy.hasUnknownStart) report.measureOpen?.(FAILOVER, length);
+    else report.measure(FAILOVER, length);
   }
 
   /** The target is the leader's own index: after a restart of all members, Raft commits nothing until the next entry. */
-  private updateLags(leader: Leadership): void {
-    const { view, report } = this.context;
-    const target = appliedIndexOf(this.member(leader.node));
-    for (const node of this.majority) {
-      const index = appliedIndexOf(this.member(node));
+  private updateLags(leader: NodeIndex): void {
+    const { cluster, report } = this.context;
+    const { now } = cluster.view;
+    const target = appliedIndexOf(cluster.member(leader));
+    const replicas = cluster.replicasOf(leader);
+    for (const node of this.lags.keys()) if (!replicas.includes(node)) this.lags.delete(node);
+    for (const node of replicas) {
+      const index = appliedIndexOf(cluster.member(node));
       const lag = this.lags.get(node);
       if (lag !== undefined) {
         if (index < lag.index) continue;
         this.lags.delete(node);
         report.exercise(FOLLOWERS_CATCH_UP.id);
-        report.measure(CATCH_UP, (view.now - lag.since) / MILLISECOND);
+        report.measure(CATCH_UP, (now - lag.since) / MILLISECOND);
       }
-      if (index < target) this.lags.set(node, { since: view.now, index: target });
+      if (index < target) this.lags.set(node, { since: now, leader, index: target });
     }
   }
 
   /** The start of the oldest open wait, or Infinity. */
   private oldestWait(): Micros {
-    let oldest = this.leaderlessSince ?? Infinity;
+    let oldest = this.vacancy?.unchangedSince ?? Infinity;
     for (const { since } of this.lags.values()) oldest = Math.min(oldest, since);
     return oldest;
   }
@@ -224,45 +236,5 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
     if (due >= this.nextWake) return;
     this.nextWake = due;
     this.context.report.wakeAt(due);
-  }
-
-  /** A member that has never reported is a mistake in the declaration, and no failure of the system. */
-  private expectReports(nodes: readonly NodeIndex[]): void {
-    const silent = nodes.find((node) => !this.lastSeen.has(node));
-    if (silent !== undefined) throw this.context.reader.silenceError(this.context.view, silent);
-  }
-
-  private describe(node: NodeIndex): string {
-    const member = this.member(node);
-    const status = member === null ? 'reports no role' : `is a ${member.role} in term ${member.term}`;
-    return `${this.context.view.name(node)} ${status}`;
-  }
-
-  private reportNoLeader(since: Micros): void {
-    this.expectReports(this.majority);
-    this.leaderlessSince = null;
-    this.context.report.violate(LEADER_RETURNS.id, {
-      node: null,
-      others: this.majority,
-      message: 'A connected majority gets no leader.',
-      expected: `a leader within ${formatDuration(this.limit)}`,
-      seen: this.majority.map((node) => this.describe(node)).join(', '),
-      remedy: "If the election timeout is too short for this run's latency, state the system's `network`.",
-      since,
-    });
-  }
-
-  private reportLag(node: NodeIndex, { since, index }: Lag): void {
-    const { view, report } = this.context;
-    this.expectReports([node]);
-    this.lags.delete(node);
-    report.violate(FOLLOWERS_CATCH_UP.id, {
-      node,
-      others: this.leader === null ? [] : [this.leader.node],
-      message: `${view.name(node)} does not catch up with its leader.`,
-      expected: `index ${index} applied within ${formatDuration(this.limit)}`,
-      seen: `${this.describe(node)}, and has applied index ${appliedIndexOf(this.member(node))}`,
-      since,
-    });
   }
 }

@@ -2,6 +2,9 @@ import type { Fault } from '../../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Monitor, PropertyFamily, Reporter } from '../../property/property.ts';
 import type { WorldView } from '../../property/world-view.ts';
+import { hasQuorum } from '../members/configuration.ts';
+import type { Membership } from '../members/membership.ts';
+import type { ClusterOf, ObservedCluster } from '../members/observed-cluster.ts';
 import { lemma } from './lemma.ts';
 import { entryAt, formatEntry, formatLogEnd, isBehind, lacks } from './logs.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
@@ -18,11 +21,11 @@ const LEADER_COMPLETENESS = lemma(
 );
 
 /** Checks Raft's rules for logs (sections 5.3 and 5.4 of the paper). */
-export function logLemmas(reader: MemberReader): PropertyFamily<ProcessTypes> {
+export function logLemmas(clusterOf: ClusterOf): PropertyFamily<ProcessTypes> {
   return {
     name: 'consensus-logs',
     properties: [LOG_MATCHING, LEADER_COMPLETENESS],
-    monitor: (view, report) => new LogMonitor(view, report, reader),
+    monitor: (view, report) => new LogMonitor(clusterOf(view), report),
   };
 }
 
@@ -38,6 +41,7 @@ class LogMonitor implements Monitor<ProcessTypes> {
   private readonly view: WorldView<ProcessTypes>;
   private readonly report: Reporter;
   private readonly reader: MemberReader;
+  private readonly membership: Membership;
   /** The predecessor of each entry, by `index/term`. */
   private readonly predecessors = new Map<string, SeenEntry>();
   /** The entry with the highest index that a member has applied in each of its terms. */
@@ -46,11 +50,16 @@ class LogMonitor implements Monitor<ProcessTypes> {
   /** The last reading of each member that had entries. Its log outlasts a crash. */
   private readonly lastSeen = new Map<NodeIndex, Member>();
 
-  constructor(view: WorldView<ProcessTypes>, report: Reporter, reader: MemberReader) {
+  constructor(cluster: ObservedCluster, report: Reporter) {
+    const { view, reader } = cluster;
+    this.membership = cluster.membership;
     this.view = view;
     this.report = report;
     this.reader = reader;
-    this.parts = [memberWatch(view, reader, (node, before, after) => this.handleChange(node, before, after))];
+    this.parts = [
+      cluster,
+      memberWatch(view, reader, (node, before, after) => this.handleChange(node, before, after)),
+    ];
   }
 
   onFault(fault: Fault): void {
@@ -122,14 +131,14 @@ class LogMonitor implements Monitor<ProcessTypes> {
    * that has entries of a later term instead.
    */
   private checkElectable(node: NodeIndex, entry: LogEntry): void {
-    const { view, reader, lastSeen } = this;
-    const ends = [...lastSeen.values()].flatMap(({ role, log }) =>
-      role === 'learner' || role === 'removed' ? [] : log.slice(-1),
-    );
+    const { view, membership, lastSeen } = this;
     for (const [rival, member] of lastSeen) {
       const last = member.log.at(-1);
       if (last === undefined || last.term <= entry.term || !isMissing(member, entry)) continue;
-      if (2 * ends.filter((end) => !isBehind(last, end)).length <= reader.members.length) continue;
+      const supporters = [...lastSeen].flatMap(([voter, { log }]) =>
+        isBehind(last, log.at(-1) ?? last) ? [] : [voter],
+      );
+      if (!membership.isQuorum(supporters) || !hasQuorum(membership.seenBy(rival), supporters)) continue;
       this.report.violate(LEADER_COMPLETENESS.id, {
         node,
         others: [rival],

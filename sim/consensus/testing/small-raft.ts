@@ -10,6 +10,8 @@ export type RaftBug =
   | 'no-truncation'
   | 'stale-vote-counts'
   | 'no-second-election'
+  | 'needs-every-vote'
+  | 'successor-refuses'
   | 'never-backs-up';
 
 interface Entry {
@@ -123,7 +125,8 @@ export function smallRaft(size: number, bug?: RaftBug): NamedProcess<Types> {
   const countVote = (state: State, from: number, out: Out): State => {
     if (state.role !== 'candidate' || state.voters.includes(from)) return state;
     const voters = [...state.voters, from];
-    if (2 * voters.length <= size) return { ...state, voters };
+    if (bug === 'needs-every-vote' ? voters.length < size : 2 * voters.length <= size)
+      return { ...state, voters };
     out.clearTimer('election');
     return broadcast(
       { ...state, role: 'leader', next: nodes.map(() => state.log.length + 1), match: nodes.map(() => 0) },
@@ -203,8 +206,10 @@ export function smallRaft(size: number, bug?: RaftBug): NamedProcess<Types> {
         return state.role === 'leader' ? broadcast(state, out) : state;
       if (input.kind === 'timer')
         return state.role === 'candidate' && bug === 'no-second-election' ? state : campaign(state, out);
-      out.respond(input.id, state.role === 'leader' ? 'accepted' : 'refused');
-      if (state.role !== 'leader') return state;
+      const isSuccessor = state.log.some(({ term }) => term < state.term);
+      const accepts = state.role === 'leader' && !(bug === 'successor-refuses' && isSuccessor);
+      out.respond(input.id, accepts ? 'accepted' : 'refused');
+      if (!accepts) return state;
       const entry = {
         index: state.log.length + 1,
         term: state.term,

@@ -40,7 +40,7 @@ export interface ConfiguredSystem {
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
   /** The properties that the programs declared when the settings were evaluated. */
   readonly propertiesBeforeLoad: readonly PropertyFamily<ProcessTypes>[];
-  systemFor(input: Pick<SystemInput, 'plan'>): System<ProcessTypes>;
+  systemFor(input: SystemInput): System<ProcessTypes>;
   searchSubject(): SearchSubject;
 }
 
@@ -88,7 +88,9 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     .map(({ name }) => name);
   const requestBodies = entriesAsWritten(requests).flatMap(([, bodies]) => bodies);
   const cluster =
-    definition.consensus === undefined ? null : new DeclaredCluster(definition.consensus, nodes);
+    definition.consensus === undefined
+      ? null
+      : new DeclaredCluster(definition.consensus, { nodes, requests, properties: definition.properties });
   const own = declaresNoProperties(definition, programs)
     ? (programs[0]?.defaultProperties?.({ requests: requestBodies, hasDatabase: databases.length > 0 }) ?? [])
     : definition.properties;
@@ -115,15 +117,15 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     requests,
     properties,
     propertiesBeforeLoad: [...new Set(programs.flatMap((process) => process.properties?.() ?? []))],
-    systemFor({ plan }) {
+    systemFor(input) {
       const system = {
-        ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(plan)])]),
+        ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(input.plan)])]),
         ...(deployment.length > 0 && { deployment }),
         requests: requestBodies,
         sources: () => sourcesOf(definition),
         ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
       };
-      return cluster?.extend(system) ?? system;
+      return cluster?.extend(system, input) ?? system;
     },
     searchSubject: () => searchSubjectOf(definition, nodes),
   };

@@ -171,6 +171,8 @@ export interface DefinedSystem {
   readonly nodes: readonly string[];
   /** The symbols that its plans can use in place of a node's name. Default: none. */
   readonly symbols?: readonly string[];
+  /** The names of the operations that its plans can have. Absent without the option `consensus`. */
+  readonly operations?: readonly string[];
   /** The system's properties, without those that every run checks. */
   readonly properties: readonly PropertyInfo[];
   /** See {@link SystemDefinition.words}. */

@@ -4,6 +4,7 @@ import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import type { WorldView } from '../../property/world-view.ts';
 import type { AcceptanceControls, AcceptancePhase, Routine } from '../spec/acceptance.ts';
+import type { RunSpan } from '../spec/system.ts';
 import { ACCEPTANCE } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
@@ -28,6 +29,7 @@ export class AcceptanceDriver<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private readonly additions: Additions<T>;
   private readonly routine: Routine;
+  private readonly skipsRecovery: boolean;
   private readonly sent: SentRequest<T>[] = [];
 
   constructor(
@@ -38,7 +40,11 @@ export class AcceptanceDriver<T extends ProcessTypes> {
   ) {
     this.world = world;
     this.additions = additions;
-    const { routine, observer = {} } = phaseOf({
+    const {
+      routine,
+      observer = {},
+      skipsRecovery = false,
+    } = phaseOf({
       view,
       request: (node, body) => this.request(node, body),
       fault: (fault) => additions.fault(fault),
@@ -46,6 +52,7 @@ export class AcceptanceDriver<T extends ProcessTypes> {
       report: (result) => this.report(result),
     });
     this.routine = routine;
+    this.skipsRecovery = skipsRecovery;
     world.hooks.attach({
       parts: [observer],
       onRequest: (_node, id, body) => {
@@ -63,7 +70,8 @@ export class AcceptanceDriver<T extends ProcessTypes> {
     });
   }
 
-  startAt(at: Micros): void {
+  schedule({ chaos, recovery }: RunSpan): void {
+    const at = this.skipsRecovery ? chaos : chaos + recovery;
     this.world.queue.push(this.world.pool.take(at, ACCEPTANCE, 0));
   }
 

@@ -23,6 +23,8 @@ export interface AcceptanceControls<T extends ProcessTypes> {
 export interface AcceptancePhase<T extends ProcessTypes> {
   /** It starts at the end of the recovery, and the run lasts until it ends. */
   readonly routine: Routine;
+  /** Whether the routine starts as soon as the faults end. Default: false. */
+  readonly skipsRecovery?: boolean;
   /** Observes the run from its start, for the history that the routine needs. */
   readonly observer?: Monitor<T>;
 }

@@ -1,0 +1,224 @@
+import { SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
+import { statedValue } from '../../sim/format/scenario/setting-schema.ts';
+import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
+import type { Seed } from '../../sim/format/seed.ts';
+import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
+import type { Range } from '../../sim/format/yaml/quantity.ts';
+import type { Plain } from '../../sim/format/yaml/schema.ts';
+import {
+  SECOND,
+  drawnFrom,
+  isPlannedOperation,
+  objectivesOf,
+  requestsForObjectives,
+  streams,
+} from '../../sim/index.ts';
+import type {
+  DefinedSystem,
+  DiskModel,
+  Objectives,
+  ProgramTiming,
+  StatedSettings,
+  SystemInput,
+  TimedRequest,
+} from '../../sim/index.ts';
+import type { TimedOperation } from './operation-schema.ts';
+import { ALL, generates, statedIn, withoutSettings } from './system-scenario.ts';
+import type { GENERATED, SystemScenario } from './system-scenario.ts';
+
+/** Generates an input whose plan depends on neither the system's speed nor the release. */
+function generateForFile(
+  system: DefinedSystem,
+  seed: Seed,
+  chaos?: number,
+  stated?: StatedSettings,
+): SystemInput {
+  const generate = (): SystemInput => (system.service?.uncalibrated ?? system).generate(seed, chaos, stated);
+  return system.forFile?.(generate) ?? generate();
+}
+
+/** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */
+export function withAllGenerated(scenario: SystemScenario, system: DefinedSystem): SystemScenario {
+  const { chaos, recovery, maxRecovery, maxClockJump } = generateForFile(system, 0).span;
+  const durations = {
+    duration: [chaos, chaos] as const,
+    recovery,
+    ...ifDefined('maxRecovery', maxRecovery),
+    ...ifDefined('maxClockJump', maxClockJump),
+  };
+  return { ...scenario, summary: scenario.name, generate: [ALL], ...durations };
+}
+
+/** Returns the service-level objectives that apply to a scenario's runs. */
+export function objectivesIn(scenario: SystemScenario, system: DefinedSystem): Objectives | undefined {
+  return objectivesOf(system.objectives, scenario.objectives, scenario.properties);
+}
+
+/**
+ * Returns the extra duration for an old shrunk scenario of programs. Such a file ends at the moment of its
+ * failure. If it has no seed, it comes from a release in which file operations took no time, so the failure
+ * now comes later.
+ */
+function extraDurationOf(scenario: SystemScenario, { programs }: DefinedSystem): number {
+  return programs !== undefined && storedFailure(scenario)?.possibleSeeds !== undefined ? SECOND : 0;
+}
+
+/** A shrunk scenario that names no disk model is older than the models, and keeps the rules that it was shrunk with. */
+function diskModelOf(scenario: SystemScenario, system: DefinedSystem): DiskModel | undefined {
+  const wasShrunk = storedFailure(scenario) !== null;
+  return scenario.diskModel ?? (wasShrunk ? undefined : system.diskModel);
+}
+
+/** The input that follows from a scenario and a seed. */
+export function inputOf(withSettings: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
+  const scenario = withoutSettings(withSettings, system);
+  const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
+  const { clientLatency } = network;
+  const random = streams(seed);
+  const drawn = (key: string, ends: Range | undefined, kind?: 'share'): number =>
+    ends === undefined ? 0 : drawnFrom(ends, random.stream(`generate/scenario/${key}`), kind);
+  const chaos = drawn('duration', scenario.duration) || SCENARIO_DEFAULTS.duration;
+  const objectives = objectivesIn(scenario, system);
+  const isGenerated = generate.length > 0 || system.settings !== undefined;
+  const generatesAll = generate.includes(ALL);
+  const stated = statedIn(withSettings, system);
+  const generateInput = (): SystemInput =>
+    generatesAll ? system.generate(seed, chaos, stated) : generateForFile(system, seed, chaos, stated);
+  const generated = isGenerated ? generateInput() : null;
+  const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
+    generated !== null && generates(scenario, part) ? of(generated) : null;
+  const whole = generatesAll ? generated : null;
+  return {
+    seed,
+    profile: {
+      ...timingOf(whole?.profile ?? {}),
+      ...timingOf(scenario),
+      ...ifDefined('diskModel', diskModelOf(scenario, system)),
+      network: {
+        latency: network.latency ?? system.network?.latency ?? SCENARIO_DEFAULTS.latency,
+        ...(clientLatency === undefined ? {} : { clientLatency }),
+        loss: drawn('loss', network.loss, 'share'),
+        duplicate: drawn('duplicate', network.duplicate, 'share'),
+        order: network.order ?? 'any',
+        // A shrunk file omits a loss of 0 %, so beside this key only the system's latency applies.
+        ...(scenario.network === undefined &&
+          (from('network', ({ profile }) => profile.network) ?? system.network)),
+      },
+      disk: {
+        latency: disk.latency ?? SCENARIO_DEFAULTS.diskLatency,
+        ...(scenario.disk === undefined && from('disk', ({ profile }) => profile.disk)),
+      },
+      clocks: {
+        driftPpm: drawn('drift', clocks.drift),
+        ...(scenario.clocks === undefined && from('clocks', ({ profile }) => profile.clocks)),
+      },
+    },
+    plan: {
+      faults: mergeByTime(
+        faults,
+        from('faults', ({ plan }) => plan.faults),
+      ),
+      requests: mergeByTime(
+        mergeByTime<TimedRequest>(requests, scenario.operations ?? null),
+        from('requests', ({ plan }) => requestsForObjectives(plan.requests, objectives)),
+      ),
+    },
+    span: {
+      chaos: (whole?.span.chaos ?? chaos) + extraDurationOf(scenario, system),
+      recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
+      ...ifDefined('maxRecovery', scenario.maxRecovery),
+      ...ifDefined('maxClockJump', scenario.maxClockJump),
+    },
+    ...ifDefined('acceptanceSteps', scenario.acceptance ?? whole?.acceptanceSteps),
+    ...ifDefined('calibration', whole?.calibration),
+    ...(scenario.steps !== undefined && { order: scenario.steps }),
+    ...(generated?.settings !== undefined && { settings: generated.settings }),
+    ...(objectives !== undefined && { objectives }),
+  };
+}
+
+/** Returns the fields that a profile and a scenario have in common. */
+function timingOf({
+  statementLatency,
+  handlerLatency,
+  ackDelay,
+  maxOpenCalls,
+}: ProgramTiming): ProgramTiming {
+  return {
+    ...ifDefined('statementLatency', statementLatency),
+    ...ifDefined('handlerLatency', handlerLatency),
+    ...ifDefined('ackDelay', ackDelay),
+    ...ifDefined('maxOpenCalls', maxOpenCalls),
+  };
+}
+
+function mergeByTime<A extends { readonly at: number }>(
+  stated: readonly A[],
+  generated: readonly A[] | null,
+): readonly A[] {
+  return generated === null ? stated : [...stated, ...generated].toSorted((a, b) => a.at - b.at);
+}
+
+/** A range of one value. */
+function singleValueRange(value: number): Range {
+  return [value, value];
+}
+
+/**
+ * Converts an input to the scenario that reproduces it, with its seed and without default values.
+ *
+ * `inputOf` must turn the printed result back into an equal input, or the shrunk run gets no file (`fileOf`
+ * in `plain-form.ts`). A new field of the input therefore belongs in `FIELDS` and in both functions.
+ */
+export function scenarioOf(
+  title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties' | 'shrunkWith'>,
+  { seed, profile, plan, span, settings = {}, objectives, order, acceptanceSteps }: SystemInput,
+): SystemScenario {
+  const { network, disk, clocks } = profile;
+  const { name, summary, system, upgradeFrom, properties, shrunkWith } = title;
+  const common = {
+    name,
+    summary,
+    system,
+    seed,
+    ...(upgradeFrom === undefined ? {} : { upgradeFrom }),
+    ...(properties === undefined ? {} : { properties }),
+    ...(shrunkWith === undefined ? {} : { shrunkWith }),
+    ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [key, statedValue(value)])),
+  };
+  if (order !== undefined) return { ...common, steps: order };
+  const operations = plan.requests.filter((each): each is TimedOperation => isPlannedOperation(each.body));
+  const requests = plan.requests.filter(({ body }) => !isPlannedOperation(body));
+  return {
+    ...common,
+    network: {
+      latency: network.latency,
+      ...(network.clientLatency === undefined ? {} : { clientLatency: network.clientLatency }),
+      ...(network.loss === 0 ? {} : { loss: singleValueRange(network.loss) }),
+      ...(network.duplicate === 0 ? {} : { duplicate: singleValueRange(network.duplicate) }),
+      ...(network.order === 'any' ? {} : { order: network.order }),
+    },
+    disk: { latency: disk.latency },
+    ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: singleValueRange(clocks.driftPpm) } }),
+    ...timingOf(profile),
+    ...ifDefined('diskModel', profile.diskModel),
+    duration: singleValueRange(span.chaos),
+    recovery: span.recovery,
+    ...ifDefined('maxRecovery', span.maxRecovery),
+    ...ifDefined('maxClockJump', span.maxClockJump),
+    ...(plan.faults.length === 0 ? {} : { faults: plan.faults }),
+    ...(requests.length === 0
+      ? {}
+      : {
+          requests: requests.map(({ at, after, node, body }) => ({
+            at,
+            ...(after && { after }),
+            node,
+            body: body as Plain,
+          })),
+        }),
+    ...(operations.length > 0 && { operations }),
+    ...ifDefined('acceptance', acceptanceSteps),
+    ...(objectives === undefined ? {} : { objectives }),
+  };
+}

@@ -1,0 +1,101 @@
+import { BoundedSteps } from '../../acceptance/bounded-steps.ts';
+import type { Micros } from '../../clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { Monitor } from '../../property/property.ts';
+import type { AcceptancePhase, Routine } from '../../world/spec/acceptance.ts';
+import { hasVoter } from '../members/configuration.ts';
+import { ClusterGoals } from './cluster-goals.ts';
+import type { PhaseParts } from './cluster-goals.ts';
+import { operationStep } from './operation-step.ts';
+import { OPERATION_STEPS } from './steps.ts';
+
+/**
+ * The acceptance phase of a declared cluster. It begins as the faults end. If other properties need a quiet recovery, it
+ * begins after that, and is followed by another.
+ */
+export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
+  readonly routine: Routine;
+  readonly observer: Monitor<ProcessTypes>;
+  readonly skipsRecovery: boolean;
+  private readonly parts: PhaseParts;
+  private readonly steps: BoundedSteps<ProcessTypes>;
+  private readonly goals: ClusterGoals;
+  /** The members that faults have taken away, the latest first. */
+  private lastAway: readonly NodeIndex[] = [];
+
+  constructor(parts: PhaseParts, names: readonly string[], needsQuiet: boolean) {
+    const { cluster, controls } = parts;
+    this.parts = parts;
+    this.steps = new BoundedSteps(controls);
+    this.goals = new ClusterGoals(parts, this.steps);
+    this.skipsRecovery = !needsQuiet;
+    this.routine = this.run(names);
+    this.observer = {
+      parts: [this.goals.commitWatch ?? cluster],
+      onFault: (fault, hasEnded) => {
+        if (hasEnded || (fault.kind !== 'isolate' && fault.kind !== 'crash' && fault.kind !== 'pause'))
+          return;
+        const hit = cluster.reader.members.filter((node) => cluster.view.name(node) === fault.node);
+        this.lastAway = [...new Set([...hit, ...this.lastAway])];
+      },
+    };
+  }
+
+  private *run(names: readonly string[]): Routine {
+    if (names.length === 0) return;
+    const { recoveryFrom, plannedEnd = recoveryFrom } = this.parts.cluster.view;
+    // An operation or a failover could cure what the faults have left.
+    const all = names[0] === 'commit' || names[0] === 'stayAway' ? names : ['commit', ...names];
+    yield* this.steps.perform(all.map((name) => ({ name, perform: () => this.perform(name) })));
+    if (!this.skipsRecovery) yield* this.pause(plannedEnd - recoveryFrom, () => false);
+  }
+
+  private *perform(step: string): Routine<boolean> {
+    const { cluster } = this.parts;
+    const operation = OPERATION_STEPS.find((kind) => kind === step);
+    if (operation !== undefined) return yield* operationStep(operation, cluster, this.goals);
+    if (step === 'stayAway') yield* this.workWithout(this.minorityOf(this.lastAway));
+    if (step === 'failover') {
+      const leader = cluster.leader()?.node;
+      const away = leader === undefined ? [] : this.minorityOf([leader, ...cluster.replicasOf(leader)]);
+      if (away.length === 0) return false;
+      yield* this.workWithout(away);
+    }
+    return yield* this.works();
+  }
+
+  /** Returns as many of the voters, in their order, as a quorum can do without. */
+  private minorityOf(candidates: readonly NodeIndex[]): readonly NodeIndex[] {
+    const { membership, reader } = this.parts.cluster;
+    const away: NodeIndex[] = [];
+    for (const node of candidates) {
+      const rest = reader.members.filter((other) => other !== node && !away.includes(other));
+      if (hasVoter(membership.seenBy(undefined), node) && membership.isQuorum(rest)) away.push(node);
+    }
+    return away;
+  }
+
+  /** Cuts members off until the others have shown that they work. */
+  private *workWithout(away: readonly NodeIndex[]): Routine {
+    if (away.length === 0) return;
+    const { controls } = this.parts;
+    for (const node of away) controls.fault({ kind: 'isolate', node: controls.view.name(node) });
+    yield;
+    yield* this.works();
+    controls.fault({ kind: 'heal', target: 'all' });
+    yield;
+  }
+
+  /** Programs may still be restarting. Other properties report one that never does. */
+  private *works(): Routine<boolean> {
+    const { cluster } = this.parts;
+    yield* this.pause(this.goals.limit / 4, () => cluster.isCertain);
+    return yield* this.goals.works();
+  }
+
+  private *pause(length: Micros, isOver: () => boolean): Routine {
+    const { view } = this.parts.cluster;
+    const end = view.now + length;
+    while (view.now < end && !isOver()) yield;
+  }
+}

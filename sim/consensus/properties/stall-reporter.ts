@@ -1,0 +1,121 @@
+import { formatDuration } from '../../clock/duration.ts';
+import type { Micros } from '../../clock/micros.ts';
+import type { NodeIndex } from '../../process/process.ts';
+import type { AcceptanceResult } from '../../property/acceptance-result.ts';
+import type { PropertyInfo, Reporter, ViolationDetail } from '../../property/property.ts';
+import type { GoalName } from '../acceptance/cluster-goals.ts';
+import { hasMember } from '../members/configuration.ts';
+import type { ObservedCluster } from '../members/observed-cluster.ts';
+import { timeLimitOf } from '../members/time-limit.ts';
+import type { ClusterHistory } from '../story/cluster-history.ts';
+import {
+  FOLLOWERS_CATCH_UP,
+  LEADER_COMMITS,
+  LEADER_RETURNS,
+  OPERATIONS_SUCCEED,
+} from './liveness-properties.ts';
+
+/** If a wait has had this many elections, they are the failure, whatever was waited for. */
+const MANY_ELECTIONS = 4;
+
+/** Reports the waits that have run out of time, with the history of the cluster. */
+export class StallReporter {
+  private readonly cluster: ObservedCluster;
+  private readonly history: ClusterHistory;
+  private readonly report: Reporter;
+  private readonly limit: string;
+
+  constructor(cluster: ObservedCluster, history: ClusterHistory, report: Reporter) {
+    this.cluster = cluster;
+    this.history = history;
+    this.report = report;
+    this.limit = formatDuration(timeLimitOf(cluster));
+  }
+
+  noLeader(since: Micros): void {
+    const { majority, membership } = this.cluster;
+    this.expectReports(majority);
+    const isWhole = membership.seenBy(undefined).voters.every((node) => majority.includes(node));
+    this.violate(LEADER_RETURNS, {
+      node: null,
+      others: majority,
+      message: isWhole
+        ? 'All voters are connected, and get no leader.'
+        : 'A connected majority gets no leader.',
+      expected: `a leader within ${this.limit}`,
+      seen: this.describeMajority(),
+      ...(this.history.electionsSince(0) === 0 && {
+        remedy:
+          "No member has ever led. If the election timeout is too short for this run's latency, state the system's `network`.",
+      }),
+      since,
+    });
+  }
+
+  lag(node: NodeIndex, leader: NodeIndex, seen: string, since: Micros): void {
+    this.expectReports([node]);
+    this.violate(FOLLOWERS_CATCH_UP, {
+      node,
+      others: [leader],
+      message: `${this.cluster.view.name(node)} does not catch up with its leader.`,
+      expected: `the leader's entries within ${this.limit}`,
+      seen,
+      since,
+    });
+  }
+
+  /** Reports a goal of the acceptance phase under the property that fits its obstacle. */
+  missed({ goal, since, obstacle }: Extract<AcceptanceResult, { kind: 'missed' }>): void {
+    const { view, majority } = this.cluster;
+    const name = goal.name as GoalName;
+    const [node, leader] = obstacle.nodes;
+    const elections = this.history.electionsSince(since);
+    const expected = `${goal.description} within ${this.limit}`;
+    // The attempts at a transfer cause elections themselves.
+    if (elections >= MANY_ELECTIONS && name !== 'operation') {
+      const message = 'A connected majority loses one leader after another.';
+      const seen = `${elections} leaders were elected without a new fault, and ${obstacle.what}`;
+      this.violate(LEADER_RETURNS, {
+        node: null,
+        others: majority,
+        message,
+        expected: 'a leader that stays',
+        seen,
+        since,
+      });
+    } else if (node === undefined) this.noLeader(since);
+    else if (leader !== undefined) this.lag(node, leader, obstacle.what, since);
+    else {
+      const [property, message] =
+        name === 'commit'
+          ? [LEADER_COMMITS, `${view.name(node)} leads a connected majority, but commits no new request.`]
+          : [OPERATIONS_SUCCEED, `A healthy cluster does not perform ${goal.description}.`];
+      this.violate(property, { node, message, expected, seen: obstacle.what, since });
+    }
+  }
+
+  private describeMajority(): string {
+    const { cluster } = this;
+    const { majority, view, membership, reader } = cluster;
+    const outsider = reader.members.find(
+      (node) => cluster.member(node)?.role === 'leader' && !hasMember(membership.seenBy(node), node),
+    );
+    if (outsider !== undefined) return `${view.name(outsider)} has removed itself, and still claims to lead`;
+    const names = majority.map((node) => view.name(node)).join(', ');
+    if (majority.length === 1) return `${names} is the only voter`;
+    const configurations = new Set(majority.map((node) => membership.seenBy(node).key));
+    return `${names} reach each other${configurations.size > 1 ? ', and disagree about the configuration' : ''}`;
+  }
+
+  /** A member that has never reported is a mistake in the declaration, and no failure of the system. */
+  private expectReports(nodes: readonly NodeIndex[]): void {
+    const { membership, reader, view } = this.cluster;
+    const silent = nodes.find((node) => !membership.lastSeen.has(node));
+    if (silent !== undefined) throw reader.silenceError(view, silent);
+  }
+
+  private violate({ id }: PropertyInfo, detail: ViolationDetail): void {
+    this.cluster.awaited = null;
+    this.report.violate(id, { ...detail, clues: this.history.explain() });
+  }
+}

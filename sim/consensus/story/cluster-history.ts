@@ -1,0 +1,145 @@
+import { moment } from '../../clock/duration.ts';
+import type { Micros } from '../../clock/micros.ts';
+import { faultKey } from '../../faults/descriptor/fault-key.ts';
+import { nodesOfFault } from '../../faults/map-nodes.ts';
+import type { Fault } from '../../plan/fault-plan.ts';
+import { HISTORY_CLUE, STATES_CLUE } from '../../process/clue.ts';
+import type { Clue } from '../../process/clue.ts';
+import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { Monitor } from '../../property/property.ts';
+import { formatConfiguration } from '../members/configuration.ts';
+import { appliedIndexOf } from '../members/member-reader.ts';
+import type { Member } from '../members/member-reader.ts';
+import { memberWatch } from '../members/member-watch.ts';
+import type { ObservedCluster } from '../members/observed-cluster.ts';
+import { operationLabelOf } from '../plans/declared-requests.ts';
+import { formatResponse } from './format-response.ts';
+
+/** One line of the history. Its outcome, such as the end of a fault, becomes known later. */
+interface Entry {
+  readonly kind: 'fault' | 'operation' | 'election';
+  readonly at: Micros;
+  readonly text: string;
+  outcome: string;
+}
+
+/** Of more elections or equal operations in a row, only the first two and the last are shown. */
+const MAX_IN_A_ROW = 4;
+
+/** The number of latest lines that a violation keeps. */
+const MAX_LINES = 60;
+
+const timeOf = (at: Micros): string => moment(at).slice(0, -4);
+
+/** Records the faults, operations and leaders of a run. If something never happens, they explain more than the last messages. */
+export class ClusterHistory implements Monitor<ProcessTypes> {
+  readonly parts: readonly Monitor<ProcessTypes>[];
+  private readonly cluster: ObservedCluster;
+  private readonly entries: Entry[] = [];
+  /** The entries whose outcome is open. */
+  private readonly faults = new Map<Fault, Entry>();
+  private readonly requests = new Map<number, Entry>();
+  private readonly leaders = new Map<NodeIndex, Entry>();
+
+  constructor(cluster: ObservedCluster) {
+    this.cluster = cluster;
+    this.parts = [
+      memberWatch(cluster.view, cluster.reader, (node, before, after) => this.onChange(node, before, after)),
+    ];
+  }
+
+  onFault(fault: Fault, hasEnded: boolean): void {
+    if (hasEnded) return this.close(this.faults, fault);
+    // A repair shows as the end of its faults.
+    if (fault.kind === 'heal') return;
+    const groups = fault.kind === 'partition' ? fault.groups : [nodesOfFault(fault)];
+    const nodes = groups.map((group) => group.join(fault.kind === 'partition' ? ', ' : ' → ')).join(' | ');
+    this.faults.set(fault, this.add('fault', `fault: ${faultKey(fault)} ${nodes}`));
+  }
+
+  /** A crash has no end of its own. */
+  onStart(node: NodeIndex): void {
+    for (const fault of this.faults.keys())
+      if (fault.kind === 'crash' && fault.node === this.cluster.view.name(node))
+        this.close(this.faults, fault);
+  }
+
+  onRequest(node: NodeIndex, id: number, body: unknown): void {
+    const label = operationLabelOf(body);
+    if (label !== undefined)
+      this.requests.set(
+        id,
+        this.add('operation', `${this.cluster.view.name(node)} gets '${label}'`, ': no response'),
+      );
+  }
+
+  onRespond(_node: NodeIndex, id: number, body: unknown): void {
+    if (this.requests.has(id)) this.close(this.requests, id, `: ${formatResponse(body)}`);
+  }
+
+  electionsSince(since: Micros): number {
+    return this.entries.filter(({ kind, at }) => kind === 'election' && at >= since).length;
+  }
+
+  /** Returns the history so far, and the state of each member. */
+  explain(): readonly Clue[] {
+    const rows: Entry[][] = [];
+    for (const entry of this.entries) {
+      const last = rows.at(-1)?.[0];
+      if (last?.kind === entry.kind && (entry.kind === 'election' || last.text === entry.text))
+        rows.at(-1)?.push(entry);
+      else rows.push([entry]);
+    }
+    const history = rows.flatMap((row) => {
+      const lines = row.map(({ at, text, outcome }) => `${timeOf(at)} ${text}${outcome}`);
+      const omitted = row.length - MAX_IN_A_ROW + 1;
+      return omitted < 2 ? lines : lines.toSpliced(2, omitted, `… ${omitted} more like these`);
+    });
+    return [
+      {
+        label: HISTORY_CLUE,
+        lines: history.length > 0 ? history.slice(-MAX_LINES) : ['no fault, and no leader'],
+      },
+      { label: STATES_CLUE, lines: this.cluster.reader.members.map((node) => this.describe(node)) },
+    ];
+  }
+
+  private describe(node: NodeIndex): string {
+    const { cluster } = this;
+    const { view, reader, membership, majority } = cluster;
+    const member = membership.lastSeen.get(node);
+    const isCutOff = !cluster.reaches(majority[0] ?? node, node);
+    const name = `${view.name(node)}${cluster.isRunning(node) ? (isCutOff ? ' (cut off)' : '') : ' (not running)'}`;
+    if (member === undefined) return `${name}: reports nothing`;
+    const last = member.log.at(-1);
+    const facts = [
+      `${member.role} in term ${member.term}`,
+      reader.declared.configuration && formatConfiguration(member.configuration, (each) => view.name(each)),
+      last && `log ends at ${last.index} of term ${last.term}`,
+      member.applied.length > 0 && `applied ${appliedIndexOf(member)}`,
+    ];
+    return `${name}: ${facts.filter(Boolean).join('; ')}`;
+  }
+
+  private onChange(node: NodeIndex, before: Member | null, after: Member | null): void {
+    if (before?.role === after?.role && before?.term === after?.term) return;
+    this.close(this.leaders, node);
+    if (after?.role === 'leader')
+      this.leaders.set(
+        node,
+        this.add('election', `${this.cluster.view.name(node)} leads term ${after.term}`),
+      );
+  }
+
+  private add(kind: Entry['kind'], text: string, outcome = ''): Entry {
+    const entry = { kind, at: this.cluster.view.now, text, outcome };
+    this.entries.push(entry);
+    return entry;
+  }
+
+  private close<Key>(open: Map<Key, Entry>, key: Key, outcome?: string): void {
+    const entry = open.get(key);
+    if (entry !== undefined) entry.outcome = outcome ?? `, until ${timeOf(this.cluster.view.now)}`;
+    open.delete(key);
+  }
+}
