@@ -1,6 +1,7 @@
 import { count, minuteAndSecond } from '../../sim/format/text/number-format.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { Clue, Micros, NodeIndex, ProcessTypes, Watch, WorldView } from '../../sim/index.ts';
+import { groupBy } from '../../sim/values/group-by.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { shortenStatements } from '../databases/shared/short-statement.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
@@ -30,6 +31,12 @@ const MAX_ERRORS = 100;
 
 /** The number of leading characters by which logged errors are compared. */
 const COMPARED_PREFIX_LENGTH = 200;
+
+/** The timestamp at the start of a log line. It says nothing about a line that repeats. */
+const LEADING_TIME = /^\d{4}[-/]\d\d[-/]\d\d[T ]\S+ +/;
+
+/** The levels of a log line that report no error. Go programs write them to standard error too. */
+const LOW_LEVEL = /\b(?:INFO|DEBUG|TRACE)\b|\blevel"?[=:]"?(?:info|debug)/;
 
 /** The liveness properties that fail although the running programs respond. Their goroutines would only hide the cause. */
 const NOT_STUCK: readonly string[] = [PROGRAMS_RESTART, CONFIRMED_IS_KEPT];
@@ -64,7 +71,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       if (note?.kind === 'end' && note.signal === null && note.exitCode !== 0)
         lastExit = { node, at: view.now };
       if (note?.kind !== 'log' || (note.level !== 'error' && note.level !== 'warn')) return;
-      const key = `${node} ${note.text.slice(0, COMPARED_PREFIX_LENGTH).replace(/[\da-f-]*\d[\da-f-]*/g, '')}`;
+      const key = `${node} ${kindOfText(note.text)}`;
       const times = (logged.get(key)?.times ?? 0) + 1;
       logged.delete(key);
       logged.set(key, { node, text: note.text, times, lastAt: view.now, lastEvent: view.events });
@@ -81,7 +88,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
           : null;
       const lastLines = exit === null ? [] : tail.beforeExit(exit);
       const errors = lastLines.length > 0 ? [] : [...logged.values()];
-      const repeated = repeatedLogs(view, errors);
+      const repeated = repeatedLogs(view, errors, culprit);
       const clues: Clue[] = [
         { label: 'lost', lines: kind === 'eventually' ? lostSubscriptions(view) : [] },
         { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, stuck) : [] },
@@ -91,6 +98,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
             view,
             kind === 'eventually' && !NOT_STUCK.includes(id),
             id === 'no-crash' ? culprit : null,
+            culprit,
           ),
         },
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
@@ -114,21 +122,48 @@ export const programClues: Watch<ProcessTypes> = (view) => {
   };
 };
 
+/** Returns the beginning of a logged text, without numbers and ids. */
+function kindOfText(text: string): string {
+  return text.slice(0, COMPARED_PREFIX_LENGTH).replace(/[\da-f-]*\d[\da-f-]*/g, '');
+}
+
+function isRepeating({ times, lastAt }: Pick<RepeatedError, 'times' | 'lastAt'>, now: Micros): boolean {
+  return times >= MIN_REPEATS && now - lastAt < RECENT_WINDOW;
+}
+
 function mostFrequent<E extends Pick<RepeatedError, 'times' | 'lastAt'>>(
   errors: readonly E[],
   now: Micros,
 ): readonly E[] {
   return errors
-    .filter(({ times, lastAt }) => times >= MIN_REPEATS && now - lastAt < RECENT_WINDOW)
+    .filter((error) => isRepeating(error, now))
     .sort((a, b) => b.times - a.times)
     .slice(0, 1);
 }
 
-function repeatedLogs(view: WorldView<ProcessTypes>, logged: readonly RepeatedError[]): readonly string[] {
-  return mostFrequent(logged, view.now).map(
-    ({ node, text, times }) =>
-      `${count(times)} × ${view.name(node)} logs a line like: ${linesOf(text)[0] ?? ''}`,
+/**
+ * Describes the most frequent error, and each kind of error that Go programs repeat. Those are often peers, whose errors
+ * explain each other. The culprit's come first, and then those that the fewest peers share.
+ */
+function repeatedLogs(
+  view: WorldView<ProcessTypes>,
+  logged: readonly RepeatedError[],
+  culprit: NodeIndex | null,
+): readonly string[] {
+  const inGo = runningPrograms(view).flatMap(({ kernel, goroutines }) =>
+    goroutines === null ? [] : [kernel.self],
   );
+  const ofPeers = logged.filter(
+    (error) => inGo.includes(error.node) && !LOW_LEVEL.test(error.text) && isRepeating(error, view.now),
+  );
+  const kinds = groupBy(ofPeers, ({ text }) => kindOfText(text)).sort((a, b) => a.length - b.length);
+  return [logged.filter(({ node }) => !inGo.includes(node)), ...kinds]
+    .flatMap((group) => mostFrequent(group, view.now))
+    .sort((a, b) => Number(b.node === culprit) - Number(a.node === culprit))
+    .map(
+      ({ node, text, times }) =>
+        `${count(times)} × ${view.name(node)} logs a line like: ${linesOf(text.replace(LEADING_TIME, ''))[0] ?? ''}`,
+    );
 }
 
 /** Describes the last error that a program has logged since its start. Libraries often log one as they give up. */

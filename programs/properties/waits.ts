@@ -31,12 +31,21 @@ export function placesOfWaiting(view: View, stuck: NodeIndex | null): readonly s
 /** The number of lines about goroutines in a report, which all programs share. */
 const MAX_GOROUTINE_LINES = 9;
 
-/** Describes where the goroutines wait in the Go program that has crashed, or in all that run if the system is stuck. */
-export function goroutinesIn(view: View, isStuck: boolean, crashed: NodeIndex | null): readonly string[] {
+/**
+ * Describes where the goroutines wait in the Go program that has crashed, or in all that run if the system is stuck. Those
+ * of the `accused` node come first.
+ */
+export function goroutinesIn(
+  view: View,
+  isStuck: boolean,
+  crashed: NodeIndex | null,
+  accused: NodeIndex | null = null,
+): readonly string[] {
   const ended = crashed === null ? undefined : programOf(view.state(crashed));
   const programs = (isStuck ? runningPrograms(view) : ended === undefined ? [] : [ended]).filter(
     ({ goroutines }) => goroutines !== null,
   );
+  programs.sort((a, b) => Number(b.kernel.self === accused) - Number(a.kernel.self === accused));
   const share = Math.max(1, Math.floor(MAX_GOROUTINE_LINES / programs.length));
   return programs.flatMap(({ name, goroutines, kernel }) =>
     (goroutines?.(view.localClock(kernel.self)) ?? []).slice(0, share).map((line) => `${name}: ${line}`),

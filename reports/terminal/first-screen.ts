@@ -1,4 +1,5 @@
-import type { Violation } from '../../sim/index.ts';
+import type { Clue, Violation } from '../../sim/index.ts';
+import { HISTORY_CLUE, STATES_CLUE } from '../../sim/process/clue.ts';
 import { STACK_CLUE } from '../../sim/process/located-error.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import { formatVersions } from '../text/versions.ts';
@@ -23,6 +24,9 @@ const CLUE_ENTRIES = 4;
 
 /** Clues are shortened if they leave fewer lines than this for the chain. */
 const MIN_CHAIN_LINES = 10;
+
+/** The number of latest entries of a history that stay even if the screen overflows. */
+const MIN_HISTORY_ENTRIES = 6;
 
 /** A violation, with the details that a summary shows about it. */
 interface ReportedViolation {
@@ -51,12 +55,40 @@ export function firstScreen(
   const roomAfter = (facts: readonly string[]): number =>
     SCREEN_LINES - Math.min(linesAbove, MAX_LINES_ABOVE) - head.length - facts.length - foot.length - 1;
   const brief = { ...reported, sentence: undefined };
+  if (reported.violation.clues?.some(({ label }) => label === HISTORY_CLUE) === true)
+    return [
+      ...head,
+      ...linesWithHistory(reported.violation, paint, (lines) => roomAfter(lines) >= -1),
+      ...foot,
+    ];
   let facts = violationLines(reported, paint);
   const needed = chainLines(chain, paint).length;
   if (roomAfter(facts) < needed) facts = violationLines(brief, paint);
   if (roomAfter(facts) < Math.min(needed, MIN_CHAIN_LINES)) facts = violationLines(brief, paint, 1);
   const steps = chain.length === 0 ? [] : [...chainLines(chain, paint, roomAfter(facts)), ''];
   return [...head, ...facts, ...steps, ...foot];
+}
+
+/** Formats a violation that has a history. The other clues give way first, and then the oldest lines of the history. */
+function linesWithHistory(
+  violation: Violation,
+  paint: Paint,
+  fits: (lines: readonly string[]) => boolean,
+): string[] {
+  const withLatest = (count: number, clueEntries: number): string[] => {
+    const clues = (violation.clues ?? []).map(({ label, lines }) => ({
+      label,
+      lines:
+        label === HISTORY_CLUE && lines.length > count + 1
+          ? ['… earlier lines are in the report', ...lines.slice(-count)]
+          : lines,
+    }));
+    return violationLines({ violation: { ...violation, clues } }, paint, clueEntries);
+  };
+  let lines = withLatest(SCREEN_LINES, 2);
+  for (let count = SCREEN_LINES; count >= MIN_HISTORY_ENTRIES && !fits(lines); count -= 1)
+    lines = withLatest(count, count > MIN_CHAIN_LINES ? 2 : 1);
+  return lines;
 }
 
 /** Formats a violation's whole message, its expected and actual values and its clues, ending with an empty line. */
@@ -70,6 +102,12 @@ export function violationLines(
   if (isRepeated) return [...summaryFacts([['found', whole]], paint.dim), ''];
   const text = (value: string | null | undefined, lines = TEXT_LINES): string[] =>
     value === null || value === undefined ? [] : wrapToLines(lines, value, SUMMARY_WIDTH);
+  const clueLines = ({ label, lines }: Clue): string[] =>
+    label === HISTORY_CLUE || label === STATES_CLUE
+      ? lines.flatMap((line) =>
+          wrapped(line, SUMMARY_WIDTH - 2).map((part, at) => (at === 0 ? part : `  ${part}`)),
+        )
+      : lines.slice(0, clueEntries).flatMap((line) => text(line));
   const rows = summaryFacts(
     [
       ['found', message === seen ? [] : whole],
@@ -80,9 +118,7 @@ export function violationLines(
       ['waits for', text(waitingFor)],
       ...(violation.clues ?? [])
         .filter(({ label }) => label !== STACK_CLUE)
-        .map(
-          ({ label, lines }) => [label, lines.slice(0, clueEntries).flatMap((line) => text(line))] as const,
-        ),
+        .map((clue) => [clue.label, clueLines(clue)] as const),
       ['hint', text(violation.remedy, HINT_LINES)],
     ],
     paint.dim,
