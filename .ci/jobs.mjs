@@ -88,6 +88,7 @@ const LONG_TESTS = {
     'examples/hashicorp-raft/',
   ],
   'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],
+  consensus: ['dev/consensus/'],
   'go-tests': ['dev/go-tests/'],
   oracle: ['dev/oracle/'],
   'file-systems': ['dev/file-systems/'],
@@ -341,6 +342,10 @@ export const LONG = [
     debian: ['postgresql'],
   },
   goTests('go-servers', 'the examples on the real etcd and NATS, and the published bugs of older versions'),
+  goTests(
+    'consensus',
+    'membership changes and transfers: known bugs of our Raft, and published ones of hashicorp/raft',
+  ),
   goTests('go-tests', "the tests of eight packages of Go's standard library, under `lockstep go test`"),
   {
     name: 'go-next',

@@ -19,7 +19,7 @@ const PAGES = new Map([['README.md', readme], ...manual, ...projectFiles(/\.md$/
 const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
-  ...['system.ts', 'scenarios/term-decreases.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
+  ...['system.ts', 'scenarios/no-leader.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
   'check',
   'go',
   'service',

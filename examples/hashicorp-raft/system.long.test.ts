@@ -29,7 +29,7 @@ it('the stored scenario elects two leaders in one term, and its trace replays', 
 
 it('seeds with the default faults find a term that decreases, and the failure shrinks', () => {
   const options = ['--seeds', '1..300', '--until-failure', '--shrink-for', '90s', '--out', out];
-  const { status, output } = lockstep('--system', SYSTEM, ...options);
+  const { status, output } = lockstep('--system', SYSTEM, '--properties', 'terms-never-decrease', ...options);
 
   expect(output).toMatch(/raft\d goes back from term \d+ to term \d+/);
   expect(output).toMatch(/seed \d+, shrunk to \d+ faults? of \d+/);
@@ -40,6 +40,23 @@ it('the stored failure of a seed decreases a term', () => {
   const { output } = lockstep('--scenario', scenarioFile('term-decreases'), '--no-shrink', '--out', out);
 
   expect(output).toContain('raft1 goes back from term 4 to term 3.');
+});
+
+it('the stored removals leave the cluster without a leader, and the first screen says why', () => {
+  const { output } = lockstep('--scenario', scenarioFile('no-leader'), '--no-shrink', '--out', out);
+
+  expect(output.replace(/\s+/g, ' ')).toMatch(
+    /get no leader.* gets 'remove .* gets 'remove .*not in configuration/,
+  );
+});
+
+it('the same removals leave the library without a leader outside the simulation', () => {
+  const { stdout } = spawnSync('go', ['run', './noleader'], {
+    cwd: join(import.meta.dirname, 'store'),
+    encoding: 'utf8',
+  });
+
+  expect(stdout).toContain('no leader after 40 election timeouts');
 });
 
 it.each(['two-leaders', 'term-decreases'])('the faults of %s do no harm without the fast path', (name) => {

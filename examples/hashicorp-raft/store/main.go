@@ -1,6 +1,8 @@
 // Command store is a key-value store on hashicorp/raft and raft-boltdb. It knows nothing of the simulation.
 //
-// Usage: store [-fast-path=false] SELF MEMBER...
+// Usage: store [-fast-path=false] SELF NODE...
+//
+// The first three nodes bootstrap the cluster. The others wait until an operator adds them.
 package main
 
 import (
@@ -12,20 +14,23 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"sync"
+	"slices"
 	"time"
 
 	"github.com/hashicorp/raft"
 	raftboltdb "github.com/hashicorp/raft-boltdb/v2"
 )
 
-const raftPort = ":7000"
+const (
+	raftPort      = ":7000"
+	initialVoters = 3
+)
 
 func main() {
 	fastPath := flag.Bool("fast-path", true, "handle heartbeats outside the main loop, as the library does by default")
 	flag.Parse()
-	if flag.NArg() < 2 {
-		log.Fatal("usage: store [-fast-path=false] SELF MEMBER...")
+	if flag.NArg() <= initialVoters {
+		log.Fatal("usage: store [-fast-path=false] SELF NODE...")
 	}
 	node, err := startRaft(flag.Arg(0), flag.Args()[1:], *fastPath)
 	if err != nil {
@@ -34,14 +39,7 @@ func main() {
 	log.Fatal(http.ListenAndServe(":8080", handler(node)))
 }
 
-// report prints fields as one line of JSON. The test's option `consensus` reads them.
-func report(fields map[string]any) {
-	if err := json.NewEncoder(os.Stdout).Encode(fields); err != nil {
-		log.Fatal(err)
-	}
-}
-
-func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error) {
+func startRaft(self string, nodes []string, fastPath bool) (*raft.Raft, error) {
 	config := raft.DefaultConfig()
 	config.LocalID = raft.ServerID(self)
 	config.LogLevel = "INFO"
@@ -55,6 +53,8 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 	config.SnapshotInterval = 5 * time.Second
 	config.SnapshotThreshold = 8
 	config.TrailingLogs = 8
+	// By default, a leader that demotes itself shuts down, although it is still a member.
+	config.ShutdownOnRemove = false
 
 	// The snapshot store creates the folder.
 	snapshots, err := raft.NewFileSnapshotStore("data", 2, os.Stderr)
@@ -80,7 +80,7 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 
 	var initial raft.Configuration
 	names := map[string]string{}
-	for _, name := range members {
+	for _, name := range nodes {
 		resolved, err := net.ResolveTCPAddr("tcp", name+raftPort)
 		if err != nil {
 			return nil, err
@@ -88,18 +88,24 @@ func startRaft(self string, members []string, fastPath bool) (*raft.Raft, error)
 		names[resolved.String()] = name
 		initial.Servers = append(initial.Servers, raft.Server{ID: raft.ServerID(name), Address: raft.ServerAddress(name + raftPort)})
 	}
-	err = raft.BootstrapCluster(config, db, db, snapshots, transport, initial)
-	if err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
-		return nil, err
+	if slices.Contains(nodes[:initialVoters], self) {
+		initial.Servers = initial.Servers[:initialVoters]
+		err = raft.BootstrapCluster(config, db, db, snapshots, transport, initial)
+		if err != nil && !errors.Is(err, raft.ErrCantBootstrap) {
+			return nil, err
+		}
 	}
 
-	node, err := raft.NewRaft(config, newStore(), db, &voteReporter{StableStore: db, names: names}, snapshots, transport)
+	logs := &logReporter{LogStore: db}
+	logs.reportEnd()
+	node, err := raft.NewRaft(config, newStore(), logs, &voteReporter{StableStore: db, names: names}, snapshots, transport)
 	if err != nil {
 		return nil, err
 	}
 	if !fastPath {
 		transport.SetHeartbeatHandler(nil)
 	}
+	go reportConfigurations(node)
 	report(map[string]any{"role": node.State().String()})
 	// The filter of an observer runs at the moment of the change, while a channel would be read later.
 	node.RegisterObserver(raft.NewObserver(nil, false, func(observation *raft.Observation) bool {
@@ -120,38 +126,13 @@ func syncFolder(path string) error {
 	return folder.Sync()
 }
 
-// voteReporter reports each term and each vote once it is durable, in the order of the writes.
-type voteReporter struct {
-	raft.StableStore
-	writing  sync.Mutex
-	voteTerm uint64
-	// names has the members by their addresses, by which the library stores a vote.
-	names map[string]string
-}
-
-func (r *voteReporter) SetUint64(key []byte, value uint64) error {
-	r.writing.Lock()
-	defer r.writing.Unlock()
-	err := r.StableStore.SetUint64(key, value)
-	if err == nil && string(key) == "CurrentTerm" {
-		report(map[string]any{"term": value})
-	} else if string(key) == "LastVoteTerm" {
-		r.voteTerm = value
-	}
-	return err
-}
-
-func (r *voteReporter) Set(key, value []byte) error {
-	err := r.StableStore.Set(key, value)
-	if err == nil && string(key) == "LastVoteCand" {
-		report(map[string]any{"vote": map[string]any{"term": r.voteTerm, "candidate": r.names[string(value)]}})
-	}
-	return err
-}
-
-// handler serves GET /KEY and PUT /KEY?value=VALUE. Reads go through the log too.
+// handler serves GET /KEY and PUT /KEY?value=VALUE. Reads go through the log too. A POST is an operator's command.
 func handler(node *raft.Raft) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
+		if r.Method == http.MethodPost {
+			operate(node, w, r)
+			return
+		}
 		data, err := json.Marshal(command{r.Method, r.URL.Path, r.URL.Query().Get("value")})
 		if err != nil {
 			http.Error(w, err.Error(), http.StatusBadRequest)

@@ -46,6 +46,7 @@ func (s *store) Restore(source io.ReadCloser) error {
 		return err
 	}
 	s.report()
+	checkConfiguration()
 	return nil
 }
 
