@@ -71,7 +71,7 @@ export const DISTANCE_FIELDS = [
       'distances',
       { max: MAX_REGIONS * MAX_REGIONS },
     ),
-    'The one-way delays between regions, as in `[{ between: [eu, us], latency: 40ms..45ms }]`. Every pair of regions needs one. If several items name a pair, the last applies.',
+    'The one-way delays between regions, as in `[{ between: [eu, us], latency: 40ms..45ms }]`. `between` names two or more regions, and every pair needs a distance. If several items name a pair, the last applies.',
   ),
   optional(
     'workingLatency',
