@@ -38,5 +38,5 @@ export const ROUTING_DIRECTIVES: readonly string[] = [
     'dispatch filter force-persist load-server-state-from-file monitor monitor-net monitor-uri redirect source',
   ),
   ...list('tcp-response transparent use-fcgi-app use-server'),
-  ...list('checkcache persist transparent').map((name) => `option ${name}`),
+  ...list('checkcache nolinger persist transparent').map((name) => `option ${name}`),
 ];

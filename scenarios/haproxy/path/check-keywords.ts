@@ -9,7 +9,7 @@ import { SECTION_KEYWORDS } from '../sections.ts';
 import type { Section } from '../sections.ts';
 import { SERVER_DIRECTIVES, unknown } from '../servers.ts';
 import type { Argument } from '../values.ts';
-import { HARMLESS_DIRECTIVES, HARMLESS_GLOBALS } from './harmless.ts';
+import { HARMLESS_DIRECTIVES, HARMLESS_GLOBALS, HTTP_DIRECTIVES } from './harmless.ts';
 import type { HarmlessKeywords } from './harmless.ts';
 
 /** The directives of a proxy that other parts of the reader evaluate. */
@@ -47,13 +47,26 @@ export function checkKeyword(
     diagnostics.warn(keyword, `\`${name}\` is not modelled: ${terms.unmodelled}`);
 }
 
-/** Checks the directives of a proxy on a client's path. `isPassthrough` tells whether it gets the client's TLS unopened. */
-export function checkDirectives(proxy: Section, isPassthrough: boolean, diagnostics: Diagnostics): void {
+/** What HAProxy does with the data of the clients on a path. */
+interface Traffic {
+  /** Whether it leaves their TLS unopened. */
+  readonly isPassthrough: boolean;
+  readonly parsesHttp: boolean;
+}
+
+/** Checks the directives of a proxy on a client's path. */
+export function checkDirectives(
+  proxy: Section,
+  { isPassthrough, parsesHttp }: Traffic,
+  diagnostics: Diagnostics,
+): void {
   for (const directive of directivesOf(proxy)) {
     const { name, keyword, values } = directive;
     if (EVALUATED.includes(name) || (isPassthrough && name === 'tcp-request' && AWAITS_HELLO.test(values)))
       continue;
-    if (KNOWN.includes(name)) checkKeyword(directive, HARMLESS_DIRECTIVES, diagnostics);
+    if (!parsesHttp && HTTP_DIRECTIVES.includes(name))
+      diagnostics.warn(keyword, `\`${name}\` has no effect in tcp mode`);
+    else if (KNOWN.includes(name)) checkKeyword(directive, HARMLESS_DIRECTIVES, diagnostics);
     else diagnostics.defect(keyword, unknown({ ...keyword, text: name }, KNOWN));
   }
 }

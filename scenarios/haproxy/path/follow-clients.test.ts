@@ -69,6 +69,8 @@ describe("a client's path through HAProxy (S3.3)", () => {
       /does not use TLS/,
     ],
     ['only the client agrees on HTTP/2', REENCRYPTING.replace('a.pem', 'a.pem alpn h2,http/1.1'), /`alpn h2/],
+    ['a rule denies requests', `${HTTP}http-request deny`, /`http-request deny`/],
+    ['TLS requires a name', HTTP.replace('a.pem', 'a.pem strict-sni'), /`strict-sni`/],
   ])('has a defect if %s', (_case, text, defect) => {
     expect(findingsOf(text).defects).toEqual([expect.stringMatching(defect)]);
   });
@@ -79,6 +81,8 @@ describe("a client's path through HAProxy (S3.3)", () => {
     ['HAProxy translates HTTP/2', HTTP.replace('a.pem', 'a.pem alpn h2,http/1.1')],
     ['one section is both', WORKING.replace('frontend', 'listen').replaceAll(/.*backend.*/g, '')],
     ['the check has a host', WORKING.replace('/raft', '/raft HTTP/1.1\nhttp-check send hdr Host ctrl')],
+    ['tcp mode ignores a rule', `${WORKING}http-request deny`],
+    ['a bind without TLS ignores an option', WORKING.replace(':443', ':443 strict-sni')],
     ['a rule is off the path', `${WORKING}listen stats\nbind :8404\nhttp-request deny`],
   ])('has no defect if %s', (_case, text) => {
     expect(findingsOf(text).defects).toEqual([]);

@@ -7,7 +7,7 @@ import type { Server } from '../servers.ts';
 import { checkDirectives, checkKeyword } from './check-keywords.ts';
 import { leadsTo } from './frontends.ts';
 import type { Bind, Frontend } from './frontends.ts';
-import { HARMLESS_BIND_OPTIONS } from './harmless.ts';
+import { HARMLESS_BIND_OPTIONS, TLS_BIND_OPTIONS } from './harmless.ts';
 
 /** The backend that leads to the controllers, with its servers. */
 interface Destination {
@@ -28,7 +28,8 @@ export function followClients(
   const { section: backend } = destination;
   const entrances = frontends?.filter((frontend) => leadsTo(frontend, backend)) ?? [];
   const isPassthrough = entrances.every(({ binds }) => binds.every(({ options }) => !options.has('ssl')));
-  checkDirectives(backend, isPassthrough, diagnostics);
+  const traffic = { isPassthrough, parsesHttp: isHttp(backend) };
+  checkDirectives(backend, traffic, diagnostics);
   if (frontends === null) {
     diagnostics.warn(
       backend.keyword,
@@ -50,7 +51,7 @@ export function followClients(
     frontends.flatMap((each) => (leadsTo(each, backend) ? [] : each.binds.map(listeningAddress))),
   );
   for (const frontend of entrances) {
-    checkDirectives(frontend.section, isPassthrough, diagnostics);
+    checkDirectives(frontend.section, traffic, diagnostics);
     checkRoute(frontend, backend, diagnostics);
     for (const bind of frontend.binds) {
       if (foreign.has(listeningAddress(bind)))
@@ -100,7 +101,9 @@ function checkBind({ keyword, address, options }: Bind, parsesHttp: boolean, dia
     const protocols = option.value?.text ?? '';
     // In tcp mode, the server would not learn that the client has chosen HTTP/2.
     const isAgreed = protocols === 'http/1.1' || (parsesHttp && protocols.split(',').includes('http/1.1'));
-    if (option.name === 'accept-proxy')
+    if (!options.has('ssl') && TLS_BIND_OPTIONS.includes(option.name))
+      diagnostics.warn(option.keyword, `\`${option.name}\` has no effect on a \`bind\` without \`ssl\``);
+    else if (option.name === 'accept-proxy')
       diagnostics.defect(
         option.keyword,
         '`accept-proxy` refuses clients, unless another proxy in front sends the PROXY protocol',

@@ -57,6 +57,9 @@ export const HARMLESS_GLOBALS = table(
       'ssl-server-verify stats tune.ssl.cachesize tune.ssl.default-dh-param tune.ssl.lifetime uid user',
     ),
   ],
+  [list('maxcompcpuusage maxcomprate maxpipes maxzlibmem tune.comp.maxlevel tune.idletimer tune.pipesize')],
+  [list('tune.maxaccept tune.maxpollevents tune.runqueue-depth'), { values: /^[1-9]/ }],
+  [['tune.bufsize'], { values: /^(?:16384|[2-9]\d{4}|[1-9]\d{5})$/ }],
   [list('maxconn maxconnrate maxsessrate maxsslconn maxsslrate'), { values: CAPACITY }],
   [list('ssl-default-bind-ciphersuites ssl-default-server-ciphersuites'), { values: COMMON_SUITE }],
   [
@@ -123,6 +126,8 @@ export const HARMLESS_BIND_OPTIONS = table(
   [list('backlog defer-accept id name nice no-ca-names shards tfo thread v4v6')],
   [['maxconn'], { values: CAPACITY }],
   [['tcp-ut'], { values: LONG_TIME }],
+  [['mss'], { values: /^1\d{3}$/ }],
+  [['curves'], { values: /X25519(?::|$)|P-256/ }],
   [['verify'], { values: /^none$/ }],
 );
 
@@ -137,6 +142,7 @@ export const HARMLESS_SERVER_OPTIONS = table(
     ),
   ],
   [list('maxconn minconn'), { values: CAPACITY }],
+  [['ws'], { values: /^(?:auto|h1)$/ }],
   [['init-addr'], { values: /^(?:last,)?libc\b/ }],
   [['backup'], { unmodelled: 'the server gets clients only while all others are down' }],
   [['weight'], { values: /^[1-9]/, unmodelled: "it changes the server's share of the clients" }],
@@ -149,4 +155,15 @@ export const HARMLESS_SERVER_OPTIONS = table(
   [['resolvers'], { unmodelled: 'a failed name lookup takes the server out of rotation' }],
   [['tcp-ut'], { values: LONG_TIME, unmodelled: 'it ends the connections to a lost host' }],
   [['init-state'], { unmodelled: 'it sets the mark of a server before its first check' }],
+);
+
+/** The directives that HAProxy ignores if no proxy on the path is in http mode. */
+export const HTTP_DIRECTIVES: readonly string[] = [
+  ...list('http-after-response http-request http-response monitor-uri redirect stats'),
+  ...options('checkcache'),
+];
+
+/** The options that HAProxy ignores on a `bind` without `ssl`. */
+export const TLS_BIND_OPTIONS: readonly string[] = list(
+  'alpn ciphersuites curves ecdhe force-sslv3 force-tlsv10 force-tlsv11 force-tlsv12 no-tlsv13 npn ssl-max-ver strict-sni verify',
 );
