@@ -51,6 +51,18 @@ export interface ConfirmedFinding extends MajorFinding {
   readonly repeat: string;
 }
 
+/** What `--since` has found. */
+export interface ReportedChanges {
+  /** The routes whose requests have run a changed file. */
+  readonly triedFirst: readonly string[];
+  /** The routes that count for the verdict, which are all routes. */
+  readonly routes: readonly string[];
+  /** The changed files. Each of them may affect any route. */
+  readonly unattributed: readonly string[];
+  /** One sentence for each of those files. */
+  readonly reasons: readonly string[];
+}
+
 /** The result of `lockstep check`. */
 export interface CheckReport {
   /** The path of the system's module. It is empty for a check in place. */
@@ -70,8 +82,7 @@ export interface CheckReport {
   readonly possibleLimits?: readonly UncheckedRoute[];
   /** The registered routes that may change data, and that no test calls. They do not affect the verdict. */
   readonly untestedRoutes?: readonly string[];
-  /** With `--since`: the routes that count as changed, and the files that have made all routes count, each with its reason. */
-  readonly changes?: Readonly<Record<'routes' | 'unattributed' | 'reasons', readonly string[]>>;
+  readonly changes?: ReportedChanges;
   /** The major findings that are not accepted, the most severe first. */
   readonly findings: readonly (ProvenFinding | ConfirmedFinding)[];
   readonly minor: readonly ReportedFinding[];
@@ -120,9 +131,9 @@ export function byCause({ findings }: CheckReport): readonly (readonly [MajorFin
   });
 }
 
-/** The routes that were not checked in full. With `--since`, only the changed ones count. */
-export function gapsOf({ unchecked, partlyChecked, changes }: CheckReport): readonly UncheckedRoute[] {
-  return [...unchecked, ...partlyChecked].filter(({ route }) => changes?.routes.includes(route) ?? true);
+/** The routes that were not checked in full. */
+export function gapsOf({ unchecked, partlyChecked }: CheckReport): readonly UncheckedRoute[] {
+  return [...unchecked, ...partlyChecked];
 }
 
 /** Counts the findings that do not fail a check. */
@@ -145,8 +156,6 @@ export function checkVerdict(report: CheckReport): Verdict {
   const claims = (kind: 'held' | 'violated' | 'undecided', ids: readonly string[]): Claim[] =>
     ids.map((id) => ({ id, held: 0, violated: 0, undecided: 0, isRequired: false, [kind]: 1 }));
   const isEmptyShard = probes.done + probes.skipped + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
-  // A small change may well have no route that can be checked.
-  const isFocused = report.changes?.unattributed.length === 0;
   return verdictOf({
     claims: [
       ...claims('held', checkedRoutes),
@@ -161,7 +170,7 @@ export function checkVerdict(report: CheckReport): Verdict {
         ...(report.mayHaveChangedOriginal === true ? ['the original databases'] : []),
       ]),
     ],
-    untested: checkedRoutes.length === 0 && !isEmptyShard && !isFocused ? ['no route was checked'] : [],
+    untested: checkedRoutes.length === 0 && !isEmptyShard ? ['no route was checked'] : [],
     isCutShort: report.isInterrupted,
     isSample: false,
   });

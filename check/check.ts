@@ -177,7 +177,7 @@ async function searched(
       cutShort: recording?.cutShort,
       ...(recording?.untestedRoutes && { untestedRoutes: recording.untestedRoutes }),
       ...proven,
-      ...results.report(() => dispatcher.whyLeft),
+      ...results.report(dispatcher.whyLeft),
       acceptFile: acceptFileOf(loaded.path),
       backgroundTables: search.background.tables,
       uncompared: [...search.background.uncompared, ...results.noise],

@@ -38,11 +38,11 @@ export class SourceFunctions {
   }
 }
 
-/** Returns the functions of a file, or of another version of its text, each before those inside it. */
-export function parseFunctions(file: string, text?: string): readonly SourceFunction[] {
+/** Returns the functions of a file, each before those inside it. */
+function parseFunctions(file: string): readonly SourceFunction[] {
   const found: SourceFunction[] = [];
   try {
-    const source = text ?? readFileSync(file, 'utf8');
+    const source = readFileSync(file, 'utf8');
     const lineAt = (offset: number): number => source.slice(0, offset).split('\n').length;
     const visit = (node: Node, ancestors: readonly Node[]): void => {
       const name = FUNCTION.test(node.type) ? functionName(node, ancestors) : undefined;
@@ -62,15 +62,8 @@ export function parseFunctions(file: string, text?: string): readonly SourceFunc
   return found;
 }
 
-/** Whether a name is that of a handler that is written into the registration of a route, such as `post /orders`. */
-export const isRegistration = (name: string): boolean =>
-  /^(?:get|post|put|patch|delete|del|all) \//.test(name);
-
-/** Drops the class or the object from the name of a function. */
-export const shortName = (name: string): string => name.slice(name.lastIndexOf('.') + 1);
-
 /** Returns the name of a function, or that of the variable, property or route that it is given to. */
-export function functionName(node: Node, ancestors: readonly Node[]): string | undefined {
+function functionName(node: Node, ancestors: readonly Node[]): string | undefined {
   if (node.type === 'FunctionDeclaration') return node.id?.name ?? 'default';
   // Only outside of functions does a variable hold the wrapped function itself, and not its result.
   let mayBeWrapped = true;

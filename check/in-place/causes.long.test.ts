@@ -84,7 +84,7 @@ it('prefers the routes that run a changed file, even one that makes no call, and
   writeTree(directory, { 'step.cjs': 'exports.next = (stock) => {\n  return stock + 1;\n};' });
   expect(await servers.check(directory, 'node test.cjs', '--since', 'HEAD')).toMatchObject({
     complete: true,
-    changes: { routes: ['POST /restock'] },
+    changes: { triedFirst: ['POST /restock'] },
     findings: [
       { causeIds: ['race in restock at routes/restock.cjs (items)'], location: 'routes/restock.cjs:3' },
       { id: 'half-done POST /buy' },

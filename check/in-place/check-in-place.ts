@@ -17,10 +17,6 @@ import type { PassOptions } from './test-passes.ts';
 
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
-const UNCHANGED =
-  'it runs no changed code, so it gets only the rest of a budget that --for or --experiments gives';
-const CHANGED_LATE =
-  'only the end of the tests has shown that it counts as changed, and they did not run again';
 const FURTHER_LEAKS = 'leaks of pooled connections other than the first';
 
 /** The options that only `check --in-place` has. */
@@ -29,8 +25,6 @@ export interface InPlaceOptions extends Omit<PassOptions, 'tests' | 'out'> {
   readonly only: string | null;
   /** The Git commit or branch since which the changes come first, or null. */
   readonly since: string | null;
-  /** Whether the user has stated a budget, whose rest then goes to the routes without changes. */
-  readonly triesUnchanged: boolean;
   /** Whether the tests run only once, even if that leaves experiments undone. */
   readonly isSinglePass: boolean;
 }
@@ -70,7 +64,7 @@ async function runPasses(
   interrupt: Interrupt,
   passes: TestPasses,
 ): Promise<CheckReport> {
-  const { shard, only, since, triesUnchanged, accepted, acceptFile } = request;
+  const { shard, only, since, accepted, acceptFile } = request;
   const { directory } = host;
   const changes = since === null ? null : new Changes(changedFiles(since, directory, request.out), directory);
   const { line, logFile } = passes;
@@ -87,7 +81,6 @@ async function runPasses(
     shard,
     only,
     changes,
-    triesUnchanged,
     directory,
     isStopped,
     onProgress: () =>
@@ -104,14 +97,8 @@ async function runPasses(
       return pass;
     })
     .finally(() => progress.end());
-  changes?.conclude(passes.havePassed);
   explorer.close();
-  const isChanged = (route: string): boolean => changes?.affects(route) ?? true;
-  const results = explorer.results.report((route) => {
-    if (changes?.hasWidenedLate === true && !explorer.isFinalPass && !changes.runsChange(route))
-      return CHANGED_LATE;
-    return isChanged(route) || triesUnchanged ? budget.whyLeft : UNCHANGED;
-  });
+  const results = explorer.results.report(budget.whyLeft);
   const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
   return {
     system: '',
@@ -122,13 +109,7 @@ async function runPasses(
     mayHaveChangedOriginal: passes.mayHaveChangedOriginal,
     ...findingsOf(explorer, request),
     ...results,
-    ...(changes !== null && {
-      changes: {
-        routes: routes.filter(isChanged),
-        unattributed: [...changes.unattributed.keys()],
-        reasons: [...changes.unattributed.values()],
-      },
-    }),
+    ...(changes !== null && { changes: changes.report(routes) }),
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],
@@ -151,7 +132,7 @@ async function runPasses(
  * its results.
  */
 async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Host): Promise<void> {
-  const { budget, changes, isStopped } = explorer.options;
+  const { budget, isStopped } = explorer.options;
   // Experiments can make a test fail, as when it counts calls, and later tests may then miss their routes.
   for (let before = 0; budget.experiments > before && passes.canCatchUp && !isStopped();) {
     before = budget.experiments;
@@ -159,7 +140,6 @@ async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Ho
     explorer.beginCatchUpPass();
     await passes.runAgain(explorer, isStopped);
   }
-  changes?.conclude(passes.havePassed);
   if (!explorer.hasWaitingWork || !budget.isWorthDividing || !passes.isRepeatable || isStopped()) return;
   host.progress.notes(['Running it again, for the combinations that were put off']);
   explorer.beginFinalPass();

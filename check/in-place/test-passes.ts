@@ -70,11 +70,6 @@ export class TestPasses {
     return Math.max(...this.passes.map(({ requests }) => requests));
   }
 
-  /** Whether the tests have succeeded in some pass. */
-  get havePassed(): boolean {
-    return this.passes.some(({ exit }) => exit === SUCCESS);
-  }
-
   /** Whether the last pass is not known to have succeeded, and another one is allowed. */
   get canCatchUp(): boolean {
     return this.isRepeatable && this.passes.length < MAX_PASSES && this.passes.at(-1)?.exit !== SUCCESS;

@@ -45,7 +45,7 @@ function reportOf(ends: Record<string, ProbeEnd | null>, rest: Partial<CheckRepo
     notes: [],
     shard: null,
     isInterrupted: false,
-    ...results.report(() => OUT_OF_TIME),
+    ...results.report(OUT_OF_TIME),
     ...rest,
   };
 }

@@ -37,10 +37,9 @@ function whyVacuous({ unchecked, cutShort }: CheckReport): string {
 
 /** The end of the heading: ` in 5 routes` if the check is complete, or else `; checked 3 of 5 routes and 12 of 40 combinations`. */
 function extentOf(report: CheckReport): string {
-  const { checkedRoutes, unchecked, probes, changes } = report;
+  const { checkedRoutes, unchecked, probes } = report;
   const routes = formatCount(checkedRoutes.length + unchecked.length, 'route');
-  if (checkVerdict(report).isComplete)
-    return ` in ${changes === undefined ? routes : formatCount(changes.routes.length, 'changed route')}`;
+  if (checkVerdict(report).isComplete) return ` in ${routes}`;
   const combinations = formatCount(probes.done + probes.skipped + probes.left, 'combination');
   return `; checked ${count(checkedRoutes.length)} of ${routes} and ${count(probes.done)} of ${combinations}`;
 }
@@ -48,12 +47,12 @@ function extentOf(report: CheckReport): string {
 /** Names the routes that run changed code, and says whether all of their combinations have run. */
 function changeLines(report: CheckReport): string[] {
   if (report.changes === undefined) return [];
-  const { routes, reasons } = report.changes;
-  const gaps = gapsOf(report).map(({ route }) => route);
-  const more = reasons.length > 1 ? ` (and ${formatCount(reasons.length - 1, 'more file')})` : '';
-  if (routes.length === 0) return ['no route that changes data'];
+  const { triedFirst } = report.changes;
+  if (triedFirst.length === 0)
+    return ['no route that changes data has run a changed file, so none had priority'];
+  const gaps = gapsOf(report).flatMap(({ route }) => (triedFirst.includes(route) ? route : []));
   return [
-    reasons.length === 0 ? routes.join(', ') : `all routes, because ${reasons[0]}${more}`,
+    `these routes run changed files, and had priority: ${triedFirst.join(', ')}`,
     gaps.length === 0
       ? 'all of their combinations have run'
       : `not all combinations have run for ${gaps.join(', ')}`,
@@ -83,8 +82,7 @@ function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
     ...(listed.length < lines.length
       ? [`${formatCount(lines.length - listed.length, 'more reason')} (--verbose)`]
       : []),
-    ...(probes.left === 0 ||
-    (report.changes !== undefined && budgetReasonOf([...unchecked, ...partlyChecked]) === undefined)
+    ...(probes.left === 0
       ? []
       : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
     ...(report.mayHaveChangedOriginal === true

@@ -14,7 +14,7 @@ function resultsOf(findings: readonly CheckFinding[], accept: readonly string[] 
 
 function outcomeOf(...given: Parameters<typeof resultsOf>) {
   const results = resultsOf(...given);
-  const causes = excusedFindings(results.report(() => '')).map(({ cause }) => cause);
+  const causes = excusedFindings(results.report('')).map(({ cause }) => cause);
   return { causes, violation: results.major[0] ?? null };
 }
 
@@ -48,7 +48,7 @@ it('divides findings into major, minor and accepted ones, in whichever order the
         [40],
       ]);
       expect(results.known.toSorted()).toEqual(['hang c', 'race a ["race",[],[]]']);
-      expect(results.report(() => '')).toMatchObject({
+      expect(results.report('')).toMatchObject({
         minor: [{ id: 'race d', subjects: [{ route: 'POST /a' }] }, { id: 'repeat e' }],
         accepted: ['race x', 'race y'],
       });
@@ -84,7 +84,7 @@ it.each([
     [],
   );
   results.record(plannedOf('PUT /c'), { skipped: null, roles: { logLike: [], used, noise: [] } }, []);
-  expect({ major: results.major.length, ...results.report(() => '') }).toMatchObject(
+  expect({ major: results.major.length, ...results.report('') }).toMatchObject(
     expected === 'minor'
       ? { major: 0, minor: [{ id: 'half-done a' }], logTables: ['audit'] }
       : { major: 1, minor: [], logTables: [] },
@@ -103,7 +103,7 @@ it.each([
       findingOf('half-done POST /a', 60, { defect: { mechanism: 'half-done', tables: [table], calls: [] } }),
     );
     const results = resultsOf(findings, accept);
-    const report = results.report(() => '');
+    const report = results.report('');
     expect(results.conclude(reported).findings.flatMap((each) => each.causeIds)).toEqual(causeIds);
     expect(report.accepted).toEqual(causeIds.length === 0 ? ['half-done POST /a'] : []);
     expect(report.covered.flatMap((each) => each.causeIds)).toEqual(covered);
@@ -117,7 +117,7 @@ it('gives each route the first reason for a gap, and sorts the routes', () => {
   results.record(plannedOf('PUT /b'), { skipped: 'PUT /b fails on its own' }, []);
   results.skip('PUT /b', 'a later reason');
   for (const route of ['PUT /b', 'PUT /a', 'PUT /e']) results.plan(plannedOf(route));
-  expect(results.report(() => 'no time')).toMatchObject({
+  expect(results.report('no time')).toMatchObject({
     checkedRoutes: ['PUT /c', 'PUT /d'],
     partlyChecked: [{ route: 'PUT /c', reason: 'a rate limit' }],
     unchecked: [

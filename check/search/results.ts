@@ -185,12 +185,12 @@ export class Results {
     };
   }
 
-  /** Returns the results for a report. `whyLeft` gives the reason for a route's probes that have not run, such as `the time ran out`. */
-  report(whyLeft: (route: string) => string): ReportedResults {
+  /** Returns the results for a report. `whyLeft` is the reason for the probes that have not run, such as `the time ran out`. */
+  report(whyLeft: string): ReportedResults {
     const { accept, ignore, requiresComplete } = this.accepted;
     const gaps = new Map(this.gaps);
     for (const { probe } of this.waiting)
-      for (const route of routesOf(probe)) if (!gaps.has(route)) gaps.set(route, whyLeft(route));
+      for (const route of routesOf(probe)) if (!gaps.has(route)) gaps.set(route, whyLeft);
     // A route with another gap may have a pair of requests that would have competed.
     const limits = this.limits.untested.filter(({ route }) => this.checked.has(route) && !gaps.has(route));
     for (const { route, reason, isCertain } of limits) if (isCertain) gaps.set(route, reason);

@@ -30,7 +30,7 @@ async function searched(steps: readonly Step[], script?: Script, settings?: Part
   const names = probes.map((probe) =>
     [probe.kind, ...routesOf(probe), probe.part, probe.instances].join(' ').trim(),
   );
-  return { search, tasks, probes, names, report: search.results.report(() => search.dispatcher.whyLeft) };
+  return { search, tasks, probes, names, report: search.results.report(search.dispatcher.whyLeft) };
 }
 
 describe('the order of probes', () => {
@@ -244,7 +244,7 @@ it.each([
   );
   await search.run(source === 'flow' ? await search.runFlow(null) : [A], { KEY: 'k' });
   const { startsAt, variables } = tasks.at(-1) ?? {};
-  expect({ startsAt, variables, routes: search.results.report(() => '').checkedRoutes }).toEqual(expected);
+  expect({ startsAt, variables, routes: search.results.report('').checkedRoutes }).toEqual(expected);
 });
 
 it.each<[Partial<Step>, number]>([

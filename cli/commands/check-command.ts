@@ -35,7 +35,7 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
     ['--only <id>', 'with --in-place: look for this finding only'],
     [
       '--since <ref>',
-      'with --in-place: check the routes that run code changed since this Git branch or commit',
+      'with --in-place: give priority to the routes that run files changed since this Git branch or commit',
     ],
     ['--disposable', "with --in-place: the tests' databases may be changed, so make no copies"],
     ['--allow-host <hosts>', 'with --in-place: also use databases on these hosts, separated by commas'],
@@ -141,7 +141,6 @@ function inPlaceOptionsOf({ positionals, own, raw }: SubcommandArguments): InPla
   return {
     only: typeof only === 'string' ? only : null,
     since: typeof since === 'string' ? since : null,
-    triesUnchanged: raw.for !== undefined || own['experiments'] !== undefined,
     allowedHosts: typeof allowHost === 'string' ? allowHost.split(',') : [],
     isDisposable: disposable === true,
     isSinglePass: singlePass === true,

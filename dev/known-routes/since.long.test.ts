@@ -39,10 +39,7 @@ it.each(changes.map((change) => [change.title, change] as const))(
     writeTree(directory, after);
 
     const full = await findingsIn(directory);
-    const narrowed = await findingsIn(directory, '--since', 'main');
-    const missed = full.filter((id) => !narrowed.includes(id));
-    const old = missed.length === 0 ? [] : await findingsIn(projectWith(before));
-    expect(full.filter((id) => !old.includes(id))).not.toEqual([]);
-    expect(missed.filter((id) => !old.includes(id))).toEqual([]);
+    expect(full).not.toEqual([]);
+    expect(await findingsIn(directory, '--since', 'main')).toEqual(expect.arrayContaining([...full]));
   },
 );

@@ -179,12 +179,6 @@ export interface ProcessStatus {
   readonly tests: 'running' | 'over' | 'unknown';
 }
 
-/** A source file of the user's, with the names of those of its functions that have run. */
-export interface RunFile {
-  readonly path: string;
-  readonly functions: readonly string[];
-}
-
 /** The functions that the hub calls. */
 export interface AgentApi {
   addServers(servers: readonly OwnServer[]): void;
@@ -192,8 +186,8 @@ export interface AgentApi {
   pause(role: PauseRole): Promise<void>;
   resume(role: PauseRole): Promise<void>;
   findSources(isOn: boolean): void;
-  /** Returns the user's source files that have run since the last call, or at the first call since the start. */
-  takeRunFiles(): readonly RunFile[];
+  /** Returns the user's source files that have run since the last call. The first call returns none. */
+  takeRunFiles(): readonly string[];
   isIdle(query: IdleQuery): Promise<boolean>;
   /** Whether the copy with this request id has reached the application. */
   hasReceived(request: number): boolean;

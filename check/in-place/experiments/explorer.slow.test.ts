@@ -109,7 +109,6 @@ function idleExplorer() {
     shard: null,
     only: null,
     changes: null,
-    triesUnchanged: false,
     directory: '.',
     onProgress() {},
     isStopped: () => false,

@@ -22,13 +22,13 @@ import type { Budget, Work } from '../budget/budget.ts';
 import type { Changes } from '../budget/changes.ts';
 import { SURVEY_COST } from '../budget/costs.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
-import type { RequestLine, RunFile } from '../../agent/messages/messages.ts';
+import type { RequestLine } from '../../agent/messages/messages.ts';
 import { Confirmations } from './confirmations.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
 import type { AgendaItem, PlannedWork, VisitedKind } from './probe-agenda.ts';
-import { isChanged, workOf } from './probe-work.ts';
+import { workOf } from './probe-work.ts';
 import { RouteCoverage } from './route-coverage.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
 
@@ -73,8 +73,6 @@ export interface ExplorerOptions {
   readonly only: string | null;
   /** With `--since`, the changes whose routes come first. Otherwise it is null. */
   readonly changes: Changes | null;
-  /** Whether the routes without changes get what the others leave of the budget. */
-  readonly triesUnchanged: boolean;
   readonly directory: string;
   /** Reports progress. It is called after each probe. */
   onProgress(): void;
@@ -157,21 +155,15 @@ export class Explorer implements RequestListener {
 
   /** Whether a final pass would have work to do. */
   get hasWaitingWork(): boolean {
-    return this.agenda.waiting.some(
-      (item) => this.options.triesUnchanged || isChanged(item, this.options.changes),
-    );
+    return this.agenda.waiting.length > 0;
   }
 
   wantsFiles(line: RequestLine): boolean {
-    if (this.isFinalPass || this.options.changes?.needsObservation !== true) return false;
+    if (this.isFinalPass || this.options.changes?.hasSourceFiles !== true) return false;
     return !isMeantToRead(line) || this.countVisit(`${this.guessRoute(line)} files`) <= MAX_SAMPLED_READS;
   }
 
-  observeStart(files: readonly RunFile[]): void {
-    this.options.changes?.observeStart(files);
-  }
-
-  observe(workspace: object, observation: Observation, files?: readonly RunFile[]): Visit | null {
+  observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null {
     const history: History = this.histories.get(workspace) ?? { steps: [], kinds: new Map() };
     this.histories.set(workspace, history);
     const step = this.remember(history, observation);
@@ -305,12 +297,8 @@ export class Explorer implements RequestListener {
     return workOf(item, this.options.changes, this.racedRoutes.has(item.after.route));
   }
 
-  /** A probe without changed routes waits for the final pass, when it is known what the others need. */
   private mayRun(item: PlannedWork): boolean {
-    return (
-      (isChanged(item, this.options.changes) || (this.isFinalPass && this.options.triesUnchanged)) &&
-      this.hasBudget(this.workOf(item))
-    );
+    return this.hasBudget(this.workOf(item));
   }
 
   /** The search for a single finding keeps nothing for other routes. */

@@ -1,5 +1,5 @@
 import type { Step } from '../../../experiments/flow/step.ts';
-import type { RequestLine, RunFile } from '../../agent/messages/messages.ts';
+import type { RequestLine } from '../../agent/messages/messages.ts';
 import type { UntestedRoutes } from '../../untested-routes.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 
@@ -31,10 +31,8 @@ export interface RequestListener {
   readonly untested: UntestedRoutes;
   /** Whether the source files that a request runs are to be found out. */
   wantsFiles(line: RequestLine): boolean;
-  /** Records the source files that a process has run before the first request for which they were wanted. */
-  observeStart(files: readonly RunFile[]): void;
   /** Records a request that was sent to a workspace. Returns the experiments that are to follow it, if any. */
-  observe(workspace: object, observation: Observation, files?: readonly RunFile[]): Visit | null;
+  observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null;
   /** Records a request that could not be watched. */
   miss(workspace: object, line: RequestLine, reason: string): void;
 }

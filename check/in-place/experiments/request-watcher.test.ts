@@ -30,7 +30,6 @@ function watch(run?: Visit['run'], routes = ROUTES) {
     requests: 0,
     untested: new UntestedRoutes(),
     wantsFiles: () => false,
-    observeStart() {},
     observe(_workspace, observation) {
       seen.push(observation);
       return run === undefined ? null : { traits: {}, run, skip: (reason) => gaps.push(reason) };

@@ -57,8 +57,6 @@ export class RequestWatcher implements RequestHandler {
   private lab: InPlaceLab | null = null;
   /** The requests in progress that may change data but are not being watched, by id. */
   private readonly unwatched = new Map<number, RemoteAgent>();
-  /** The processes that already count the calls of their functions. */
-  private readonly counting = new WeakSet<RemoteAgent>();
 
   constructor(workspace: Workspace, options: RequestWatcherOptions) {
     this.workspace = workspace;
@@ -107,7 +105,8 @@ export class RequestWatcher implements RequestHandler {
     workspace.traffic.clear();
     workspace.disconnectIdleCopies();
     await Promise.all(workspace.activeCopies.map((copy) => data.addCopy(copy)));
-    if (findsFiles) await this.forgetRunFiles(service);
+    // What the process has run before the request is discarded.
+    if (findsFiles) await workspace.hideTime(() => service.call('takeRunFiles'));
     workspace.actors.set(id, actor);
     return { id, isWatched: true };
   }
@@ -144,13 +143,6 @@ export class RequestWatcher implements RequestHandler {
 
   blocked(description: string): void {
     this.lab?.blocked.add(description);
-  }
-
-  /** Drops what a process has run before a request, unless that is its start. */
-  private async forgetRunFiles(service: RemoteAgent): Promise<void> {
-    const files = await this.workspace.hideTime(() => service.call('takeRunFiles'));
-    if (!this.counting.has(service)) this.options.listener.observeStart(files ?? []);
-    this.counting.add(service);
   }
 
   /** Reports a request as unchecked if it has written data and its complete response has not been seen. */

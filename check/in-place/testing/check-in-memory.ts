@@ -86,7 +86,6 @@ export async function check(
       isDisposable: false,
       only: null,
       since: null,
-      triesUnchanged: false,
       isSinglePass: false,
       forMs: Infinity,
       maxExperiments: null,

@@ -6,7 +6,7 @@ import { vi } from 'vitest';
 import type { RequestHandler } from '../hub/hub.ts';
 import { Workspace } from '../hub/workspace.ts';
 import { COPY_HEADER } from '../../agent/messages/messages.ts';
-import type { CopyMark, Exchange, WriteOrigin, RunFile } from '../../agent/messages/messages.ts';
+import type { CopyMark, Exchange, WriteOrigin } from '../../agent/messages/messages.ts';
 import { memoryAgent } from './memory-agent.ts';
 import { MemoryDatabase } from './memory-database.ts';
 import type { MemoryClient } from './memory-database.ts';
@@ -33,7 +33,7 @@ export class MemoryService {
   readonly database = new MemoryDatabase('shop', INITIAL_VALUES);
   readonly notes: string[] = [];
   /** The source files that routes say they have run. */
-  readonly runFiles: RunFile[] = [];
+  readonly runFiles: string[] = [];
   /** The copies of requests that have arrived. */
   readonly copies: (CopyMark & { readonly path: string })[] = [];
   readonly agent = memoryAgent(
