@@ -26,6 +26,8 @@ export const OUT_OF_TIME = 'the time ran out';
 export const NEVER_CHANGED = 'none of its requests changed any data';
 /** Like {@link OUT_OF_TIME}, for a budget in experiments. */
 export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
+/** The reason given for experiments that the last run of the tests has not reached, although some budget was left. */
+export const LEFT_BY_STALL = 'a process stalled before the remaining experiments';
 
 /** A finding with the requests that it is about. */
 export interface ReportedFinding extends CheckFinding {
@@ -73,6 +75,10 @@ export interface CheckReport {
   readonly testRun?: { readonly exit: string | null; readonly log: string };
   /** Why the tests have not run to their end, and what to do about it. */
   readonly cutShort?: string | undefined;
+  /** If the tests were cut short: the files that have not started, as far as their runner has listed them. */
+  readonly filesNotRun?: readonly string[];
+  /** One sentence for each process that Lockstep has ended, because it stalled after experiments. */
+  readonly stalls?: readonly string[];
   readonly requests: number;
   readonly checkedRoutes: readonly string[];
   readonly unchecked: readonly UncheckedRoute[];

@@ -5,21 +5,17 @@ import { CRASH_MECHANISMS, missingListener } from '../../experiments/lab/crash-m
 import type { Agent } from './agent.ts';
 import { contexts } from './context.ts';
 import { patch } from './patch.ts';
+import { PooledClients } from './pooled-clients.ts';
 import { userLinesIn } from './stacks.ts';
-
-/** A connection of `pg` that a pool has handed out. */
-interface PooledClient {
-  release?(isBroken: boolean): void;
-}
 
 /**
  * Keeps the process alive and usable during experiments. An error that would end it is reported as a crash, and never
  * reaches the test runner.
  */
 export class CrashGuard {
+  readonly pooledClients = new PooledClients();
   private readonly agent: Agent;
   private readonly runsTests: () => boolean;
-  private readonly checkedOut = new Set<PooledClient>();
   /** The last `error` event without a listener. Node throws its error. */
   private unhandled: { readonly error: unknown; readonly mechanism: string } | null = null;
   private isInDriver = false;
@@ -68,28 +64,11 @@ export class CrashGuard {
   }
 
   /**
-   * Releases the connections that copies have left checked out. The pool of `pg` never reclaims them, even if they are
-   * broken, so later tests would wait forever.
-   */
-  releaseConnections(): void {
-    for (const client of [...this.checkedOut]) {
-      this.checkedOut.delete(client);
-      try {
-        client.release?.(true);
-      } catch {
-        // It has been released already: old versions of the pool do not announce that.
-      }
-    }
-  }
-
-  /**
    * Tracks pooled connections, and returns true for a driver's `error` event without a listener, which it reports as a
    * crash. Emitting that event would throw inside the driver, and leave it unable to reconnect.
    */
-  private handles(emitter: EventEmitter, [event, first, second]: readonly unknown[]): boolean {
-    if (event === 'acquire' && 'idleCount' in emitter && contexts.getStore()?.isCopy === true)
-      this.checkedOut.add(first as PooledClient);
-    if (event === 'release') this.checkedOut.delete(second as PooledClient);
+  private handles(emitter: EventEmitter, [event, first]: readonly unknown[]): boolean {
+    if (event === 'acquire') this.pooledClients.acquired(emitter, first as EventEmitter);
     if (event !== 'error' || emitter.listenerCount('error') > 0) return false;
     this.unhandled = { error: first, mechanism: missingListener(emitter.constructor.name) };
     if (this.isInDriver) this.report(first, this.unhandled.mechanism);

@@ -5,6 +5,7 @@ import { isMainThread, parentPort } from 'node:worker_threads';
 import type { RouteMatch } from './context.ts';
 import { patch } from './patch.ts';
 import type { AnyFunction } from './patch.ts';
+import { TEST_FILES_KEY } from './test-files.ts';
 
 /** Handles a request of the Fetch API. */
 export type Fetch = (request: Request) => Response | Promise<Response>;
@@ -26,6 +27,7 @@ export interface LibraryHooks {
 
 /** Jest gives each test file its own globals, but they all share the `URL` class. */
 const HOOKS = "URL[Symbol.for('lockstep.in-place')]";
+const TEST_FILES = `URL[Symbol.for('${TEST_FILES_KEY}')]`;
 const HONO = /[\\/]hono[\\/]dist[\\/](?:cjs[\\/])?hono-base\.js(?:\?|$)/;
 
 const VITEST_SPY = /[\\/]@vitest[\\/]spy[\\/]dist[\\/]index\.js(?:\?|$)/;
@@ -125,6 +127,27 @@ const PATCHES = [
     file: /[\\/]mocha[\\/]lib[\\/]suite\.c?js$/,
     find: /this\._bail = bail;/,
     insert: 'this._bail = false;',
+  },
+  // Mocha and jest report the test files that they plan and start.
+  {
+    file: /[\\/]mocha[\\/]lib[\\/]suite\.c?js$/,
+    find: /this\.tests\.push\(test\);/,
+    insert: `$& ${TEST_FILES}?.plan(test.file);`,
+  },
+  {
+    file: /[\\/]mocha[\\/]lib[\\/]runner\.c?js$/,
+    find: /\.emit\(constants\.EVENT_(?:SUITE|TEST)_BEGIN, .*\b(suite|test)\)+;/g,
+    insert: `$& ${TEST_FILES}?.start($1.file);`,
+  },
+  {
+    file: /[\\/]jest-runner[\\/]build[\\/]index\.js$/,
+    find: /async runTests\(tests,[^)]*\) \{/,
+    insert: `$& for (const { path } of tests) ${TEST_FILES}?.plan(path);`,
+  },
+  {
+    file: /[\\/]jest-runner[\\/]build[\\/]\w+\.js$/,
+    find: /function runTestInternal\(\s*path,[^)]*\) \{/,
+    insert: `$& ${TEST_FILES}?.start(path);`,
   },
   // A client of pg queues its statements, and sends each when the one before it ends, which may be another request's.
   {

@@ -16,6 +16,7 @@ import { Requests } from './requests.ts';
 import { takeRunFiles } from './run-files.ts';
 import { Sockets } from './sockets.ts';
 import { findSources } from './stacks.ts';
+import { TestFiles } from './test-files.ts';
 import { TestRunner } from './test-runner.ts';
 
 /** Installs the agent in a process or a thread of the tests, before any of their code runs. */
@@ -62,7 +63,8 @@ export function start(settings: AgentSettings): void {
       tests: runner.tests,
     }),
     exit: () => runner.exit(),
-    releaseConnections: () => crashes.releaseConnections(),
+    releaseConnections: () => crashes.pooledClients.evict(),
+    ping() {},
   };
   const hub = connectToHub<HubApi>(settings.hubPort, api, {
     purpose: 'control',
@@ -80,8 +82,15 @@ export function start(settings: AgentSettings): void {
     identity.worker === identity.agent ||
     /jest|\b(?:test|spec)s?\b[^/]*$/.test(script);
   const crashes = new CrashGuard(agent, runsTests);
+  const testFiles = new TestFiles((event) => void hub.call('testFile', event));
   const requests = new Requests(
-    { begin: (line) => hub.call('begin', line), end: (ended) => hub.call('end', ended) },
+    {
+      begin(line) {
+        testFiles.beforeRequest();
+        return hub.call('begin', line);
+      },
+      end: (ended) => hub.call('end', ended),
+    },
     { copies, work },
   );
   const native = new NativeClients(agent);
@@ -90,6 +99,7 @@ export function start(settings: AgentSettings): void {
   for (const part of [
     processWork,
     runner,
+    testFiles,
     crashes,
     new Sockets(agent, crashes),
     requests,

@@ -2,6 +2,7 @@ import { createHook } from 'node:async_hooks';
 import timers from 'node:timers';
 import type { ProcessStatus } from './messages/messages.ts';
 import { callerNames } from './stacks.ts';
+import { isNodeTestMain } from './test-files.ts';
 
 /** The functions are saved at startup, because tests and their runners replace them. */
 const { setTimeout: realSetTimeout } = timers;
@@ -32,8 +33,7 @@ export class TestRunner {
       const caller = callerNames(LISTENER_FRAMES).find((name) => !name.startsWith('node:'));
       if (LAST_STEP.test(caller ?? '')) realSetTimeout(() => this.exit(), EXIT_MS).unref();
     });
-    // To the main process of `node --test`, each file is a test that lasts until its process exits.
-    if (process.execArgv.includes('--test') && process.env['NODE_TEST_CONTEXT'] === undefined) return;
+    if (isNodeTestMain()) return;
     createHook({
       init: (_id, type, _trigger, resource: NodeTest) => {
         if (type === 'Test') this.nodeTests.push(resource);

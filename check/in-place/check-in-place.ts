@@ -3,6 +3,7 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Interrupt } from '../../runner/host/interrupt.ts';
 import type { Accepted } from '../accept-file.ts';
+import { LEFT_BY_STALL } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { withRelativeLines } from '../../experiments/verdict/calls/reported-calls.ts';
 import { shownId } from '../../experiments/verdict/finding.ts';
@@ -18,6 +19,8 @@ import type { PassOptions } from './test-passes.ts';
 const ONLY_IN_SIMULATION =
   'kills, two instances and exact replay, which only the simulation can try (without --in-place)';
 const FURTHER_LEAKS = 'leaks of pooled connections other than the first';
+/** The final pass is repeated if a process has stalled in it, up to this number of passes. */
+const MAX_FINAL_PASSES = 3;
 
 /** The options that only `check --in-place` has. */
 export interface InPlaceOptions extends Omit<PassOptions, 'tests' | 'out'> {
@@ -70,6 +73,7 @@ async function runPasses(
   const { line, logFile } = passes;
   host.progress.notes([
     `Running ${line} on ${request.isDisposable ? 'its disposable' : 'copies of its'} databases`,
+    `Its output goes to ${logFile}`,
   ]);
   const progress = host.progress.work({ total: null, forMs: null, what: 'experiments', atMost: false });
   const budget = new Budget(request, () => host.clock());
@@ -98,14 +102,18 @@ async function runPasses(
     })
     .finally(() => progress.end());
   explorer.close();
-  const results = explorer.results.report(budget.whyLeft);
+  const isLeftByStall = passes.hasLastStalled && budget.isWorthDividing;
+  const results = explorer.results.report(isLeftByStall ? LEFT_BY_STALL : budget.whyLeft);
+  const cutShort = isStopped() ? undefined : passes.whyCutShort;
   const routes = [...results.checkedRoutes, ...results.unchecked.map(({ route }) => route)];
   return {
     system: '',
     source: 'in-place',
     requests: passes.maxRequests,
     acceptFile,
-    cutShort: isStopped() ? undefined : passes.whyCutShort,
+    cutShort,
+    ...(cutShort !== undefined && { filesNotRun: passes.filesNotRun }),
+    ...(passes.stalls.length > 0 && { stalls: passes.stalls }),
     mayHaveChangedOriginal: passes.mayHaveChangedOriginal,
     ...findingsOf(explorer, request),
     ...results,
@@ -136,14 +144,24 @@ async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Ho
   // Experiments can make a test fail, as when it counts calls, and later tests may then miss their routes.
   for (let before = 0; budget.experiments > before && passes.canCatchUp && !isStopped();) {
     before = budget.experiments;
-    host.progress.notes(['Running it again, in case a failed test has hidden some routes']);
-    explorer.beginCatchUpPass();
+    // Once a fault has stalled a process, the remaining routes get their races before any of them gets a fault.
+    const injectsFaults = passes.stalls.length === 0;
+    host.progress.notes([
+      injectsFaults
+        ? 'Running it again, in case a failed test has hidden some routes'
+        : 'Running it again without faults, for the tests that a stalled process has left out',
+    ]);
+    explorer.beginCatchUpPass({ injectsFaults });
     await passes.runAgain(explorer, isStopped);
   }
-  if (!explorer.hasWaitingWork || !budget.isWorthDividing || !passes.isRepeatable || isStopped()) return;
-  host.progress.notes(['Running it again, for the combinations that were put off']);
-  explorer.beginFinalPass();
-  await passes.runAgain(explorer, isStopped);
+  for (let count = 0; count < MAX_FINAL_PASSES; count += 1) {
+    if (!explorer.hasWaitingWork || !budget.isWorthDividing || !passes.isRepeatable || isStopped()) return;
+    host.progress.notes(['Running it again, for the combinations that were put off']);
+    explorer.beginFinalPass();
+    await passes.runAgain(explorer, isStopped);
+    // A probe runs only once, so the next pass gets past the fault that has stalled this one.
+    if (!passes.hasLastStalled) return;
+  }
 }
 
 function findingsOf(

@@ -13,7 +13,7 @@ const run = (line: string, limits = {}) =>
     {},
     { allowedHosts: [], isDisposable: false },
     { environment, directory: temporaryProject({}) },
-  ).run(line, { maxSilenceMs: 0, mayStartSlowly: true, isStopped: () => false, ...limits });
+  ).run(line, { maxSilenceMs: 0, mayStartSlowly: true, isStopped: () => false, onOutput() {}, ...limits });
 
 it("returns the exit and the output of a command that starts slowly, and removes the agent's files", async () => {
   const { output, ...end } = await run(`echo ${SHIMS} $NODE_OPTIONS; sleep 0.15; exit 3`);
@@ -23,6 +23,7 @@ it("returns the exit and the output of a command that starts slowly, and removes
     hasSeenDatabase: false,
     connectionErrors: [],
     notes: [],
+    testFiles: [],
     failure: null,
   });
   expect(output).toMatch(/bin --require .*agent\.cjs" --no-warnings\n$/);
@@ -42,11 +43,41 @@ it('ends a command that is silent, stopped or refused', async () => {
   ]);
 });
 
+it('passes the output on without colours while the command runs', async () => {
+  let output = '';
+  const { exit } = await run(String.raw`printf '\033[31mred'; sleep 60`, {
+    onOutput: (text) => (output += text),
+    isStopped: () => output !== '',
+  });
+  expect({ exit, output }).toEqual({ exit: null, output: 'red' });
+});
+
+it.runIf(process.platform === 'linux')('kills no process of another command', async () => {
+  const [one, other] = [1, 2].map(
+    () => new TestCommand('exec sleep 60', temporaryProject({}), environment, () => undefined),
+  );
+  const [ownPid, otherPid] = [one, other].map(({ processes }) => processes[0].pid);
+  one.killProcess(otherPid);
+  one.killProcess(ownPid);
+  process.kill(otherPid, 'SIGTERM');
+  expect({ own: await one.ended, other: await other.ended }).toEqual({
+    own: 'signal SIGKILL',
+    other: 'signal SIGTERM',
+  });
+});
+
 it.runIf(process.platform === 'linux')('lists and kills all processes of a command', async () => {
-  const command = new TestCommand('sleep 60 & echo $$ $! >&2; wait', temporaryProject({}), environment);
+  const command = new TestCommand(
+    'sleep 60 & echo $$ $! >&2; wait',
+    temporaryProject({}),
+    environment,
+    () => undefined,
+  );
   onTestFinished(() => command.kill());
-  await eventually(() => command.output !== '' && command.processes.some(({ name }) => name === 'sleep'));
-  const [shell, sleep] = command.output.split(' ').map(Number);
+  await eventually(
+    () => command.output.tail !== '' && command.processes.some(({ name }) => name === 'sleep'),
+  );
+  const [shell, sleep] = command.output.tail.split(' ').map(Number);
   expect(new Set(command.processes)).toEqual(
     new Set([
       { pid: shell, parent: process.pid, name: 'sh' },

@@ -3,7 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createServerFolder } from '../../programs/api/sandbox.ts';
 import { CommandError, messageOf } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
+import type { TestFileEvent } from '../agent/messages/messages.ts';
 import { writeAgentFiles } from './command/agent-files.ts';
+import { DamagedProcesses } from './command/damaged-processes.ts';
+import type { Stall } from './command/damaged-processes.ts';
 import { SilenceWatch } from './command/silence-watch.ts';
 import { TestCommand } from './command/test-command.ts';
 import { Refusal } from './databases/database-server.ts';
@@ -17,12 +20,15 @@ import type { Workspace } from './hub/workspace.ts';
 
 const POLL_MS = 100;
 
-/** When a test command is ended. */
-export interface RunLimits {
+/** When a test command is ended, and who learns of its progress. */
+export interface RunOptions {
   readonly maxSilenceMs: number;
   /** Whether the command may take any time before its first request. */
   readonly mayStartSlowly: boolean;
   isStopped(this: void): boolean;
+  onOutput(this: void, text: string): void;
+  /** Reports a damaged process that has just been ended. */
+  onStall(this: void, stall: Stall): void;
 }
 
 /** The outcome of running a test command. */
@@ -31,7 +37,9 @@ export interface RunEnd {
   readonly exit: string | null;
   /** Whether Lockstep has ended the command after the longest allowed silence, although it had work left. */
   readonly hasTimedOut: boolean;
+  /** The end of the output. */
   readonly output: string;
+  readonly testFiles: readonly TestFileEvent[];
   readonly hasSeenDatabase: boolean;
   /** One sentence for each database server to which a connection has failed. */
   readonly connectionErrors: readonly string[];
@@ -86,7 +94,7 @@ export class InPlaceRun implements HubOwner {
    * called once. The databases are cleaned up only after the experiments in progress, which still restore
    * their data.
    */
-  async run(line: string, limits: RunLimits): Promise<RunEnd> {
+  async run(line: string, options: RunOptions): Promise<RunEnd> {
     const { hub, host } = this;
     const folder = createAgentFolder();
     let command: TestCommand | undefined;
@@ -97,12 +105,19 @@ export class InPlaceRun implements HubOwner {
         host,
       );
       const { args, env } = await hub.redirectShell({ args: [line], env: environment });
-      command = new TestCommand(args.join(' '), host.directory, env);
-      const { exit, hasTimedOut } = await this.supervise(command, settings.refusalFile, limits);
+      command = new TestCommand(args.join(' '), host.directory, env, (text) => {
+        try {
+          options.onOutput(text);
+        } catch (error) {
+          this.failed(error);
+        }
+      });
+      const { exit, hasTimedOut } = await this.supervise(command, settings.refusalFile, options);
       return {
         exit,
         hasTimedOut,
-        output: command.output,
+        output: command.output.tail,
+        testFiles: hub.testFiles,
         hasSeenDatabase: hub.hasSeenDatabase,
         connectionErrors: Array.from(
           hub.connectionErrors,
@@ -127,10 +142,16 @@ export class InPlaceRun implements HubOwner {
   private async supervise(
     command: TestCommand,
     refusalFile: string,
-    { maxSilenceMs, mayStartSlowly, isStopped }: RunLimits,
+    { maxSilenceMs, mayStartSlowly, isStopped, onStall }: RunOptions,
   ): Promise<Pick<RunEnd, 'exit' | 'hasTimedOut'>> {
+    const damaged = new DamagedProcesses(command, this.hub.agents, (stall) => {
+      // The remaining processes get the whole time to react.
+      silence = watchSilence();
+      onStall(stall);
+    });
+    const watchSilence = (): SilenceWatch => new SilenceWatch(command, damaged, maxSilenceMs);
     let seenId = 0;
-    let silence = mayStartSlowly ? null : new SilenceWatch(command, maxSilenceMs);
+    let silence = mayStartSlowly ? null : watchSilence();
     for (;;) {
       const exit = await Promise.race([command.ended, sleep(POLL_MS, null)]);
       const [reason = '', ...notes] = existsSync(refusalFile)
@@ -138,7 +159,8 @@ export class InPlaceRun implements HubOwner {
         : [];
       if (reason !== '') this.failed(new Refusal(reason, notes));
       if (exit !== null || this.failure !== null || isStopped()) return { exit, hasTimedOut: false };
-      if (this.lastId !== seenId || this.isExperimenting) silence = new SilenceWatch(command, maxSilenceMs);
+      damaged.endBlocked();
+      if (this.lastId !== seenId || this.isExperimenting) silence = watchSilence();
       seenId = this.lastId;
       const state = (await silence?.inspect([...this.hub.agents])) ?? 'working';
       if (state !== 'working' && this.lastId === seenId)

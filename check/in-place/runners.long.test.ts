@@ -272,6 +272,68 @@ it.each([JEST, 'mocha shop.test.js'])(
   },
 );
 
+/** The first file blocks its process if a connection has broken. It is the larger one, because jest starts with that. */
+function stallingProject(prelude: string): string {
+  const head = `${prelude} const { testShop, withShop } = require('./shop-test.cjs');`;
+  return projectWith({
+    'a.test.js': `${head} const { routes } = require('./shop.cjs');
+      let isBroken = false;
+      routes['/first'] = () => routes['/visits']().catch(() => ((isBroken = true), [500, {}]));
+      it('counts', async () => {
+        await withShop((post) => post('/first'));
+        if (isBroken) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+      });`,
+    'b.test.js': `${head} it('sells', () => withShop(testShop));`,
+  });
+}
+
+const STALL_IN_A = [expect.stringContaining('a.test.js, because its event loop was blocked')];
+const REQUIRE_IT = "const { it } = require('node:test');";
+
+it.each([
+  ['jest -i', ''],
+  ['mocha *.test.js', ''],
+  ['vitest run --globals --no-file-parallelism', ''],
+  ['node --test --test-concurrency=1 *.test.js', REQUIRE_IT],
+])('checks the file after one that a fault has stalled: %s', async (runner, prelude) => {
+  const result = await servers.check(stallingProject(prelude), runner, '--max-silence', '15s');
+  expect(result).toMatchObject({ ids: [SHOP_RACE], complete: true, stalls: STALL_IN_A });
+});
+
+it.each([
+  ['jest -i', '', ['b.test.js']],
+  ['mocha *.test.js', '', ['b.test.js']],
+  ['node --test --test-concurrency=1 *.test.js', REQUIRE_IT, []],
+])(
+  'names the files that a single pass has not run after a stall: %s',
+  async (runner, prelude, filesNotRun) => {
+    const result = await servers.check(
+      stallingProject(prelude),
+      runner,
+      '--max-silence',
+      '8s',
+      '--single-pass',
+    );
+    expect(result).toMatchObject({ complete: false, stalls: STALL_IN_A, filesNotRun });
+  },
+);
+
+it('completes although a fault keeps postgres.js from closing', async () => {
+  const directory = projectWith({
+    'a.test.js': `const { after, describe, it } = require('node:test'), { httpServer, routes } = require('./shop.cjs');
+      const sql = require('postgres')(process.env.DATABASE_URL), server = httpServer().listen(0, '127.0.0.1');
+      routes['/counts'] = async () => [200, [await sql\`select 1\`, await sql\`update counters set value = value + \${1}\`]];
+      describe('counters', () => {
+        after(() => sql.end().then(() => server.close()));
+        it('counts', () => require('./shop-test.cjs').withShop((post) => post('/counts')));
+      });`,
+  });
+  expect(await servers.check(directory, 'node --test a.test.js')).toMatchObject({
+    complete: true,
+    stalls: [expect.stringContaining('a.test.js')],
+  });
+});
+
 it("takes the names of routes from each framework's router", async () => {
   const directory = projectWith({
     'test.cjs': `const visit = require('./shop.cjs').routes['/visits'], supertest = require('supertest');

@@ -27,10 +27,9 @@ it.each([
   ['an interval that polls', "setInterval(() => query('select value from counters'), 1000);"],
 ])('ends tests that have finished, but have left %s', async (_name, code) => {
   const directory = shopProject(`${VISIT} ${code} await new Promise(() => {});`);
-  expect(await servers.check(directory, 'node test.cjs', '--single-pass')).toMatchObject({
+  expect(await servers.check(directory, 'node test.cjs')).toMatchObject({
     code: 0,
     complete: true,
-    testRun: { exit: null },
   });
 });
 
@@ -60,6 +59,26 @@ it.each([
     complete: false,
     cutShort: expect.stringContaining(reason) as string,
   });
+});
+
+it('ends a process that spins during an experiment, and checks the later routes', async () => {
+  const directory = shopProject(`routes['/spin'] = () => routes['/visits']().catch(() => {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
+    });
+    await withShop((post) => post('/spin')); await withShop(testShop);`);
+  expect(await servers.check(directory, 'node test.cjs')).toMatchObject({
+    ids: [SHOP_RACE],
+    complete: false,
+    stalls: [expect.stringMatching(/test.cjs, because its event loop was blocked .* POST \/spin/)],
+    partlyChecked: [{ route: 'POST /spin' }],
+  });
+});
+
+it('names the files of node:test that have not run when the tests time out', async () => {
+  const directory = shopProject(`${VISIT} await query('select pg_sleep(60)');`, { 'unreached.cjs': '' });
+  const line = 'node --test --test-concurrency=1 test.cjs unreached.cjs';
+  const result = await servers.check(directory, line, '--max-silence', '3s', '--only', SHOP_RACE);
+  expect(result).toMatchObject({ filesNotRun: ['unreached.cjs'] });
 });
 
 it('catches up on the routes behind a test that the experiments make fail', async () => {

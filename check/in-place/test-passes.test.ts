@@ -17,6 +17,7 @@ describe('the passes over the tests', () => {
       return { exit: 'exit code 1', ...passes[pass][1] };
     };
   const SUCCEEDS = { exit: 'exit code 0' };
+  const STALLS = { stall: { pid: 7, testFile: null, request: 'POST /visits', symptom: 'idle' } };
 
   it.each([
     ['succeed the second time', [[1], [2, SUCCEEDS]], null, null],
@@ -43,6 +44,35 @@ describe('the passes over the tests', () => {
       ],
       'killed',
       'sent only 0 of 1 request',
+    ],
+    [
+      'stall once',
+      [
+        [1, STALLS],
+        [2, SUCCEEDS],
+      ],
+      null,
+      null,
+    ],
+    ['stall, although their exit code is 0', [[1, { ...STALLS, ...SUCCEEDS }], [1]], null, null],
+    [
+      'stall each time',
+      [
+        [1, STALLS],
+        [1, STALLS],
+      ],
+      'a stalled process',
+      null,
+    ],
+    ['stall only the third time', [[1], [2], [3, STALLS], [3, SUCCEEDS]], null, null],
+    [
+      'stall, and then time out',
+      [
+        [1, STALLS],
+        [1, { exit: null, hasTimedOut: true }],
+      ],
+      'raise --max-silence',
+      null,
     ],
     ['send half as much', [[2], [1]], null, null],
     ['send less than half', [[3], [1]], null, 'sent only 1 of 3 requests'],
@@ -100,10 +130,10 @@ describe('the passes over the tests', () => {
   );
 
   it(
-    'end without experiments after Ctrl-C, and leave a log without colours',
+    'end without experiments after Ctrl-C, and leave a log',
     inVirtualTime(async () => {
       const report = await check(
-        scripted([1, { hasSeenDatabase: false, output: '\u001b[31mred' }]),
+        scripted([1, { hasSeenDatabase: false, output: 'red' }]),
         {},
         { isPressed: true },
       );

@@ -1,12 +1,13 @@
+import { realpathSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { stripVTControlCharacters } from 'node:util';
-import { joinPath } from '../../reports/paths.ts';
-import { duration, formatCount } from '../../reports/index.ts';
-import { writeFileWhole } from '../../runner/files/output-file.ts';
+import { joinPath, relativePath } from '../../reports/paths.ts';
+import { duration, formatCount, printable } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Interrupt } from '../../runner/host/interrupt.ts';
 import { commandLine, lastLines } from '../record/command-output.ts';
+import type { Stall } from './command/damaged-processes.ts';
+import { openTestLog } from './command/test-log.ts';
 import { Refusal } from './databases/database-server.ts';
 import type { DatabaseOptions } from './databases/database-servers.ts';
 import type { RequestListener } from './experiments/observation.ts';
@@ -21,6 +22,12 @@ const MAX_PASSES = 3;
 /** Tests that can run twice send at least this part of their requests again. They may poll less often, or fail elsewhere. */
 const MIN_REPEATED_PART = 0.5;
 
+const SYMPTOMS: Readonly<Record<Stall['symptom'], string>> = {
+  blocked: 'its event loop was blocked',
+  idle: 'it was waiting with nothing left to do',
+  silent: 'the tests made no progress',
+};
+
 /** A test command, and how it is run. */
 export interface PassOptions extends DatabaseOptions {
   readonly tests: readonly string[];
@@ -32,7 +39,11 @@ export interface PassOptions extends DatabaseOptions {
 /** One run of the test command. */
 export interface Pass extends RunEnd {
   readonly requests: number;
+  /** Whether Lockstep has ended a damaged process, whose remaining tests have then not run. */
+  readonly hasStalled: boolean;
 }
+
+const hasSucceeded = ({ exit, hasStalled }: Pass): boolean => exit === SUCCESS && !hasStalled;
 
 /**
  * Runs a test command several times, each time from the same data, and compares how far the passes get.
@@ -47,6 +58,8 @@ export class TestPasses {
   readonly logFile: string;
   readonly warnings = new Set<string>();
   readonly notes = new Set<string>();
+  /** One sentence for each damaged process that Lockstep has ended. */
+  readonly stalls: string[] = [];
   /** Whether an original database has changed during a pass, or could not be compared. */
   mayHaveChangedOriginal = false;
   /** It is false once a pass has timed out, been refused, or failed much earlier than the first. */
@@ -72,14 +85,35 @@ export class TestPasses {
 
   /** Whether the last pass is not known to have succeeded, and another one is allowed. */
   get canCatchUp(): boolean {
-    return this.isRepeatable && this.passes.length < MAX_PASSES && this.passes.at(-1)?.exit !== SUCCESS;
+    const { passes } = this;
+    // The first stall always gets another pass, which injects no faults.
+    const isFirstStall = passes.findIndex(({ hasStalled }) => hasStalled) === passes.length - 1;
+    return (
+      this.isRepeatable &&
+      (passes.length < MAX_PASSES || isFirstStall) &&
+      !passes.slice(-1).some(hasSucceeded)
+    );
+  }
+
+  get hasLastStalled(): boolean {
+    return this.passes.at(-1)?.hasStalled === true;
+  }
+
+  /** The test files that a runner has planned, and that no pass has started. */
+  get filesNotRun(): readonly string[] {
+    const events = this.passes.flatMap(({ testFiles }) => testFiles);
+    const files = new Set(events.map(({ file }) => file));
+    for (const { kind, file } of events) if (kind === 'started') files.delete(file);
+    return Array.from(files, (file) => this.nameOf(file)).sort();
   }
 
   /** Says why no pass has reached the end of the tests, if none has. */
   get whyCutShort(): string | undefined {
     const { passes, maxRequests, options } = this;
-    if (passes.some(({ exit, requests }) => exit === SUCCESS && requests > 0)) return undefined;
-    const furthest = passes.filter(({ requests }) => requests === maxRequests);
+    if (passes.some((pass) => hasSucceeded(pass) && pass.requests > 0)) return undefined;
+    const furthest = passes.filter(({ requests, hasStalled }) => requests === maxRequests && !hasStalled);
+    if (furthest.length === 0)
+      return 'a stalled process was ended, and no other run of the tests has made up for its remaining tests';
     if (furthest.every(({ hasTimedOut }) => hasTimedOut))
       return `the tests had not finished, but were ended after ${duration(options.maxSilenceMs)} without a request or output: raise --max-silence`;
     if (furthest.every(({ exit, hasTimedOut }) => hasTimedOut || KILLED.test(exit ?? '')))
@@ -105,14 +139,29 @@ export class TestPasses {
     const [first] = this.passes;
     if (first === undefined) throw new TypeError('the first pass has not run');
     const logFile = joinPath(this.options.out, 'check', 'tests-again.log');
-    const { exit, requests, failure } = await this.run(listener, isStopped, logFile);
+    const { exit, requests, failure, hasStalled } = await this.run(listener, isStopped, logFile);
     if (isStopped()) return;
     if (failure?.error instanceof Refusal) this.stopRepeating(`was stopped: ${failure.error.message}`);
     else if (failure !== null) throw failure.error;
-    else if (requests < MIN_REPEATED_PART * first.requests && (exit !== SUCCESS || requests === 0))
+    else if (
+      !hasStalled &&
+      requests < MIN_REPEATED_PART * first.requests &&
+      (exit !== SUCCESS || requests === 0)
+    )
       this.stopRepeating(
         `sent only ${requests} of ${formatCount(first.requests, 'request')} (see ${logFile}); --single-pass gives the first more of the budget`,
       );
+  }
+
+  private reportStall({ pid, testFile, request, symptom }: Stall): void {
+    const name = testFile === null ? `process ${pid}` : `the process of ${this.nameOf(testFile)}`;
+    const text = `Lockstep ended ${name}, because ${SYMPTOMS[symptom]} after experiments with ${request}`;
+    this.stalls.push(text);
+    this.host.progress.notes([printable(text)]);
+  }
+
+  private nameOf(file: string): string {
+    return relativePath(realpathSync(this.host.directory), file);
   }
 
   private stopRepeating(reason: string): void {
@@ -123,18 +172,20 @@ export class TestPasses {
   private async run(listener: RequestListener, isStopped: () => boolean, logFile: string): Promise<Pass> {
     const { options, host, line, passes } = this;
     const run = new InPlaceRun(listener, options, host);
+    const earlierStalls = this.stalls.length;
     const end = await run.run(line, {
       maxSilenceMs: options.maxSilenceMs,
       mayStartSlowly: passes.length === 0,
       isStopped,
+      onOutput: openTestLog(resolve(host.directory, logFile)),
+      onStall: (stall) => this.reportStall(stall),
     });
-    const pass = { ...end, output: stripVTControlCharacters(end.output), requests: listener.requests };
+    const pass = { ...end, requests: listener.requests, hasStalled: this.stalls.length > earlierStalls };
     passes.push(pass);
     if (pass.hasTimedOut) this.isRepeatable = false;
     this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
     for (const warning of run.warnings) this.warnings.add(warning);
     for (const note of end.notes) this.notes.add(note);
-    writeFileWhole(resolve(host.directory, logFile), pass.output);
     return pass;
   }
 }

@@ -21,6 +21,8 @@ export function checkDocument(report: CheckReport): object {
     ...(report.shard !== null && { shard: report.shard }),
     ...(report.testRun !== undefined && { testRun: report.testRun }),
     ...(report.cutShort !== undefined && { cutShort: report.cutShort }),
+    ...(report.filesNotRun !== undefined && { filesNotRun: report.filesNotRun }),
+    ...(report.stalls !== undefined && { stalls: report.stalls }),
     ...(report.warnings !== undefined && { warnings: report.warnings }),
     ...(report.changes !== undefined && { changes: report.changes }),
     findings: report.findings.map(findingDocument),

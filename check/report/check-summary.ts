@@ -1,6 +1,13 @@
 import { count, duration, formatCount, printable } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
-import { OUT_OF_EXPERIMENTS, OUT_OF_TIME, byCause, checkVerdict, gapsOf } from '../check-report.ts';
+import {
+  LEFT_BY_STALL,
+  OUT_OF_EXPERIMENTS,
+  OUT_OF_TIME,
+  byCause,
+  checkVerdict,
+  gapsOf,
+} from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
 import { findingLines, table } from './finding-lines.ts';
 import { outcomeLabel } from '../../reports/verdict/verdict-texts.ts';
@@ -59,6 +66,13 @@ function changeLines(report: CheckReport): string[] {
   ];
 }
 
+function cutShortLines({ cutShort, filesNotRun = [] }: CheckReport): string[] {
+  if (cutShort === undefined) return [];
+  return filesNotRun.length === 0
+    ? [cutShort]
+    : [cutShort, `these test files did not run: ${filesNotRun.join(', ')}`];
+}
+
 /** One line for each reason why something was not checked. */
 function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
   const { unchecked, partlyChecked, possibleLimits = [], probes } = report;
@@ -82,7 +96,7 @@ function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
     ...(listed.length < lines.length
       ? [`${formatCount(lines.length - listed.length, 'more reason')} (--verbose)`]
       : []),
-    ...(probes.left === 0
+    ...(probes.left === 0 || gapsOf(report).some(({ reason }) => reason === LEFT_BY_STALL)
       ? []
       : [`${formatCount(probes.left, 'combination')}, the least promising: raise ${option}`]),
     ...(report.mayHaveChangedOriginal === true
@@ -131,7 +145,8 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
     texts.map((text, at) => [at === 0 ? name : '', text]);
   const rows = [
     ...named('changed', changeLines(report)),
-    ...named('cut short', report.cutShort === undefined ? [] : [report.cutShort]),
+    ...named('stalled', report.stalls ?? []),
+    ...named('cut short', cutShortLines(report)),
     [
       'tried',
       `${formatCount(report.experiments, 'experiment')} with the ${formatCount(report.requests, 'request')} ${SOURCES[report.source]}, in ${duration(report.realMs)}`,
@@ -181,7 +196,10 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
             `their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended by Lockstep'}, see ${report.testRun.log})`,
           ],
     ),
-    ...named('no test', untestedRoutes.length === 0 ? [] : [untestedRoutes.join(', ')]),
+    ...named(
+      report.cutShort === undefined ? 'no test' : 'not reached',
+      untestedRoutes.length === 0 ? [] : [untestedRoutes.join(', ')],
+    ),
     ...named('not checked', notCheckedLines(report, isVerbose)),
     ...named('not compared', notComparedLines(report)),
     ...named(

@@ -123,9 +123,17 @@ export interface OwnServer {
   readonly isHttp: boolean;
 }
 
+/** Says that a test runner is going to run a file, or that the reporting process has started one. */
+export interface TestFileEvent {
+  readonly kind: 'planned' | 'started';
+  /** The absolute path. */
+  readonly file: string;
+}
+
 /** The functions that agents call. */
 export interface HubApi {
   listening(server: OwnServer): void;
+  testFile(event: TestFileEvent): void;
   /** Resolves when a request of the tests may be dispatched. The response of a watched request must be held. */
   begin(request: RequestLine): Promise<{ readonly id: number; readonly isWatched: boolean }>;
   /** Resolves when the response may be released. Without an exchange, the request cannot be copied. */
@@ -195,6 +203,8 @@ export interface AgentApi {
   status(horizonMs: number): ProcessStatus;
   /** Ends a process whose tests are over. */
   exit(): void;
-  /** Returns to their pools the connections that copies have left checked out. */
-  releaseConnections(): void;
+  /** Removes from their pools the connections that copies have left checked out. Returns whether there were any. */
+  releaseConnections(): boolean;
+  /** Does nothing. Its response shows that the event loop is running. */
+  ping(): void;
 }

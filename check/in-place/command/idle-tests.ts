@@ -15,6 +15,8 @@ export interface CommandSample {
   readonly statuses: readonly (ProcessStatus | null)[];
   /** All processes of the command, or null if the system does not list them. */
   readonly processes: readonly ListedProcess[] | null;
+  /** Whether a fault may have stalled the tests. An unfinished test alone is then no sign of work. */
+  readonly isDamaged: boolean;
 }
 
 /** Recognises a test command that has finished without exiting, because none of its processes has work left. */
@@ -38,14 +40,15 @@ export class IdleTests {
 }
 
 /** A program without an agent cannot be inspected, so it counts as working unless it waits for another process. */
-function isWorking({ statuses, processes }: CommandSample): boolean {
+function isWorking({ statuses, processes, isDamaged }: CommandSample): boolean {
   if (processes === null) return true;
   const isUnknown = ({ pid, name }: ListedProcess): boolean =>
     !statuses.some((status) => status?.pid === pid) &&
     !processes.some(({ parent }) => parent === pid) &&
     !PASSIVE_PROGRAM.test(name);
   return (
-    statuses.some((status) => status === null || status.pending === 'work' || status.tests === 'running') ||
-    processes.some(isUnknown)
+    statuses.some(
+      (status) => status === null || status.pending === 'work' || (status.tests === 'running' && !isDamaged),
+    ) || processes.some(isUnknown)
   );
 }

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest';
 import { memoryAgent } from '../testing/memory-agent.ts';
 import { delay, inVirtualTime } from '../testing/virtual-time.ts';
+import { DamagedProcesses } from './damaged-processes.ts';
 import { SilenceWatch } from './silence-watch.ts';
+import { TestOutput } from './test-output.ts';
 
 const IDLE = { pid: 1, pending: 'nothing', tests: 'unknown' };
 
@@ -22,16 +24,78 @@ it.each([
     const began = performance.now();
     const elapsed = (): number => (performance.now() - began) / 1000;
     const agent = memoryAgent({ agent: '1.0', worker: null }, { status });
-    const command = { wroteAt: 0, processes: [] };
-    const watch = new SilenceWatch(command, 12_000);
+    const command = { output: new TestOutput(), processes: [] };
+    const watch = new SilenceWatch(command, new DamagedProcesses(command, new Set([agent])), 12_000);
     let state = 'working';
     while (state === 'working') {
       await delay(1000);
-      if (elapsed() <= printsFor) command.wroteAt = performance.now();
+      if (elapsed() <= printsFor) command.output.add('.');
       state = await watch.inspect([agent]);
     }
     expect(state).toEqual(expected);
     expect(elapsed()).toEqual(second);
     expect(agent.calls).toHaveLength(exits);
+  }),
+);
+
+const never = () => new Promise(() => undefined);
+const HANGING = { status: () => ({ ...IDLE, tests: 'running' }) };
+const WORKING = { status: () => ({ ...IDLE, pending: 'work' }) };
+const BLOCKED = { status: never, ping: never };
+const sameError = (second) => `attempt ${second} has failed\n`;
+const nextTest = (second) => `passed: ${'x'.repeat(second)}\n`;
+
+/** Watches one process until it is killed, or for two minutes. */
+async function watchProcess(api, damagedBy, print) {
+  const began = performance.now();
+  const seconds = () => Math.floor((performance.now() - began) / 1000);
+  const agent = Object.assign(memoryAgent({ agent: '1.0', worker: null }, api), { damagedBy });
+  const result = {};
+  const command = {
+    output: new TestOutput(),
+    processes: [],
+    killProcess: () => (result.killedAt = seconds()),
+  };
+  const damaged = new DamagedProcesses(
+    command,
+    new Set([agent]),
+    ({ symptom }) => (result.symptom = symptom),
+  );
+  const watch = new SilenceWatch(command, damaged, 600_000);
+  while (result.symptom === undefined && seconds() < 120) {
+    await delay(1000);
+    if (print !== null) command.output.add(print(seconds()));
+    damaged.endBlocked();
+    await watch.inspect([agent]);
+  }
+  return result;
+}
+
+const STALLS = [
+  ['hangs in a test', HANGING, null, { symptom: 'idle', killedAt: 5 }],
+  ['polls forever', WORKING, null, { symptom: 'silent', killedAt: 46 }],
+  ['keeps printing one error', WORKING, sameError, { symptom: 'silent', killedAt: 47 }],
+  ['spins', BLOCKED, null, { symptom: 'blocked', killedAt: 46 }],
+  ['spins while other tests pass', BLOCKED, nextTest, { symptom: 'blocked', killedAt: 47 }],
+];
+
+it.each(STALLS)(
+  'ends a damaged process that %s',
+  inVirtualTime(async (_name, api, print, expected) => {
+    expect(await watchProcess(api, 'POST /orders', print)).toEqual(expected);
+  }),
+);
+
+it.each(STALLS)(
+  'waits for an undamaged process that %s',
+  inVirtualTime(async (_name, api, print) => {
+    expect(await watchProcess(api, null, print)).toEqual({});
+  }),
+);
+
+it(
+  'waits for a damaged process whose tests make progress',
+  inVirtualTime(async () => {
+    expect(await watchProcess(WORKING, 'POST /orders', nextTest)).toEqual({});
   }),
 );

@@ -1,9 +1,10 @@
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { processGroup } from './process-group.ts';
+import { stripVTControlCharacters } from 'node:util';
+import { descendsFromGroup, processGroup } from './process-group.ts';
 import type { ListedProcess } from './process-group.ts';
+import { TestOutput } from './test-output.ts';
 
-const MAX_OUTPUT_CHARS = 10_000_000;
 /** How long to wait for the remaining output after the command has exited. */
 const DRAIN_MS = 50;
 
@@ -11,14 +12,16 @@ const DRAIN_MS = 50;
 export class TestCommand {
   /** Resolves to a description of the command's exit, such as `exit code 1`. */
   readonly ended: Promise<string>;
-  /** The most recent part of the command's standard output and standard error, interleaved. */
-  output = '';
-  /** The time of the command's last output, according to `performance.now()`. */
-  wroteAt = performance.now();
+  readonly output = new TestOutput();
   private readonly pid: number | undefined;
 
-  /** Starts `line` as a shell command. */
-  constructor(line: string, directory: string, env: Readonly<Record<string, string | undefined>>) {
+  /** Starts `line` as a shell command. `log` receives its output as it comes, without colours. */
+  constructor(
+    line: string,
+    directory: string,
+    env: Readonly<Record<string, string | undefined>>,
+    log: (text: string) => void,
+  ) {
     // Its own process group lets it be ended as a whole, and keeps Ctrl-C from it.
     const child = spawn(line, {
       shell: true,
@@ -30,9 +33,9 @@ export class TestCommand {
     this.pid = child.pid;
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => {
-        this.output += text;
-        if (this.output.length > 2 * MAX_OUTPUT_CHARS) this.output = this.output.slice(-MAX_OUTPUT_CHARS);
-        this.wroteAt = performance.now();
+        const plain = stripVTControlCharacters(text);
+        this.output.add(plain);
+        log(plain);
       });
     this.ended = new Promise<string>((resolve) => {
       child.on('error', ({ message }) => resolve(message));
@@ -52,11 +55,19 @@ export class TestCommand {
 
   /** Kills all remaining processes of the command. */
   kill(): void {
-    try {
-      if (this.pid !== undefined)
-        process.kill(process.platform === 'win32' ? this.pid : -this.pid, 'SIGKILL');
-    } catch {
-      // All of its processes have ended.
-    }
+    if (this.pid !== undefined) killIfRunning(process.platform === 'win32' ? this.pid : -this.pid);
+  }
+
+  /** Kills one process, unless its id is not that of a process of the command, as when it comes from a container. */
+  killProcess(pid: number): void {
+    if (this.pid !== undefined && descendsFromGroup(pid, this.pid)) killIfRunning(pid);
+  }
+}
+
+function killIfRunning(pid: number): void {
+  try {
+    process.kill(pid, 'SIGKILL');
+  } catch {
+    // It has ended already.
   }
 }

@@ -129,10 +129,12 @@ export class Explorer implements RequestListener {
   };
   /** The number of requests in this pass, including those that could not be watched. */
   requests = 0;
-  isFinalPass = false;
   /** The combinations that are left to other shards. */
   readonly elsewhere = new Set<string>();
   readonly options: ExplorerOptions;
+  private isFinalPass = false;
+  /** Whether this pass breaks connections. If not, those probes wait for the final pass. */
+  private injectsFaults = true;
   private readonly agenda: ProbeAgenda;
   private readonly routes = new Routes();
   private readonly histories = new Map<object, History>();
@@ -211,13 +213,15 @@ export class Explorer implements RequestListener {
   }
 
   /** Prepares another pass over the tests, which leaves alone the kinds of request that have had experiments. */
-  beginCatchUpPass(): void {
+  beginCatchUpPass({ injectsFaults = true } = {}): void {
+    this.injectsFaults = injectsFaults;
     this.beginPass(() => true);
   }
 
   /** Prepares the pass in which the probes that have been put off get the rest of the budget, the most promising first. */
   beginFinalPass(): void {
     this.isFinalPass = true;
+    this.injectsFaults = true;
     this.options.budget.divide(() => this.agenda.waiting.map((item) => this.workOf(item)));
     this.beginPass((label) => this.coverage.isObstructed(label));
   }
@@ -298,7 +302,7 @@ export class Explorer implements RequestListener {
   }
 
   private mayRun(item: PlannedWork): boolean {
-    return this.hasBudget(this.workOf(item));
+    return (this.injectsFaults || item.probe.kind === 'race') && this.hasBudget(this.workOf(item));
   }
 
   /** The search for a single finding keeps nothing for other routes. */
@@ -407,22 +411,38 @@ export class Explorer implements RequestListener {
     return own;
   }
 
+  /**
+   * Gives the probes their budget in the order of `items`, but runs all races first, because a fault may damage the
+   * process. Whatever is left when the process ends stays open for a later pass.
+   */
   private async runProbes(lab: InPlaceLab, items: readonly AgendaItem[]): Promise<void> {
+    const { agenda, options } = this;
     const queue = [...items];
+    const faults: AgendaItem[] = [];
     for (const item of queue) {
-      if (!this.agenda.isOpen(item) || !this.mayRun(item)) continue;
+      if (lab.hasEnded || !agenda.isOpen(item) || !this.mayRun(item)) continue;
       if (item.probe.needsCompetition === true && lab.hasOtherTransaction) {
-        this.agenda.record(item, SIBLING_MAY_BE_LOCKED, []);
+        agenda.record(item, SIBLING_MAY_BE_LOCKED, []);
         continue;
       }
-      this.options.budget.charge(this.workOf(item).cost);
-      const { skipped } = await this.runProbe(lab, item);
-      if (skipped === null) this.racedRoutes.add(item.after.route);
-      const rest = this.agenda.restOf(item);
-      if (rest === null) continue;
-      this.agenda.plan(rest);
-      queue.push(rest);
+      options.budget.charge(this.workOf(item).cost);
+      agenda.begin(item);
+      if (item.probe.kind === 'race') queue.push(...(await this.runPart(lab, item)));
+      else faults.push(item);
     }
+    for (const item of faults)
+      if (lab.hasEnded || options.isStopped()) agenda.putBack(item);
+      else await this.runProbes(lab, await this.runPart(lab, item));
+  }
+
+  /** Runs a probe, and returns the probe for its remaining interleavings or faults, if it has any. */
+  private async runPart(lab: InPlaceLab, item: AgendaItem): Promise<readonly AgendaItem[]> {
+    const { skipped } = await this.runProbe(lab, item);
+    if (skipped === null) this.racedRoutes.add(item.after.route);
+    const rest = this.agenda.restOf(item);
+    if (rest === null) return [];
+    this.agenda.plan(rest);
+    return [rest];
   }
 
   private async runProbe(lab: InPlaceLab, item: AgendaItem): Promise<ProbeEnd> {
@@ -445,7 +465,6 @@ export class Explorer implements RequestListener {
       accepted: accepted.accept,
       wantsSources: false,
     };
-    this.agenda.begin(item);
     const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
     const end = answer instanceof LabError ? { skipped: answer.message } : withLikelyCause(answer);
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.

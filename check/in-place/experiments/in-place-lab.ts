@@ -164,6 +164,11 @@ export class InPlaceLab implements Lab {
     return open.length > (this.sharesTransaction ? 1 : 0);
   }
 
+  /** Whether the service's process has ended, so that no further experiment can run. */
+  get hasEnded(): boolean {
+    return this.options.service.hasEnded;
+  }
+
   get traffic(): Traffic {
     return this.options.workspace.traffic;
   }
@@ -338,6 +343,7 @@ export class InPlaceLab implements Lab {
   /** Breaks the connections on which copies have left a transaction open, as the end of the process would. */
   async restart(): Promise<void> {
     const { workspace, service } = this.options;
+    workspace.markDamaged();
     for (const { opener, isBusy, gate } of workspace.connections)
       if (opener.isPooled && isBusy && !gate.hasTestTransaction) gate.cut();
     await this.sleep(RECOVERY);
@@ -364,7 +370,7 @@ export class InPlaceLab implements Lab {
     for (const actor of workspace.actors.values())
       this.traffic.resume(Object.assign(actor, { pauseAfter: null, fault: null }));
     if (!(await workspace.waitUntilQuiet(BACKGROUND_SILENCE, SECOND))) await this.restart();
-    await service.call('releaseConnections');
+    if ((await service.call('releaseConnections')) === true) workspace.markDamaged();
     workspace.actors.clear();
     this.traffic.clear();
   }

@@ -135,6 +135,11 @@ export class ProbeAgenda {
     this.plan(item).isRunning = true;
   }
 
+  /** Takes back `begin` for a probe that has not run. */
+  putBack(item: AgendaItem): void {
+    this.plan(item).isRunning = false;
+  }
+
   record(item: AgendaItem, end: ProbeEnd, findings: readonly CheckFinding[]): void {
     const slot = this.plan(item);
     slot.attempts += 1;

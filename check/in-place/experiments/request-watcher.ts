@@ -125,10 +125,12 @@ export class RequestWatcher implements RequestHandler {
         ? await workspace.hideTime(() => turn.service.call('takeRunFiles'))
         : undefined;
       const visit = this.options.listener.observe(workspace, observation, files);
-      if (visit !== null)
-        await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
+      if (visit === null) return;
+      turn.service.heldRequest = `${turn.line.method} ${turn.line.path.replace(/\?.*/s, '')}`;
+      await workspace.hideTime(() => this.experiment(turn, exchange, duration, visit), turn.service);
     } finally {
       if (turn?.id === id) {
+        turn.service.heldRequest = null;
         this.turn = null;
         workspace.observer = null;
         workspace.actors.clear();

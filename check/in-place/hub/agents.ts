@@ -18,9 +18,17 @@ export class RemoteAgent {
   hasEnded = false;
   /** Whether its process has started an HTTP server. */
   servesHttp = false;
+  /** The path of the test file that its process has started last, or else of its main script, if either is known. */
+  testFile: string | null = null;
+  /** The request whose copies its process is serving, such as `POST /orders`, or null between experiments. */
+  heldRequest: string | null = null;
+  /** The last request whose experiments have injected a fault into its process. It is null for an undamaged process. */
+  damagedBy: string | null = null;
+  private readonly socket: Socket;
 
   constructor(socket: Socket, identity: Identity, api: (agent: RemoteAgent) => HubApi) {
     this.identity = identity;
+    this.socket = socket;
     this.channel = new Channel(socket, api(this));
     this.ended = new Promise((resolve) =>
       socket.once('close', () => {
@@ -28,6 +36,15 @@ export class RemoteAgent {
         resolve(undefined);
       }),
     );
+  }
+
+  get pid(): number {
+    return Number.parseInt(this.identity.agent, 10);
+  }
+
+  /** Gives up all calls in progress. The agent kills its process when it notices that. */
+  disconnect(): void {
+    this.socket.destroy();
   }
 
   /** Calls a function, and returns its result, or undefined if the process ends first. */

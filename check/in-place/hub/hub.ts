@@ -22,6 +22,7 @@ import type {
   OwnServer,
   PortTarget,
   Target,
+  TestFileEvent,
   WriteOrigin,
 } from '../../agent/messages/messages.ts';
 import { RemoteAgent } from './agents.ts';
@@ -64,6 +65,7 @@ export class Hub implements WorkspaceContext {
    * connection close.
    */
   readonly connectionErrors = new Map<string, string>();
+  readonly testFiles: TestFileEvent[] = [];
   private readonly owner: HubOwner;
   private readonly workspaces: Workspaces;
   /** A workspace gets its handler with its first request. Other messages before that are dropped. */
@@ -191,6 +193,10 @@ export class Hub implements WorkspaceContext {
         agent.servesHttp ||= server.isHttp;
         this.ownServers.set(agent, [...(this.ownServers.get(agent) ?? []), server]);
         for (const other of this.agents) if (other !== agent) void other.call('addServers', [server]);
+      },
+      testFile: (event) => {
+        this.testFiles.push(event);
+        if (event.kind === 'started') agent.testFile = event.file;
       },
       begin: async (request) => {
         const workspace = await this.workspaces.assign(agent.identity);

@@ -19,6 +19,8 @@ export interface ConnectionOwner {
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean>;
   /** Reports that data have passed in either direction. */
   moved(): void;
+  /** Reports that Lockstep has broken a connection of the process with this agent id. */
+  markDamaged(agent: string): void;
   failed(error: unknown): void;
 }
 
@@ -79,7 +81,8 @@ export class ProxiedConnection {
     this.opener = opener;
     this.owner = owner;
     const { server } = redirection;
-    const gate = new Gate<Origin>(clientSide(client), redirection.protocol, {
+    const transport = clientSide(client, () => owner.markDamaged(opener.agent));
+    const gate = new Gate<Origin>(transport, redirection.protocol, {
       traffic: owner.traffic,
       server: opener.kind,
       causes: this.causes,
@@ -157,7 +160,7 @@ export class ProxiedConnection {
   }
 }
 
-function clientSide(client: Peer): Transport {
+function clientSide(client: Peer, onReset: () => void): Transport {
   return {
     use: ignore,
     resume: ignore,
@@ -167,7 +170,10 @@ function clientSide(client: Peer): Transport {
     },
     end: () => client.socket.end(),
     close: () => client.socket.end(),
-    reset: () => client.socket.resetAndDestroy(),
+    reset() {
+      onReset();
+      client.socket.resetAndDestroy();
+    },
   };
 }
 

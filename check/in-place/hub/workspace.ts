@@ -176,6 +176,15 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     this.notify();
   }
 
+  /** A fault also damages the process that serves the copies, which may call another one that has the connection. */
+  markDamaged(agent?: string): void {
+    const { members } = this;
+    const service = members.find(({ heldRequest }) => heldRequest !== null);
+    if (service === undefined) return;
+    for (const member of members)
+      if (member === service || member.identity.agent === agent) member.damagedBy = service.heldRequest;
+  }
+
   originOf(write: WriteOrigin | null, connection: ProxiedConnection): Origin | null {
     this.hasNativeClient ||= write === null && this.actors.size > 0;
     const actor = write === null ? this.likeliestActor(connection) : this.actors.get(write.request ?? NaN);

@@ -187,6 +187,7 @@ export class AgentProcess {
 
   private api(): HubApi {
     return {
+      testFile() {},
       listening() {},
       begin: ({ path }) => Promise.resolve({ id: REQUEST_ID, isWatched: path !== '/unwatched' }),
       end: async ({ exchange }) => {

@@ -5,6 +5,7 @@ import type { Interrupt } from '../../../runner/host/interrupt.ts';
 import type { CheckReport } from '../../check-report.ts';
 import { checkInPlace } from '../check-in-place.ts';
 import type { InPlaceRequest } from '../check-in-place.ts';
+import type { Stall } from '../command/damaged-processes.ts';
 import { InPlaceRun } from '../in-place-run.ts';
 import type { RunEnd } from '../in-place-run.ts';
 import { INITIAL_VALUES, MemoryService } from './memory-service.ts';
@@ -40,7 +41,10 @@ export const ROUTES: MemoryRoutes = {
 };
 export const NOTHING_ACCEPTED = { accept: [], ignore: [], prefix: null, requiresComplete: false };
 
-export type Tests = (service: MemoryService, pass: number) => Promise<Partial<RunEnd> | void>;
+export type Tests = (
+  service: MemoryService,
+  pass: number,
+) => Promise<(Partial<RunEnd> & { stall?: Stall }) | void>;
 
 export const sending =
   (...lines: string[]): Tests =>
@@ -58,16 +62,19 @@ export async function check(
   vi.spyOn(InPlaceRun.prototype, 'run').mockImplementation(async function (
     this: InPlaceRun,
     _line,
-    { mayStartSlowly },
+    { mayStartSlowly, onOutput, onStall },
   ) {
     expect(mayStartSlowly).toBe(passes.length === 0);
     const service = new MemoryService(routes, (workspace) => this.handlerFor(workspace));
     const end = await tests(service, passes.push(service) - 1);
+    onOutput(end?.output ?? '');
+    if (end?.stall !== undefined) onStall(end.stall);
     this.warnings = ['a role remains'];
     return {
       exit: 'exit code 0',
       hasTimedOut: false,
       output: '',
+      testFiles: [],
       hasSeenDatabase: true,
       connectionErrors: [],
       notes: service.notes,
