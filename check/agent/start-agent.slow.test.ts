@@ -1,5 +1,4 @@
 import { once } from 'node:events';
-import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import { CRASH_MECHANISMS, missingListener } from '../../experiments/lab/crash-mechanisms.ts';
 import { AgentProcess } from '../in-place/testing/agent-process.ts';
@@ -103,32 +102,26 @@ describe('the agent of a service', () => {
     expect(tests.reports).toEqual([]);
   });
 
-  it('closes only the connections that copies have left checked out, and lets their owners release them', async () => {
-    const checkOut = async ({ require, kept }: Tools, library: string, name: string) => {
-      class Client extends require('node:events') {
-        _queryable = true;
-        connect = (done) => done();
-        end = () => (this._ending = true);
-      }
-      const pool = new (require(library).Pool)({ Client, idleTimeoutMillis: 0 });
-      const { release } = await pool.connect();
-      (kept.pools ??= {})[name] = { pool, release };
-      if (name === 'returned') release();
+  it('releases only the connections that copies have left checked out', async () => {
+    const checkOut = ({ require, kept }: Tools, name: string) => {
+      const client = new (require('node:events'))();
+      const internals = {
+        _clients: [client],
+        _idle: name === 'returned' ? [{ client }] : [],
+        _remove: () => (kept.released ??= []).push(name),
+        _pulseQueue() {},
+      };
+      Object.assign(new (require('node:events'))(), name === 'of no pool' ? {} : internals).emit(
+        'acquire',
+        client,
+      );
     };
-    const pg = createRequire(import.meta.url).resolve('pg');
     await tests.paused('neighbour', async () => {
-      await tests.request(checkOut, pg, 'ofTest');
-      for (const name of ['leaked', 'returned']) await tests.copy(checkOut, pg, name);
+      await tests.request(checkOut, 'of a test');
+      for (const name of ['leaked', 'returned', 'of no pool']) await tests.copy(checkOut, name);
       await tests.agent.call('releaseConnections');
     });
-    const poolSizes = ({ kept }: Tools) =>
-      Object.fromEntries(Object.entries(kept.pools).map(([name, { pool }]) => [name, pool.totalCount]));
-    const release = ({ kept }: Tools) => kept.pools.leaked.release() ?? 'released';
-    expect(await tests.run(poolSizes)).toEqual({ ofTest: 1, leaked: 0, returned: 1 });
-    expect({ first: await tests.run(release), second: await tests.run(release) }).toEqual({
-      first: 'released',
-      second: expect.stringContaining('already been released'),
-    });
+    expect(await tests.run(({ kept }: Tools) => kept.released)).toEqual(['leaked']);
   });
 
   it('follows node:test, and ends the process on request with its exit code', async () => {

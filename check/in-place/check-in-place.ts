@@ -144,14 +144,15 @@ async function runFurtherPasses(explorer: Explorer, passes: TestPasses, host: Ho
   // Experiments can make a test fail, as when it counts calls, and later tests may then miss their routes.
   for (let before = 0; budget.experiments > before && passes.canCatchUp && !isStopped();) {
     before = budget.experiments;
-    // Once a fault has stalled a process, the remaining routes get their races before any of them gets a fault.
-    const injectsFaults = passes.stalls.length === 0;
-    host.progress.notes([
-      injectsFaults
-        ? 'Running it again, in case a failed test has hidden some routes'
-        : 'Running it again without faults, for the tests that a stalled process has left out',
-    ]);
-    explorer.beginCatchUpPass({ injectsFaults });
+    if (passes.isAtFirstStall) {
+      host.progress.notes([
+        'Running it again without faults, for the tests that a stalled process has left out',
+      ]);
+      explorer.beginPassWithoutFaults();
+    } else {
+      host.progress.notes(['Running it again, in case a failed test has hidden some routes']);
+      explorer.beginCatchUpPass();
+    }
     await passes.runAgain(explorer, isStopped);
   }
   for (let count = 0; count < MAX_FINAL_PASSES; count += 1) {

@@ -53,10 +53,10 @@ it('passes the output on without colours while the command runs', async () => {
 });
 
 it.runIf(process.platform === 'linux')('kills no process of another command', async () => {
-  const [one, other] = [1, 2].map(
-    () => new TestCommand('exec sleep 60', temporaryProject({}), environment, () => undefined),
-  );
-  const [ownPid, otherPid] = [one, other].map(({ processes }) => processes[0].pid);
+  const start = () => new TestCommand('exec sleep 60', temporaryProject({}), environment, () => undefined);
+  const pidOf = ({ processes }: TestCommand) => Number(processes?.[0]?.pid);
+  const [one, other] = [start(), start()];
+  const [ownPid, otherPid] = [pidOf(one), pidOf(other)];
   one.killProcess(otherPid);
   one.killProcess(ownPid);
   process.kill(otherPid, 'SIGTERM');

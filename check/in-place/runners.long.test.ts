@@ -318,22 +318,6 @@ it.each([
   },
 );
 
-it('completes although a fault keeps postgres.js from closing', async () => {
-  const directory = projectWith({
-    'a.test.js': `const { after, describe, it } = require('node:test'), { httpServer, routes } = require('./shop.cjs');
-      const sql = require('postgres')(process.env.DATABASE_URL), server = httpServer().listen(0, '127.0.0.1');
-      routes['/counts'] = async () => [200, [await sql\`select 1\`, await sql\`update counters set value = value + \${1}\`]];
-      describe('counters', () => {
-        after(() => sql.end().then(() => server.close()));
-        it('counts', () => require('./shop-test.cjs').withShop((post) => post('/counts')));
-      });`,
-  });
-  expect(await servers.check(directory, 'node --test a.test.js')).toMatchObject({
-    complete: true,
-    stalls: [expect.stringContaining('a.test.js')],
-  });
-});
-
 it("takes the names of routes from each framework's router", async () => {
   const directory = projectWith({
     'test.cjs': `const visit = require('./shop.cjs').routes['/visits'], supertest = require('supertest');

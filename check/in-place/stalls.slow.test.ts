@@ -13,7 +13,7 @@ const stalling =
   async (service) => {
     const testFiles = lines.map((_line, at) => ({ kind: 'planned', file: `/${at}.test.js` }));
     for (const [at, line] of lines.entries()) {
-      const { file } = testFiles[at];
+      const file = `/${at}.test.js`;
       testFiles.push({ kind: 'started', file });
       await service.send(line);
       const request = service.agent.damagedBy;
@@ -72,5 +72,14 @@ it(
     const summary = checkSummary(report, plainPaint, false).join(' ').replace(/\s+/g, ' ');
     expect(summary).toMatch(/INCOMPLETE .* ended the process of \S+1.test.js, .* with POST \/visits/);
     expect(summary).toMatch(/did not run: \S+2.test.js, \S+3.test.js tried/);
+  }),
+);
+
+it(
+  'races the requests of a known route that come after a stall',
+  inVirtualTime(async () => {
+    const lines = ['POST /visits', 'POST /visits', 'POST /visits'];
+    const { probes } = await check(sending(...lines));
+    expect(await check(stalling(...lines))).toMatchObject({ probes });
   }),
 );

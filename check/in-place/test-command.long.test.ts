@@ -61,6 +61,22 @@ it.each([
   });
 });
 
+it('completes although a fault makes the teardown wait forever', async () => {
+  const directory = shopProject('', {
+    'a.cjs': `const { after, describe, it } = require('node:test'), { routes } = require('./shop.cjs');
+      let isBroken = false;
+      routes['/first'] = () => routes['/visits']().catch(() => ((isBroken = true), [500, {}]));
+      describe('the shop', () => {
+        after(() => isBroken && new Promise(() => { ${FOREVER} }));
+        it('counts', () => require('./shop-test.cjs').withShop((post) => post('/first')));
+      });`,
+  });
+  expect(await servers.check(directory, 'node --test a.cjs')).toMatchObject({
+    complete: true,
+    stalls: [expect.stringContaining('a.cjs, because it was waiting')],
+  });
+});
+
 it('ends a process that spins during an experiment, and checks the later routes', async () => {
   const directory = shopProject(`routes['/spin'] = () => routes['/visits']().catch(() => {
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);

@@ -54,10 +54,19 @@ describe('the passes over the tests', () => {
       null,
       null,
     ],
-    ['stall, although their exit code is 0', [[1, { ...STALLS, ...SUCCEEDS }], [1]], null, null],
+    [
+      'stall, although their exit code is 0',
+      [
+        [1, { ...STALLS, ...SUCCEEDS }],
+        [1, SUCCEEDS],
+      ],
+      null,
+      null,
+    ],
     [
       'stall each time',
       [
+        [1, STALLS],
         [1, STALLS],
         [1, STALLS],
       ],
@@ -81,13 +90,14 @@ describe('the passes over the tests', () => {
   ])(
     'end if they %s',
     inVirtualTime(async (_name, passes, cutShort, note) => {
-      // No route has this finding, so each is only replayed, and only in the first pass that reaches it.
+      // No route has this finding, so each is only replayed, in the first pass that reaches it and after a stall.
       const report = await check(scripted(...passes), { only: 'race POST /other (stock)' });
       const requests = Math.max(...passes.map(([count]) => count));
+      const [replayedAfterStall = 0] = passes.find(([, end]) => end?.stall !== undefined) ?? [];
       expect(report.passes).toHaveLength(passes.length);
       expect(report).toMatchObject({
         requests,
-        experiments: requests,
+        experiments: requests + Number(replayedAfterStall),
         cutShort: cutShort === null ? undefined : (expect.stringContaining(cutShort) as unknown),
       });
       expect(report.notes.slice(0, -1)).toEqual(note === null ? [] : [expect.stringContaining(note)]);

@@ -86,13 +86,16 @@ export class TestPasses {
   /** Whether the last pass is not known to have succeeded, and another one is allowed. */
   get canCatchUp(): boolean {
     const { passes } = this;
-    // The first stall always gets another pass, which injects no faults.
-    const isFirstStall = passes.findIndex(({ hasStalled }) => hasStalled) === passes.length - 1;
     return (
       this.isRepeatable &&
-      (passes.length < MAX_PASSES || isFirstStall) &&
+      (passes.length < MAX_PASSES || this.isAtFirstStall) &&
       !passes.slice(-1).some(hasSucceeded)
     );
+  }
+
+  /** Whether the last pass has stalled, and no earlier one has. */
+  get isAtFirstStall(): boolean {
+    return this.passes.findIndex(({ hasStalled }) => hasStalled) === this.passes.length - 1;
   }
 
   get hasLastStalled(): boolean {

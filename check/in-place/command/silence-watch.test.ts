@@ -42,11 +42,11 @@ const never = () => new Promise(() => undefined);
 const HANGING = { status: () => ({ ...IDLE, tests: 'running' }) };
 const WORKING = { status: () => ({ ...IDLE, pending: 'work' }) };
 const BLOCKED = { status: never, ping: never };
-const sameError = (second) => `attempt ${second} has failed\n`;
-const nextTest = (second) => `passed: ${'x'.repeat(second)}\n`;
+const sameError = (second: number) => `attempt ${second} has failed\n`;
+const nextTest = (second: number) => `passed: ${'x'.repeat(second)}\n`;
 
 /** Watches one process until it is killed, or for two minutes. */
-async function watchProcess(api, damagedBy, print) {
+async function watchProcess(api: object, damagedBy: string | null, print: typeof nextTest | null) {
   const began = performance.now();
   const seconds = () => Math.floor((performance.now() - began) / 1000);
   const agent = Object.assign(memoryAgent({ agent: '1.0', worker: null }, api), { damagedBy });
@@ -71,7 +71,7 @@ async function watchProcess(api, damagedBy, print) {
   return result;
 }
 
-const STALLS = [
+const STALLS: [string, object, typeof nextTest | null, object][] = [
   ['hangs in a test', HANGING, null, { symptom: 'idle', killedAt: 5 }],
   ['polls forever', WORKING, null, { symptom: 'silent', killedAt: 46 }],
   ['keeps printing one error', WORKING, sameError, { symptom: 'silent', killedAt: 47 }],

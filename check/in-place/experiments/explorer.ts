@@ -1,20 +1,16 @@
-import { MILLISECOND } from '../../../sim/index.ts';
 import type { Accepted } from '../../accept-file.ts';
 import { isMeantToRead, isSuccess } from '../../../experiments/flow/step.ts';
 import { LabError } from '../../../experiments/lab/lab-error.ts';
-import type { Timing } from '../../../experiments/lab/experiment.ts';
 import type { RoutedStep } from '../../../experiments/plan/plan-probes.ts';
 import { Routes } from '../../../experiments/plan/routes.ts';
 import { routeNameOf } from '../../../experiments/probes/probe.ts';
 import type { ProbeEnd } from '../../../experiments/probes/probe.ts';
 import { runProbe } from '../../../experiments/probes/run-probe.ts';
-import { survey } from '../../../experiments/probes/survey.ts';
 import type { Survey } from '../../../experiments/probes/survey.ts';
 import { isIgnored } from '../../../experiments/verdict/effects.ts';
 import { isListed, majorFormOf, signatureOf } from '../../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
 import { Results } from '../../search/results.ts';
-import { whyUncheckable } from '../../search/search.ts';
 import { isInShard, routesOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
 import { UntestedRoutes } from '../../untested-routes.ts';
@@ -29,6 +25,7 @@ import type { Observation, RequestListener, Visit } from './observation.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
 import type { AgendaItem, PlannedWork, VisitedKind } from './probe-agenda.ts';
 import { workOf } from './probe-work.ts';
+import { replay, timingOf, whyUnusable, withLikelyCause } from './replay.ts';
 import { RouteCoverage } from './route-coverage.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
 
@@ -47,13 +44,6 @@ const MAX_HISTORY = 200;
 /** The source files of a route that only reads are found out from this many of its requests. */
 const MAX_SAMPLED_READS = 3;
 const SURVEY: Work = { tier: 'first', cost: SURVEY_COST, priority: Infinity };
-/** How long to wait after the response of a request that has made no later calls, if its work cannot be observed. */
-const SHORT_AFTERMATH = 2 * MILLISECOND;
-/**
- * This margin is added to the silence timeout, because a request may have to open a connection or wait for the
- * processor.
- */
-const SILENCE_MARGIN = 40 * MILLISECOND;
 
 /** A request that waits for such a lock would write after its experiment, into the data of the tests. */
 const SIBLING_MAY_BE_LOCKED: ProbeEnd = {
@@ -61,8 +51,6 @@ const SIBLING_MAY_BE_LOCKED: ProbeEnd = {
   isInapplicable: true,
 };
 const ON_ONE_CONNECTION = inSharedTransaction('only some interleavings can be tried, and no interruption');
-const USED_UP =
-  "the test's own request succeeded, so a stub may work only once (let it serve every call), or the service keeps state in its memory";
 
 /** The options and the callbacks of an {@link Explorer}. */
 export interface ExplorerOptions {
@@ -86,11 +74,6 @@ interface History {
   readonly kinds: Map<string, VisitedKind>;
   /** The last request that has changed data. */
   latest?: { readonly label: string; readonly step: RoutedStep };
-}
-
-/** A request that fails without interference has succeeded in its test, so the service is not to blame. */
-function withLikelyCause(end: ProbeEnd): ProbeEnd {
-  return end.failsAlone === true ? { ...end, skipped: `${end.skipped}; ${USED_UP}` } : end;
 }
 
 function asUnconfirmed({ ifRead, ...finding }: CheckFinding): CheckFinding {
@@ -213,9 +196,17 @@ export class Explorer implements RequestListener {
   }
 
   /** Prepares another pass over the tests, which leaves alone the kinds of request that have had experiments. */
-  beginCatchUpPass({ injectsFaults = true } = {}): void {
-    this.injectsFaults = injectsFaults;
+  beginCatchUpPass(): void {
     this.beginPass(() => true);
+  }
+
+  /**
+   * Prepares a pass that only runs races, as do the catch-up passes after it. It visits the known kinds of request
+   * again, because their later requests and their pairs with later routes may not have been reached.
+   */
+  beginPassWithoutFaults(): void {
+    this.injectsFaults = false;
+    this.beginPass((label) => this.coverage.isObstructed(label));
   }
 
   /** Prepares the pass in which the probes that have been put off get the rest of the budget, the most promising first. */
@@ -338,14 +329,14 @@ export class Explorer implements RequestListener {
     const route = routeNameOf(step);
     // The budget that the final pass keeps for waiting probes does not include their second survey.
     if (!this.isFinalPass) this.options.budget.charge(SURVEY_COST);
-    const replayed = await this.counted(lab, () => this.survey(lab, step));
+    const replayed = await this.counted(lab, () =>
+      replay(lab, step, this.traits, this.options.accepted.ignore),
+    );
     if (replayed instanceof LabError) {
       skip(replayed.message);
       return null;
     }
-    const caveat =
-      lab.blocked.size === 0 ? USED_UP : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
-    const reason = whyUncheckable({ ...step, caveat }, replayed, []);
+    const reason = whyUnusable(lab, step, replayed);
     if (reason !== undefined) {
       skip(reason);
       return null;
@@ -354,10 +345,6 @@ export class Explorer implements RequestListener {
     if (lab.hasRedisWorker)
       for (const table of replayed.changed)
         if (table.startsWith(`${REDIS_NODE}.`)) this.backgroundTables.add(table);
-    const timing: Timing = {
-      silence: 2 * replayed.timing.silence + SILENCE_MARGIN,
-      aftermath: lab.seesAllWork || lab.hasWorkedLate ? replayed.timing.aftermath : SHORT_AFTERMATH,
-    };
     this.coverage.replayed(label);
     this.results.limits.addWrites(route, replayed.writes);
     // What a transaction of the tests rules out is recorded for the whole route, until a test without one reaches it.
@@ -366,21 +353,7 @@ export class Explorer implements RequestListener {
       skip(ON_ONE_CONNECTION);
     } else this.coverage.replayed(route);
     for (const name of lab.stores.uncompared) this.uncompared.add(name);
-    return { ...replayed, timing };
-  }
-
-  /**
-   * Replays a request. If it reproduces its status only from the tests' own client address, all further copies use that
-   * address, since a service may bind sessions to it.
-   */
-  private async survey(lab: InPlaceLab, step: RoutedStep): Promise<Survey> {
-    const { ignore } = this.options.accepted;
-    const first = await survey(lab, step, ignore);
-    if (first.status === step.status || this.traits.needsClient || lab.blocked.size > 0) return first;
-    this.traits.needsClient = true;
-    const second = await survey(lab, step, ignore);
-    this.traits.needsClient = second.status === step.status;
-    return second;
+    return { ...replayed, timing: timingOf(lab, replayed) };
   }
 
   private probeVisit(history: History, label: string): Visit | null {
@@ -438,6 +411,8 @@ export class Explorer implements RequestListener {
   /** Runs a probe, and returns the probe for its remaining interleavings or faults, if it has any. */
   private async runPart(lab: InPlaceLab, item: AgendaItem): Promise<readonly AgendaItem[]> {
     const { skipped } = await this.runProbe(lab, item);
+    // A probe that has ended or blocked the process would do so again in the next pass.
+    if (lab.hasEnded) this.agenda.giveUp(item);
     if (skipped === null) this.racedRoutes.add(item.after.route);
     const rest = this.agenda.restOf(item);
     if (rest === null) return [];
@@ -468,7 +443,7 @@ export class Explorer implements RequestListener {
     const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
     const end = answer instanceof LabError ? { skipped: answer.message } : withLikelyCause(answer);
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
-    const isStale = end.skipped !== null && !lab.isCurrent(probe.state);
+    const isStale = end.skipped !== null && !lab.hasEnded && !lab.isCurrent(probe.state);
     const relevant = findings.filter((finding) => only === null || isWanted(finding));
     const candidates = relevant.filter((finding) => {
       const major = majorFormOf(finding);

@@ -140,6 +140,11 @@ export class ProbeAgenda {
     this.plan(item).isRunning = false;
   }
 
+  /** Keeps a combination from being tried again with other steps. */
+  giveUp(item: AgendaItem): void {
+    this.plan(item).attempts = MAX_ATTEMPTS;
+  }
+
   record(item: AgendaItem, end: ProbeEnd, findings: readonly CheckFinding[]): void {
     const slot = this.plan(item);
     slot.attempts += 1;
