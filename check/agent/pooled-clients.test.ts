@@ -16,7 +16,7 @@ class Client extends EventEmitter {
 async function takenByCopy() {
   const clients = new PooledClients();
   const pool = new pg.Pool({ Client, max: 1, idleTimeoutMillis: 0 });
-  pool.on('acquire', (client) => clients.acquired(pool, client));
+  pool.on('acquire', (client: Client) => clients.acquired(pool, client));
   const client = await contexts.run(newContext(1, true), () => pool.connect());
   return { clients, pool, client };
 }
@@ -40,5 +40,6 @@ it('keeps a client that a test has taken after a copy', async () => {
   const { clients, pool, client } = await takenByCopy();
   client.release();
   await pool.connect();
-  expect({ hasEvicted: clients.evict(), size: pool.totalCount }).toEqual({ hasEvicted: false, size: 1 });
+  expect(clients.evict()).toBe(false);
+  expect(pool.totalCount).toBe(1);
 });
