@@ -73,6 +73,12 @@ async function watchProcess(api: object, damagedBy: string | null, print: typeof
 
 const STALLS: [string, object, typeof nextTest | null, object][] = [
   ['hangs in a test', HANGING, null, { symptom: 'idle', killedAt: 5 }],
+  [
+    'hangs outside of its tests',
+    { status: () => ({ ...IDLE, tests: 'over' }) },
+    null,
+    { symptom: 'idle', killedAt: 5 },
+  ],
   ['polls forever', WORKING, null, { symptom: 'silent', killedAt: 46 }],
   ['keeps printing one error', WORKING, sameError, { symptom: 'silent', killedAt: 47 }],
   ['spins', BLOCKED, null, { symptom: 'blocked', killedAt: 46 }],

@@ -30,8 +30,8 @@ export class SilenceWatch {
   }
 
   /**
-   * Inspects the command's processes. If all are idle, it first ends those whose tests are known to be over, and then
-   * the damaged ones, because their runner may have further files to start.
+   * Inspects the command's processes. If all are idle, it first ends the damaged ones, and then those whose tests are
+   * known to be over, because their runner may have further files to start.
    */
   async inspect(agents: readonly RemoteAgent[]): Promise<TestsState> {
     const { command, damaged, maxSilenceMs } = this;
@@ -39,7 +39,7 @@ export class SilenceWatch {
     const msSince = (time: number): number => performance.now() - Math.max(this.beganAt, time);
     // A damaged process may print the same error forever.
     if (mayStallTests && msSince(command.output.newTextAt) > Math.min(MAX_STALL_MS, maxSilenceMs))
-      return this.endDamaged('silent');
+      return damaged.endAll('silent') ? 'working' : 'stalled';
     const silenceMs = msSince(command.output.wroteAt);
     if (silenceMs > maxSilenceMs) return 'timed out';
     if (silenceMs < MIN_SILENCE_MS) return this.restart();
@@ -55,14 +55,12 @@ export class SilenceWatch {
       isDamaged: mayStallTests,
     };
     if (!this.idle.haveFinished(sample)) return 'working';
+    // The tests of a damaged process may only seem to be over, as when it hangs before it declares further ones.
+    if (damaged.endAll('idle')) return 'working';
     const lingering = agents.filter((_agent, at) => statuses[at]?.tests === 'over');
     for (const agent of lingering) void agent.call('exit');
     if (lingering.length > 0) return this.restart();
-    return mayStallTests ? this.endDamaged('idle') : 'finished';
-  }
-
-  private endDamaged(symptom: 'idle' | 'silent'): TestsState {
-    return this.damaged.endAll(symptom) ? 'working' : 'stalled';
+    return mayStallTests ? 'stalled' : 'finished';
   }
 
   private restart(): 'working' {
