@@ -1,7 +1,12 @@
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
-import { HOUR, MILLISECOND, formatDuration } from '../../sim/index.ts';
+import { HOUR, MILLISECOND, MINUTE, formatDuration } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import { BALANCER_MODES, BALANCE_ALGORITHMS, drawsOf } from '../balancer/balancer-settings.ts';
+import {
+  BALANCER_MODES,
+  BALANCER_PROFILES,
+  BALANCE_ALGORITHMS,
+  drawsOf,
+} from '../balancer/balancer-settings.ts';
 import type { BalanceAlgorithm, BalancerMode } from '../balancer/balancer-settings.ts';
 import { quoted } from './diagnostics.ts';
 import type { Diagnostics } from './diagnostics.ts';
@@ -44,6 +49,9 @@ export const MODELLED_DIRECTIVES: readonly string[] = [
 /** A shorter timeout can expire during a TLS handshake on a healthy network. */
 const MIN_TIMEOUT = 100 * MILLISECOND;
 
+/** If checks need longer to follow a change of leader, a unit is probably wrong, as in `inter 2000s`. */
+const MAX_SWITCH = 5 * MINUTE;
+
 /** The longest time that HAProxy accepts. */
 const MAX_TIME = (2 ** 31 - 1) * MILLISECOND;
 
@@ -51,7 +59,7 @@ const MAX_TIME = (2 ** 31 - 1) * MILLISECOND;
 const BY_CONTENT = /^(?:uri|url_param|hdr|rdp-cookie|hash)\b/;
 
 /** Reads the options of a server. */
-export function serverSettingsOf({ options }: Server, diagnostics: Diagnostics): ServerSettings {
+export function serverSettingsOf({ keyword, options }: Server, diagnostics: Diagnostics): ServerSettings {
   const time = (name: string): Micros | undefined => {
     const argument = options.get(name);
     return argument && (name === 'inter' ? timeoutIn : timeIn)(argument, [MILLISECOND, HOUR], diagnostics);
@@ -63,7 +71,7 @@ export function serverSettingsOf({ options }: Server, diagnostics: Diagnostics):
   const action = options.get('on-marked-down');
   if (action !== undefined && action.value?.text !== 'shutdown-sessions')
     reject(action, 'shutdown-sessions', diagnostics);
-  return {
+  const settings: ServerSettings = {
     ...ifDefined('inter', time('inter')),
     ...ifDefined('fastinter', time('fastinter')),
     ...ifDefined('downinter', time('downinter')),
@@ -71,6 +79,25 @@ export function serverSettingsOf({ options }: Server, diagnostics: Diagnostics):
     ...ifDefined('rise', count('rise')),
     ...(action !== undefined && { shutdownSessions: true }),
   };
+  const delay = switchTimeOf(settings);
+  if (delay > MAX_SWITCH)
+    diagnostics.defect(
+      keyword,
+      `with these intervals, health checks need up to ${formatDuration(delay)} to follow a change of leader`,
+    );
+  return settings;
+}
+
+/** Returns the longest time until a former leader is marked down and its successor up, if checks take no time. */
+function switchTimeOf(settings: ServerSettings): Micros {
+  const {
+    inter,
+    fall,
+    rise,
+    fastinter = inter,
+    downinter = inter,
+  } = { ...BALANCER_PROFILES.standard, ...settings };
+  return Math.max(inter + (fall - 1) * fastinter, downinter + (rise - 1) * fastinter);
 }
 
 /** Reads the directives of a backend and of its `defaults`. */

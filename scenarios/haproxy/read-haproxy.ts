@@ -8,6 +8,7 @@ import { LEADER_CHECK, healthCheckOf } from './health-check.ts';
 import type { HealthCheck } from './health-check.ts';
 import { checkGlobals } from './path/check-keywords.ts';
 import { checkServerOptions, countControllers } from './path/check-servers.ts';
+import { checkStructure } from './path/check-structure.ts';
 import { followClients } from './path/follow-clients.ts';
 import { frontendsOf, leadsTo } from './path/frontends.ts';
 import type { Frontend } from './path/frontends.ts';
@@ -73,6 +74,7 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
   const hasFrontend = sections.some(
     ({ keyword }) => keyword.text === 'frontend' || keyword.text === 'listen',
   );
+  checkStructure(sections, diagnostics);
   checkGlobals(globals, diagnostics);
   followClients(hasFrontend ? frontends : null, { section, servers }, diagnostics);
   for (const each of servers) {

@@ -64,7 +64,7 @@ function readOptions(words: readonly Word[], options: Map<string, Argument>, dia
     if (OPTIONS_WITH_VALUE.has(name)) {
       options.set(name, { name, keyword, value: next });
       at += 1;
-    } else if (negated !== name && isKnown) options.delete(negated);
+    } else if (negated !== name && (FLAGS.has(negated) || name === 'no-verifyhost')) options.delete(negated);
     else if (isKnown) options.set(name, { name, keyword, value: undefined });
     else if (!followsUnknown)
       diagnostics.defect(keyword, unknown(keyword, [...OPTIONS_WITH_VALUE, ...FLAGS]));

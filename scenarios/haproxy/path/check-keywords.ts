@@ -25,6 +25,14 @@ const KNOWN = [...EVALUATED, ...HARMLESS_DIRECTIVES.keys(), ...ROUTING_DIRECTIVE
 /** Matches the usual rule that waits for the start of a client's TLS handshake. */
 const AWAITS_HELLO = /^content accept if \{ req[._]ssl_hello_type 1 \}$/;
 
+/** Matches the usual rule that redirects the clients without TLS, and only those. */
+const TO_HTTPS = /^(?:http-request )?redirect scheme https (?:code 30\d )?(?:unless |if ! ?)\{ ssl_fc \}$/;
+
+/** Whether a directive redirects plain HTTP to HTTPS. It does not apply to a client that speaks TLS. */
+export function redirectsPlainHttp({ name, values }: Directive): boolean {
+  return TO_HTTPS.test(`${name} ${values}`);
+}
+
 /** Reports a directive or an option as a defect unless it is listed as harmless, and warns if it is not modelled. */
 export function checkKeyword(
   setting: Argument | Directive,
@@ -64,6 +72,7 @@ export function checkDirectives(
     const { name, keyword, values } = directive;
     if (EVALUATED.includes(name) || (isPassthrough && name === 'tcp-request' && AWAITS_HELLO.test(values)))
       continue;
+    if (parsesHttp && redirectsPlainHttp(directive)) continue;
     if (!parsesHttp && HTTP_DIRECTIVES.includes(name))
       diagnostics.warn(keyword, `\`${name}\` has no effect in tcp mode`);
     else if (KNOWN.includes(name)) checkKeyword(directive, HARMLESS_DIRECTIVES, diagnostics);

@@ -3,6 +3,7 @@ import type { Diagnostics } from '../diagnostics.ts';
 import { list } from '../keywords.ts';
 import type { Server } from '../servers.ts';
 import type { Argument } from '../values.ts';
+import { isWildcard, parseAddress } from './addresses.ts';
 import { checkKeyword } from './check-keywords.ts';
 import { HARMLESS_SERVER_OPTIONS } from './harmless.ts';
 
@@ -19,26 +20,25 @@ const EVALUATED = list(
   'check check-ssl no-check-ssl disabled downinter fall fastinter inter on-marked-down rise ssl verify',
 );
 
-const ADDRESS = /^(?:ipv[46]@)?([^@/*]+):([1-9]\d*)$/;
-
 /** Reports each server that is not one controller of its own, and returns the number of controllers, or null if unknown. */
 export function countControllers(servers: readonly Server[], diagnostics: Diagnostics): number | null {
   const names = new Map<string, string>();
+  const taken = new Set<string>();
   for (const { keyword, name, address, options } of servers) {
-    const key = address
-      .toLowerCase()
-      .replace(/^ipv[46]@/, '')
-      .replace(/^localhost:/, '127.0.0.1:');
+    const target = parseAddress(address);
+    const key = JSON.stringify(target);
     const first = names.get(key);
     const report = (text: string): void => diagnostics.defect(keyword, `the server ${quoted(name)} ${text}`);
     if (keyword.text === 'server-template')
       report('is a template, so DNS decides which controllers get a server');
     else if (options.has('disabled')) report('is disabled, so nobody is served while its controller leads');
-    else if (!ADDRESS.test(address) || address.startsWith('0.0.0.0:'))
+    else if (target === null || isWildcard(target) || target.ports[0] !== target.ports[1])
       report(`has the address ${quoted(address)}, which is not a host and a port`);
     else if (first !== undefined)
       report(`has the same address as ${quoted(first)}, so a controller may have no server`);
+    else if (taken.has(name)) report('has the name of an earlier one, which HAProxy refuses');
     else names.set(key, name);
+    taken.add(name);
   }
   return names.size === servers.length ? names.size : null;
 }
@@ -80,7 +80,8 @@ function problemOf(
   verifies: boolean,
 ): string | null | undefined {
   const text = value?.text ?? '';
-  const [, host = '', port] = ADDRESS.exec(address) ?? [];
+  // A certificate has the host as it is written.
+  const [, host = '', port] = /^(?:ipv[46]@)?(.*):(\d+)$/.exec(address) ?? [];
   if (name.includes('send-proxy')) return 'sends the PROXY protocol, which controllers do not speak';
   switch (name) {
     case 'addr':

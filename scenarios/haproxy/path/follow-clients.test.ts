@@ -16,6 +16,7 @@ server c2 c2:1280
 
 const REENCRYPTING = WORKING.replace(':443', ':443 ssl crt a.pem').replace('check-ssl', 'ssl');
 const HTTP = REENCRYPTING.replace('tcp', 'http');
+const REDIRECTING = HTTP.replace('bind', 'bind :80\nredirect scheme https code 301 if !{ ssl_fc }\nbind');
 
 function findingsOf(text: string) {
   const reading = readHaproxy(text);
@@ -47,10 +48,21 @@ describe("a client's path through HAProxy (S3.3)", () => {
     ['none', 'required ca-file ca.pem verifyhost c1', /^9: `verifyhost c1` requires a name/],
     ['default_backend', '#', /^7: no client reaches the backend/],
     ['bind', 'disabled\nbind', /^8: no client reaches the backend/],
-    ['bind', 'use_backend web\nbind', /^8: no client reaches the backend/],
+    ['frontend clients', 'backend web\n$&\nuse_backend web', /^9: no client reaches the backend/],
     ['bind', 'use_backend web if TRUE\nbind', /^5: .*which clients meet/],
     ['bind', 'tcp-request connection reject\nbind', /^5: .*cannot tell/],
     ['frontend', 'frontend web\nbind *:443\nfrontend', /^7: another frontend binds/],
+    ['frontend', 'frontend web\nbind :80,10.0.0.1:440-450\nfrontend', /^7: another frontend binds/],
+    ['c1:1280', 'localhost:443', /^10: .*HAProxy itself binds/],
+    ['c1:1280', 'c1:128000', /^10: .*not a host and a port/],
+    [':443', ':443,:0', /^5: .* can connect to/],
+    ['server c2', 'server c1', /^11: .*the name of an earlier one/],
+    ['bind', 'server c3 c3:1280\nbind', /^5: .*`server` in a `frontend`/],
+    [/frontend[^]*\nbackend ctrl/, 'backend ctrl\nbind :443', /^5: .*`bind` in a `backend`/],
+    ['frontend', 'frontend web\ndefault_backend ctlr\nfrontend', /^5: .*no backend `ctlr`/],
+    ['none', 'none inter 2000s', /^10: .*need up to 1h40m/],
+    ['c2:1280', 'c2:1280 downinter 30m', /^11: .*need up to 30m2s/],
+    ['none', 'none no-tlsv13', /^9: .*cannot tell .*`no-tlsv13`/],
     ['mode tcp', 'timeout connect 5', /^3: `timeout connect 5` allows only 5ms/],
     ['mode tcp', 'timeout client 50', /^3: .*in milliseconds/],
     ['global', 'global\nlua-load a.lua', /^2: .*cannot tell/],
@@ -70,6 +82,12 @@ describe("a client's path through HAProxy (S3.3)", () => {
     ],
     ['only the client agrees on HTTP/2', REENCRYPTING.replace('a.pem', 'a.pem alpn h2,http/1.1'), /`alpn h2/],
     ['a rule denies requests', `${HTTP}http-request deny`, /`http-request deny`/],
+    ['clients with TLS are redirected', `${HTTP}redirect scheme https if { ssl_fc }`, /`redirect scheme/],
+    [
+      'no bind takes redirected clients',
+      REDIRECTING.replace(' ssl crt a.pem', ''),
+      /cannot read a client's TLS/,
+    ],
     ['TLS requires a name', HTTP.replace('a.pem', 'a.pem strict-sni'), /`strict-sni`/],
   ])('has a defect if %s', (_case, text, defect) => {
     expect(findingsOf(text).defects).toEqual([expect.stringMatching(defect)]);
@@ -79,6 +97,14 @@ describe("a client's path through HAProxy (S3.3)", () => {
     ['TLS is passed through', WORKING],
     ['TLS is opened again', REENCRYPTING],
     ['HAProxy translates HTTP/2', HTTP.replace('a.pem', 'a.pem alpn h2,http/1.1')],
+    ['plain HTTP is redirected', REDIRECTING],
+    ['IPv6 has its own bind', WORKING.replace('bind', 'bind [::]:443 v6only\nbind')],
+    ['servers on other hosts have the port of the bind', WORKING.replace(':443', ':1280')],
+    [
+      'another frontend has another host',
+      `${WORKING.replace(':443', '10.0.0.1:443')}frontend web\nbind 10.0.0.2:443`,
+    ],
+    ['old versions of TLS are off', WORKING.replace('none', 'none no-sslv3 no-tlsv10 no-tls-tickets')],
     ['one section is both', WORKING.replace('frontend', 'listen').replaceAll(/.*backend.*/g, '')],
     ['the check has a host', WORKING.replace('/raft', '/raft HTTP/1.1\nhttp-check send hdr Host ctrl')],
     ['tcp mode ignores a rule', `${WORKING}http-request deny`],

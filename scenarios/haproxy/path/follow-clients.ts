@@ -1,10 +1,12 @@
 import { quoted } from '../diagnostics.ts';
 import type { Diagnostics } from '../diagnostics.ts';
-import { isHttp } from '../directives.ts';
+import { directivesOf, isHttp } from '../directives.ts';
 import type { Section } from '../sections.ts';
 import { unknown } from '../servers.ts';
 import type { Server } from '../servers.ts';
-import { checkDirectives, checkKeyword } from './check-keywords.ts';
+import { parseAddress } from './addresses.ts';
+import { checkDirectives, checkKeyword, redirectsPlainHttp } from './check-keywords.ts';
+import { checkListeners } from './check-listeners.ts';
 import { leadsTo } from './frontends.ts';
 import type { Bind, Frontend } from './frontends.ts';
 import { HARMLESS_BIND_OPTIONS, TLS_BIND_OPTIONS } from './harmless.ts';
@@ -47,27 +49,23 @@ export function followClients(
       backend.keyword,
       `no client reaches the backend ${quoted(backend.name)}: no enabled frontend with a \`bind\` names it in \`default_backend\` or in a \`use_backend\` that applies`,
     );
-  const foreign = new Set(
-    frontends.flatMap((each) => (leadsTo(each, backend) ? [] : each.binds.map(listeningAddress))),
-  );
+  checkListeners(frontends, backend, destination.servers, diagnostics);
   for (const frontend of entrances) {
     checkDirectives(frontend.section, traffic, diagnostics);
     checkRoute(frontend, backend, diagnostics);
-    for (const bind of frontend.binds) {
-      if (foreign.has(listeningAddress(bind)))
-        diagnostics.defect(
-          bind.keyword,
-          `another frontend binds ${quoted(bind.address?.text ?? '')} too, and gets some of the clients`,
-        );
+    for (const bind of bindsForTls(frontend)) {
       checkBind(bind, isHttp(frontend.section), diagnostics);
       checkProtocols(bind, destination, diagnostics);
     }
   }
 }
 
-/** Returns the address of a bind, with one spelling for all interfaces. */
-function listeningAddress({ address }: Bind): string {
-  return address?.text.replace(/^(?:\*|0\.0\.0\.0):/, ':') ?? '';
+/** Returns the binds of a frontend, without those that only redirect plain HTTP to the others. */
+function bindsForTls({ section, binds }: Frontend): readonly Bind[] {
+  const secure = binds.filter(({ options }) => options.has('ssl'));
+  return secure.length > 0 && isHttp(section) && directivesOf(section).some(redirectsPlainHttp)
+    ? secure
+    : binds;
 }
 
 function checkRoute(
@@ -89,8 +87,9 @@ function checkRoute(
 }
 
 function checkBind({ keyword, address, options }: Bind, parsesHttp: boolean, diagnostics: Diagnostics): void {
+  const isKnown = (text: string): boolean => parseAddress(text) !== null || /^(?:unix@|\/)/.test(text);
   if (address?.unset !== undefined) diagnostics.defect(address, unknown(address, []));
-  else if (!/^(?:ipv[46]@)?[^@]*:[\d-]+$|^(?:unix@|\/)/.test(address?.text ?? ''))
+  else if (!(address?.text ?? '').split(',').every(isKnown))
     diagnostics.defect(
       keyword,
       `Lockstep cannot tell whether clients can connect to ${quoted(address?.text ?? '')}`,

@@ -1,6 +1,8 @@
 import { directivesOf, isProxy, lastDirective } from '../directives.ts';
 import type { Directive } from '../directives.ts';
 import { BIND_OPTIONS_WITH_VALUE } from '../keywords.ts';
+import { parseAddress } from './addresses.ts';
+import type { Address } from './addresses.ts';
 import type { Section } from '../sections.ts';
 import type { Argument } from '../values.ts';
 import type { Statement, Word } from '../words.ts';
@@ -42,6 +44,11 @@ export function frontendsOf(sections: readonly Section[]): readonly Frontend[] {
 /** Whether a frontend may send a client to a backend. */
 export function leadsTo({ binds, rules, fallback }: Frontend, { name }: Section): boolean {
   return binds.length > 0 && (fallback === name || rules.some(({ value }) => value?.text === name));
+}
+
+/** Returns the TCP addresses of a bind, which can list several. */
+export function addressesOf({ address }: Bind): readonly Address[] {
+  return address?.text.split(',').flatMap((text) => parseAddress(text) ?? []) ?? [];
 }
 
 function bindOf([keyword, address, ...words]: Statement): Bind {

@@ -34,7 +34,7 @@ const COMMON_SUITE = /TLS_AES_(?:128_GCM_SHA256|256_GCM_SHA384)/;
 
 /** A rule that only records something, or changes a header that has no meaning for the transport. */
 const ANNOTATION =
-  /^(?:(?:set|add|del)-header (?:X-\S+|Forwarded|Server|Strict-Transport-Security)(?: |$)|set-var\(|set-log-level |capture |track-sc\d )/i;
+  /^(?:(?:set|add|del)-header (?:X-\S+|Content-Security-Policy|Forwarded|Permissions-Policy|Referrer-Policy|Server|Strict-Transport-Security)(?: |$)|set-var\(|set-log-level |capture |track-sc\d )/i;
 
 const TLS_FLAGS = list(
   'force-tlsv13 no-sslv3 no-tls-tickets no-tlsv10 no-tlsv11 no-tlsv12 prefer-client-ciphers',
@@ -123,7 +123,7 @@ export const HARMLESS_DIRECTIVES = table(
 /** The options of a `bind`. */
 export const HARMLESS_BIND_OPTIONS = table(
   ...TLS_OPTIONS,
-  [list('backlog defer-accept id name nice no-ca-names shards tfo thread v4v6')],
+  [list('backlog defer-accept id name nice no-ca-names shards tfo thread v4v6 v6only')],
   [['maxconn'], { values: CAPACITY }],
   [['tcp-ut'], { values: LONG_TIME }],
   [['mss'], { values: /^1\d{3}$/ }],
