@@ -14,7 +14,12 @@ export function fileFindings(parsed: ParsedFile, use: 'check' | 'run'): readonly
   const { ignored, differences, faults, noEffect, start, isExcerpt } = parsed;
   const assumesRest = isExcerpt && use === 'run';
   const missing = assumesRest ? [] : start.reasons.map((message) => ({ ...START, message }));
-  const defects = [...(noEffect === null ? [] : [noEffect]), ...missing, ...mistakesOf(faults)];
+  const defects = [
+    ...(noEffect === null ? [] : [noEffect]),
+    ...missing,
+    ...unreachableAddress(parsed),
+    ...mistakesOf(faults),
+  ];
   const assumptions = [
     ...(assumesRest
       ? ['OpenZiti does not start with this file alone, so the runs take it for an excerpt of a complete one']
@@ -29,6 +34,14 @@ export function fileFindings(parsed: ParsedFile, use: 'check' | 'run'): readonly
     ...ignored,
     ...differences,
   ];
+}
+
+/** Reports an advertised address that stands for all interfaces, as that of a listener usually does. */
+function unreachableAddress({ server, configuration }: ParsedFile): readonly FileDiagnostic[] {
+  if (!/^\w+:(?:0\.0\.0\.0|\[::\]):/.test(server.address ?? configuration.address ?? '')) return [];
+  const message =
+    'advertiseAddress stands for all interfaces, so no other machine reaches this controller: state its host name';
+  return [{ ...START, message }];
 }
 
 /** Returns the findings about a controller's file behind a balancer that requests the health check for leaders. */
