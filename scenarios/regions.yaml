@@ -7,7 +7,7 @@ network:
   latency: 1ms..2ms
   regions:
     eu: [ctrl1, ctrl2, client1]
-    us: [ctrl3, ctrl4, client2]
+    us: [ctrl3, ctrl4, client2, balancer]
     asia: [ctrl5, client3]
   distances:
     - { between: [eu, us, asia], latency: 90ms..100ms }

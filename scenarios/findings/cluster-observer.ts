@@ -5,6 +5,7 @@ import type { GeneratedRun } from '../generate/generated-run.ts';
 import { operatorReport } from '../operator/operator-report.ts';
 import { operatorWatch } from '../operator/operator-watch.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { distanceFindings } from '../regions/distance-findings.ts';
 import { RegionService, unservedRegions } from '../regions/region-service.ts';
 import { slowestNetwork } from '../regions/regions.ts';
 import { contextOf } from '../system/prepare.ts';
@@ -117,7 +118,8 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
             unserved: clients.unserved(passed),
             ...(regions && { regions }),
             findings: [
-              ...unservedRegions(regions ?? []),
+              ...distanceFindings(generated, facts.context),
+              ...unservedRegions(regions ?? [], generated.objectives),
               ...watchers.flatMap((watcher) => watcher.findings()),
               ...(passed ? severalClusters(facts) : []),
             ],

@@ -1,6 +1,7 @@
 import { formatList } from '../../sim/format/text/enumeration.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { NODE_PATTERN } from './region-schemas.ts';
+import type { Regions } from './region-schemas.ts';
 import { nodesNamed, regionNames } from './regions.ts';
 
 type Report = (path: readonly (string | number)[], found: string, expected: string) => void;
@@ -45,9 +46,12 @@ export function checkRegions(scenario: Scenario, members: readonly string[], rep
   );
 }
 
-/** Returns the members that are in no region, although the scenario has regions. */
-export function withoutRegion({ network }: Scenario, members: readonly string[]): readonly string[] {
+/** Returns those of the nodes that are in no region, although the network has regions. */
+export function withoutRegion(
+  { network }: { readonly network?: { readonly regions?: Regions } },
+  nodes: readonly string[],
+): readonly string[] {
   if (network?.regions === undefined) return [];
   const located = regionNames(network).flatMap((name) => nodesNamed(name, network.regions));
-  return members.filter((member) => !located.includes(member));
+  return nodes.filter((node) => !located.includes(node));
 }

@@ -55,7 +55,7 @@ export const DISTANCE_FIELDS = [
   optional(
     'regions',
     regionsSchema,
-    'The nodes in each region, as in `{ eu: [ctrl1, ctrl2, client1], us: [ctrl3, balancer] }`. Every member needs a region. `latency` and `clientLatency` apply within a region, and to a client without one. A `partition` can name regions. Default: none.',
+    'The nodes in each region, as in `{ eu: [ctrl1, ctrl2, client1], us: [ctrl3, balancer] }`. Every member needs a region, and a run is incomplete if a client or its balancer has none. `latency` and `clientLatency` apply within a region. A `partition` can name regions. Default: none.',
   ),
   optional(
     'distances',

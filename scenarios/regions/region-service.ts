@@ -4,7 +4,7 @@ import {
   formatCount,
   minuteAndSecond,
 } from '../../sim/format/text/number-format.ts';
-import type { Fault, Finding, Micros } from '../../sim/index.ts';
+import type { Fault, Finding, Micros, Objectives } from '../../sim/index.ts';
 import type { ClientWait } from '../../sim/results/client-wait.ts';
 import { ClientWaits } from '../../sim/service/client-waits.ts';
 import type { ClusterMonitor, View } from '../properties/cluster.ts';
@@ -118,11 +118,18 @@ export function regionLines(regions: readonly ServedRegion[]): readonly (readonl
 }
 
 /** Returns a finding for each region whose clients were not served at all during a partition. */
-export function unservedRegions(regions: readonly ServedRegion[]): readonly Finding[] {
+export function unservedRegions(
+  regions: readonly ServedRegion[],
+  { outage, served }: Objectives = {},
+): readonly Finding[] {
+  const hint = outage !== undefined &&
+    served === undefined && {
+      remedy: 'The objective `outage` is met while any region is served. Add `served` to cover all clients.',
+    };
   return regions.flatMap(({ region, partitions }) => {
     const first = partitions.find(({ requests, served }) => requests > 0 && served === 0);
     if (first === undefined) return [];
     const text = `no client in ${region} was served during the partition at ${minuteAndSecond(first.atMs * 1000)}`;
-    return { kind: 'unserved-region', key: region, subjects: [], text };
+    return { kind: 'unserved-region', key: region, subjects: [], text, ...hint };
   });
 }

@@ -4,6 +4,7 @@ import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { MILLISECOND, run } from '../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { clusterObserver } from '../findings/cluster-observer.ts';
 import { generateRun } from '../generate/generate-run.ts';
 import { withMembers } from '../shrink/fewer-nodes.ts';
 import { freezeScenario } from '../shrink/freeze.ts';
@@ -98,6 +99,40 @@ describe('regions', () => {
     );
     expect(shrunk.network.regions).toEqual({ east: ['ctrl1'], west: ['ctrl2'] });
     expect(shrunk.faults).toMatchObject([{ fault: { groups: [['ctrl1'], ['ctrl2']] } }]);
+  });
+});
+
+describe('a run with regions', () => {
+  const SHORT = TWO.replace('70s', '20s').replace('50s', '9s');
+  const BALANCED = `${SHORT.replace('1/s', '1/s, through: balancer')}\nsystem: controllers\nbalancer: {}`;
+
+  function findingsOf(text: string, wanted: string) {
+    const generated = generateRun(scenarioOf(text), 1);
+    const observer = clusterObserver(generated, false);
+    const result = run({ ...prepare(generated, ['world-fidelity']), watch: observer.watches });
+    return observer.findings(result).findings.filter(({ kind }) => kind === wanted);
+  }
+
+  it.each(['client2', 'balancer'])('is incomplete if %s has no region', (node) => {
+    const findings = findingsOf(BALANCED.replace(`, ${node}`, ''), 'unused-configuration');
+    expect(findings).toMatchObject([{ subjects: [node] }]);
+  });
+
+  it('needs no region for a balancer that it lacks', () => {
+    expect(findingsOf(SHORT.replace(', balancer', ''), 'unused-configuration')).toEqual([]);
+  });
+
+  it('names the timeouts that are too short for its distances', () => {
+    const [near, far] = [SHORT, SHORT.replace('30ms', '2s')].map((text) =>
+      findingsOf(text, 'short-timeouts'),
+    );
+    expect(near).toEqual([]);
+    expect(far[0].text).toContain('electionTimeout');
+  });
+
+  it('says that an objective for outages overlooks one unserved region', () => {
+    const findings = findingsOf(`${SHORT}\nobjectives: { outage: 15s }`, 'unserved-region');
+    expect(findings.find(({ key }) => key === 'west').remedy).toContain('`served`');
   });
 });
 
