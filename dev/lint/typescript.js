@@ -11,7 +11,7 @@ export const SYNTACTIC_RULES = {
   'no-array-constructor': 'error',
   'no-constant-binary-expression': 'error',
   'no-unused-expressions': 'error',
-  'no-unused-vars': ['error', { argsIgnorePattern: '^_' }],
+  'no-unused-vars': ['error', { argsIgnorePattern: '^_', ignoreRestSiblings: true }],
   'no-var': 'error',
   'prefer-const': 'error',
   'prefer-rest-params': 'error',
