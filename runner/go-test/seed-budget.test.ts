@@ -33,8 +33,10 @@ it('passes on what a package has left, and gives each a minimum', () => {
   const budget = new CommandBudget();
   budget.shareOfNext(3).spend(1000);
   const second = budget.shareOfNext(2);
+  const amountOfSecond = second.amountFor(1);
   second.spend(BUDGET.command);
 
-  expect(second.amount).toBe((BUDGET.command - 1000) / 2);
-  expect(budget.shareOfNext(1).amount).toBe(BUDGET.minOfPackage);
+  expect(amountOfSecond).toBe((BUDGET.command - 1000) / 2);
+  expect(budget.shareOfNext(1).amountFor(1)).toBe(BUDGET.minOfPackage);
+  expect(budget.shareOfNext(1).amountFor(500)).toBe(500 * BUDGET.minPerTest);
 });

@@ -1,8 +1,8 @@
 /**
- * The budget of a command without `--seeds`, and the least that one package gets. Both are in the unit of `TestRun.cost`,
- * and pay for the seeds after each test's first.
+ * The budget of a command without `--seeds`, and the least that one package gets: in all, and for each of its tests. The
+ * latter buys a small test about ten seeds. The unit is that of `TestRun.cost`, and each test's first seed is free.
  */
-export const BUDGET = { command: 45_000, minOfPackage: 3000 };
+export const BUDGET = { command: 45_000, minOfPackage: 3000, minPerTest: 50 };
 
 /** The most seeds that a test gets by default. */
 export const MAX_SEEDS = 300;
@@ -35,7 +35,8 @@ export class CommandBudget {
 
   shareOfNext(packagesLeft: number): PackageBudget {
     return {
-      amount: Math.max(BUDGET.minOfPackage, this.left / packagesLeft),
+      amountFor: (tests) =>
+        Math.max(BUDGET.minOfPackage, tests * BUDGET.minPerTest, this.left / packagesLeft),
       spend: (cost) => void (this.left -= cost),
     };
   }
@@ -43,7 +44,7 @@ export class CommandBudget {
 
 /** What the seeds of one package may cost. */
 export interface PackageBudget {
-  readonly amount: number;
+  amountFor(tests: number): number;
   /** Records what they have cost. */
   spend(cost: number): void;
 }

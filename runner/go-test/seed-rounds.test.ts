@@ -42,7 +42,9 @@ async function roundsWith(threads: number, amount: number | null) {
     maxSeeds: Infinity,
     costs: [],
   }));
-  await new SeedRounds(built, tests, null).run(amount === null ? null : { amount, spend: () => undefined });
+  await new SeedRounds(built, tests, null).run(
+    amount === null ? null : { amountFor: () => amount, spend: () => undefined },
+  );
   built.progress.end();
   return { started, seeds: Object.fromEntries(tests.map(({ name, tally }) => [name, tally.runs])) };
 }

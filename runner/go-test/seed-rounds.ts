@@ -78,7 +78,7 @@ export class SeedRounds {
       const seeds = divideBudget(
         open.map((test) => sum(countedCosts(test)) / done),
         done,
-        budget.amount - spent(),
+        budget.amountFor(this.tests.length) - spent(),
       );
       for (const [index, test] of open.entries()) {
         const affordable = seeds[index] ?? done;

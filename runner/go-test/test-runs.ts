@@ -83,7 +83,9 @@ async function runProcess(built: RunningPackage, start: Start): Promise<Started>
   } = start;
   const args = [firstArgument, ...binaryArguments({ ...request, skip: selection.skip })];
   const processors = processorsOf(seed, env);
-  const invocation = { subjects, seed, args, env, processors, timeout, checksLeaks, failures };
+  // The repetition of a failure costs more than the original, because it records stacks.
+  const limitsCost = request.hasBudget && subjects.kind === 'one' && failures.length === 0;
+  const invocation = { subjects, seed, args, env, processors, timeout, checksLeaks, failures, limitsCost };
   const test = subjects.kind === 'one' ? subjects.name : null;
   const activity = `${test ?? (subjects.kind === 'none' ? MAIN : 'The process for all tests')} of ${folders.importPath} with seed ${seed}`;
   const { runs, realMs, ...names } = await progress

@@ -1,3 +1,4 @@
+import type { Micros } from '../../../sim/index.ts';
 import type { Usage } from '../process/instances.ts';
 
 /** The nanoseconds of CPU time that each unit takes, roughly, on a small cloud server. */
@@ -14,3 +15,14 @@ export function costOf({ jumps, hostCalls, memoryBytes }: Usage, events: number)
 
 /** The cost of a process that Lockstep has had to stop. Its counts may depend on the machine's speed or stack size. */
 export const COST_IF_STOPPED = 100;
+
+/** The cost at which a command without `--seeds` gives up one run of a test, unless this share of its timeout has passed. */
+const LIMIT = { cost: 100_000, shareOfTimeout: 0.05 };
+
+/** The cause that such a test is reported with. */
+export const TOO_EXPENSIVE = 'one seed takes minutes; with --seeds, it runs to its end';
+
+/** Whether to give a run up. A test that is well on its way to its timeout may be hanging, which must remain a failure. */
+export function isTooExpensive(cost: number, elapsed: Micros, timeout: Micros): boolean {
+  return cost > LIMIT.cost && elapsed < timeout * LIMIT.shareOfTimeout;
+}

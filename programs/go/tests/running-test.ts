@@ -12,7 +12,7 @@ import { processesOf } from '../process/processes.ts';
 import { ModuleFiles } from './module-files.ts';
 import { sharedOutcomes, soleOutcome } from './process-outcomes.ts';
 import type { TrackedOutcome } from './process-outcomes.ts';
-import { COST_IF_STOPPED, costOf } from './run-cost.ts';
+import { COST_IF_STOPPED, TOO_EXPENSIVE, costOf, isTooExpensive } from './run-cost.ts';
 import { SYSTEM_FILES, TEST_BINARY, TEST_ENVIRONMENT, testSpec } from './test-machine.ts';
 import type { ProcessEnd } from './test-outcome.ts';
 import type { PackageFolders } from './test-packages.ts';
@@ -43,6 +43,8 @@ export type Subjects =
 /** Everything beside the binary that determines a run and its results. */
 export interface TestInvocation extends TestProcessOptions {
   readonly subjects: Subjects;
+  /** Whether the run is given up if it costs too much. */
+  readonly limitsCost: boolean;
   readonly seed: number | string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -72,6 +74,7 @@ export class RunningTest implements UnsettledRun {
   /** Null until the first step. */
   private process: TestProcess | null = null;
   private list: GoroutineList = { goroutines: [], hasTimers: true };
+  private isGivenUp = false;
 
   constructor(binary: TestBinary, invocation: TestInvocation) {
     this.binary = binary;
@@ -104,7 +107,8 @@ export class RunningTest implements UnsettledRun {
   step(): boolean {
     const { process } = this;
     const isOver = process !== null && (process.isOverdue || process.go.linux.running.hasTerminated);
-    if (!isOver && this.world.step()) return true;
+    this.isGivenUp = !isOver && process !== null && this.costsTooMuch(process);
+    if (!isOver && !this.isGivenUp && this.world.step()) return true;
     this.list = this.process?.go.goroutines(this.view.localClock(0)) ?? this.list;
     return false;
   }
@@ -129,12 +133,23 @@ export class RunningTest implements UnsettledRun {
       cost: isStopped ? COST_IF_STOPPED : costOf(process.go.usage, this.view.events),
       hash: hash.digest('hex').slice(0, 16),
     };
-    const runs = this.outcomes(process, stoppedBy).map((each) => ({
+    const runs = this.outcomes(process, this.isGivenUp ? TOO_EXPENSIVE : stoppedBy).map((each) => ({
       name: each.test === tracker.outside ? null : each.test.name,
       endsProcess: each.endsProcess,
       run: { ...common, ...this.detailsOf(process, each) },
     }));
     return { runs, compiled: [...tracker.tests.keys()], listed };
+  }
+
+  /** A test that has failed runs to its end, so that its replay has the same hash. */
+  private costsTooMuch({ go, tracker, progressAt }: TestProcess): boolean {
+    const { limitsCost, timeout } = this.invocation;
+    const { now, events } = this.view;
+    return (
+      limitsCost &&
+      isTooExpensive(costOf(go.usage, events), now - progressAt, timeout) &&
+      [...tracker.tests.values()].every(({ firstFailure }) => firstFailure === null)
+    );
   }
 
   private start(): object {

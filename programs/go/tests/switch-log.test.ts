@@ -49,12 +49,13 @@ it('names the stalls long before a failure, and those that have not ended', () =
   addStop(log, 1, 7, 2000);
   addStop(log, 2, 8, 8000);
   log.goroutineRuns({ goroutine: 7, stops: 2 });
-  addStop(log, 5000, 9);
+  addStop(log, 5000, 9, 1000);
   log.goroutineRuns({ goroutine: 8, stops: 5001 });
 
   expect({ stall: log.wants(1, true), other: log.wants(1, false) }).toEqual({ stall: true, other: false });
   expect(log.describeStalls(0, { stops: 5000, goroutine: 9 }, null)).toEqual([
     'goroutine 7 for 2 ms at a.f (a/a.go:1)',
     'goroutine 8 for 8 ms at a.f (a/a.go:2); still stalled at the failure',
+    'goroutine 9 for 1 ms at a.f (a/a.go:5000)',
   ]);
 });

@@ -104,7 +104,8 @@ export class SwitchLog {
       // A goroutine of the standard library, such as that of an HTTP connection, is known by its first function.
       const frame = stop.goroutine.own ?? stop.goroutine.frames.at(-1);
       if (stop.stall === 0 || frame === undefined || /^(?:testing\.|main\.main$)/.test(frame.name)) return [];
-      const lasts = failure.goroutine !== 0 && (this.stallEnds.get(stop) ?? Infinity) > end;
+      const isBystander = failure.goroutine !== 0 && failure.goroutine !== stop.goroutine.id;
+      const lasts = isBystander && (this.stallEnds.get(stop) ?? Infinity) > end;
       const line = `${nameOf(stop, test)} for ${durationOfMicros(stop.stall)} at ${shortFrame(frame)}${formatTestLine(stop.goroutine)}`;
       return { lasts, line: lasts ? `${line}; still stalled at the failure` : line };
     });
