@@ -50,7 +50,8 @@ export class SeedRounds {
     const rounds = 'only' in seeds ? 1 : seeds.to - seeds.from + 1;
     const began = built.host.clock();
     const plan = {
-      total: Number.isFinite(rounds) ? rounds * tests.length : null,
+      // A budget ends the work long before every test has had every seed.
+      total: budget === null && Number.isFinite(rounds) ? rounds * tests.length : null,
       forMs: deadline === null ? null : Math.max(1, deadline - began),
       what: `runs of ${built.target}`,
       atMost: true,

@@ -17,7 +17,7 @@ export interface WorkDone extends Partial<CampaignProgress> {
 
 /** The bounds of a campaign, or of other work that consists of many equal parts. */
 export interface WorkPlan {
-  /** The number of parts; null if only time bounds the work. */
+  /** The number of parts; null if it is unknown. */
   readonly total: number | null;
   /** The limit on real time in milliseconds; null if there is none. */
   readonly forMs: number | null;

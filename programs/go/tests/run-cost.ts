@@ -6,7 +6,7 @@ const NANOS = { process: 6e6, jump: 12, hostCall: 400, memoryByte: 0.2, event: 5
 
 /**
  * Estimates the CPU time of a process in milliseconds, from counts that are the same on every machine. `events` are those of
- * the simulator.
+ * the simulator. Code with few jumps, such as a cipher, can take three times as long.
  */
 export function costOf({ jumps, hostCalls, memoryBytes }: Usage, events: number): number {
   const inGo = jumps * NANOS.jump + memoryBytes * NANOS.memoryByte;
@@ -17,10 +17,10 @@ export function costOf({ jumps, hostCalls, memoryBytes }: Usage, events: number)
 export const COST_IF_STOPPED = 100;
 
 /** The cost at which a command without `--seeds` gives up one run of a test, unless this share of its timeout has passed. */
-const LIMIT = { cost: 100_000, shareOfTimeout: 0.05 };
+const LIMIT = { cost: 50_000, shareOfTimeout: 0.01 };
 
 /** The cause that such a test is reported with. */
-export const TOO_EXPENSIVE = 'one seed takes minutes; with --seeds, it runs to its end';
+export const TOO_EXPENSIVE = 'one seed computes for too long; with --seeds, it runs to its end';
 
 /** Whether to give a run up. A test that is well on its way to its timeout may be hanging, which must remain a failure. */
 export function isTooExpensive(cost: number, elapsed: Micros, timeout: Micros): boolean {
