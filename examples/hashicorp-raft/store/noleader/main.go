@@ -40,6 +40,8 @@ func main() {
 	}
 	remove(second, third)
 
+	// A deposed leader still makes the attempt to replicate for which it was backing off.
+	time.Sleep(6 * timeout)
 	connectAll()
 	if leader := awaitLeader(0, 1, 2); leader >= 0 {
 		fmt.Println("the cluster has recovered, and its leader is", names[leader])
