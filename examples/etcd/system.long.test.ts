@@ -10,7 +10,7 @@ it(
     const held = properties.filter(({ status }) => status === 'held').map(({ id }) => id);
 
     expect(violation).toBeNull();
-    expect(held).toEqual(expect.arrayContaining(['linearizable', 'assertions-hold']));
+    expect(held).toEqual(expect.arrayContaining(['linearizable', 'assertions-hold', 'leader-commits-again']));
     expect((await runSystem(system, 3)).hash).toBe(hash);
   },
 );

@@ -26,6 +26,12 @@ const CONSENSUS: Consensus = {
   role: ({ role }: Member) => role,
   term: ({ term }: Member) => term,
   applied: ({ applied }: Member) => applied,
+  electionTimeout: SECOND,
+  // No client reads this key. It is in the range of their watches, which expect an event for each revision.
+  write: (serial) => ({
+    url: 'http://localhost:2379/v3/kv/put',
+    json: { key: btoa('key0'), value: btoa(String(serial)) },
+  }),
 };
 
 /** What a run uses besides reads, writes and watches. Runs leave features out, so that one bug cannot hide all others. */
