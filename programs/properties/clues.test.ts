@@ -188,3 +188,27 @@ it('describes a wait for a database by its statement, and ignores lost sessions 
   ann.query(db, 'select 3', { activity: 'waits for a lock' });
   expect(clues()['waits for']).toEqual(['a lock in db: ann is blocked in select 3']);
 });
+
+it("lists the accused program's goroutines first", () => {
+  const { world, ann, bob } = system();
+  ann.goroutines = bob.goroutines = () => ['waits'];
+  const firstFor = (node: number) =>
+    world.monitors.flatMap((each) => each.clues?.({ id: 'other', kind: 'eventually' }, node) ?? [])[0]
+      ?.lines[0];
+
+  expect([ANN, BOB].map(firstFor)).toEqual(['ann: waits', 'bob: waits']);
+});
+
+it('lists each error that Go programs repeat, without its time, and no routine line', () => {
+  const { ann, bob, clues, log } = system();
+  ann.goroutines = bob.goroutines = () => [];
+  for (let round = 0; round < 3; round += 1) {
+    log(BOB, 'error', '[INFO] voting', '2027-01-01T00:00:00.000Z [WARN] refused');
+    log(ANN, 'error', '[WARN] timeout');
+  }
+
+  expect(clues('other')['repeats']).toEqual([
+    '3 × ann logs a line like: [WARN] timeout',
+    '3 × bob logs a line like: [WARN] refused',
+  ]);
+});
