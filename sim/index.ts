@@ -160,7 +160,7 @@ export type { Objectives, StatedObjectives } from './service/objectives.ts';
 
 // User-defined systems.
 export { always, conditionMonitor, propertyIdOf } from './invariants/always.ts';
-export { PROGRAM_ENDED, UNDECIDED, UNENDED_OUTAGE } from './results/finding.ts';
+export { PROGRAM_ENDED, SLOW_RECOVERY, UNDECIDED, UNENDED_OUTAGE } from './results/finding.ts';
 export type { ProgramHabits, ProgramProfile } from './input/calibration.ts';
 export type { FaultSelection } from './input/drawn-faults.ts';
 export type { FaultLimits } from './world/spec/fault-limits.ts';

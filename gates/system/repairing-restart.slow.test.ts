@@ -25,11 +25,11 @@ const PLAN = {
   ],
 } as const;
 
-function sandboxWithStuckLogger() {
+function sandboxWithStuckLogger(milliseconds = Infinity) {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
   const files = {
-    'app.mjs': logger(Infinity),
+    'app.mjs': logger(milliseconds),
     'system.ts': `import { defineSystem, program } from 'lockstep';
       export default defineSystem({ nodes: { app: program('./app.mjs') }, ...${JSON.stringify(PARTS)}, generate: () => (${JSON.stringify(PLAN)}) });`,
   };
@@ -47,6 +47,14 @@ it('a campaign finds, shrinks and replays a bug that a later restart has repaire
   expect(shrunk.match(/(?:diskFull|crash):/g)).toEqual(['diskFull:']);
 });
 
+it('a campaign warns of a slow recovery that a later restart has cut short', async () => {
+  const { sandbox, run } = sandboxWithStuckLogger(600_000);
+  const code = await run('--system', './system.ts', '--seeds', '1..1', '--jobs', '1');
+
+  expect(code).toBe(0);
+  expect(sandbox.stdout).toMatch(/answers-in-the-end held only 1\d min/);
+});
+
 it.each([
   [
     'fails for a program that only the restart has repaired',
@@ -54,6 +62,7 @@ it.each([
     expect.stringContaining('no longer succeeds'),
   ],
   ['passes for one that would have recovered by itself', 20_000, null],
+  ['passes for one that would have recovered slowly', 600_000, null],
 ])('a gate %s', async (_, milliseconds, expected) => {
   const system = defineSystem({
     nodes: { app: programWith(logger(milliseconds)) },

@@ -38,6 +38,7 @@ import type { YieldNow } from '../host/slices.ts';
 import type { Host } from '../host/host.ts';
 import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import { viewerCode } from './viewer-code.ts';
+import { endsWorse } from './without-restarts.ts';
 
 /** A finished run, with its report. */
 export interface ExecutedRun {
@@ -152,20 +153,21 @@ export async function repeatWithFiles(
 }
 
 /**
- * Returns the variant of a run that is reported in its place, if that fails. After the violation of a conformance rule, it is
- * the run without such rules. After a pass, it is the run without the restarts that may have hidden a bug.
+ * Returns the variant of a run that is reported in its place, if that fails or ends worse. After the violation of a conformance
+ * rule, it is the run without such rules. After a pass, it is the run without the restarts that may have hidden a bug.
  */
 async function preferredRun(
   prepared: PreparedRun,
-  { result: { violation }, repairingRestarts }: Outcome,
+  first: Outcome,
   execution: Execution,
 ): Promise<PreparedRun | null> {
+  const { violation } = first.result;
   const variant = violation
     ? prepared.withoutRules?.(violation)
-    : repairingRestarts && prepared.withoutRestarts?.(repairingRestarts);
+    : first.repairingRestarts && prepared.withoutRestarts?.(first.repairingRestarts);
   if (!variant) return null;
-  const { result } = await guarded(execution, () => variant.run(execution.yieldNow));
-  return result.violation === null ? null : variant;
+  const second = await guarded(execution, () => variant.run(execution.yieldNow));
+  return second.result.violation !== null || endsWorse(second, first) ? variant : null;
 }
 
 function reportOf(

@@ -1,10 +1,11 @@
+import { SLOW_RECOVERY } from '../../sim/index.ts';
 import type { DefinedSystem, LaterRestarts } from '../../sim/index.ts';
 import type { Outcome, PreparedRun } from '../backend/simulation-backend.ts';
 import type { YieldNow } from '../host/slices.ts';
 
 /*
  * An injected restart can repair a stuck program before the final checks. If a run that passes looks like that, it is repeated
- * without that restart and the later ones. If the second run fails, it becomes the seed's run, which is reported and shrunk.
+ * without that restart and the later ones. If the second run ends worse, it becomes the seed's run.
  */
 
 /**
@@ -15,13 +16,32 @@ export function mayOmitRestarts({ programs, symbols }: DefinedSystem): boolean {
   return programs !== undefined && symbols === undefined;
 }
 
+type JudgedOutcome = Pick<Outcome, 'result' | 'findings' | 'repairingRestarts'>;
+
+/** Orders the ends of a run: a plain pass, a slow recovery, an undecided property, and a violation. */
+function severityOf({ result, findings = [] }: JudgedOutcome): number {
+  if (result.violation !== null) return 3;
+  if (result.properties.some(({ undecided }) => undecided !== undefined)) return 2;
+  // Only the warnings of properties count, because those about clients can depend on how closely a run is observed.
+  return Number(
+    findings.some(
+      ({ kind, key }) => kind === SLOW_RECOVERY && result.properties.some(({ id }) => id === key),
+    ),
+  );
+}
+
+/** Whether the run without the restarts shows something that they have hidden in the first run. */
+export function endsWorse(second: JudgedOutcome, first: JudgedOutcome): boolean {
+  return severityOf(second) > severityOf(first);
+}
+
 /** Returns the outcome that decides a seed. `rerun` makes the second run, or returns undefined if there can be none. */
-export async function decidingOutcome<O extends Pick<Outcome, 'result' | 'repairingRestarts'>>(
+export async function decidingOutcome<O extends JudgedOutcome>(
   first: O,
   rerun: (omitted: LaterRestarts) => Promise<O> | undefined,
 ): Promise<O> {
   const second = first.repairingRestarts && (await rerun(first.repairingRestarts));
-  return second?.result.violation ? second : first;
+  return second !== undefined && endsWorse(second, first) ? second : first;
 }
 
 /** For a seed that is known to fail: the restarts without which it does, or undefined if it fails with all. */

@@ -85,3 +85,6 @@ export interface RunCounts {
   /** Absent if the system cannot tell which requests it should have served. */
   readonly expectedService?: ExpectedService;
 }
+
+/** The kind of the finding that a system has recovered late. If a property has waited for that, its id is the `key`. */
+export const SLOW_RECOVERY = 'slow-recovery';

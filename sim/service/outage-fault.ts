@@ -1,6 +1,7 @@
 import { moment } from '../clock/duration.ts';
 import { SECOND } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
+import { SLOW_RECOVERY } from '../results/finding.ts';
 import type { Finding } from '../results/finding.ts';
 import type { Outage, OutageFault } from '../results/outage.ts';
 import type { Span } from './client-waits.ts';
@@ -13,7 +14,7 @@ import type { FaultPeriod } from './fault-periods.ts';
 const LEAD = SECOND;
 
 /** An outage that outlasts its fault by this much gets a warning: the system recovers slowly, or not at all. */
-const SLOW_RECOVERY = 10 * SECOND;
+const MIN_SLOW_RECOVERY = 10 * SECOND;
 
 /**
  * Returns the fault that precedes an outage, or undefined if none began before the outage ended. If the
@@ -53,7 +54,7 @@ export function formatOutageFault({ name, at }: Pick<OutageFault, 'name' | 'at'>
 export function slowRecoveries(outages: readonly Outage[]): readonly Finding[] {
   // Noticing a silent connection takes a heartbeat's timeout by design. That fault has its own warning.
   const faults = outages.flatMap(({ fault }) =>
-    fault !== undefined && fault.outlastedBy >= SLOW_RECOVERY && !fault.name.startsWith('blackhole ')
+    fault !== undefined && fault.outlastedBy >= MIN_SLOW_RECOVERY && !fault.name.startsWith('blackhole ')
       ? [fault]
       : [],
   );
@@ -61,5 +62,5 @@ export function slowRecoveries(outages: readonly Outage[]): readonly Finding[] {
   if (worst === undefined) return [];
   const seconds = Math.floor(worst.outlastedBy / SECOND);
   const text = `an outage went on for ${seconds} s after the last fault had ended: ${formatOutageFault(worst)}`;
-  return [{ kind: 'slow-recovery', subjects: [], text, times: faults.length }];
+  return [{ kind: SLOW_RECOVERY, subjects: [], text, times: faults.length }];
 }

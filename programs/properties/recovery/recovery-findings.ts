@@ -1,4 +1,4 @@
-import { UNDECIDED } from '../../../sim/index.ts';
+import { SLOW_RECOVERY, UNDECIDED } from '../../../sim/index.ts';
 import type { Finding, ProcessTypes, RunObserver, WorldView } from '../../../sim/index.ts';
 
 /** The warnings that the properties of each observed run have recorded. */
@@ -19,7 +19,7 @@ export function recordSlowRecovery(
   seen: string,
 ): void {
   const text = `${property} held only ${when}; before that: ${seen}`;
-  recorded.get(view)?.push({ kind: 'slow-recovery', subjects: [], text });
+  recorded.get(view)?.push({ kind: SLOW_RECOVERY, key: property, subjects: [], text });
 }
 
 /** Warns of the properties that are undecided, took long to come true, or have tolerated a loss. */
