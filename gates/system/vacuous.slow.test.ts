@@ -150,7 +150,7 @@ it('a campaign and a run name the request that never succeeded while others did,
   expect(alike.map(({ what, succeeded }) => [what, succeeded > 0]).sort()).toEqual([
     ['GET http://server:8080/seats', true],
     ['POST http://server:8080/seats/A1', false],
-    ['POST http://server:8080/seats/B2', true],
+    ['POST http://server:8080/seats/B2 (expecting 400)', true],
   ]);
   for (const seeds of [
     ['--seed', '1'],

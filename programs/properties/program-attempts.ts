@@ -38,14 +38,19 @@ export function programAttempts(): RunObserver<ProcessTypes> {
           const key = `${node} ${id}`;
           const sentRequest = open.get(key);
           open.delete(key);
-          const targetCounter = requests.of(formatTarget(sentRequest) ?? 'others');
+          const expected = isFetch(sentRequest) ? sentRequest.expectedStatus : undefined;
+          const target = formatTarget(sentRequest) ?? 'others';
+          // An intended rejection says nothing about the other requests to its route.
+          const targetCounter = requests.of(
+            expected === undefined ? target : `${target} (expecting ${expected})`,
+          );
           const { status, body, error, method = '', url = '' } = response as HttpResponse;
           if (error === TOO_MANY_CALLS || error === ABANDONED) return;
           if (status !== undefined) connections.succeed();
           if (status !== undefined && (status === 401 || status < MIN_ERROR_STATUS))
             (status === 401 ? refused : accepted).add(credentialsOf(node, sentRequest));
-          const isExpected = isFetch(sentRequest) && status === sentRequest.expectedStatus;
-          if (error === undefined && ((status ?? 0) < MIN_ERROR_STATUS || isExpected)) {
+          const isExpected = expected === undefined ? (status ?? 0) < MIN_ERROR_STATUS : status === expected;
+          if (error === undefined && isExpected) {
             requests.succeed();
             targetCounter.succeed();
             return;

@@ -78,7 +78,8 @@ function requestClaims({ evidence, isShard, kinds }: JudgedCampaign): readonly C
     isRequired: false,
     example: {
       reason: 'which never succeeded',
-      ...(!what.endsWith('()') && {
+      // The name ends with a parenthesis for a call, and for a request that already has this field.
+      ...(!what.endsWith(')') && {
         remedy: 'If a request is meant to be rejected, give it a field such as `expectedStatus: 404`.',
       }),
     },

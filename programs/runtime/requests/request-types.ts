@@ -28,7 +28,7 @@ export interface HttpRequest {
   readonly body?: string;
   /** Timeout in milliseconds. Default: 5000. */
   readonly timeout?: number;
-  /** A status from 400 to 499 that counts as a success, for a request that is meant to be rejected. It is not asserted. */
+  /** For a request that is meant to be rejected: the only status that counts as its success, from 400 to 499. */
   readonly expectedStatus?: number;
   /**
    * Names the response: with `as: 'order'`, later requests refer to its fields as `{order.id}`. A bare `{id}` prefers
