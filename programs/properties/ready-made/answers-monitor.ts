@@ -31,6 +31,7 @@ import {
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
+import { throttledRequests } from './throttled-requests.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
 import {
@@ -86,7 +87,7 @@ interface Failure extends Omit<Outstanding, 'isOverdue'> {
  * Each request restarts the quiet period until that is over. Later ones are *final*, and the first check
  * comes `DEFAULT_TIMEOUT` after the last of them. `wait` then polls `outstanding`, and gives the verdict.
  * That method looks for a request that hangs, then for a kind whose final requests all fail, and only then
- * repeats those that have timed out.
+ * repeats those that have timed out, and last those that are throttled.
  */
 export class AnswersMonitor implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
@@ -285,7 +286,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     if (failure !== null) return { ...failure, isOverdue: this.isOverdue };
     this.isOverdue = false;
     const unconfirmed = oldest ?? this.repeatWithoutTimeout();
-    return unconfirmed === null ? null : { ...this.hanging(unconfirmed), isOverdue: false };
+    if (unconfirmed === null) return throttledRequests(view, this.report, this.final.values());
+    return { ...this.hanging(unconfirmed), isOverdue: false };
   }
 
   private hanging(operation: Operation): Failure {

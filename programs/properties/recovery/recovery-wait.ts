@@ -1,6 +1,13 @@
 import { count, durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { MINUTE, SECOND, defineExcuse } from '../../../sim/index.ts';
-import type { Micros, ProcessTypes, Reporter, ViolationDetail, WorldView } from '../../../sim/index.ts';
+import type {
+  Excuse,
+  Micros,
+  ProcessTypes,
+  Reporter,
+  ViolationDetail,
+  WorldView,
+} from '../../../sim/index.ts';
 import { programOf } from '../../runtime/program-states.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { DEFAULT_TIMEOUT } from '../ready-made/timing.ts';
@@ -47,6 +54,8 @@ export interface Outstanding {
   readonly forbidsJump?: boolean;
   /** Set if nothing but the clock can change it: the time in which it shows whether a jump has done so. */
   readonly repeatsEvery?: Micros;
+  /** Set if a correct system may stay like this. It then replaces the violation at the end of the wait. */
+  readonly excuse?: Excuse;
   /** Describes it. `waited` is the time without faults, such as `3 min`. */
   readonly violation: (waited: string) => ViolationDetail;
   /** Sends the requests that would show a recovery, if it does not show by itself. */
@@ -268,6 +277,8 @@ export class RecoveryWait {
     const { id, quiet } = this.property;
     const mayJump = jumps.areAllowed && outstanding.forbidsJump !== true && quiet?.isStated !== true;
     jumps.join(id, mayJump);
+    // A jump can make a program fail, so what may be correct only tolerates the jumps of other properties.
+    if (outstanding.excuse !== undefined) return false;
     if (!mayJump || stall.verdictAt !== null || this.cost >= this.maxCost + MAX_EVENTS) return false;
     const step = stall.search.nextStep(now, outstanding, pending);
     if (step.kind === 'none') return false;
@@ -323,6 +334,7 @@ export class RecoveryWait {
     const { view, report, waited } = this;
     const { id, quiet } = this.property;
     const found = outstanding.violation(waited);
+    if (outstanding.excuse !== undefined) return report.excuse?.(id, outstanding.excuse, found.seen);
     const violation = this.hasJumped ? withJumpClue(found, this.jumps.total, 'without effect') : found;
     // A longer wait is suggested only if something is left to wait for, or if the events have run out.
     const isSettled = hasExpired || (outstanding.isOverdue && work === null && this.cost < this.maxCost);
