@@ -52,14 +52,21 @@ async function roundsWith(threads: number, amount: number | null) {
 it.each([1, 7])('gives cheap tests more seeds than expensive ones, with %d threads', async (threads) => {
   const { seeds } = await roundsWith(threads, 3000);
 
-  expect(seeds).toEqual({ Cheap: MAX_SEEDS, Small: MAX_SEEDS, Medium: 21, Hangs: 5, Huge: 1 });
+  expect(seeds).toEqual({ Cheap: MAX_SEEDS, Small: MAX_SEEDS, Medium: 21, Hangs: 5, Huge: 2 });
 });
 
-it('runs all first seeds first, and keeps the others within the budget', async () => {
+it('runs all first seeds first, and exceeds the budget only for the second seed of an expensive test', async () => {
   const { started } = await roundsWith(1, 3000);
 
   expect(started.slice(0, 6).map(({ seed }) => seed)).toEqual([1, 1, 1, 1, 1, 2]);
-  expect(started.slice(5).reduce((sum, { cost }) => sum + cost, 0)).toBeLessThanOrEqual(3000);
+  expect(started.slice(5).reduce((sum, { cost }) => sum + cost, 0)).toBeLessThanOrEqual(3000 + COSTS['Huge']);
+});
+
+it('runs all tests in one process once, whatever they cost', async () => {
+  const { started } = await roundsWith(1, 0);
+  const costOfAll = Object.values(COSTS).reduce((sum, cost) => sum + cost);
+
+  expect(started.slice(5)).toEqual([{ seed: 2, cost: costOfAll }]);
 });
 
 it('gives an expensive test every seed if there is no budget', async () => {

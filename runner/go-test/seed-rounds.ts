@@ -68,7 +68,10 @@ export class SeedRounds {
   }
 
   private async runStages(budget: PackageBudget, report: () => void): Promise<void> {
-    const spent = (): number => sum(this.tests.map((test) => sum(countedCosts(test).slice(1))));
+    /** The tests that get more seeds than they can afford. The others do not pay for those. */
+    const overdrawn = new Set<Test>();
+    const spent = (): number =>
+      sum(this.tests.map((test) => (overdrawn.has(test) ? 0 : sum(countedCosts(test).slice(1)))));
     for (const [at, done] of STAGES.entries()) {
       await this.runRounds(done, report);
       const next = STAGES[at + 1];
@@ -83,10 +86,17 @@ export class SeedRounds {
       );
       for (const [index, test] of open.entries()) {
         const affordable = seeds[index] ?? done;
-        if (affordable < next) test.maxSeeds = affordable;
+        const minSeeds = this.minSeedsOf(test);
+        if (affordable < minSeeds) overdrawn.add(test);
+        if (affordable < next) test.maxSeeds = Math.max(affordable, minSeeds);
       }
     }
     budget.spend(spent());
+  }
+
+  /** Even an expensive test shares a process once, as in every real `go test`, because it may break another test there. */
+  private minSeedsOf(test: Test): number {
+    return this.canShare && !this.leftOut.includes(test) ? 2 : 1;
   }
 
   /** The tests for which a round has a shared process. */
