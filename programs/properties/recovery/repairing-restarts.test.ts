@@ -24,13 +24,23 @@ function worldWith(statuses: Record<number, number | null>) {
 it.each([
   ['failures that have outlasted their fault', { 1: 500, 4: 500 }, true],
   ['a request that hangs', { 1: null, 4: 200 }, true],
-  ['failures during the fault', { 1: 500, 2: 500 }, false],
+  ['failures during the fault, and no success since', { 1: 500, 2: 500 }, true],
   ['failures that have ended', { 1: 500, 4: 500, 5: 200 }, false],
   ['a request that has just begun', { 8: null }, false],
 ])('decides whether to suspect a restart after %s', (_, statuses, isSuspected) => {
   const found = worldWith(statuses).at(9).emit('onFault', CRASH).findings(LIVENESS);
 
   expect(found.repairingRestarts !== undefined).toBe(isSuspected);
+});
+
+it('does not suspect a restart that comes right after the fault that explains the failures', () => {
+  expect(worldWith({ 1: 500, 2: 500 }).at(4).emit('onFault', CRASH).findings(LIVENESS)).toEqual({});
+});
+
+it('does not suspect a restart after an error of the network during a fault', () => {
+  const world = worldWith({}).at(1).exchange(ANN, { url: '/' }, { error: 'ECONNRESET' });
+
+  expect(world.at(9).emit('onFault', CRASH).findings(LIVENESS)).toEqual({});
 });
 
 it('omits a crash that has waited for its trigger, and the later ones, but no other fault', () => {

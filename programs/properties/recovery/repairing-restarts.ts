@@ -8,18 +8,21 @@ import type {
   RunObserver,
   WorldView,
 } from '../../../sim/index.ts';
+import { isFetch } from '../../runtime/requests/requests.ts';
 import { ProgramFaultPeriods } from '../program-fault-periods.ts';
 import { PROGRAMS_RESTART } from '../programs-restart.ts';
 import { hasSucceeded, isPending, kindOf, trackOperations } from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { isServed, responseKind } from '../responses.ts';
 
-/** A request counts as hanging if it is still open this long after its faults. */
-const MIN_HANG = 5 * SECOND;
+/** A program looks stuck if, this long after the faults, a request is still open, or no success has followed its error. */
+const GRACE_PERIOD = 5 * SECOND;
 
 /** The requests of one kind that have failed in one way since that kind last succeeded. */
 interface Series {
   readonly firstFailedAt: Micros;
+  /** Whether a program has returned the error, and not the network. */
+  readonly isFromProgram: boolean;
   lastSentAt: Micros;
 }
 
@@ -85,6 +88,7 @@ class RestartWatch implements Monitor<ProcessTypes> {
       const ofKind = this.series.get(key) ?? new Map<string, Series>();
       const series = ofKind.get(responseKind(response)) ?? {
         firstFailedAt: this.view.now,
+        isFromProgram: !isFetch(request) || 'status' in Object(response),
         lastSentAt: requestedAt,
       };
       series.lastSentAt = Math.max(series.lastSentAt, requestedAt);
@@ -94,10 +98,12 @@ class RestartWatch implements Monitor<ProcessTypes> {
 
   private looksStuck(): boolean {
     const endOfCause = (time: Micros): Micros => Math.max(time, this.periods.endOfFaultsBefore(time));
+    const isLongAgo = (time: Micros): boolean => this.view.now > endOfCause(time) + GRACE_PERIOD;
     const all = [...this.series.values()].flatMap((ofKind) => [...ofKind.values()]);
     return (
       all.some(({ firstFailedAt, lastSentAt }) => lastSentAt > endOfCause(firstFailedAt)) ||
-      [...this.open].some(({ requestedAt }) => this.view.now > endOfCause(requestedAt) + MIN_HANG)
+      all.some(({ firstFailedAt, isFromProgram }) => isFromProgram && isLongAgo(firstFailedAt)) ||
+      [...this.open].some(({ requestedAt }) => isLongAgo(requestedAt))
     );
   }
 }
