@@ -31,7 +31,7 @@ import {
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
-import { throttledRequests } from './throttled-requests.ts';
+import { isThrottled, throttledRequests } from './throttled-requests.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
 import {
@@ -110,6 +110,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private sending: object | null = null;
   private readonly exited = new Set<NodeIndex>();
   private hasFault = false;
+  /** Whether a request was throttled before any fault, so that the workload alone exceeds a limit. */
+  private exceedsLimit = false;
   /** The operations that had hung by the first fault, and have had no response since. */
   private readonly hung = new Set<Operation>();
   /** The requests that have timed out before any fault, although their kind had been served. */
@@ -249,6 +251,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
           untimed: { ...request, timeout: TIMEOUT_MAX_MS },
           triesLeft: UNTIMED_TRIES,
         });
+      this.exceedsLimit ||= !this.hasFault && isThrottled(operation);
       if (!hasSucceeded(operation)) return;
       this.served.set(kind, operation);
       if (!isFinal) this.progressAt = this.view.now;
@@ -286,7 +289,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     if (failure !== null) return { ...failure, isOverdue: this.isOverdue };
     this.isOverdue = false;
     const unconfirmed = oldest ?? this.repeatWithoutTimeout();
-    if (unconfirmed === null) return throttledRequests(view, this.report, this.final.values());
+    if (unconfirmed === null)
+      return this.exceedsLimit ? null : throttledRequests(view, this.report, this.final.values());
     return { ...this.hanging(unconfirmed), isOverdue: false };
   }
 

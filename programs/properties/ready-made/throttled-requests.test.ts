@@ -5,13 +5,23 @@ import { MockWorld } from '../testing/mock-world.ts';
 import { answersInTheEnd } from './answers-in-the-end.ts';
 import { STILL_THROTTLED } from './throttled-requests.ts';
 
-/** A request succeeds, and is then rejected: in its final try, and in this number of retries. */
-function worldWith({ status = 429, retries = Infinity, fields = {} }): MockWorld {
-  const world = new MockWorld(answersInTheEnd(), 3600);
+/** A request succeeds, and is rejected after a fault: in its final try, and in this number of retries. */
+function worldWith({
+  status = 429,
+  retries = Infinity,
+  fields = {},
+  before = 200,
+  mayProlong = true,
+}): MockWorld {
+  const world = new MockWorld(answersInTheEnd(), mayProlong ? 3600 : undefined);
   const request = { url: '/', ...fields };
   let left = retries;
   world.onProbe = () => ({ status: (left -= 1) < 0 ? 200 : status });
-  return world.exchange(ANN, request, { status: 200 }).at(41).exchange(ANN, request, { status });
+  return world
+    .exchange(ANN, request, { status: before })
+    .emit('onFault', { kind: 'abandon', node: 'ann' })
+    .at(41)
+    .exchange(ANN, request, { status });
 }
 
 testExcuse(STILL_THROTTLED, {
@@ -26,6 +36,8 @@ testExcuse(STILL_THROTTLED, {
 it.each([
   ['a rate limit that ends after some minutes', { retries: 8 }],
   ['a request that is meant to be throttled', { fields: { expectedStatus: 429 } }],
+  ['a quota that is used up without any fault', { before: 429 }],
+  ['a rate limit in a run of a fixed length', { mayProlong: false }],
   ['a rejection that may be final', { status: 409 }],
 ])('accepts %s', (_, options) => {
   expect(worldWith(options).end()).toMatchObject({ violation: null, causes: [], exercised: 1 });

@@ -26,6 +26,8 @@ export function throttledRequests(
   report: Reporter,
   finalTries: Iterable<readonly Operation[]>,
 ): Outstanding | null {
+  // A run that cannot be prolonged would not see the end of an ordinary rate limit.
+  if (view.latestEnd === undefined) return null;
   const throttled = [...finalTries]
     .map((tries) => tries.filter(hasSucceeded))
     .flatMap((answered) => (answered.every(isThrottled) ? answered.slice(0, 1) : []))
@@ -48,7 +50,8 @@ export function throttledRequests(
   };
 }
 
-function isThrottled({ request, response }: Operation): boolean {
+/** Whether a request has got the status 429, without being meant to. */
+export function isThrottled({ request, response }: Operation): boolean {
   const { status } = Object(response) as HttpResponse;
   return status === TOO_MANY_REQUESTS && isFetch(request) && request.expectedStatus !== status;
 }
