@@ -14,7 +14,7 @@ import type { Consensus } from './declaration.ts';
 import { formatConfiguration } from './members/configuration.ts';
 import { MemberReader } from './members/member-reader.ts';
 import { ObservedCluster } from './members/observed-cluster.ts';
-import { isPlannedOperation } from './operations.ts';
+import { isPlannedOperation, operationsAmong } from './operations.ts';
 import { limitsService } from './plans/aimed-requests.ts';
 import { aimedInput } from './plans/cluster-inputs.ts';
 import type { Latitude } from './plans/cluster-inputs.ts';
@@ -146,7 +146,12 @@ export class DeclaredCluster {
       // Even a phase without steps keeps the observer running, whichever properties are selected.
       acceptance: (controls) =>
         new ClusterAcceptance(
-          { controls, cluster: clusterOf(controls.view), writes },
+          {
+            controls,
+            cluster: clusterOf(controls.view),
+            writes,
+            planned: operationsAmong(input.plan.requests),
+          },
           acceptanceSteps,
           needsQuiet,
         ),

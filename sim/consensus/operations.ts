@@ -1,4 +1,4 @@
-import type { NodeRef } from '../plan/fault-plan.ts';
+import type { NodeRef, TimedRequest } from '../plan/fault-plan.ts';
 
 /**
  * The requests with which an operator changes a cluster. Each function returns the body of a request to the leader, and
@@ -68,4 +68,9 @@ export function plannedOperation(kind: OperationKind, member: NodeRef): PlannedO
 /** Whether the body of a plan's request is an operation. */
 export function isPlannedOperation(body: unknown): body is PlannedOperation {
   return typeof body === 'object' && body !== null && '@operation' in body;
+}
+
+/** Returns the kinds of the operations among a plan's requests. */
+export function operationsAmong(requests: readonly TimedRequest[]): readonly OperationKind[] {
+  return requests.flatMap(({ body }) => (isPlannedOperation(body) ? [body['@operation']] : []));
 }

@@ -53,7 +53,7 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
   private *perform(step: string): Routine<boolean> {
     const { cluster } = this.parts;
     const operation = OPERATION_STEPS.find((kind) => kind === step);
-    if (operation !== undefined) return yield* operationStep(operation, cluster, this.goals);
+    if (operation !== undefined) return yield* operationStep(operation, this.parts, this.goals);
     if (step === 'stayAway') yield* this.workWithout(this.minorityOf(this.lastAway));
     if (step === 'failover') {
       const leader = cluster.leader()?.node;

@@ -7,6 +7,7 @@ import type { AcceptanceControls, Routine } from '../../world/spec/acceptance.ts
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { timeLimitOf } from '../members/time-limit.ts';
+import type { OperationKind } from '../operations.ts';
 import { ownRequest } from '../plans/declared-requests.ts';
 import type { WriteSource } from '../plans/write-source.ts';
 import { CONVINCING_COMMITS, CommitWatch } from './commit-watch.ts';
@@ -20,6 +21,8 @@ export interface PhaseParts {
   readonly controls: AcceptanceControls<ProcessTypes>;
   readonly cluster: ObservedCluster;
   readonly writes: WriteSource | null;
+  /** The operations of the run's plan. */
+  readonly planned: readonly OperationKind[];
 }
 
 /** The writes of the plan have lower numbers. */

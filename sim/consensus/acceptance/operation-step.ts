@@ -1,13 +1,13 @@
 import type { NodeIndex } from '../../process/process.ts';
+import type { Obstacle } from '../../property/acceptance-result.ts';
 import type { Routine } from '../../world/spec/acceptance.ts';
 import { hasMember, hasVoter } from '../members/configuration.ts';
 import type { Configuration } from '../members/configuration.ts';
-import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { plannedOperation } from '../operations.ts';
 import { argumentsOf, formatOperation, operationRequest } from '../plans/declared-requests.ts';
 import { SUBJECTS } from '../plans/procedures.ts';
 import { FOLLOWER, resolveSymbol } from '../plans/symbols.ts';
-import type { ClusterGoals } from './cluster-goals.ts';
+import type { ClusterGoals, PhaseParts } from './cluster-goals.ts';
 import type { OPERATION_STEPS } from './steps.ts';
 
 type Kind = (typeof OPERATION_STEPS)[number];
@@ -35,6 +35,39 @@ const EFFECTS: Readonly<Record<Kind, (situation: Situation) => boolean>> = {
   stepDown: ({ leader, subject }) => leader !== subject,
 };
 
+/** The place in the configuration that an operation must give to its last argument. */
+interface Outcome {
+  readonly place: ReturnType<typeof placeOf>;
+  /** The operations that could give it another place, if a request of the plan takes effect late. */
+  readonly rivals: readonly Kind[];
+}
+
+/** The outcomes of the operations whose effect another change has too. A removal also takes a vote away, for example. */
+const OUTCOMES: Readonly<Partial<Record<Kind, Outcome>>> = {
+  addLearner: { place: 'a learner', rivals: ['addVoter', 'promote', 'replace'] },
+  demote: { place: 'a learner', rivals: ['remove', 'replace'] },
+  replace: { place: 'a voter', rivals: ['remove', 'demote'] },
+};
+
+function placeOf(configuration: Configuration, node: NodeIndex): 'a voter' | 'a learner' | 'no member' {
+  if (hasVoter(configuration, node)) return 'a voter';
+  return hasMember(configuration, node) ? 'a learner' : 'no member';
+}
+
+/** Says how the outcome of an operation that has had its effect is wrong, or returns null. */
+function wrongOutcome(
+  kind: Kind,
+  node: NodeIndex,
+  { leader, configuration }: Situation,
+  { cluster, planned }: PhaseParts,
+): Obstacle | null {
+  const [outcome, place] = [OUTCOMES[kind], placeOf(configuration, node)];
+  if (outcome === undefined || outcome.place === place) return null;
+  if (outcome.rivals.some((rival) => planned.includes(rival))) return null;
+  const what = `${cluster.view.name(node)} is ${place} in the leader's new configuration, and should be ${outcome.place}`;
+  return { nodes: [leader], what };
+}
+
 /** Whether a library must accept an operation. It may refuse to remove its leader, or to leave a single voter. */
 function isReasonable(kind: Kind, situation: Situation): boolean {
   const {
@@ -50,7 +83,8 @@ function isReasonable(kind: Kind, situation: Situation): boolean {
 }
 
 /** Requires that a healthy cluster performs an operation, and still works. Returns false if no node fits. */
-export function* operationStep(kind: Kind, cluster: ObservedCluster, goals: ClusterGoals): Routine<boolean> {
+export function* operationStep(kind: Kind, parts: PhaseParts, goals: ClusterGoals): Routine<boolean> {
+  const { cluster } = parts;
   const leader = cluster.leader()?.node;
   if (leader === undefined) return false;
   // Each voter leads in turn, because an earlier term may have left something behind that stops it from serving.
@@ -59,7 +93,7 @@ export function* operationStep(kind: Kind, cluster: ObservedCluster, goals: Clus
       ? resolveSymbol(cluster, FOLLOWER, leader).map((node) => [node])
       : [argumentsOf(cluster, plannedOperation(kind, SUBJECTS[kind] ?? FOLLOWER), leader)];
   for (const nodes of attempts)
-    if (nodes === null || !(yield* perform(kind, nodes, cluster, goals)) || !(yield* goals.works()))
+    if (nodes === null || !(yield* perform(kind, nodes, parts, goals)) || !(yield* goals.works()))
       return false;
   return attempts.length > 0;
 }
@@ -67,9 +101,10 @@ export function* operationStep(kind: Kind, cluster: ObservedCluster, goals: Clus
 function* perform(
   kind: Kind,
   nodes: readonly NodeIndex[],
-  cluster: ObservedCluster,
+  parts: PhaseParts,
   goals: ClusterGoals,
 ): Routine<boolean> {
+  const { cluster } = parts;
   const { view, membership } = cluster;
   const subject = nodes[0] ?? cluster.leader()?.node ?? -1;
   const under = (leader: NodeIndex): Situation => ({
@@ -96,7 +131,7 @@ function* perform(
       const situation = under(leader);
       const isJoint = situation.configuration.oldVoters.length > 0;
       if (isJoint) return { nodes: [leader], what: `${view.name(leader)} stays in a joint configuration` };
-      if (EFFECTS[kind](situation)) return null;
+      if (EFFECTS[kind](situation)) return wrongOutcome(kind, nodes.at(-1) ?? subject, situation, parts);
       if (view.now >= retryAt) {
         goals.send(leader, operationRequest(cluster, kind, nodes));
         retryAt = view.now + Math.max(2 * goals.timeout, (view.now - since) / 4);

@@ -1,6 +1,6 @@
 import type { SystemInput } from '../../input/system-input.ts';
 import { streams } from '../../random/streams.ts';
-import { OPERATION_KINDS, isPlannedOperation } from '../operations.ts';
+import { OPERATION_KINDS, isPlannedOperation, operationsAmong } from '../operations.ts';
 import type { OperationKind } from '../operations.ts';
 
 /** The steps that cut members off. */
@@ -18,9 +18,7 @@ const SHARES = { stayAway: 0.3, failover: 0.25, usedOperation: 0.7, otherOperati
 /** Gives a generated input the steps of its acceptance phase. An operation that has met faults is likely to be among them. */
 export function withDrawnSteps(input: SystemInput, declared: readonly OperationKind[]): SystemInput {
   const stream = streams(input.seed).stream('generate/consensus/acceptance');
-  const used = input.plan.requests.flatMap(({ body }) =>
-    isPlannedOperation(body) ? [body['@operation']] : [],
-  );
+  const used = operationsAmong(input.plan.requests);
   const first = stream.chance(SHARES.stayAway) ? 'stayAway' : 'commit';
   const failover = stream.chance(SHARES.failover) ? ['failover'] : [];
   const operations = OPERATION_STEPS.filter(

@@ -34,6 +34,12 @@ export class Membership {
     return this.possible.length > 0;
   }
 
+  /** Whether the first reported configuration has all nodes, so that none has ever been a spare. */
+  get startsWithAllNodes(): boolean {
+    const [first] = this.reported.values();
+    return first !== undefined && this.nodes.every((node) => hasMember(first, node));
+  }
+
   /** Records a member's new reading. Returns whether the quorums may have changed. */
   update(node: NodeIndex, after: Member): boolean {
     const [before, possible] = [this.lastSeen.get(node), this.possible];

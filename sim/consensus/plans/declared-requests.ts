@@ -44,8 +44,13 @@ export function declaredRequest(field: string, create: () => unknown): object {
   } catch (error) {
     throw new SpecError(`consensus.${field}`, `throws ${thrownText(error)}`);
   }
-  if (typeof body === 'object' && body !== null && findNonJson(body, '') === null) return body;
-  throw new SpecError(`consensus.${field}`, 'must return the body of a request, as an object of plain JSON');
+  const flaw = findNonJson(body, 'body');
+  if (typeof body === 'object' && body !== null && flaw === null) return body;
+  const detail = flaw === null ? '' : `, but ${flaw.path} is ${flaw.found}`;
+  throw new SpecError(
+    `consensus.${field}`,
+    `must return the body of a request, as an object of plain JSON${detail}`,
+  );
 }
 
 /** Returns the system's request for an operation. `nodes` are its arguments. */

@@ -4,7 +4,6 @@ import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import { defineExcuse } from '../../property/excuse.ts';
 import type { Monitor, PropertyFamily, Reporter } from '../../property/property.ts';
-import { SpecError } from '../../world/spec/spec-check.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
 import type { Consensus } from '../declaration.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
@@ -21,6 +20,7 @@ import {
   OPERATIONS_SUCCEED,
   livenessPropertiesOf,
 } from './liveness-properties.ts';
+import { reportSkippedStep } from './skipped-steps.ts';
 import { StallReporter } from './stall-reporter.ts';
 
 /** The connected members are a quorum of only some of the configurations that may be in force. */
@@ -103,6 +103,7 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
 
   onAcceptance(result: AcceptanceResult): void {
     if (result.kind === 'missed') this.stalls.missed(result);
+    if (result.kind === 'skipped') reportSkippedStep(result.step, this.context.cluster, this.context.report);
     if (result.kind !== 'reached') return;
     const goal = result.goal.name as GoalName;
     if (goal === 'commit') this.context.report.exercise(LEADER_COMMITS.id);
@@ -136,12 +137,7 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
   }
 
   onEnd(): void {
-    const { reader, membership } = this.context.cluster;
-    if (reader.declared.configuration !== undefined && this.leader !== null && !membership.isReported)
-      throw new SpecError(
-        'consensus.configuration',
-        'returns no voters in the whole run, not even for a leader',
-      );
+    this.stalls.expectConfiguration();
   }
 
   private update(): void {

@@ -3,6 +3,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex } from '../../process/process.ts';
 import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import type { PropertyInfo, Reporter, ViolationDetail } from '../../property/property.ts';
+import { SpecError } from '../../world/spec/spec-check.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
 import { hasMember } from '../members/configuration.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
@@ -94,6 +95,21 @@ export class StallReporter {
     }
   }
 
+  /**
+   * Without a configuration, spares count as voters, and would be blamed for a mistake in the declaration.
+   *
+   * @throws {SpecError} if there has been a leader, but the declared `configuration` has never had voters
+   */
+  expectConfiguration(): void {
+    const { reader, membership } = this.cluster;
+    if (reader.declared.configuration === undefined || membership.isReported) return;
+    if (this.history.electionsSince(0) > 0)
+      throw new SpecError(
+        'consensus.configuration',
+        'returns no voters in the whole run, not even for a leader',
+      );
+  }
+
   private describeMajority(): string {
     const { cluster } = this;
     const { majority, view, membership, reader } = cluster;
@@ -115,6 +131,7 @@ export class StallReporter {
   }
 
   private violate({ id }: PropertyInfo, detail: ViolationDetail): void {
+    this.expectConfiguration();
     this.cluster.awaited = null;
     this.report.violate(id, { ...detail, clues: this.history.explain() });
   }

@@ -53,12 +53,14 @@ export interface Circumstances extends Partial<Omit<SystemParts, 'faults' | 'req
   readonly requests?: readonly TimedRequest[];
   /** The ids of the properties to check. Default: all. */
   readonly only?: readonly string[];
+  /** The steps of the acceptance phase. With them, the run has no generated operations. Default: those of the seed. */
+  readonly steps?: readonly string[];
 }
 
 /** Runs the members `a`, `b`, `c` and so on for 20 s of faults and 10 s of recovery. */
 export function runCluster(
   timelines: readonly Timeline[],
-  { faults = [], requests = [], only, ...parts }: Circumstances = {},
+  { faults = [], requests = [], only, steps, ...parts }: Circumstances = {},
 ): RunResult {
   const system = defineSystem({
     nodes: Object.fromEntries(
@@ -70,5 +72,9 @@ export function runCluster(
     generate: () => ({ faults, requests, clocks: { driftPpm: 0 } }),
     ...parts,
   });
-  return run({ ...system.build(system.generate(1), true), ...(only && { properties: only }) });
+  const input = {
+    ...system.generate(1),
+    ...(steps && { acceptanceSteps: steps, plan: { faults, requests } }),
+  };
+  return run({ ...system.build(input, true), ...(only && { properties: only }) });
 }
