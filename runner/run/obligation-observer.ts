@@ -1,3 +1,4 @@
+import { isPlannedOperation } from '../../sim/consensus/operations.ts';
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { formatDuration } from '../../sim/index.ts';
 import type {
@@ -9,6 +10,7 @@ import type {
   RunObserver,
   RunResult,
   TimedFault,
+  TimedRequest,
 } from '../../sim/index.ts';
 import { STATED_FAULT, doubt } from '../../sim/property/obligations.ts';
 
@@ -23,10 +25,12 @@ const CAUSES = {
 
 /** Returns the observer that records which of its obligations a run meets. A violation makes them irrelevant. */
 export function obligationObserver<T extends ProcessTypes>(
-  { expected = [], faults }: Omit<Obligations, 'required'>,
+  { expected = [], faults, operations = [] }: Omit<Obligations, 'required'>,
   { plan, span }: { readonly plan: FaultPlan; readonly span: { readonly chaos: number } },
 ): RunObserver<T> {
   const watch = new FaultWatch();
+  const unsent = new Set(operations);
+  const requestWatch = { onPlannedRequest: (position: number) => void unsent.delete(position) };
   function faultResults(): readonly ObligationResult[] {
     if (faults === undefined) return [];
     if (faults === 'some') {
@@ -43,12 +47,16 @@ export function obligationObserver<T extends ProcessTypes>(
     ];
   }
   return {
-    watches: faults === undefined ? [] : [() => watch],
+    watches: [
+      ...(faults === undefined ? [] : [() => watch]),
+      ...(unsent.size === 0 ? [] : [() => requestWatch]),
+    ],
     findings(result) {
       if (result.violation !== null) return {};
       const obligations = [
         ...expected.map((id) => propertyResult(id, result)),
         ...faultResults(),
+        ...operations.flatMap((position) => operationResult(plan.requests[position], !unsent.has(position))),
         ...stepResults(result),
       ];
       return obligations.length === 0 ? {} : { obligations };
@@ -89,6 +97,13 @@ function faultResult({ at, fault }: TimedFault, cause: keyof typeof CAUSES | und
     isMet: cause === undefined,
     reason: cause === undefined ? '' : CAUSES[cause],
   };
+}
+
+function operationResult(request: TimedRequest | undefined, isMet: boolean): readonly ObligationResult[] {
+  if (request === undefined || !isPlannedOperation(request.body)) return [];
+  const { '@operation': kind, member = request.node } = request.body;
+  const reason = 'because it was never sent: no node fitted it, or its moment never came';
+  return [{ id: `the operation at ${formatDuration(request.at)} (${kind} ${member})`, isMet, reason }];
 }
 
 /** A waived property either had nothing to inspect, or is reported as undecided anyway. */

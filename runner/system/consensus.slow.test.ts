@@ -44,6 +44,17 @@ afterAll(() => {
 
 const run = (...argv: string[]): Promise<number> => sandbox.run(createBackend(sandbox.host()), ...argv);
 
+it.each([
+  ['@follower', false],
+  ['@learner', true],
+])('reports whether the listed removal of %s was never sent', async (member, isUnsent) => {
+  const system = JSON.stringify(join(import.meta.dirname, '../../examples/raft-cluster.ts'));
+  const text = `name: listed\nsummary: one removal\nsystem: ${system}\nduration: 15s\noperations: [{ at: 12s, remove: '${member}' }]\n`;
+  writeFileSync(join(sandbox.directory, 'listed.yaml'), text);
+  expect(await run('--scenario', './listed.yaml', '--seed', '1', '--json')).toBe(0);
+  expect(sandbox.stdout.includes(`the operation at 12s (remove ${member})`)).toBe(isUnsent);
+});
+
 it('passes correct programs whose voters restart before they have saved', async () => {
   expect(await run('--system', './correct.ts', '--seed', '2', '--duration', '8s')).toBe(0);
   expect(sandbox.stdout).toMatch(/✓ leader returns +\d+ failovers? in ≤/);

@@ -43,7 +43,8 @@ export function scenarioObligations(
   const expected = idsOf(
     ({ id, tier }) => config !== null && tier === 'documented' && !ofOneRun.includes(id),
   );
-  const stated = isOwn('faults') ? statedFaults(scenario) : new Set();
+  const stated = isOwn('faults') ? listed(scenario, 'faults', 'fault') : new Set();
+  const operations = listed(scenario, 'operations', 'body');
   return {
     required,
     ofRun: ({ plan }) => ({
@@ -53,13 +54,20 @@ export function scenarioObligations(
       ...(stated.size > 0 && {
         faults: plan.faults.flatMap(({ fault }, position) => (stated.has(fault) ? [position] : [])),
       }),
+      ...(operations.size > 0 && {
+        operations: plan.requests.flatMap(({ body }, position) => (operations.has(body) ? [position] : [])),
+      }),
     }),
   };
 }
 
-/** Returns the faults that a scenario lists. A plan has the same objects. */
-function statedFaults(scenario: CommonScenario): ReadonlySet<unknown> {
-  const items: readonly unknown[] =
-    'faults' in scenario && Array.isArray(scenario.faults) ? scenario.faults : [];
-  return new Set(items.flatMap((item) => (item instanceof Object && 'fault' in item ? [item.fault] : [])));
+/** Returns one field of each item that a scenario lists under a key. A plan has the same objects. */
+function listed(scenario: CommonScenario, key: string, field: string): ReadonlySet<unknown> {
+  const list: unknown = Reflect.get(scenario, key);
+  const items: readonly unknown[] = Array.isArray(list) ? list : [];
+  return new Set(
+    items.flatMap((item): unknown[] =>
+      item instanceof Object && field in item ? [Reflect.get(item, field)] : [],
+    ),
+  );
 }

@@ -23,6 +23,7 @@ const HOOKS: Readonly<Record<Hook, true>> = {
   onArmed: true,
   onFaultSkipped: true,
   onWaitEnd: true,
+  onPlannedRequest: true,
   onStateMissed: true,
   onAcceptance: true,
   onConditions: true,

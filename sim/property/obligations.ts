@@ -11,6 +11,8 @@ export interface Obligations {
    * covers those that the plan has skipped. `some` is for plans that the user's arbitrary has generated. Default: none.
    */
   readonly faults?: readonly number[] | 'some';
+  /** The positions among the plan's requests of the stated operations, which must be sent. Default: none. */
+  readonly operations?: readonly number[];
 }
 
 /** Whether a run has met an obligation. The verdict is incomplete unless some run has. */

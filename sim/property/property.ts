@@ -119,6 +119,8 @@ export interface Monitor<T extends ProcessTypes> {
    * the requests. `bound` has the current time, and names in place of `@actor` and `@peer`.
    */
   onWaitEnd?(position: number, bound: TimedFault | TimedRequest): void;
+  /** The request at this position of the plan has found its receiver, and is sent. */
+  onPlannedRequest?(position: number): void;
   /** The run ends, and the state that this item of the plan has waited for has not come in time. */
   onStateMissed?(planned: TimedFault | TimedRequest): void;
   /** The acceptance phase has reached or missed a goal, or has completed or skipped a step. */

@@ -101,9 +101,11 @@ function isViolation(value: unknown): value is Violation {
 
 function areObligations(value: unknown): value is Obligations {
   if (!isRecord(value)) return false;
-  const { required, expected = [], faults = [] } = value;
+  const { required, expected = [], faults = [], operations = [] } = value;
   return (
     [required, expected].every((ids) => Array.isArray(ids) && ids.every((id) => typeof id === 'string')) &&
+    Array.isArray(operations) &&
+    operations.every(Number.isInteger) &&
     (faults === 'some' || (Array.isArray(faults) && faults.every(Number.isInteger)))
   );
 }

@@ -149,6 +149,7 @@ const HOOKS = {
   onArmed: null,
   onFaultSkipped: null,
   onWaitEnd: null,
+  onPlannedRequest: null,
   onStateMissed: null,
   onAcceptance: null,
   onConditions: null,

@@ -377,6 +377,7 @@ export class World<T extends ProcessTypes> {
       if (world.recorder !== null) world.recorder.begin('skipped', { position, request: planned });
       return true;
     }
+    world.hooks.plannedRequest(position);
     event.kind = CLIENT_REQUEST;
     event.node = request.node;
     event.from = -1;

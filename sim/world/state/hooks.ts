@@ -64,6 +64,7 @@ export class Hooks<T extends ProcessTypes> {
   private readonly armedListeners: Listeners<T, 'onArmed'> = [];
   private readonly faultSkippedListeners: Listeners<T, 'onFaultSkipped'> = [];
   private readonly waitEndListeners: Listeners<T, 'onWaitEnd'> = [];
+  private readonly plannedRequestListeners: Listeners<T, 'onPlannedRequest'> = [];
   private readonly stateMissedListeners: Listeners<T, 'onStateMissed'> = [];
   private readonly acceptanceListeners: Listeners<T, 'onAcceptance'> = [];
   private readonly startListeners: Listeners<T, 'onStart'> = [];
@@ -111,6 +112,7 @@ export class Hooks<T extends ProcessTypes> {
     addListener(this.armedListeners, monitor, 'onArmed');
     addListener(this.faultSkippedListeners, monitor, 'onFaultSkipped');
     addListener(this.waitEndListeners, monitor, 'onWaitEnd');
+    addListener(this.plannedRequestListeners, monitor, 'onPlannedRequest');
     addListener(this.stateMissedListeners, monitor, 'onStateMissed');
     addListener(this.acceptanceListeners, monitor, 'onAcceptance');
     addListener(this.startListeners, monitor, 'onStart');
@@ -230,6 +232,10 @@ export class Hooks<T extends ProcessTypes> {
 
   waitEnd(position: number, bound: TimedFault | TimedRequest): void {
     for (const { monitor, hook } of this.waitEndListeners) hook.call(monitor, position, bound);
+  }
+
+  plannedRequest(position: number): void {
+    for (const { monitor, hook } of this.plannedRequestListeners) hook.call(monitor, position);
   }
 
   stateMissed(planned: TimedFault | TimedRequest): void {
