@@ -13,7 +13,7 @@ export class StateFileError extends Error {
 export class DamagedStateFile extends StateFileError {}
 
 const ADVICE =
-  "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins as a new member (a controller after `ctl remove`) and gets all data from them. If they cannot elect one, or there are none, recover the member with the most entries (`ctl recover` or recoverMember), which also reads the intact part of a damaged file, or restore a backup (docs/repair.md)";
+  "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins as a new member (a controller after `ctl remove`) and gets all data from them. If they cannot elect one, or there are none, recover the member whose last entry has the highest term, and then the highest index (`ctl recover` or recoverMember), which also reads the intact part of a damaged file, or restore a backup (docs/repair.md)";
 
 /** Creates the error for a state file that is damaged at a byte position. */
 export function damagedFile(path: string, position: number, cause?: unknown): DamagedStateFile {

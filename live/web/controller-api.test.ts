@@ -117,6 +117,14 @@ it('refuses membership changes from a client without an operator certificate', a
   expect(lastRequest).toBeNull();
 });
 
+it('does not call a request unserved if its outcome is unknown', async () => {
+  response = { kind: 'refused', tag: 0, reason: 'UNKNOWN_OUTCOME', leader: null };
+  expect(await client.send(port(), '/store/1')).toMatchObject({
+    status: 503,
+    json: { error: { code: 'UNKNOWN_OUTCOME', message: 'the request may or may not have taken effect' } },
+  });
+});
+
 it('reports the leader, or that there is none', async () => {
   response = { kind: 'refused', tag: 0, reason: 'NOT_LEADER', leader: 3 };
   expect(await client.send(port(), '/store/1')).toMatchObject({

@@ -179,6 +179,8 @@ function toWebResponse(
       return okResponse({ index: response.index, value: response.answer });
     case 'refused': {
       const { reason, leader } = response;
+      if (reason === 'UNKNOWN_OUTCOME')
+        return errorResponse(503, reason, 'the request may or may not have taken effect');
       const isFinal = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
       const hint =
         reason === 'NOT_LEADER' && leader !== null && hears(leader) ? `: ${nameOf(leader)} leads` : '';
