@@ -39,6 +39,9 @@ export function requestFor(method: string, target: string, body: string): Contro
     const message = 'the body, session, sequence and expected are whole numbers';
     return { status: 400, code: 'INVALID_NUMBER', message };
   }
+  // A session opens at 0, so the cluster would take such a write for a retry, and acknowledge it without applying it.
+  if (session !== 0 && sequence < 1)
+    return { status: 400, code: 'INVALID_NUMBER', message: 'a write in a session needs a sequence from 1' };
   const command =
     expected === null
       ? ({ kind: 'put', key, value } as const)

@@ -117,6 +117,16 @@ it('refuses membership changes from a client without an operator certificate', a
   expect(lastRequest).toBeNull();
 });
 
+it.each([
+  ['PUT', '/store/1?session=3'],
+  ['PUT', '/store/1?session=3&sequence=0'],
+  ['PATCH', '/members/ctrl2?as=lerner'],
+])('refuses %s %s, which would not do what it says', async (method, path) => {
+  lastRequest = null;
+  const { status } = await client.send(port(), path, { method, body: '1' });
+  expect({ status, lastRequest }).toEqual({ status: 400, lastRequest: null });
+});
+
 it('does not call a request unserved if its outcome is unknown', async () => {
   response = { kind: 'refused', tag: 0, reason: 'UNKNOWN_OUTCOME', leader: null };
   expect(await client.send(port(), '/store/1')).toMatchObject({

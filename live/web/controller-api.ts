@@ -7,6 +7,7 @@ import { isOperator } from '../identity/peer-identity.ts';
 import type { ControllerMonitor } from '../metrics/controller-monitor.ts';
 import { requestFor } from './api-request.ts';
 import { namedIn, operatorRequestFor } from './operator-request.ts';
+import type { OperatorRequest } from './operator-request.ts';
 import type { WebResponse, WebHandler } from './web-server.ts';
 
 /**
@@ -102,6 +103,7 @@ async function handleApiRequest(
         'FORBIDDEN',
         `this needs the certificate spiffe://${trustDomain}/operator/NAME`,
       );
+    if ('status' in operation) return errorResponse(operation.status, operation.code, operation.message);
     const unknown = namedIn(target).find((id) => !api.knows(id));
     return unknown === undefined
       ? handleOperatorRequest(operation, closed, api)
@@ -116,7 +118,7 @@ async function handleApiRequest(
 }
 
 async function handleOperatorRequest(
-  operation: NonNullable<ReturnType<typeof operatorRequestFor>>,
+  operation: OperatorRequest,
   closed: AbortSignal,
   api: ControllerApi,
 ): Promise<WebResponse> {

@@ -1,5 +1,6 @@
 import type { ControllerRequest } from '../../core/controller/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import type { BadRequest } from './api-request.ts';
 
 /**
  * An operator's request to add the controller at an address. Its node id is known only once it is connected.
@@ -10,13 +11,15 @@ interface Addition {
   readonly suffrage: 'voter' | 'learner';
 }
 
+/** A request that only an operator may make. */
+export type OperatorRequest = ControllerRequest | Addition | { readonly kind: 'backup' };
+
 /** Converts an HTTP request to an operator's request, or returns null if it is not one. */
-export function operatorRequestFor(
-  method: string,
-  target: string,
-): ControllerRequest | Addition | { readonly kind: 'backup' } | null {
+export function operatorRequestFor(method: string, target: string): OperatorRequest | BadRequest | null {
   const { pathname, searchParams } = new URL(target, 'https://controller');
-  const suffrage = searchParams.get('as') === 'learner' ? 'learner' : 'voter';
+  const suffrage = (pathname.startsWith('/members') ? searchParams.get('as') : null) ?? 'voter';
+  if (suffrage !== 'voter' && suffrage !== 'learner')
+    return { status: 400, code: 'INVALID_ROLE', message: 'as is voter or learner' };
   const [, path = '', id] = /^(\/[a-z]+)(?:\/([A-Za-z0-9._-]+))?$/.exec(pathname) ?? [];
   const node = id === undefined ? null : nodeNumber(id);
   switch (`${method} ${path}${node === null ? '' : '/ID'}`) {
