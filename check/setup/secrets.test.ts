@@ -6,11 +6,12 @@ it('finds passwords in URLs, and values of at least 5 characters whose names sug
   const variables = {
     A_KEY: '1234',
     B_KEY: '12345',
+    DB_PWD: 'hunter',
     REGION: 'north',
     MONGO: 'mongodb+srv://ann:p@ssword@host/a',
     HINT: 'like redis://ann:example@host',
   };
-  expect(secretsIn(variables)).toEqual(['12345', 'p@ssword']);
+  expect(secretsIn(variables)).toEqual(['12345', 'hunter', 'p@ssword']);
 });
 
 it.each(['postgres', 'postgresql', 'mysql', 'mysql2', 'mariadb', 'redis', 'rediss', 'smtp', 'smtps'])(

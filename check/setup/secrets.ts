@@ -5,7 +5,7 @@ export const LOCAL_ENV_FILE = 'local.env';
 
 /** The temporary servers accept any password. */
 const PLACEHOLDER = 'app';
-const SECRET_NAME = /SECRET|PASS|KEY|TOKEN|CREDENTIAL|SALT|DSN/i;
+const SECRET_NAME = /SECRET|PASS|_PWD?$|KEY|TOKEN|CREDENTIAL|SALT|DSN/i;
 const URL_PASSWORD = /^(\w+(?:\+\w+)?:\/\/[^:/]*:)([^/]+)(?=@)/;
 const SERVER_URL = /^(?:postgres(?:ql)?|mysql2?|mariadb|rediss?|smtps?):\/\//;
 /** Shorter values, such as `true`, occur in other variables by chance. */
