@@ -15,7 +15,7 @@ export const LONG_AFTER_FAULTS = defineExcuse({
   effect: 'undecided',
   cause: 'for a server error long after the last fault',
   remedy:
-    'If it also occurs with `faults: []`, no fault has caused it. Otherwise, a fault has left the service damaged.',
+    'If it also occurs with `faults: []` for the system and its mocks, no fault has caused it. Otherwise, a fault has left the service damaged.',
 });
 
 /** A server may respond with 503 until its first other response. */
