@@ -250,7 +250,10 @@ export default defineConfig({
     'lockstep/no-inline-config': 'error',
     eqeqeq: 'error',
     // Naming a key beside a rest element is how a copy omits it.
-    'no-unused-vars': ['error', { argsIgnorePattern: '^_', ignoreRestSiblings: true }],
+    'no-unused-vars': [
+      'error',
+      { argsIgnorePattern: '^_', varsIgnorePattern: '^_$', ignoreRestSiblings: true },
+    ],
     'import/no-cycle': ['error', { ignoreTypes: true }],
     'eslint-js/no-restricted-syntax': ['error', ...SYNTAX],
     'no-warning-comments': ['error', { terms: ['todo', 'fixme', 'xxx'], location: 'start' }],

@@ -123,8 +123,8 @@ it.each([
   ['PATCH', '/members/ctrl2?as=lerner'],
 ])('refuses %s %s, which would not do what it says', async (method, path) => {
   lastRequest = null;
-  const { status } = await client.send(port(), path, { method, body: '1' });
-  expect({ status, lastRequest }).toEqual({ status: 400, lastRequest: null });
+  expect(await client.send(port(), path, { method, body: '1' })).toMatchObject({ status: 400 });
+  expect(lastRequest).toBeNull();
 });
 
 it('does not call a request unserved if its outcome is unknown', async () => {
