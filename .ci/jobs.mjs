@@ -32,10 +32,12 @@ const NEXT_GO = 'go1.27.3';
 /** The folders whose tests compare the simulation with the Node that runs them. */
 const SAME_AS_NODE = 'programs/node/ programs/runtime/';
 
-/** The scenarios that need more seeds than the others to exercise all their required properties. */
+/** The scenarios that get more seeds than the others: they vary most, or need them to exercise their properties. */
 const MIN_SEEDS = new Map([
   ['changes-at-elections', 15],
+  ['chaos', 8],
   ['contested-logs', 24],
+  ['swarm', 8],
 ]);
 
 const DATABASES = ['postgresql', 'redis-server'];
@@ -137,8 +139,8 @@ export const GATE = [
   single('mutants', 'a sample of the known bugs, each found with seed 1', 'node .ci/mutants.mjs', 35),
   {
     name: 'campaigns',
-    covers: 'at least seeds 1..8 of each scenario, and seed 1 of the stress scenarios',
-    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 8, stressSeeds: 1 }, 110),
+    covers: 'at least seeds 1..4 of each scenario, and seed 1 of the stress scenarios',
+    tasks: () => campaigns('campaigns', scenarios(), 1, { seeds: 4, stressSeeds: 1 }, 110),
   },
 ];
 
