@@ -104,7 +104,7 @@ describe.each(SETTINGS.map((setting) => [pathOf(setting).join('.'), setting] as 
 describe('a file that omits a key', () => {
   const simulated = valueOf(configurationFiles.applied(BASE, 'ctrl.yaml', 'v: 3', {}));
 
-  it('is told of exactly the defaults in which a real controller differs', () => {
+  it('gets a note for exactly the defaults in which a real controller differs', () => {
     const real = leavesOf(ofRealController({}));
     const differing = leavesOf(ofSimulatedController(simulated)).filter((leaf) => !real.includes(leaf));
     const notes = assumedDefaults({}, simulated.cluster.config);
@@ -114,7 +114,7 @@ describe('a file that omits a key', () => {
     );
   });
 
-  it('is told nothing once it states them', () => {
+  it('gets no note once it states them', () => {
     expect(assumedDefaults(fileWith(null), simulated.cluster.config)).toEqual([]);
   });
 });

@@ -8,7 +8,7 @@ export interface LaterRestarts {
   readonly armedAt: readonly Micros[];
 }
 
-/** Returns an input whose run is the same up to these restarts, and then goes on without them. */
+/** Returns an input whose run is the same up to these restarts, and then continues without them. */
 export function withoutRestarts<I extends { readonly plan: FaultPlan }>(
   input: I,
   restarts: LaterRestarts | undefined,
