@@ -1,9 +1,9 @@
 /** The packages of Go's standard library whose tests run, with the fewest that must pass. A skipped test does not. */
 export const MIN_PASSED = {
   context: 46,
-  net: 245,
+  net: 246,
   'net/http': 595,
-  os: 238,
+  os: 239,
   'os/signal': 17,
   'path/filepath': 50,
   sync: 51,
@@ -49,8 +49,4 @@ export const KNOWN_FAILURES: Readonly<Record<string, Readonly<Partial<Record<str
     'the times of files have microseconds': { os: ['TestRootChtimes'] },
     'there is no IPv6 beside ::1': { net: ['TestInterfaceAddrs', 'TestInterfaceUnicastAddrs'] },
     'an unknown host is reported': { net: ['TestDNSErrorUnwrap'] },
-    "Go's runtime for WebAssembly allocates when it resumes": {
-      net: ['TestTCPReadWriteAllocs'],
-      os: ['TestWriteStringAlloc'],
-    },
   };
