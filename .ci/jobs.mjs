@@ -72,6 +72,7 @@ const LONG_TESTS = {
   benchmarks: ['dev/documents/scripts.'],
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
+  'known-bugs': ['dev/known-bugs/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   deployment: ['scenarios/haproxy/sound-files.', 'dev/bench/deployments/'],
   live: ['live/'],
@@ -160,7 +161,14 @@ export const LONG = [
       return campaigns('fresh-scenarios', others, firstFreshSeed(), { seeds: 100, stressSeeds: 20 }, 700);
     },
   },
-  ...[1, 2, 3, 4, 5, 6, 7, 8].map(knownBugs),
+  {
+    name: 'known-bugs',
+    covers: 'each known bug is found within 200 seeds, and those of the default scenario within 60',
+    tasks: () =>
+      longTestFiles('known-bugs').map((file) =>
+        longTestTask(`known bugs ${basename(file, '.long.test.ts')}`, [file]),
+      ),
+  },
   {
     name: 'mutations',
     covers: "a fresh sample of one-line mutations of each source folder, against the gate's tests",
@@ -656,19 +664,6 @@ function fresh(name, scenario, count, offset) {
           1200,
         );
       }),
-  };
-}
-
-/**
- * @param {number} eighth from 1
- * @returns {Job}
- */
-function knownBugs(eighth) {
-  const parts = [`${2 * eighth - 1}/16`, `${2 * eighth}/16`];
-  return {
-    name: `known-bugs-${eighth}`,
-    covers: 'an eighth of the known bugs, each found within 200 seeds',
-    tasks: () => parts.map((shard) => task(`known bugs ${shard}`, `node .ci/mutants.mjs ${shard}`, 800)),
   };
 }
 

@@ -21,8 +21,8 @@ test('each long test file belongs to one long task', () => {
   });
   const files = (text: string): string[] => text.match(/\S+\.test\.ts/g)?.sort() ?? [];
   expect(files(listing)).not.toEqual([]);
-  // Some files run again with the next release of Go.
-  const commands = commandsOf('LONG').filter((command) => !command.startsWith('GOTOOLCHAIN='));
+  // Some files run again with the next release of Go, and some slow files with another Node.
+  const commands = commandsOf('LONG').filter((command) => !/^GOTOOLCHAIN=| test:slow /.test(command));
   expect(files(commands.join(' '))).toEqual(files(listing));
 });
 
@@ -56,12 +56,6 @@ test.each([
     .flatMap(({ first, last }) => Array.from({ length: last - first + 1 }, (_, at) => first + at));
   expect(seeds).toHaveLength(count);
   expect(new Set(seeds).size).toEqual(count);
-});
-
-test('the long jobs run every shard of the known bugs once', () => {
-  const shards = commandsOf('LONG').flatMap((command) => /mutants\.mjs (\S+)/.exec(command)?.[1] ?? []);
-  expect(shards).not.toEqual([]);
-  expect(shards).toEqual(shards.map((_, at) => `${at + 1}/${shards.length}`));
 });
 
 test('campaigns that share a process keep their hashes, and a failing campaign fails the task', () => {

@@ -45,3 +45,10 @@ export function readMutants(
         : { ...mutant, family: family.flatMap((familyName) => families[familyName] ?? [familyName]) };
     });
 }
+
+/** Returns the properties that should find a bug, or null for all. */
+export function propertiesOf({ family, property }: Mutant): readonly string[] | null {
+  const ids = [...(family ?? [])];
+  if (property !== undefined) ids.push(property);
+  return ids.length === 0 ? null : [...new Set(ids)].sort();
+}

@@ -10,7 +10,7 @@ import {
 } from '../../../reports/index.ts';
 import type { JunitSuite, MutantFinding, MutantsSummary } from '../../../reports/index.ts';
 import { expectMutants } from '../../../runner/backend/expect-mutants.ts';
-import type { Mutant } from '../../../runner/backend/mutant-catalogue.ts';
+import { propertiesOf } from '../../../runner/backend/mutant-catalogue.ts';
 import type { SimulationBackend } from '../../../runner/backend/simulation-backend.ts';
 import { CommandError, reasonOf } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
@@ -146,13 +146,6 @@ export async function findMutants(
     progress.end();
     rmSync(out, { recursive: true, force: true });
   }
-}
-
-/** Returns the properties that should find a bug, or null for all. */
-function propertiesOf({ family, property }: Mutant): readonly string[] | null {
-  const ids = [...(family ?? [])];
-  if (property !== undefined) ids.push(property);
-  return ids.length === 0 ? null : [...new Set(ids)].sort();
 }
 
 function unmodifiedFailureError(

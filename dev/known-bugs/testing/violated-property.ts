@@ -1,0 +1,13 @@
+import type { Scenario } from '../../../scenarios/file/scenario.ts';
+import { generateRun } from '../../../scenarios/generate/generate-run.ts';
+import { prepare } from '../../../scenarios/system/prepare.ts';
+import { run } from '../../../sim/index.ts';
+
+/** Runs a seed, and returns the id of the property that it violates. `properties` replaces the scenario's selection. */
+export function violatedProperty(
+  scenario: Scenario,
+  seed: number,
+  properties?: readonly string[],
+): string | null {
+  return run(prepare(generateRun(scenario, seed), properties)).violation?.property ?? null;
+}
