@@ -1,4 +1,4 @@
-import { chmodSync, readFileSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs';
+import { chmodSync, readFileSync, readdirSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { createSmallRepository } from '../dev/lint/testing/small-repository.ts';
@@ -26,6 +26,15 @@ describe('the launcher', () => {
     );
     const { status, stdout, stderr } = await sim('--seed', '42', '', '--x=a b');
     expect({ status, stdout, stderr }).toEqual({ status: 4, stdout: '--seed|42||--x=a b', stderr: '' });
+  });
+
+  test('says how to get a build, without a stack trace, in a package that has none', async () => {
+    rmSync(join(repository.path, 'dev/bundle/build.mjs'));
+
+    const { status, stderr } = await sim();
+
+    expect(status).toBe(2);
+    expect(stderr).toMatch(/^This copy of Lockstep has no build.*\n.*"npm ci && npm pack".*\n$/);
   });
 
   test('bundles on first use only', async () => {
