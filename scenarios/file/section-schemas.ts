@@ -274,7 +274,7 @@ export const chaosSchema = record('chaos: { every, kinds, … }', [
   optional(
     'partitions',
     weights('the shapes of partitions with their weights, as in { halves: 1, ring: 1 }', PARTITION_SHAPES),
-    'The weights of the partition shapes. Default: equal weights.',
+    'The weights of the partition shapes. Default: 2 for `halves` and `minority`, and 1 for the others.',
   ),
 ]);
 

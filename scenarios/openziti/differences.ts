@@ -111,7 +111,7 @@ const TABLE = {
     subject: 'the handover to a preferred leader',
     openziti: "OpenZiti's leader tries it once.",
     lockstep: "Lockstep's leader tries whenever a preferred voter has been ready for long enough.",
-    inRuns: 'a leader tries again, or over twice `preferredLeaderDelay` after its election',
+    inRuns: 'a leader tries again, or more than 20 s after its election',
   },
   'vote-guard': {
     subject: 'elections with `voteGuard: timeout`',

@@ -88,7 +88,7 @@ const TABLE = [
     key: 'maxAppendEntries',
     field: 'options.maxAppendEntries',
     type: count(1, 10_000),
-    doc: 'Max entries in one message.',
+    doc: 'Max entries in one message. A configuration file may have at most 1024.',
     default: RAFT_DEFAULTS.maxAppendEntries,
     isInOpenziti: true,
   },
@@ -250,7 +250,7 @@ const TABLE = [
     key: 'bindTimeout',
     field: 'controller.join.bindTimeout',
     type: TIMEOUT,
-    doc: 'A member whose node has not been bound after this time is removed again.',
+    doc: 'A new member that has not confirmed within this time that it has saved the cluster id is removed again.',
     default: DEFAULT_JOIN_TIMES.bindTimeout,
   },
   {
@@ -274,7 +274,7 @@ const TABLE = [
     key: 'min',
     field: 'controller.retry.min',
     type: TIMEOUT,
-    doc: 'The shortest, used first.',
+    doc: 'The wait before the first retry of discovery. Later waits are longer.',
     default: SECOND,
   },
   {
@@ -282,7 +282,7 @@ const TABLE = [
     key: 'max',
     field: 'controller.retry.max',
     type: TIMEOUT,
-    doc: 'The longest; at least twice min.',
+    doc: 'The max wait between two attempts. It must be at least twice `min`.',
     default: MINUTE,
   },
   {
