@@ -17,12 +17,9 @@ const ENTRY = {
   resolveDir: fileURLToPath(new URL('.', import.meta.url)),
 };
 
-/** The seeds of each scenario that are known to pass with the unchanged code. */
-const passing = new WeakMap<Scenario, Set<number>>();
-
 /**
- * Returns the first seed that finds a known bug, or null. The command `mutants` has the same rules, but it runs every
- * seed, in a new process for each bug.
+ * Returns the first seed that finds a known bug, or null. Unlike the command `mutants`, it starts no process, and runs no
+ * further seeds.
  *
  * @throws {Error} if that seed also fails without the bug, so that it proves nothing
  */
@@ -33,17 +30,9 @@ export async function firstFailingSeed(bug: string, search: BugSearch): Promise<
     const violated = patched.violatedProperty(scenario, seed, properties);
     // `no-crash` is always checked, but its violation says nothing about the selected properties.
     if (violated === null || properties?.includes(violated) === false) continue;
-    expectPassWithoutBug(scenario, seed);
+    const anyway = violatedProperty(scenario, seed, [violated]);
+    if (anyway !== null) throw new Error(`seed ${seed} of ${scenario.name} violates ${anyway} without a bug`);
     return seed;
   }
   return null;
-}
-
-function expectPassWithoutBug(scenario: Scenario, seed: number): void {
-  const seeds = passing.get(scenario) ?? new Set();
-  if (seeds.has(seed)) return;
-  const violated = violatedProperty(scenario, seed);
-  if (violated !== null)
-    throw new Error(`seed ${seed} of ${scenario.name} violates ${violated} without a bug`);
-  passing.set(scenario, seeds.add(seed));
 }
