@@ -19,6 +19,9 @@ it.for(KNOWN_BUGS)(
       system,
       '--mutant',
       id,
+      // Another symptom of the bug must not end the search.
+      '--properties',
+      family.join(','),
       '--out',
       temporaryProject({}),
       ...CAMPAIGN,
