@@ -43,7 +43,7 @@ it.each<[string, string[], (b: MonitorFixture) => unknown]>([
   ['a known commit index', ['onSend', 'onSend'], (b) => b.send(0, 1, partial({ kind: 'append', commit: 1 }))],
   [
     'a new commit index',
-    ['onSend', 'onSend', 'onCommitSent'],
+    ['onSend', 'onSend', 'onUnreleasedCommit'],
     (b) => b.send(0, 1, partial({ kind: 'append', commit: 2 })),
   ],
   ['a response', ['onSend', 'checkResponse'], (b) => b.send(0, 1, partial({ kind: 'append-response' }))],
@@ -54,7 +54,7 @@ it.each<[string, string[], (b: MonitorFixture) => unknown]>([
   recordCalls(calls, SavedImages, 'onSave');
   recordCalls(calls, ReleasedStates, 'onStart', 'onStep', 'onNewIncarnation');
   recordCalls(calls, Resends, 'onSend');
-  recordCalls(calls, CommitTracker, 'onCommitSent');
+  recordCalls(calls, CommitTracker, 'onUnreleasedCommit');
   recordCalls(calls, KnownLeaders, 'checkResponse');
   act(fixture);
   expect(calls).toEqual(expected);

@@ -83,6 +83,7 @@ class RaftSafetyMonitor implements ClusterMonitor {
   onStop(node: number): void {
     const { checkers } = this;
     if (this.safety.isMember[node] !== true) return;
+    this.commits.onStop(node);
     checkers.replication.onLeadershipLost(node);
     checkers.departures.onLeadershipLost(node);
     checkers.logs.onStop(node);
@@ -124,7 +125,7 @@ class RaftSafetyMonitor implements ClusterMonitor {
     if (payload.kind === 'append' || payload.kind === 'snapshot') {
       checkers.resends.onSend(from, to, payload);
       if (payload.kind === 'append' && payload.commit > checkers.committed.last)
-        this.commits.onCommitSent(from, payload);
+        this.commits.onUnreleasedCommit(from, payload);
     } else if (payload.kind === 'append-response') checkers.knownLeaders.checkResponse(from, to, payload);
     else if (payload.kind === 'forward') checkers.guarantees.onForward(payload.request);
   }

@@ -177,15 +177,29 @@ export class CommitTracker {
   }
 
   /**
-   * Records the commit index in a message that a leader sends in the middle of a step, before a further save.
+   * Records a commit index that a leader reveals in the middle of a step, as in a message before a further save.
    * The entry is of the leader's own term, because a leader commits no others directly.
    */
-  onCommitSent(node: number, { commit, term }: { commit: number; term: number }): void {
+  onUnreleasedCommit(node: number, { commit, term }: { commit: number; term: number }): void {
     const { checkers } = this;
     const lastBefore = checkers.committed.last;
     const termBefore = checkers.committed.commitTerm;
     checkers.committed.commitFromHistory(commit, term, term);
     this.notifyCheckers(node, term, lastBefore, termBefore);
+  }
+
+  /**
+   * Records the commit of a leader that has saved a snapshot of it, and then stops before the step is released. No state
+   * and no message has shown that commit, but the node restarts from the snapshot.
+   */
+  onStop(node: number): void {
+    const { safety, committed, durability, replicas } = this.checkers;
+    const image = safety.images[node];
+    if (image === undefined || image.snapshot.index <= committed.last) return;
+    const commit = durability.commitBehindSnapshot(node, image);
+    if (commit === null) return;
+    this.onUnreleasedCommit(node, { commit, term: image.term });
+    replicas.checkSnapshot(node, undefined, image.snapshot);
   }
 
   /** Records the increase of a member's commit index since `was`, or since its snapshot at a start. */

@@ -1,7 +1,14 @@
 // Properties: durable-quorum, message-term, durable-before-send.
 import { isMembershipPayload } from '../../../../raft-cluster/membership-kinds.ts';
 import type { Image, Member, MemberState, Payload } from '../../../cluster.ts';
-import { describeMembers, hasEntry, lastIndexOf, majorityOf, termOf } from '../../../tracking/log-reading.ts';
+import {
+  configurationsIn,
+  describeMembers,
+  hasEntry,
+  lastIndexOf,
+  majorityOf,
+  termOf,
+} from '../../../tracking/log-reading.ts';
 import type { VoteLedger } from '../elections/vote-ledger.ts';
 import type { CommittedLog } from './committed-log.ts';
 import type { Voting } from '../elections/voting.ts';
@@ -58,6 +65,22 @@ export class Durability {
       `at least ${needed} voters that hold it`,
       `${holders} voters that hold it`,
     );
+  }
+
+  /**
+   * Returns the lowest index that a leader must have committed to take the snapshot in its image, or null if the disks
+   * do not allow that commit. It needs an entry of the leader's own term that a majority has.
+   */
+  commitBehindSnapshot(node: number, image: Image): number | null {
+    const { log, snapshot, term, vote } = image;
+    let index = snapshot.index;
+    while (index < lastIndexOf(log) && termOf(log, index) < term) index += 1;
+    if (vote !== node || termOf(log, index) !== term) return null;
+    // The step may have appended a configuration after its commit.
+    const hasMajority = configurationsIn(image)
+      .slice(-2)
+      .some(({ members }) => this.countHolders(members, index, term) >= majorityOf(members));
+    return hasMajority ? index : null;
   }
 
   private countHolders(members: readonly Member[], index: number, term: number): number {

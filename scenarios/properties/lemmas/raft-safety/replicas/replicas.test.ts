@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Sessions } from '../../../../../core/raft/index.ts';
 import type { Replicated } from '../../../../../core/controller/index.ts';
-import type { ClusterEntry, ClusterSnapshot } from '../../../cluster.ts';
+import type { ClusterEntry, ClusterSnapshot, Image } from '../../../cluster.ts';
 import { MonitorFixture } from '../../../testing/monitor-fixture.ts';
 import {
   configure,
@@ -187,6 +187,32 @@ describe('snapshots', () => {
     b.save(0, { ...state.durable, snapshot: good });
     b.step(0, { ...state, durable: { ...state.durable, snapshot: good }, commit: 3, replica });
     expect(b.violated).toEqual([]);
+  });
+
+  /** Node 0 saves a snapshot of entries that these nodes have, and restarts before that step is released. */
+  const restartedFrom = (holders: readonly number[], changes: Partial<Image> = {}): string[] => {
+    const b = fixture();
+    for (const node of holders) write(b, node, ...entries);
+    const state = stateOf(b, 0);
+    const durable = { ...state.durable, vote: 0, snapshot: good, ...changes };
+    const replica = { applied: 3, machine: good.machine, sessions: good.sessions };
+    b.save(0, durable)
+      .stop(0)
+      .start(0, durable, { ...state, durable, commit: 3, replica });
+    return b.violated;
+  };
+
+  it('may be the only trace of a commit, if the leader crashes in that step', () => {
+    expect(restartedFrom([0, 1])).toEqual([]);
+  });
+
+  it.each([
+    ['no majority has the entries', [0], {}, 'state-machine-safety'],
+    ['the entries are of an earlier term', [0, 1], { term: 2 }, 'state-machine-safety'],
+    ['the node cannot have led', [0, 1], { vote: -1 }, 'state-machine-safety'],
+    ['their state is wrong', [0, 1], { snapshot: { ...good, machine: machineWith(8) } }, 'snapshot-fold'],
+  ])('fail after such a crash if %s', (_, holders, changes, property) => {
+    expect(restartedFrom(holders, changes)).toEqual([property]);
   });
 
   /** Node 0 commits, applies and compacts its log in one step, with this resulting state. */
