@@ -10,6 +10,7 @@ import { runShrinker } from '../shrink/shrink-run.ts';
 import { VOCABULARY } from '../system/known-properties.ts';
 import { prepare } from '../system/prepare.ts';
 import { scenarioForm } from '../system/scenario-form.ts';
+import { patched } from '../testing/patch.ts';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
 import { runWithSabotage } from '../testing/with-sabotage.ts';
 import type { Sabotage } from '../testing/with-sabotage.ts';
@@ -173,6 +174,45 @@ describe('a failure', () => {
     for (let tries = 0; tries < 12 && shrinker.next !== null; tries += 1)
       shrinker.tell(violationOf(shrinker.next));
     expect(shrinker.best.candidate.scenario.acceptance).toEqual(['join']);
+  });
+});
+
+describe('a joining node that reports another cluster', () => {
+  const SECOND_CLUSTER = [
+    { at: '1s', isolate: 'ctrl4', for: '9s' },
+    { at: '2s', start: 'ctrl4' },
+    { at: '3s', init: 'ctrl4' },
+  ];
+
+  /** Runs a join, during which the node reports another cluster in its first `times` responses. */
+  function joinWithReports(times: number, faults: readonly object[]) {
+    let reports = 0;
+    return outcomeOf({ faults, acceptance: ['join'] }, (_node, out) => ({
+      send(to, message) {
+        const isCheck = message.kind === 'join-finding' && message.finding.layer === 'consistency';
+        out.send(
+          to,
+          isCheck && reports++ < times ? patched(message, { 'finding.clusterInView': 7 }) : message,
+        );
+      },
+    }));
+  }
+
+  it('is added again if the run has had one', () => {
+    expect(joinWithReports(2, SECOND_CLUSTER)).toMatchObject({
+      violation: null,
+      completed: ['recover', 'join'],
+    });
+  });
+
+  it('fails the step if it never forgets that cluster', () => {
+    expect(joinWithReports(Infinity, SECOND_CLUSTER).violation?.message).toMatch(
+      /takes more.*TOPOLOGY_CONFLICT/,
+    );
+  });
+
+  it('fails the step at once if the run has had none', () => {
+    expect(joinWithReports(2, []).violation?.message).toMatch(/fails: .*TOPOLOGY_CONFLICT/);
   });
 });
 

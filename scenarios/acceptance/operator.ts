@@ -13,8 +13,8 @@ const WHILE_INTERRUPTED = [...WHILE_BUSY, 'TIMEOUT', 'NO_LEADER', 'TRANSFER_FAIL
 
 /**
  * Gives an operator's command to a member, and waits until it has succeeded and the cluster has settled. A refusal
- * fails the step at once, unless the cluster's own changes or its settings explain it. The operator then tries again,
- * within the same bound.
+ * fails the step at once, unless the cluster's own changes, its settings or another cluster explain it. The operator
+ * then tries again, within the same bound.
  */
 export function* command(
   phase: Phase,
@@ -28,6 +28,8 @@ export function* command(
     ...(cluster.ownChanges() > 0 ? WHILE_BUSY : []),
     ...(bounds.interruption > 0 ? WHILE_INTERRUPTED : []),
     ...(attempts > 1 ? ['TIMEOUT'] : []),
+    // Gossip lists the nodes of another cluster as alive for a while after they have been powered off.
+    ...(body.kind === 'join' && cluster.hasSeenOtherCluster ? ['TOPOLOGY_CONFLICT'] : []),
   ];
   const goal = {
     name,
