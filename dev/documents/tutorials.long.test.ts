@@ -1,13 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  readFileSync,
-  readdirSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
@@ -15,23 +7,23 @@ import { parse } from 'yaml';
 import { ROOT, manual, timeless } from './testing/readme.ts';
 
 /**
- * Follows the tutorials block by block, as a new user would, in an empty project with the tarball of the `npm
- * ci` build. The first tutorial performs the installation, so they run in order.
+ * Follows the tutorials block by block, as a new user would, in an empty project with the tarball of the current
+ * build.
  */
 const TUTORIALS = ['docs/getting-started.md', 'docs/test-a-service.md', 'docs/test-a-protocol.md'];
 
 /** The files that the installation leaves for the next tutorial. */
-const INSTALLED = new Set(['package.json', 'package-lock.json', 'node_modules']);
+const INSTALLED = /^(?:package(?:-lock)?\.json|node_modules|lockstep-.*\.tgz)$/;
 
-const folder = mkdtempSync(join(tmpdir(), 'lockstep-tutorial-'));
-const project = join(folder, 'project');
+const project = mkdtempSync(join(tmpdir(), 'lockstep-tutorial-'));
 
 /** Runs a command in a shell, without the environment of this vitest. Returns its output. */
 function shell(command: string, cwd: string, exitCode = 0): string {
   const inherited = Object.entries(process.env).filter(
     ([name]) => !/^(?:VITEST|LOCKSTEP|NODE_ENV$|TEST$)/.test(name),
   );
-  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1' };
+  // Without a terminal, npx would download a missing package without asking.
+  const env = { ...Object.fromEntries(inherited), NO_COLOR: '1', npm_config_yes: 'false' };
   const { stdout, stderr, status } = spawnSync('sh', ['-c', command], { cwd, env, encoding: 'utf8' });
   expect(status, `${command}\n${stdout}\n${stderr}`).toBe(exitCode);
   return stdout;
@@ -42,9 +34,7 @@ function runCommands(block: string): string {
   const outputs = block
     .trimEnd()
     .split('\n')
-    .map((line) =>
-      shell(line.replace('CHECKOUT', folder), project, Number(/# exit code (\d+)$/.exec(line)?.[1] ?? 0)),
-    );
+    .map((line) => shell(line, project, Number(/# exit code (\d+)$/.exec(line)?.[1] ?? 0)));
   return outputs.at(-1) ?? '';
 }
 
@@ -66,15 +56,18 @@ function applyDiff(path: string, diff: string): void {
 }
 
 beforeAll(() => {
-  mkdirSync(project);
-  shell(`npm pack --ignore-scripts --silent --pack-destination '${folder}'`, ROOT);
-});
+  shell(`npm pack --ignore-scripts --silent --pack-destination '${project}'`, ROOT);
+  // The commands of the installation are in the text and in a table.
+  const commands = manual.get('docs/getting-started.md')?.match(/(?<=`)npm (?:init|install) [^`]+/g) ?? [];
+  expect(commands).toHaveLength(3);
+  for (const command of commands) shell(command, project);
+}, 600_000);
 beforeEach(() => {
-  for (const name of readdirSync(project).filter((each) => !INSTALLED.has(each)))
+  for (const name of readdirSync(project).filter((each) => !INSTALLED.test(each)))
     rmSync(join(project, name), { recursive: true });
 });
 afterAll(() => {
-  rmSync(folder, { recursive: true, force: true });
+  rmSync(project, { recursive: true, force: true });
 });
 
 it.each(TUTORIALS)('%s works as written', { timeout: 0 }, (path) => {
