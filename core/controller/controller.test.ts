@@ -272,6 +272,34 @@ describe('a controller', () => {
     expect(done).toEqual(['tells 1', 'keeps 2', 'tells 2']);
   });
 
+  it('monitors a member whose addition commits while its removal is already in the log', () => {
+    const { disk } = settledDisk(false);
+    const { members } = disk.raft.snapshot.configuration;
+    const third = { id: 2, incarnation: 3, suffrage: 'learner' } as const;
+    const entries = [
+      { kind: 'configuration', term: 1, members: [...members, third], removed: [] },
+      { kind: 'configuration', term: 1, members, removed: [{ id: 2, incarnation: 3 }] },
+    ] as const;
+    const durable = { ...disk, raft: { ...disk.raft, log: { ...disk.raft.log, entries, length: 2 } } };
+    const restarted = process.start(0, { kind: 'durable', durable }, 9, 0, discardingOutbox);
+    const message = {
+      kind: 'append',
+      term: 1,
+      to: 1,
+      round: 1,
+      sentAt: 0,
+      prevIndex: 3,
+      prevTerm: 1,
+      entries: [],
+      commit: 2,
+    } as const;
+
+    const follower = process.step(restarted, { kind: 'receive', from: 1, message }, 1, discardingOutbox);
+
+    expect(listControllers(follower).map(({ id }) => id)).toEqual([0, 1, 2]);
+    expect(follower.status.peers[2]?.incarnation).toBe(3);
+  });
+
   it("saves its disk's incarnation in the very first save after its first start", () => {
     const images: unknown[] = [];
     process.start(0, { kind: 'blank' }, 4, 0, {

@@ -9,6 +9,7 @@ import {
   undelivered,
 } from './forwarding/client-forwarding.ts';
 import type { ForwardedRequests } from './forwarding/client-forwarding.ts';
+import { commitsEarlierConfiguration } from './known-configuration.ts';
 import { handleHttpRequest } from './health/health.ts';
 import { onLeaderlessTimer, onLeaderLost, onLeaderSeen, withoutCluster } from './leaderless/leaderless.ts';
 import { listControllers } from './list-controllers.ts';
@@ -312,7 +313,8 @@ function afterRaftStep(
   const { settings } = state.fixed;
   const context: StatusContext = { raft, settled: port.settled, settings, now };
   let { status, leaderless } = state;
-  if (isReconfigured(before, raft)) status = withMembers(status, context);
+  if (isReconfigured(before, raft) || commitsEarlierConfiguration(state, context))
+    status = withMembers(status, context);
   const machine = raft.replica.machine;
   if (machine.audited > before.replica.machine.audited) {
     const fresh = machine.audited - before.replica.machine.audited;

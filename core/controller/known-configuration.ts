@@ -21,6 +21,19 @@ export function knownConfiguration({ raft, settled }: ConfigurationSources): Con
 }
 
 /**
+ * Whether a step has committed a configuration that is not the latest. A member that restarts or catches up can have
+ * several in its log that it does not know to be committed.
+ */
+export function commitsEarlierConfiguration(
+  before: ConfigurationSources,
+  after: ConfigurationSources,
+): boolean {
+  const { commit, configuration } = after.raft;
+  if (commit === before.raft.commit || configuration.index <= commit) return false;
+  return knownConfiguration(before).index !== knownConfiguration(after).index;
+}
+
+/**
  * Returns the members that this controller lists for operators. A node that knows of its own removal lists
  * none (OpenZiti #2906).
  */
