@@ -217,6 +217,27 @@ describe('a joining node that reports another cluster', () => {
 });
 
 describe('the phase', () => {
+  it.each([{ join: { node: 'ctrl1', via: 'ctrl4' } }, { remove: 'ctrl1', via: 'ctrl4' }])(
+    'waits for the request %j that a blank node still forwards',
+    (request) => {
+      const faults = [
+        { at: '19.9s', start: 'ctrl4' },
+        { at: '19.99s', ...request },
+      ];
+      const order: string[] = [];
+
+      run({
+        ...prepare(generateRun(scenarioWith({ faults, duration: '20s', acceptance: [] }), 1)),
+        watch: () => ({
+          onRespond: () => order.push('response'),
+          onAcceptance: ({ kind, step }) => kind === 'completed' && order.push(step),
+        }),
+      });
+
+      expect(order).toEqual(['response', 'recover']);
+    },
+  );
+
   it('does not depend on the selected properties', () => {
     const generated = generateRun(scenarioWith({ acceptance: 'drawn' }), 1);
     expect(run({ ...prepare(generated), families: [] }).hash).toBe(run(prepare(generated)).hash);

@@ -116,6 +116,25 @@ export class ClusterSurvey implements ClusterMonitor {
     return null;
   }
 
+  /**
+   * Returns a controller that still forwards an operator's request. Even a blank one does that, and its request may take
+   * effect much later. A blank node's own join does not count, because it repeats that until it is a member.
+   */
+  forwardingNode(): Obstacle | null {
+    const node = this.nodes.find((each) => {
+      const membership = this.state(each)?.membership;
+      if (membership === undefined) return false;
+      const { operating, joining } = membership;
+      return (
+        operating.forwarding.pending.length > 0 ||
+        joining.forwarding.pending.some(({ payload }) => payload.node !== each)
+      );
+    });
+    return node === undefined
+      ? null
+      : { nodes: [node], what: `${this.view.name(node)} still forwards an operator's request` };
+  }
+
   /** Whether an API is down. An outage outlasts the faults if it has waited in the inbox of a paused node. */
   hasApiOutage(): boolean {
     return this.nodes.some(

@@ -55,7 +55,7 @@ export function* recover(phase: Phase): Routine<boolean> {
     for (const node of cluster.rivals()) powerOff(phase, node);
     if (minority.length > 0 && !cluster.canElectLeader())
       for (const node of minority.splice(0)) controls.start(node);
-    return cluster.whyNotReady(growth) ?? cluster.waitingClient();
+    return cluster.whyNotReady(growth) ?? cluster.waitingClient() ?? cluster.forwardingNode();
   });
   return true;
 }
