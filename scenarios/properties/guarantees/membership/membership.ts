@@ -99,7 +99,7 @@ class MembershipMonitor implements ClusterMonitor {
   }
 
   onSend(from: number, to: number, payload: Payload): void {
-    if (payload.kind === 'append') this.removals.onUnreleasedCommit(from, payload.commit);
+    if (payload.kind === 'append') this.removals.onCommitSent(from, payload.commit);
     else if (payload.kind === 'vote-response' && payload.removedAt > 0)
       this.removals.onNoticeSent(from, to, payload.removedAt);
   }

@@ -77,7 +77,7 @@ testCases(
     const removals = new Removals(world, report);
     removals.onCommit(0, LEADING);
     removals.onCompaction(0, REMOVER.durable, s.saved);
-    removals.onUnreleasedCommit(0, s.sent);
+    removals.onCommitSent(0, s.sent);
     removals.onRemovalKnown(2, s.ctrl3.state);
   },
   [

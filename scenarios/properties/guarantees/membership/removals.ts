@@ -200,7 +200,7 @@ export class Removals {
    * Records the configurations up to the commit index in a leader's outgoing message. The leader may crash
    * before that step completes, so that none of its states ever shows this commit.
    */
-  onUnreleasedCommit(node: number, commit: number): void {
+  onCommitSent(node: number, commit: number): void {
     if (commit <= this.readTo) return;
     const image = asImage(this.view.durable(node));
     if (image !== undefined) this.readUpTo(node, image, commit);
