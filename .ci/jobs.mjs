@@ -163,7 +163,7 @@ export const LONG = [
   },
   {
     name: 'known-bugs',
-    covers: 'each known bug is found within 200 seeds, and most also by the default scenario',
+    covers: 'each known bug is found within 200 seeds, and those of the default scenario within 60',
     tasks: () =>
       longTestFiles('known-bugs').map((file) =>
         longTestTask(`known bugs ${basename(file, '.long.test.ts')}`, [file]),

@@ -1,6 +1,5 @@
 /**
- * Known bugs that the default scenario finds. A change of the scenario must not lose any of these, and
- * `dev/known-bugs/` checks that.
+ * Known bugs that the default scenario finds within 60 seeds. A change of the scenario must not lose any of these.
  */
 export const CHAOS_BUGS = [
   'accept-lower-term-append',
