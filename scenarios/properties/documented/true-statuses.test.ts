@@ -45,6 +45,7 @@ const restarts =
   (node: number): Change =>
   (world) =>
     world.emit((listener) => listener.onStop?.(node)).respond(node, {});
+const fourVoters = [disk(3, 1, 40), ...[0, 1, 2, 3].map((node) => lists(node, 0, 1, 2, 3))];
 
 describe('the true status of a member', () => {
   it.each<[string, boolean | undefined, ...Change[]]>([
@@ -53,6 +54,17 @@ describe('the true status of a member', () => {
     ['only the leader reaches it', true, cut(0, 1), leads(2)],
     ['only a new leader without a lease reaches it', true, cut(0, 1), wins(2)],
     ['a new leader without a lease does not reach it', false, cut(1, 2), wins(2)],
+    ['a new leader reaches neither it nor a majority', true, ...fourVoters, cut(1, 2), cut(2, 3), wins(2)],
+    ['a new leader reaches three of four voters, but not it', false, ...fourVoters, cut(1, 2), wins(2)],
+    ['a new leader may not reach a majority', undefined, ...fourVoters, cut(1, 2), degraded(2, 3), wins(2)],
+    [
+      'a leader with a lease reaches neither it nor a majority',
+      false,
+      ...fourVoters,
+      cut(1, 2),
+      cut(2, 3),
+      leads(2),
+    ],
     ['a leader that hands over without a lease does not reach it', true, cut(1, 2), wins(2), transfers(2)],
     ['a leader that hands over with a lease does not reach it', false, cut(1, 2), leads(2), transfers(2)],
     [

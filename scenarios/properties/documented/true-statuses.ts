@@ -41,8 +41,9 @@ export class TrueStatuses {
   /** By node: the members of the configuration that it has last logged as uncommitted, or null after a restart. */
   private readonly proposed = new Map<number, readonly { readonly incarnation: number }[] | null>();
   /**
-   * The nodes that have logged an election win, and have not held a lease since. They already send their view. A
-   * transfer of leadership ends that, because it gives up a lease that may have been too brief to be observed.
+   * The nodes that have logged an election win, and have not held a lease since. They send their view as soon as a
+   * majority has responded, so the 3 s count from the election. A transfer of leadership ends that, because it gives up a
+   * lease that may have been too brief to be observed.
    */
   private readonly elected = new Set<number>();
   /**
@@ -131,7 +132,11 @@ export class TrueStatuses {
     const { world } = this;
     const holdsLease = (node: number): boolean => world.responses(node)?.holdsLease === true;
     for (const node of this.elected) if (holdsLease(node)) this.elected.delete(node);
-    const leaders = world.controllers.filter((node) => holdsLease(node) || this.elected.has(node));
+    const majorities = world.controllers.map((node): Condition => {
+      if (this.elected.has(node)) return connectionToMajority(world, node);
+      return holdsLease(node) ? 'works' : 'broken';
+    });
+    const leaders = world.controllers.filter((node) => majorities[node] !== 'broken');
     let hasChanged = false;
     for (const observer of world.controllers) {
       const own = leaders.filter((node) => world.disk(node)?.cluster === world.disk(observer)?.cluster);
@@ -139,6 +144,7 @@ export class TrueStatuses {
       const reference = reached[0] ?? observer;
       const isClear =
         reached.length <= 1 &&
+        reached.every((node) => node === observer || majorities[node] === 'works') &&
         world.connection(observer, reference).condition === 'works' &&
         this.lists(observer, observer) &&
         this.lists(reference, observer);
@@ -230,6 +236,15 @@ export function isListedAs(
 /** Formats a status as `online` or `offline`. */
 export function formatStatus(online: boolean): string {
   return online ? 'online' : 'offline';
+}
+
+/** Returns the best condition under which a node reaches a majority of the voters that it lists. */
+function connectionToMajority(world: Observation, node: number): Condition {
+  const voters = world.responses(node)?.list.filter(({ isVoter }) => isVoter) ?? [];
+  const conditions = voters.map(({ id }) => world.connection(node, id).condition);
+  const count = (condition: Condition): number => conditions.filter((each) => each === condition).length;
+  if (2 * count('works') > voters.length) return 'works';
+  return 2 * count('broken') < voters.length ? 'degraded' : 'broken';
 }
 
 function hasSameRoleAndMembers(a: Responses | undefined, b: Responses | undefined): boolean {
