@@ -18,7 +18,7 @@ export type {
   ListedController,
   MembershipResponse,
 } from './message.ts';
-export { isInternal } from './port.ts';
+export { isInternal, OWN_JOIN } from './port.ts';
 export { replicatedMachine } from './replicated/replicated.ts';
 export type {
   Replicated,

@@ -185,15 +185,16 @@ describe('a joining node that reports another cluster', () => {
   ];
 
   /** Runs a join, during which the node reports another cluster in its first `times` responses. */
-  function joinWithReports(times: number, faults: readonly object[]) {
+  function joinWithReports(
+    times: number,
+    faults: readonly object[],
+    report: object = { 'finding.clusterInView': 7 },
+  ) {
     let reports = 0;
     return outcomeOf({ faults, acceptance: ['join'] }, (_node, out) => ({
       send(to, message) {
         const isCheck = message.kind === 'join-finding' && message.finding.layer === 'consistency';
-        out.send(
-          to,
-          isCheck && reports++ < times ? patched(message, { 'finding.clusterInView': 7 }) : message,
-        );
+        out.send(to, isCheck && reports++ < times ? patched(message, report) : message);
       },
     }));
   }
@@ -211,32 +212,38 @@ describe('a joining node that reports another cluster', () => {
     );
   });
 
+  it('does not excuse a conflict of another kind', () => {
+    const { violation } = joinWithReports(2, SECOND_CLUSTER, { 'finding.deployment': 'other' });
+    expect(violation?.message).toMatch(/fails: .*TOPOLOGY_CONFLICT/);
+  });
+
   it('fails the step at once if the run has had none', () => {
     expect(joinWithReports(2, []).violation?.message).toMatch(/fails: .*TOPOLOGY_CONFLICT/);
   });
 });
 
 describe('the phase', () => {
-  it.each([{ join: { node: 'ctrl1', via: 'ctrl4' } }, { remove: 'ctrl1', via: 'ctrl4' }])(
-    'waits for the request %j that a blank node still forwards',
-    (request) => {
-      const faults = [
-        { at: '19.9s', start: 'ctrl4' },
-        { at: '19.99s', ...request },
-      ];
-      const order: string[] = [];
+  it.each([
+    { join: { node: 'ctrl1', via: 'ctrl4' } },
+    { join: { node: 'ctrl4', via: 'ctrl4' } },
+    { remove: 'ctrl1', via: 'ctrl4' },
+  ])('waits for the request %j that a blank node still forwards', (request) => {
+    const faults = [
+      { at: '19.9s', start: 'ctrl4' },
+      { at: '19.99s', ...request },
+    ];
+    const order: string[] = [];
 
-      run({
-        ...prepare(generateRun(scenarioWith({ faults, duration: '20s', acceptance: [] }), 1)),
-        watch: () => ({
-          onRespond: () => order.push('response'),
-          onAcceptance: ({ kind, step }) => kind === 'completed' && order.push(step),
-        }),
-      });
+    run({
+      ...prepare(generateRun(scenarioWith({ faults, duration: '20s', acceptance: [] }), 1)),
+      watch: () => ({
+        onRespond: () => order.push('response'),
+        onAcceptance: ({ kind, step }) => kind === 'completed' && order.push(step),
+      }),
+    });
 
-      expect(order).toEqual(['response', 'recover']);
-    },
-  );
+    expect(order).toEqual(['response', 'recover']);
+  });
 
   it('does not depend on the selected properties', () => {
     const generated = generateRun(scenarioWith({ acceptance: 'drawn' }), 1);

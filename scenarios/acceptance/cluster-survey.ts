@@ -1,4 +1,4 @@
-import { isInitialIncarnation } from '../../core/controller/index.ts';
+import { isInitialIncarnation, OWN_JOIN } from '../../core/controller/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
 import type { Fault, NodeIndex } from '../../sim/index.ts';
 import type { Obstacle } from '../../sim/property/acceptance-result.ts';
@@ -127,7 +127,7 @@ export class ClusterSurvey implements ClusterMonitor {
       const { operating, joining } = membership;
       return (
         operating.forwarding.pending.length > 0 ||
-        joining.forwarding.pending.some(({ payload }) => payload.node !== each)
+        joining.forwarding.pending.some(({ request }) => request !== OWN_JOIN)
       );
     });
     return node === undefined

@@ -11,6 +11,9 @@ const WHILE_BUSY = ['JOIN_IN_PROGRESS', 'CHANGE_IN_PROGRESS'];
 /** The refusals that a change of leader explains. */
 const WHILE_INTERRUPTED = [...WHILE_BUSY, 'TIMEOUT', 'NO_LEADER', 'TRANSFER_FAILED', 'NOT_CAUGHT_UP'];
 
+/** The start of the one `TOPOLOGY_CONFLICT` that a second cluster explains. */
+const KNOWS_OTHER_CLUSTER = 'the node knows of a cluster of its own';
+
 /**
  * Gives an operator's command to a member, and waits until it has succeeded and the cluster has settled. A refusal
  * fails the step at once, unless the cluster's own changes, its settings or another cluster explain it. The operator
@@ -28,8 +31,6 @@ export function* command(
     ...(cluster.ownChanges() > 0 ? WHILE_BUSY : []),
     ...(bounds.interruption > 0 ? WHILE_INTERRUPTED : []),
     ...(attempts > 1 ? ['TIMEOUT'] : []),
-    // Gossip lists the nodes of another cluster as alive for a while after they have been powered off.
-    ...(body.kind === 'join' && cluster.hasSeenOtherCluster ? ['TOPOLOGY_CONFLICT'] : []),
   ];
   const goal = {
     name,
@@ -46,7 +47,9 @@ export function* command(
     if (received.outcome.kind !== 'refused') return null;
     const { code, found } = received.outcome.refusal;
     what = `${view.name(via)} refuses it with ${code} (${found})`;
-    const isFinal = !explained.includes(code);
+    // Gossip lists the nodes of another cluster as alive for a while after they have been powered off.
+    const isStaleGossip = cluster.hasSeenOtherCluster && found.startsWith(KNOWS_OTHER_CLUSTER);
+    const isFinal = !explained.includes(code) && !isStaleGossip;
     if (!isFinal && view.now >= sentAt + bounds.entry) {
       response = controls.request(via, { ...body, tag: 0 });
       sentAt = view.now;

@@ -77,8 +77,9 @@ export class Durability {
     while (index < lastIndexOf(log) && termOf(log, index) < term) index += 1;
     if (vote !== node || termOf(log, index) !== term) return null;
     // The step may have appended a configuration after its commit.
-    const hasMajority = configurationsIn(image)
-      .slice(-2)
+    const configurations = configurationsIn(image);
+    const hasMajority = configurations
+      .slice(configurations.some((each) => each.index > index) ? -2 : -1)
       .some(({ members }) => this.countHolders(members, index, term) >= majorityOf(members));
     return hasMajority ? index : null;
   }
