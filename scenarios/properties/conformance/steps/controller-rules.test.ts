@@ -40,10 +40,16 @@ testRule(
   ],
 );
 
-testRule('peers-are-the-members', 'a removal', { ...PEERS, 'after.configuration.members.length': 2 }, [
-  [SKIPPED, { after: FOLLOWER }, { 'after.durable.removed': true }, { 'after.durable.incarnation': 2 }],
-  ['incarnation of ctrl2', { 'is.status.peers.1.incarnation': 9 }],
-]);
+testRule(
+  'peers-are-the-members',
+  'a removal',
+  { ...PEERS, 'was.settled': 1, 'after.configuration.members.length': 2 },
+  [
+    [SKIPPED, { after: FOLLOWER }, { 'after.durable.removed': true }, { 'after.durable.incarnation': 2 }],
+    ['incarnation of ctrl2', { 'is.status.peers.1.incarnation': 9 }],
+    ['incarnation of ctrl3', { 'after.configuration.index': 4 }, { after: FOLLOWER, 'is.settled': 2 }],
+  ],
+);
 
 testRule('word-goes-with-its-leader', 'an online leader', { ...PEERS, 'was.status.leaderReport.from': 1 }, [
   [SKIPPED, { 'was.status.leaderReport': null }],

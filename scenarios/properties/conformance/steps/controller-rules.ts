@@ -1,6 +1,6 @@
 import { compareBallots, isInitialIncarnation } from '../../../../core/controller/index.ts';
 import { holdsLease } from '../../../../core/raft/index.ts';
-import { isVoterIn } from '../../tracking/log-reading.ts';
+import { isVoterIn, settledConfiguration } from '../../tracking/log-reading.ts';
 import { controllerRule, RAFT_MESSAGES, sentTo } from './step.ts';
 import type { ControllerStep, Rule } from './step.ts';
 
@@ -89,17 +89,21 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     id: 'peers-are-the-members',
     subject: 'status-convergence',
     sentence:
-      'A member monitors every other member of a new configuration, under the incarnation that the configuration names.',
+      'A member monitors every other member of its latest and of its last committed configuration, under the latest incarnation that they name.',
     requirements: ['S1.3'],
-    when: ({ node, before, after }) =>
-      before.configuration !== after.configuration &&
+    when: ({ node, before, after, was, is }) =>
+      (before.configuration !== after.configuration || was.settled !== is.settled) &&
       !after.durable.removed &&
       after.configuration.members.some(
         ({ id, incarnation }) => id === node && incarnation === after.durable.incarnation,
       ),
     check(step) {
       const { node, after, is } = step;
-      const other = after.configuration.members.find(
+      const latest = after.configuration.members;
+      const leaving = settledConfiguration({ raft: after, settled: is.settled }).members.filter(
+        ({ id }) => !latest.some((member) => member.id === id),
+      );
+      const other = [...latest, ...leaving].find(
         ({ id, incarnation }) => id !== node && is.status.peers[id]?.incarnation !== incarnation,
       );
       return other === undefined

@@ -15,7 +15,7 @@ const append = (fields: object = {}): Patch =>
 const response = (fields: object = {}): Patch => ({
   before: LEADER,
   'before.role.progress.1.ackedSentAt': 5,
-  ...receive('append-response', { success: true, index: 2, sentAt: 5, ...fields }),
+  ...receive('append-response', { success: true, incarnation: 2, index: 2, sentAt: 5, ...fields }),
 });
 const COMPACTS = { 'after.durable.snapshot.index': 4 };
 
@@ -61,6 +61,10 @@ it('never lets the monitor skip an unusual step', () => {
     { ...response(), 'before.role.progress.1.inflight': [3] },
     receive('vote', { preVote: false }),
     { ...receive('vote', { preVote: true }), 'after.leader': 1 },
+    receive('vote', { preVote: true, to: 9 }),
+    append({ to: 9 }),
+    response({ incarnation: 9 }),
+    { ...append({ commit: 2 }), 'before.configuration.index': 4, 'after.commit': 2 },
     receive('snapshot'),
   ];
   expect(unusual.filter((step) => classify(step) !== -1)).toEqual([]);
