@@ -56,6 +56,7 @@ chaos:
     secondCluster: 20%
     hastyOperators: 65%
     lateMessages: 50%
+    outdatedVoter: 50%
   lasts: 500ms..12s
   armed: 40%
   absent: 30%

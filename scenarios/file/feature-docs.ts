@@ -38,6 +38,8 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   hastyOperators:
     'Operators send concurrent, repeated and contradictory requests of every kind, some of them during elections.',
   lateMessages: 'Some messages arrive many seconds late, or twice.',
+  outdatedVoter:
+    'Before the episodes, a member is replaced while one voter receives nothing. That voter keeps requesting votes from the member that is gone.',
   checkTimeout:
     'With `balancer`: its health checks have their own timeout, so that frequent ones pass on a slow network.',
 };

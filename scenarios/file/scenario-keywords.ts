@@ -111,6 +111,7 @@ export const FEATURE_NAMES = [
   'secondCluster',
   'hastyOperators',
   'lateMessages',
+  'outdatedVoter',
   'checkTimeout',
 ] as const;
 

@@ -14,7 +14,7 @@ export interface DrawnFeatures {
   readonly names: readonly FeatureName[];
   /** The scenario with the keys of these features. */
   readonly scenario: Scenario;
-  /** The time for which the episodes wait, because the cluster has yet to form. */
+  /** The time for which the episodes wait for the features' openings. */
   readonly openingLength: Micros;
 }
 

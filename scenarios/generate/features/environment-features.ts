@@ -12,7 +12,7 @@ import type { ActionGenerator, Feature } from './feature.ts';
 import { generateLateMessages } from './late-messages.ts';
 import { generateOperatorSessions } from './operator-sessions.ts';
 import { generateLongOutage, generateQuorumLoss } from './outages.ts';
-import { generateMissedReplacement } from './replacement.ts';
+import { generateMissedReplacement, OUTDATED_VOTER } from './replacement.ts';
 import { generateSecondCluster } from './second-cluster.ts';
 
 /** The features that change what surrounds the controllers: services, clients, operators and faults. */
@@ -79,6 +79,13 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   secondCluster: { label: 'second cluster', actions: generateSecondCluster },
   hastyOperators: { label: 'hasty operators', actions: generateOperatorSessions },
   lateMessages: { label: 'late messages', actions: generateLateMessages },
+  outdatedVoter: {
+    label: 'outdated voter',
+    // The cluster must exist from the start, keep that voter, and have a majority without it and the replaced member.
+    fits: ({ voters }, earlier) =>
+      voters >= 4 && !earlier.some((name) => ['bootstrap', 'init', 'eviction'].includes(name)),
+    opening: OUTDATED_VOTER,
+  },
 };
 
 /** Generates a join with a fault at one of its steps. Sometimes the node's API comes up later than its Raft port. */

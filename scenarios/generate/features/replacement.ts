@@ -1,7 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
-import type { Micros, NodeRef, Stream } from '../../../sim/index.ts';
+import type { AwaitedState, Micros, NodeRef, Stream } from '../../../sim/index.ts';
 import type { ScenarioAction } from '../../file/scenario.ts';
-import type { FeatureContext } from './feature.ts';
+import type { FeatureContext, Opening } from './feature.ts';
 
 /**
  * Generates replacements of a member by a blank node with the same name, while a voter is isolated. The voter
@@ -31,6 +31,37 @@ export function generateMissedReplacement(
     { at, fault: { kind: 'crash', node: '@leader', for: stream.int(scale, 2 * scale) } },
   ];
 }
+
+/**
+ * Replaces a member by a blank node with the same name, while one voter receives nothing. The voter's own messages arrive,
+ * so its pre-votes keep addressing an incarnation that is gone. This is an opening, because other faults would defeat
+ * most attempts.
+ */
+export const OUTDATED_VOTER: Opening = {
+  length: 24 * SECOND,
+  actions({ voters, end }, stream) {
+    const voter = stream.pick(voters);
+    const others = voters.filter((each) => each !== voter);
+    const node = stream.pick(others);
+    const removed = (delay: Micros): AwaitedState => ({ state: 'removal-committed', within: end, delay });
+    return [
+      { at: 0, fault: { kind: 'partition', groups: [[voter], others], oneWay: true, for: end - 2 * SECOND } },
+      {
+        at: 0,
+        after: { state: 'leader-serving', within: end / 2 },
+        operator: { kind: 'remove', node, via: '@leader' },
+      },
+      {
+        at: 0,
+        after: removed(SECOND),
+        fault: { kind: 'diskWipe', node: '@removed', for: 100 * MILLISECOND },
+      },
+      { at: 0, after: removed(2 * SECOND), operator: { kind: 'join', node } },
+      // Members ignore pre-votes while they have a leader.
+      { at: end / 2, fault: { kind: 'crash', node: '@leader', for: end / 2 - 2 * SECOND } },
+    ];
+  },
+};
 
 /** Adds the actions that make a spare blank, whether or not it is a member, and returns the time of its start. */
 export function restartBlank(node: NodeRef, at: Micros, actions: ScenarioAction[], stream: Stream): Micros {
