@@ -11,6 +11,8 @@ const exchange = (parts) =>
   new Promise((done) => {
     const socket = net.connect(server.address().port);
     let text = '';
+    // A part that crosses the server's close resets the connection.
+    socket.on('error', () => {});
     socket.on('data', (data) => (text += data)).on('close', () => done(text.split('\r\n')[0]));
     parts.forEach((part, at) => setTimeout(() => socket.writable && socket.write(part), at * 60));
   });
