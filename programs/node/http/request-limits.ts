@@ -75,7 +75,7 @@ export class RequestLimits {
       });
     };
     wait(part);
-    socket.afterRead = () => {
+    afterParsing(socket, () => {
       const incoming = socket.parser?.incoming ?? null;
       if (part === null) startedAt = kernel.now;
       if (!socket.parser) wait(null);
@@ -86,7 +86,7 @@ export class RequestLimits {
         wait(isFollowed ? 'headersTimeout' : incoming.complete ? null : 'requestTimeout');
       } else if (part === null) wait('headersTimeout');
       last = incoming;
-    };
+    });
     whenClosed(socket, () => wait(null));
   }
 
@@ -94,6 +94,20 @@ export class RequestLimits {
   private nextCheckAt(time: Micros): Micros {
     return this.since + Math.ceil((time - this.since) / this.interval) * this.interval;
   }
+}
+
+/**
+ * Calls back each time Node's HTTP server has parsed data, which a stream may have buffered for a while. It wraps the
+ * listener that the server has just added. The property `listener` lets Node remove the wrapper, as for `once`.
+ */
+function afterParsing(socket: ServedSocket, action: () => void): void {
+  const listener = socket.listeners('data').at(-1) as ((data: Buffer) => void) | undefined;
+  if (listener === undefined) return;
+  const wrapper = (data: Buffer): void => {
+    listener(data);
+    action();
+  };
+  socket.removeListener('data', listener).on('data', Object.assign(wrapper, { listener }));
 }
 
 /** Passes the timeout to Node's socket error handler, which responds with 408. */

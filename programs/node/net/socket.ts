@@ -55,7 +55,6 @@ export class Socket extends SocketDetails implements ConnectionUser {
   readonly #idle = new IdleTimeout(this);
   #referenced = true;
   #hasSeenEnd = false;
-  #afterRead: (() => void) | null = null;
   /** Receives data instead of the stream; see `divertTo`. */
   #reader: Reader | null = null;
   #attempts: ConnectionAttempts | null = null;
@@ -85,11 +84,6 @@ export class Socket extends SocketDetails implements ConnectionUser {
   /** Callbacks that run on destroy, before the `close` event. */
   get whenClosed(): (() => void)[] {
     return this.#whenClosed;
-  }
-
-  /** Sets the callback that runs each time received data has been delivered. */
-  set afterRead(action: () => void) {
-    this.#afterRead = action;
   }
 
   get _bytesDispatched(): number {
@@ -226,7 +220,6 @@ export class Socket extends SocketDetails implements ConnectionUser {
     this._unrefTimer();
     const hasRoom = this.#reader?.received(data) ?? this.#ownBuffer?.deliver(data) ?? this.push(data);
     if (!hasRoom) this.#isHeld = true;
-    this.#afterRead?.();
     return hasRoom;
   }
 
