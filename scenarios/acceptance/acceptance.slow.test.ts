@@ -245,6 +245,25 @@ describe('the phase', () => {
     expect(order).toEqual(['response', 'recover']);
   });
 
+  it("waits for a delayed copy of an operator's request that has got its response", () => {
+    const faults = [
+      { at: '10s', slow: { node: 'operator', latency: '30s', for: '1ms' } },
+      { at: '10s', transfer: {}, by: 'operator' },
+    ];
+    const order: string[] = [];
+
+    run({
+      ...prepare(generateRun(scenarioWith({ faults, duration: '20s', acceptance: [] }), 1)),
+      watch: () => ({
+        onRequest: (_node, _id, { kind }, _origin, sentAt) =>
+          kind === 'operate' && order.push(sentAt === 10_000_000 ? 'delayed request' : 'retry'),
+        onAcceptance: ({ kind, step }) => kind === 'completed' && order.push(step),
+      }),
+    });
+
+    expect(order).toEqual(['retry', 'delayed request', 'recover']);
+  });
+
   it('does not depend on the selected properties', () => {
     const generated = generateRun(scenarioWith({ acceptance: 'drawn' }), 1);
     expect(run({ ...prepare(generated), families: [] }).hash).toBe(run(prepare(generated)).hash);

@@ -6,6 +6,9 @@ import { LogGrowth } from '../properties/guarantees/recovery/settled.ts';
 import { powerOff } from './phase.ts';
 import type { Phase } from './phase.ts';
 
+/** The kinds of message that carry an operator's request, to a controller or from there to the leader. */
+const OPERATOR_REQUESTS = ['init', 'join', 'join-ask', 'operate', 'operate-ask'];
+
 /** Lets the nodes restart after the faults, and powers off other clusters, which would compete for blank nodes. */
 export function* endFaults(phase: Phase): Routine {
   const { cluster, view, bounds, settings } = phase;
@@ -42,19 +45,22 @@ export function* loseMinority(phase: Phase, random: Stream): Routine<boolean> {
  * cluster has formed, or if it has lost the disks of a majority.
  */
 export function* recover(phase: Phase): Routine<boolean> {
-  const { cluster, context, settings, bounds, controls, minority } = phase;
+  const { cluster, context, settings, bounds, controls, minority, view } = phase;
   if (cluster.id === 0 || (cluster.hasLostDisks && !cluster.canElectLeader())) return false;
   // A client gives up after the first attempt that ends past its timeout, and a controller after its own timeout.
   const clients = (context.clientTimeout ?? 0) + (context.clientAttemptTimeout ?? 0);
   const requests =
     clients + Math.max(settings.operate.timeout, settings.join.timeout + settings.join.bindTimeout);
-  const within = bounds.election + requests + settlingTime(phase);
+  // A delayed copy of an operator's request takes effect again, even after the operator has got its response.
+  const arrivedBy = Math.max(...OPERATOR_REQUESTS.map((kind) => controls.arrivedBy(kind)));
+  const within = Math.max(0, arrivedBy - view.now) + bounds.election + requests + settlingTime(phase);
   const growth = new LogGrowth(everywhereWithin(context));
   yield* phase.steps.reach({ name: 'recovery', description: 'the recovery', within }, () => {
     // Requests and messages from the time of the faults can still form a cluster, or change the voters.
     for (const node of cluster.rivals()) powerOff(phase, node);
     if (minority.length > 0 && !cluster.canElectLeader())
       for (const node of minority.splice(0)) controls.start(node);
+    if (view.now <= arrivedBy) return { nodes: [], what: "an operator's request is still in flight" };
     return cluster.whyNotReady(growth) ?? cluster.waitingClient() ?? cluster.forwardingNode();
   });
   return true;

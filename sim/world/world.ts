@@ -163,7 +163,8 @@ export class World<T extends ProcessTypes> {
     this.additions = new Additions<T>({ world, machines, names, network, links, power, agenda });
     if (order !== undefined) hooks.attach(order.attach({ world, view, power, agenda }));
     const phaseOf = order === undefined ? spec.system.acceptance?.bind(spec.system) : undefined;
-    this.acceptance = phaseOf && new AcceptanceDriver<T>(phaseOf, world, view, this.additions);
+    this.acceptance =
+      phaseOf && new AcceptanceDriver<T>(phaseOf, world, view, { additions: this.additions, network });
     this.view = view;
     this.hideInspections = (hide) => {
       view.inspect = hide;

@@ -3,6 +3,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import type { WorldView } from '../../property/world-view.ts';
+import type { Network } from '../network/network.ts';
 import type { AcceptanceControls, AcceptancePhase, Routine } from '../spec/acceptance.ts';
 import type { RunSpan } from '../spec/system.ts';
 import { ACCEPTANCE } from '../state/world-event.ts';
@@ -36,7 +37,7 @@ export class AcceptanceDriver<T extends ProcessTypes> {
     phaseOf: (controls: AcceptanceControls<T>) => AcceptancePhase<T>,
     world: WorldState<T>,
     view: WorldView<T>,
-    additions: Additions<T>,
+    { additions, network }: { readonly additions: Additions<T>; readonly network: Network<T> },
   ) {
     this.world = world;
     this.additions = additions;
@@ -47,6 +48,7 @@ export class AcceptanceDriver<T extends ProcessTypes> {
     } = phaseOf({
       view,
       request: (node, body) => this.request(node, body),
+      arrivedBy: (kind) => network.arrivedBy(kind),
       fault: (fault) => additions.fault(fault),
       start: (node) => additions.start(node),
       report: (result) => this.report(result),

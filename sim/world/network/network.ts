@@ -1,4 +1,5 @@
 import type { Micros } from '../../clock/micros.ts';
+import { missing } from '../../errors/missing.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Stream } from '../../random/stream.ts';
 import { LOOPBACK, Link } from '../state/link.ts';
@@ -23,6 +24,8 @@ export class Network<T extends ProcessTypes> {
   private readonly fifo: boolean;
   /** The bandwidth of each link in bytes per second, or 0 for unlimited. */
   private readonly bandwidth: number;
+  /** By kind of message: the latest arrival that has been scheduled. */
+  private readonly lastArrivals: Float64Array;
   /** The outcome of the most recent send. */
   fate: Fate = 'sent';
 
@@ -33,6 +36,12 @@ export class Network<T extends ProcessTypes> {
     this.profile = profile;
     this.fifo = profile.order === 'fifo';
     this.bandwidth = profile.bandwidth ?? 0;
+    this.lastArrivals = new Float64Array(world.system.messageKinds.length);
+  }
+
+  /** Returns the true time by which all messages of a kind that are now in flight have arrived. A clog may hold others. */
+  arrivedBy(kind: string): Micros {
+    return this.lastArrivals[this.world.system.messageKinds.indexOf(kind)] ?? missing(`message kind ${kind}`);
   }
 
   /** Returns the link from one node to another, and creates it on first use. */
@@ -155,6 +164,7 @@ export class Network<T extends ProcessTypes> {
 
   private enqueue(link: Link<T>, event: WorldEvent<T>): void {
     if (this.fifo && link.latencyMax > link.usualLatencyMax) link.slowed.push({ event, arrival: event.time });
+    if (event.time > (this.lastArrivals[event.number] ?? 0)) this.lastArrivals[event.number] = event.time;
     this.world.queue.push(event);
   }
 

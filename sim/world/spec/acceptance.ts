@@ -1,3 +1,4 @@
+import type { Micros } from '../../clock/micros.ts';
 import type { Fault } from '../../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { AcceptanceResult } from '../../property/acceptance-result.ts';
@@ -12,6 +13,8 @@ export interface AcceptanceControls<T extends ProcessTypes> {
   readonly view: WorldView<T>;
   /** Sends a request as the plan would. The result returns its response, or undefined while there is none. */
   request(node: NodeIndex, body: T['Request']): () => T['Response'] | undefined;
+  /** Returns the true time by which all messages of a kind that are now in flight have arrived. */
+  arrivedBy(kind: string): Micros;
   fault(fault: Fault): void;
   /** Powers on a node that is down. That does not count as a fault. */
   start(node: NodeIndex): void;
