@@ -27,7 +27,11 @@ export function onHeartbeat(
 ): StatusState {
   if (message.to !== context.raft.durable.incarnation) return status;
   const peer = status.peers[from] ?? statusOfUnknownSender(message, context);
-  if (peer === undefined || peer.incarnation !== message.incarnation) return status;
+  if (peer === undefined || peer.incarnation !== message.incarnation) {
+    if (from === context.raft.leader && message.view !== null)
+      out.send(from, echoOf(message, status, context));
+    return status;
+  }
   const seen = updatePeer(peer, message, mayHaveQueued(status, context), context.now);
   const online = context.now < deadlineOf(seen, context.settings.heartbeat) && seen.provenAt >= 0;
   const current = online === seen.online ? seen : withOnline(seen, online);
@@ -46,6 +50,24 @@ export function onHeartbeat(
   if (online && next.expiresAt > deadlineOf(current, context.settings.heartbeat))
     return armExpiryTimer(next, context, out);
   return next;
+}
+
+/**
+ * Returns the heartbeat with which a follower responds to a leader whose join it has yet to find in its log. It does not
+ * monitor that leader, which would otherwise list it as offline for as long as it catches up.
+ */
+function echoOf(message: StatusHeartbeat, status: StatusState, context: StatusContext): StatusHeartbeat {
+  return {
+    kind: 'heartbeat',
+    incarnation: message.to,
+    to: message.incarnation,
+    sentAt: context.now,
+    echo: message.sentAt,
+    latest: message.sentAt,
+    held: mayHaveQueued(status, context) ? -1 : 0,
+    preferred: context.settings.preferredLeader,
+    view: null,
+  };
 }
 
 /**

@@ -140,11 +140,11 @@ describe('a member that has missed the join of its leader', () => {
   const lacksLeader: Change = (world) => world.respond(1, { list: [row(0), row(1)] });
   const learns: Change = (world) => world.respond(1, { list: [row(0), row(1), row(2)] });
 
-  it('must be online within 3 s, so that a stalled catch-up is found', () => {
+  it('must be online within 3 s', () => {
     expect(truthAfter(lacksLeader, leads(2))).toMatchObject({ online: true, since: 2 });
   });
 
-  it('gets the 3 s again when it learns of that join', () => {
-    expect(truthAfter(lacksLeader, leads(2), learns)).toMatchObject({ online: true, since: 3 });
+  it('gets no more time when it learns of that join', () => {
+    expect(truthAfter(lacksLeader, leads(2), learns)).toMatchObject({ online: true, since: 2 });
   });
 });

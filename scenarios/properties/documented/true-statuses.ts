@@ -46,16 +46,10 @@ export class TrueStatuses {
    * lease that may have been too brief to be observed.
    */
   private readonly elected = new Set<number>();
-  /**
-   * By member and peer: the true time at which the running member has learned of that peer's join. Only then does it
-   * send heartbeats to it. One that does not learn of its leader within the 3 s still misses them.
-   */
-  private readonly learnedAt: Micros[][];
 
   private constructor(world: Observation) {
     this.world = world;
     this.truths = world.controllers.map(() => []);
-    this.learnedAt = world.controllers.map(() => []);
     world.listen({
       onResponses: (node, before) => this.onResponses(node, before),
       onConditions: () => this.refresh(),
@@ -114,13 +108,7 @@ export class TrueStatuses {
   private onResponses(node: number, before: Responses | undefined): void {
     const now = this.world.responses(node);
     if (now?.isMember === true) this.hasBeenMember[node] = true;
-    if (!hasSameRoleAndMembers(before, now)) {
-      if (rowOf(before, node) !== undefined)
-        for (const { id, incarnation } of now?.list ?? [])
-          if (rowOf(before, id)?.incarnation !== incarnation)
-            (this.learnedAt[node] ?? [])[id] = this.world.now;
-      this.refresh();
-    }
+    if (!hasSameRoleAndMembers(before, now)) this.refresh();
     for (const { id, online } of now?.list ?? []) {
       const truth = this.of(node, id);
       if (truth === undefined || rowOf(before, id)?.online === online) continue;
@@ -181,7 +169,7 @@ export class TrueStatuses {
     if (data?.incarnation !== incarnation || data.cluster !== world.disk(observer)?.cluster) return 'broken';
     if (this.hasBeenMember[subject] === true && world.responses(subject)?.isMember === false)
       return 'degraded';
-    // A controller sends no heartbeats to non-members. A leader soon tells it of new ones.
+    // A controller sends no heartbeats to non-members, except to its leader.
     const isUnknown = world.responses(subject) !== undefined && !this.lists(subject, observer);
     return isUnknown && condition === 'works' && reference === observer ? 'degraded' : condition;
   }
@@ -196,8 +184,7 @@ export class TrueStatuses {
     const from = isSame
       ? previous.since
       : Math.max(world.inTimeFrom(observer, reference), world.inTimeFrom(reference, subject));
-    const learnedAt = online === true ? (this.learnedAt[subject]?.[reference] ?? 0) : 0;
-    const since = Math.max(from, next.since, learnedAt, world.connection(reference, subject).since);
+    const since = Math.max(from, next.since, world.connection(reference, subject).since);
     if (isSame && since === previous.since) return false;
     const truth = { observer, subject, online, reference, since };
     (this.truths[observer] ?? [])[subject] = truth;
