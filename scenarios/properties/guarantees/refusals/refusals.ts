@@ -62,8 +62,8 @@ class RefusalMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   /** By leader: its join in progress. */
   private readonly joins = new Map<number, StartedJoin>();
-  /** By controller and request id: the true time at which a request without a response has arrived. */
-  private readonly open = new Map<number, Map<number, Micros>>();
+  /** By controller and request id: the true time and the event in which a request without a response has arrived. */
+  private readonly open = new Map<number, Map<number, { readonly at: Micros; readonly event: number }>>();
 
   constructor(record: RefusalRecord, report: Reporter) {
     this.record = record;
@@ -97,14 +97,16 @@ class RefusalMonitor implements ClusterMonitor {
   }
 
   onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    if (body.kind !== 'api-outage') this.open.get(node)?.set(id, this.view.now);
+    if (body.kind !== 'api-outage')
+      this.open.get(node)?.set(id, { at: this.view.now, event: this.view.events });
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
     const { record } = this;
     const open = this.open.get(node);
-    const from = open?.get(id);
-    if (open === undefined || from === undefined) return;
+    const arrival = open?.get(id);
+    if (open === undefined || arrival === undefined) return;
+    const from = arrival.at;
     open.delete(id);
     if (body.kind === 'init-refused')
       this.check(node, `init with ${body.code}`, initReasons(record, node, body.code, from));
@@ -118,7 +120,8 @@ class RefusalMonitor implements ClusterMonitor {
       this.check(node, 'a client with BUSY', [
         [
           'a forwarded read without a response',
-          record.context.controller?.forwarding === true && this.view.now > from,
+          // No time passes between the steps in which a node handles what has arrived during its pause.
+          record.context.controller?.forwarding === true && this.view.events > arrival.event,
         ],
         [OCCUPIED, memberNodes(this.view).some((each) => record.wasOccupied(each, from))],
       ]);
