@@ -67,6 +67,20 @@ describe('the property dynamic-threshold', () => {
     expect(other.violated).toEqual(['dynamic-threshold']);
   });
 
+  it.each([
+    ['the initial average', 125 * MS, []],
+    ['its old average', 125 * MS - 3125, ['dynamic-threshold']],
+  ])(
+    'checks a peer that returns with %s, after another incarnation has replaced it',
+    (_, delay, violated) => {
+      const message = heartbeat(1, 0, {});
+      const fixture = proven()
+        .peer(0, 1, { incarnation: 99 })
+        .peer(0, 1, { incarnation: message.incarnation });
+      expect(hears(fixture, message, delay).violated).toEqual(violated);
+    },
+  );
+
   it('allows a late timeout on a node that was paused', () => {
     const fixture = proven();
     fixture

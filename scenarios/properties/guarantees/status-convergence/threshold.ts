@@ -130,11 +130,14 @@ export class DynamicThreshold {
     for (let id = 0; id < count; id += 1) {
       const before = was.peers[id];
       const after = now.peers[id];
-      if (before === after) continue;
-      // A controller forgets a peer that leaves the configuration, even through a rollback.
-      if (after === undefined) this.close(this.indexOf(node, id));
-      if (before === undefined || after === undefined) continue;
-      if (!before.online || after.online || before.incarnation !== after.incarnation) continue;
+      if (before === undefined || before === after) continue;
+      // A controller forgets a peer that leaves the configuration, even through a rollback. An older
+      // configuration that it replays can also replace the peer's incarnation for a while.
+      if (after?.incarnation !== before.incarnation) {
+        this.close(this.indexOf(node, id));
+        continue;
+      }
+      if (!before.online || after.online) continue;
       const estimate = this.estimates[this.indexOf(node, id)];
       if (estimate === undefined) continue;
       this.report.exercise('dynamic-threshold');
