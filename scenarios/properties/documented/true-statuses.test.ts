@@ -65,6 +65,15 @@ describe('the true status of a member', () => {
       cut(2, 3),
       leads(2),
     ],
+    [
+      'a new leader needs a voter that has lost its disk',
+      undefined,
+      ...fourVoters,
+      cut(1, 2),
+      disk(3, 1, 41),
+      wins(2),
+    ],
+    ['it does not list the observer, which leads', true, lists(1, 1, 2), leads(0)],
     ['a leader that hands over without a lease does not reach it', true, cut(1, 2), wins(2), transfers(2)],
     ['a leader that hands over with a lease does not reach it', false, cut(1, 2), leads(2), transfers(2)],
     [

@@ -171,7 +171,8 @@ export class TrueStatuses {
       return 'degraded';
     // A controller sends no heartbeats to non-members, except to its leader.
     const isUnknown = world.responses(subject) !== undefined && !this.lists(subject, observer);
-    return isUnknown && condition === 'works' && reference === observer ? 'degraded' : condition;
+    const hasLeader = reference !== observer || world.responses(observer)?.holdsLease === true;
+    return isUnknown && condition === 'works' && !hasLeader ? 'degraded' : condition;
   }
 
   /** Replaces a true status if it or one of its connections has changed, and returns whether it did. */
@@ -228,7 +229,11 @@ export function formatStatus(online: boolean): string {
 /** Returns the best condition under which a node reaches a majority of the voters that it lists. */
 function connectionToMajority(world: Observation, node: number): Condition {
   const voters = world.responses(node)?.list.filter(({ isVoter }) => isVoter) ?? [];
-  const conditions = voters.map(({ id }) => world.connection(node, id).condition);
+  const conditions = voters.map(({ id, incarnation }) => {
+    const { condition } = world.connection(node, id);
+    // A node with another disk does not respond, unless the log already has it as the listed voter's successor.
+    return condition === 'works' && world.disk(id)?.incarnation !== incarnation ? 'degraded' : condition;
+  });
   const count = (condition: Condition): number => conditions.filter((each) => each === condition).length;
   if (2 * count('works') > voters.length) return 'works';
   return 2 * count('broken') < voters.length ? 'degraded' : 'broken';

@@ -77,7 +77,7 @@ export class SlowNetwork {
   private readonly members: readonly number[];
   /**
    * By observer and subject: the last true time at which the subject did not know that the observer is a
-   * member, and so sent it no heartbeats.
+   * member, and so did not monitor it.
    */
   private readonly nonMemberAt: Micros[] = [];
   /** By node: the true time of its last check. */
@@ -218,7 +218,7 @@ export class SlowNetwork {
     return from;
   }
 
-  /** Returns whether a peer is down or has the node in its configuration. It sends no heartbeats to non-members. */
+  /** Returns whether a peer is down or has the node in its configuration. It does not monitor non-members. */
   private knowsAsMember(peer: number, node: number): boolean {
     const members = asController(this.view.state(peer))?.raft.configuration;
     const own = asController(this.view.state(node))?.raft.durable.incarnation;
