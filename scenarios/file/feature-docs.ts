@@ -39,7 +39,7 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
     'Operators send concurrent, repeated and contradictory requests of every kind, some of them during elections.',
   lateMessages: 'Some messages arrive many seconds late, or twice.',
   outdatedVoter:
-    'Before the episodes, a member is replaced while one voter receives nothing. That voter keeps requesting votes from the member that is gone.',
+    'Before the episodes, a member is replaced while one voter receives nothing. The leader then crashes, and that voter requests votes from the member that is gone. It needs four voters, no bootstrap and no eviction, and a `--duration`, if given, of at least 90 s.',
   checkTimeout:
     'With `balancer`: its health checks have their own timeout, so that frequent ones pass on a slow network.',
 };

@@ -81,13 +81,14 @@ export function generateChaosActions(
   if (controller === undefined) return delayActions(faults, start);
   const shared = { ...context, controller, clients: size.clients };
   const opening = { ...shared, end: features.openingLength, earlier: [] };
+  const bootstraps = features.names.some((name) => name === 'bootstrap' || name === 'init');
   const trials = { ...shared, end: Math.max(0, stop - trialsFrom), earlier: [] };
   return [
     ...withFeatureActions(features, 'opening', opening),
     ...(chaos.trialsFor === undefined
       ? []
       : [
-          ...generateBootstrapTrials(opening, streams.stream('draw/trials/bootstrap')),
+          ...(bootstraps ? generateBootstrapTrials(opening, streams.stream('draw/trials/bootstrap')) : []),
           ...delayActions(
             generateTrials(trials, start - trialsFrom, streams.stream('draw/trials')),
             trialsFrom,

@@ -15,7 +15,7 @@ interface EpisodeContext {
   readonly timing: Timing;
   /** The threshold of the leaderless warning. */
   readonly warnAfter: Micros;
-  /** The time from which the cluster exists, and elects its first leader. */
+  /** The end of the features' openings. The cluster exists by then, but may have to elect a leader. */
   readonly start: Micros;
 }
 

@@ -58,7 +58,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const situation = generateSituation(file, streams, overrides);
   const situated = inSituation(file, situation);
   const size = generateSize(situated, streams, overrides);
-  const features = drawFeatures(situated, streams, size);
+  const features = drawFeatures(situated, streams, size, overrides.duration);
   const { scenario } = features;
   const system = generateSystem(scenario, streams);
   const local = generateTiming(scenario, streams, size.voters + size.spares, system);

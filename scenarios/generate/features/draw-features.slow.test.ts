@@ -79,6 +79,21 @@ describe('the seeds of the default scenario', () => {
     expect(all.filter((key) => !injected.has(key))).toEqual(['suspend']);
   });
 
+  it('have an outdated voter only if its opening leaves time for the episodes, and nothing evicts it', () => {
+    const seeds = SEEDS.filter((seed) => runs[seed - 1].features.drawn.includes('outdated voter'));
+    const evicting = {
+      ...chaos,
+      cluster: { ...chaos.cluster, config: { eviction: { after: [MINUTE, MINUTE] } } },
+    };
+    const others = seeds.flatMap((seed) => [
+      generateRun(chaos, seed, { duration: MINUTE }),
+      generateRun(evicting, seed),
+    ]);
+
+    expect(seeds).not.toEqual([]);
+    expect(others.flatMap(({ features }) => features.drawn)).not.toContain('outdated voter');
+  });
+
   it('draw every feature, except those that the trials replace', () => {
     const drawn = new Set(runs.flatMap(({ features }) => features.drawn));
     expect(drawn).toEqual(new Set(runs[0].features.all));

@@ -19,13 +19,19 @@ export interface DrawnFeatures {
 }
 
 /** Draws a seed's features. Each has its own streams, so a change to one leaves the draws of the others. */
-export function drawFeatures(file: Scenario, streams: Streams, nodes: NodeCounts): DrawnFeatures {
+export function drawFeatures(
+  file: Scenario,
+  streams: Streams,
+  nodes: NodeCounts,
+  duration?: Micros,
+): DrawnFeatures {
   const names: FeatureName[] = [];
   let scenario = file;
   for (const name of offeredBy(file)) {
     const feature = FEATURES[name];
     const stream = streams.stream(`draw/features/${name}`);
-    if (!stream.chance(file.chaos?.features?.[name] ?? 0) || feature.fits?.(nodes, names) === false) continue;
+    if (!stream.chance(file.chaos?.features?.[name] ?? 0)) continue;
+    if (feature.fits?.(nodes, names, { scenario, duration }) === false) continue;
     names.push(name);
     scenario = withDefaults(scenario, feature.keys?.(nodes, stream));
   }

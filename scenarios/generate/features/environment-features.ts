@@ -81,9 +81,12 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   lateMessages: { label: 'late messages', actions: generateLateMessages },
   outdatedVoter: {
     label: 'outdated voter',
-    // The cluster must exist from the start, keep that voter, and have a majority without it and the replaced member.
-    fits: ({ voters }, earlier) =>
-      voters >= 4 && !earlier.some((name) => ['bootstrap', 'init', 'eviction'].includes(name)),
+    fits({ voters }, _earlier, { scenario, duration = Infinity }) {
+      const { discovery, eviction } = scenario.cluster?.config ?? {};
+      const keepsItsMembers = discovery?.bootstrapExpect === undefined && !Array.isArray(eviction?.after);
+      // A majority must remain without that voter and the replaced member, and a minute for the episodes.
+      return keepsItsMembers && voters >= 4 && duration >= 90 * SECOND;
+    },
     opening: OUTDATED_VOTER,
   },
 };

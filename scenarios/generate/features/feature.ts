@@ -15,7 +15,7 @@ export interface Feature {
   /** The name in a run's summary. */
   readonly label: string;
   /** Whether a run with these nodes and the features that come before this one can have it. Default: always. */
-  fits?(nodes: NodeCounts, earlier: readonly FeatureName[]): boolean;
+  fits?(nodes: NodeCounts, earlier: readonly FeatureName[], run: RunOutline): boolean;
   /** Draws the scenario keys that switch it on. A key that the file or an earlier feature states wins. */
   keys?(nodes: NodeCounts, stream: Stream): FeatureKeys;
   readonly opening?: Opening;
@@ -33,6 +33,14 @@ export interface Opening {
 export interface NodeCounts {
   readonly voters: number;
   readonly spares: number;
+}
+
+/** What else is known about a run when a feature is drawn. */
+export interface RunOutline {
+  /** The scenario with the keys of the earlier features. */
+  readonly scenario: Scenario;
+  /** The length of the chaos phase, if an option has fixed it. Otherwise an opening extends the run. */
+  readonly duration: Micros | undefined;
 }
 
 /** The sections of a scenario that a feature can fill in. */

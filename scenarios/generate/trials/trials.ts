@@ -121,9 +121,8 @@ function generateMissedChange(context: FeatureContext, ownTime: Micros): readonl
   );
 }
 
-/** Generates the trials of a bootstrap, if the run begins with one. Their faults end before the episodes. */
+/** Generates the trials of the bootstrap with which a run begins. Their faults end before the episodes. */
 export function generateBootstrapTrials(context: FeatureContext, stream: Stream): readonly ScenarioAction[] {
-  if (context.end <= FORMATION_FAULTS_END) return [];
   const longest = FORMATION_FAULTS_END / 4;
   return Array.from({ length: stream.int(1, 4) }, () =>
     generateTrial(context, PROTOCOLS.bootstrap, FAULTS, { at: 0, within: 3 * longest }, longest, stream),
