@@ -66,34 +66,37 @@ describe('Viewstamped Replication', { timeout: 0 }, () => {
   );
 });
 
-/** The known bugs that a search finds, each with its scenario and the steps of its counterexample. */
+/**
+ * The known bugs that a search finds, each with its scenario and the steps of its counterexample. Random walks find most
+ * of the longer ones, so their lengths change with Raft's messages and timers.
+ */
 const FOUND_BY_SEARCH = [
   ['vote-twice-same-term', 'raft', 9],
   ['vote-not-persisted', 'raft-restarts', 6],
   ['vote-reset-on-same-term-stepdown', 'raft-restarts', 7],
   ['stale-vote-response-counted', 'raft-restarts', 7],
   ['prevote-counted-as-vote', 'raft', 4],
-  ['no-up-to-date-check', 'raft-restarts', 12],
+  ['no-up-to-date-check', 'raft-restarts', 18],
   ['reply-before-persist', 'raft-restarts', 8],
-  ['accept-lower-term-append', 'raft-restarts', 21],
-  ['no-prev-term-check', 'raft-restarts', 15],
+  ['accept-lower-term-append', 'raft-restarts', 19],
+  ['no-prev-term-check', 'raft-restarts', 17],
   ['truncate-on-match', 'raft-restarts', 13],
-  ['no-truncate-on-conflict', 'raft-restarts', 12],
+  ['no-truncate-on-conflict', 'raft-restarts', 14],
   ['append-without-skip', 'raft-restarts', 8],
   ['append-vouches-for-own-tail', 'raft-restarts', 13],
-  ['commit-beyond-agreed', 'raft-restarts', 19],
+  ['commit-beyond-agreed', 'raft-restarts', 22],
   ['leader-commits-alone', 'raft', 6],
   ['leader-counts-unsynced-self', 'raft-restarts', 14],
-  ['install-older-snapshot', 'raft-snapshots', 22],
-  ['append-instead-of-snapshot-at-boundary', 'raft-snapshots', 12],
-  ['snapshot-loses-config', 'raft-membership', 27],
+  ['install-older-snapshot', 'raft-snapshots', 26],
+  ['append-instead-of-snapshot-at-boundary', 'raft-snapshots', 16],
+  ['snapshot-loses-config', 'raft-membership', 13],
   ['single-change-without-own-term-commit', 'raft-membership', 6],
   ['two-changes-in-flight', 'raft-membership', 9],
   ['config-not-rolled-back', 'raft-membership', 18],
   ['learner-campaigns', 'raft-membership', 1],
   ['lease-survives-transfer', 'raft-leases', 11],
-  ['lease-without-vote-guard', 'raft-leases', 21],
-  ['lease-starts-at-ack', 'raft-leases', 12],
+  ['lease-without-vote-guard', 'raft-leases', 15],
+  ['lease-starts-at-ack', 'raft-leases', 13],
 ] as const;
 
 describe('the Raft core', { timeout: 0 }, () => {
