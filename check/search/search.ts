@@ -21,7 +21,7 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import type { Accepted } from '../accept-file.ts';
 import type { Variables } from '../project/env-file.ts';
 import { NEVER_CHANGED } from '../check-report.ts';
-import { isInShard, routesOf } from '../shard.ts';
+import { isInShard, ownsLimits, routesOf, sequentialPartOf } from '../shard.ts';
 import type { CheckShard } from '../shard.ts';
 import { chooseVariables, withPrefix, withSessions } from './adapt-steps.ts';
 import { Dispatcher } from './dispatcher.ts';
@@ -54,9 +54,9 @@ export class Search {
   readonly dispatcher: Dispatcher;
   /** The tables that the service changes on its own, and what holds data and cannot be compared. */
   background: Tasks['background']['result'] = { tables: [], uncompared: [] };
-  /** How many probes are left to the other shards. */
-  elsewhere = 0;
   private readonly settings: SearchSettings;
+  /** The probes that are left to the other shards. */
+  private readonly ofOtherShards: PlannedProbe[] = [];
   /** The keys of all probes ever enqueued, in any shard. `run` plans the first races twice. */
   private readonly plannedKeys = new Set<string>();
   /** This shard's probes that no round has taken, by falling priority. `runQueue` relies on that order. */
@@ -70,6 +70,11 @@ export class Search {
     this.settings = settings;
     this.results = new Results(settings.accepted, settings.host.directory);
     this.dispatcher = new Dispatcher(settings, () => this.results.major.length);
+  }
+
+  /** How many probes are left to the other shards. */
+  get elsewhere(): number {
+    return this.ofOtherShards.length;
   }
 
   /**
@@ -125,7 +130,7 @@ export class Search {
     }
     this.enqueue(planProbes(surveyed, steps, ignore));
     await this.runQueue();
-    if (this.settings.shard === null && this.queue.length === 0) await this.observeRefusals(surveyed, steps);
+    if (this.queue.length === 0) await this.observeLimits(surveyed, steps);
     if (this.results.logTables.length > 0) await this.observeReads(steps);
   }
 
@@ -146,6 +151,17 @@ export class Search {
     const unobserved = steps.filter(({ reads, status }) => reads === undefined && isSuccess(status));
     const surveys = await this.replayAll([...new Map(unobserved.map((each) => [each.route, each])).values()]);
     this.results.addReads(surveys.flatMap(({ reads }) => reads));
+  }
+
+  /** Finds the limits of this shard's routes, and whether a race of any shard competes for them. */
+  private async observeLimits(kinds: readonly SurveyedKind[], steps: readonly RoutedStep[]): Promise<void> {
+    const own = kinds.filter(({ route }) => ownsLimits(route, this.settings.shard));
+    await this.observeRefusals(own, steps);
+    const untested = new Set(this.results.limits.untested.map(({ route }) => route));
+    this.addToQueue(
+      this.ofOtherShards.flatMap((each) => sequentialPartOf(each, (route) => untested.has(route))),
+    );
+    await this.runQueue();
   }
 
   /** Replays the last refused requests of each route and status, to see whether a read has decided them. */
@@ -219,11 +235,15 @@ export class Search {
   private enqueue(probes: readonly PlannedProbe[]): void {
     const { shard } = this.settings;
     const fresh = probes.filter(({ key }) => !this.plannedKeys.has(key));
-    const own = fresh.filter(({ probe }) => shard === null || isInShard(probe, shard));
+    const isOwn = ({ probe }: PlannedProbe): boolean => shard === null || isInShard(probe, shard);
     for (const { key } of fresh) this.plannedKeys.add(key);
-    for (const planned of own) this.results.plan(planned);
-    this.elsewhere += fresh.length - own.length;
-    this.queue = [...this.queue, ...own].sort((a, b) => b.priority - a.priority);
+    for (const planned of fresh) if (!isOwn(planned)) this.ofOtherShards.push(planned);
+    this.addToQueue(fresh.filter(isOwn));
+  }
+
+  private addToQueue(probes: readonly PlannedProbe[]): void {
+    for (const planned of probes) this.results.plan(planned);
+    this.queue = [...this.queue, ...probes].sort((a, b) => b.priority - a.priority);
   }
 
   /** Runs the queued probes that have at least this priority. */

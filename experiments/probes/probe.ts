@@ -38,9 +38,9 @@ export interface Probe {
   readonly read?: readonly string[];
   /**
    * `best` runs only the most promising interleavings or faults, and `rest` only the others. The default is
-   * all of them.
+   * all of them. With `sequential`, a race runs none, and only finds out whether its requests compete.
    */
-  readonly part?: 'best' | 'rest';
+  readonly part?: 'best' | 'rest' | 'sequential';
   /** The interleaving or fault to try first, because it has produced a finding before. */
   readonly first?: Trigger;
   /** Whether the requests of a race are interleaved only if the first changes what the second reads. */
@@ -64,7 +64,7 @@ export interface ProbeListener {
 export interface ProbeEnd {
   /** The reason why the probe could not run, or null if it ran. */
   readonly skipped: string | null;
-  /** Whether it was skipped because the second request does not fit the data of the first, which leaves nothing to check. */
+  /** Whether it had nothing to check, as when the second request does not fit the data of the first. */
   readonly isInapplicable?: boolean;
   /** Whether it was skipped because a request fails without any interference. */
   readonly failsAlone?: boolean;

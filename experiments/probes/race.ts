@@ -45,6 +45,8 @@ export async function probeRace(run: ProbeRun): Promise<ProbeEnd> {
 
   if (!isSuccess(AB.statuses.A) || !isSuccess(serial.BA.statuses.B))
     return skipAsUnrepeatable(run.subject('A'), run.instability);
+  if (run.probe.part === 'sequential')
+    return { skipped: null, isInapplicable: true, competed: competedIn(run, serial) };
 
   let hasLearned = false;
   let needsTwoInstances = false;

@@ -16,6 +16,7 @@ export function probeCost(
 ): number {
   const requests = subjects[1] === undefined ? 1 : 2;
   const baseline = kind === 'race' ? requests * BASELINE.race : BASELINE.interruption;
+  if (part === 'sequential') return baseline;
   return (
     baseline +
     (part === 'rest' ? Math.max(BEST_PART, requests * calls - BEST_PART) : bestPartOf(requests * calls))

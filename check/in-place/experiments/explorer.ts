@@ -11,7 +11,7 @@ import { isIgnored } from '../../../experiments/verdict/effects.ts';
 import { isListed, majorFormOf, signatureOf } from '../../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
 import { Results } from '../../search/results.ts';
-import { isInShard, routesOf } from '../../shard.ts';
+import { isInShard, ownsLimits, routesOf, sequentialPartOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
 import { UntestedRoutes } from '../../untested-routes.ts';
 import type { Budget, Work } from '../budget/budget.ts';
@@ -229,7 +229,7 @@ export class Explorer implements RequestListener {
     const { kinds, latest } = history;
     const { only, shard } = this.options;
     const route = routeNameOf(step);
-    if (step.refusal !== undefined && only === null && shard === null)
+    if (step.refusal !== undefined && only === null && ownsLimits(route, shard))
       this.results.limits.addRefusal(route, step.refusal);
     const own = [...kinds].filter(([label, kind]) => kind.route === route && !this.sharedLabels.has(label));
     const [label, kind] = own.find(([each]) => each === latest?.label) ?? own[0] ?? [];
@@ -377,10 +377,13 @@ export class Explorer implements RequestListener {
     const wanted = this.agenda
       .open(kind, label, others, steps, accepted.ignore)
       .filter(({ probe }) => this.concerns(routesOf(probe)) && (!isOnlyRaced || probe.kind === 'race'));
-    const own = wanted.filter(({ probe }) => shard === null || isInShard(probe, shard));
-    for (const item of wanted)
-      if (own.includes(item)) this.agenda.plan(item);
-      else this.elsewhere.add(item.slot);
+    const own = wanted.flatMap((item) => {
+      if (shard === null || isInShard(item.probe, shard)) return item;
+      this.elsewhere.add(item.slot);
+      // Any route may turn out to have a limit, and by then the data of this race may be gone.
+      return sequentialPartOf(item, (route) => only === null && ownsLimits(route, shard));
+    });
+    for (const item of own) this.agenda.plan(item);
     return own;
   }
 
