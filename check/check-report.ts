@@ -86,6 +86,8 @@ export interface CheckReport {
   readonly partlyChecked: readonly UncheckedRoute[];
   /** The routes that lack a test for a refusal, which may or may not be due to a limit. They do not affect the verdict. */
   readonly possibleLimits?: readonly UncheckedRoute[];
+  /** For a check in place: the routes with some calls that it cannot interrupt. They do not affect the verdict. */
+  readonly uninterruptedRoutes?: readonly UncheckedRoute[];
   /** The registered routes that may change data, and that no test calls. They do not affect the verdict. */
   readonly untestedRoutes?: readonly string[];
   readonly changes?: ReportedChanges;

@@ -118,6 +118,7 @@ async function runPasses(
     ...findingsOf(explorer, request),
     ...results,
     ...(changes !== null && { changes: changes.report(routes) }),
+    uninterruptedRoutes: explorer.uninterrupted.routes,
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],

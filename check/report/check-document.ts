@@ -38,6 +38,7 @@ export function checkDocument(report: CheckReport): object {
     notes,
     partlyChecked: report.partlyChecked,
     ...(report.possibleLimits?.[0] !== undefined && { possibleLimits: report.possibleLimits }),
+    ...(report.uninterruptedRoutes?.[0] !== undefined && { uninterruptedRoutes: report.uninterruptedRoutes }),
     uncompared: report.uncompared,
     logTables: report.logTables,
     realMs: Math.round(report.realMs),

@@ -75,12 +75,13 @@ function cutShortLines({ cutShort, filesNotRun = [] }: CheckReport): string[] {
 
 /** One line for each reason why something was not checked. */
 function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
-  const { unchecked, partlyChecked, possibleLimits = [], probes } = report;
+  const { unchecked, partlyChecked, possibleLimits = [], uninterruptedRoutes = [], probes } = report;
   const routesByReason = new Map<string, string[]>();
   for (const [routes, suffix] of [
     [unchecked, ''],
     [partlyChecked.filter(({ reason }) => !Object.hasOwn(BUDGET_OPTIONS, reason)), ' (in part)'],
     [possibleLimits, ' (if it has a limit)'],
+    [uninterruptedRoutes, ' (some faults)'],
   ] as const)
     for (const { route, reason } of routes)
       routesByReason.set(reason, [...(routesByReason.get(reason) ?? []), route + suffix]);

@@ -39,6 +39,8 @@ export interface Call extends Operation, CallName, Pick<Origin, 'isOfMiddleware'
   wasBlocked: boolean;
   /** The fault that was injected at this call, if any. */
   fault: FaultKind | null;
+  /** Whether its connection may not be broken, so that no fault can be injected at it. */
+  isUnbreakable?: boolean;
 }
 
 /**

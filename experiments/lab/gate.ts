@@ -101,7 +101,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     const isCall = operation !== null && cause !== null && callerOf(queued) !== null;
     const call = isCall ? owner.traffic.begin(cause, operation, owner.server, this) : null;
     if (operation !== null && call === null) owner.traffic.background();
-    if (call !== null && !owner.canBreak) call.fault = null;
+    if (call !== null && !owner.canBreak) Object.assign(call, { fault: null, isUnbreakable: true });
     if (call?.fault === 'break-before') {
       this.cut();
       return;

@@ -85,7 +85,12 @@ export async function probeInterruption(run: ProbeRun): Promise<ProbeEnd> {
     for (const finding of findings)
       if (ids.includes(finding.id) && !run.report(finding)) return { skipped: null };
   }
-  return { skipped: null, hasRest, ...(gap !== undefined && { gap }) };
+  const calls = once.calls.map(({ server, writes, isUnbreakable = false }) => ({
+    server,
+    isWrite: writes.length > 0,
+    isUnbreakable,
+  }));
+  return { skipped: null, hasRest, calls, ...(gap !== undefined && { gap }) };
 }
 
 function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly PlannedFault[] {
@@ -103,7 +108,7 @@ function faultsOf({ probe }: ProbeRun, calls: readonly Call[]): readonly Planned
     });
     if (probe.kind === 'kill')
       return isCommit(call) && calls.slice(at + 1).some(isCommit) ? [plan('kill-after')] : [];
-    if (call.server === 'sqlite') return [];
+    if (call.server === 'sqlite' || call.isUnbreakable === true) return [];
     const mayLeak = at === 0 || (firstOpen >= 0 && (at === firstOpen || at === firstOpen + 1));
     return [
       plan('break-before'),

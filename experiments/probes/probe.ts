@@ -1,5 +1,6 @@
 import { formatStatus } from '../flow/step.ts';
 import type { Snapshot, StepRequest } from '../flow/step.ts';
+import type { ServerKind } from '../lab/actor.ts';
 import type { Timing } from '../lab/experiment.ts';
 import type { CheckFinding, Trigger } from '../verdict/finding.ts';
 
@@ -76,6 +77,12 @@ export interface ProbeEnd {
   readonly roles?: Readonly<Record<'logLike' | 'used' | 'noise', readonly string[]>>;
   /** The refusals that a request of a race gets only after the other, by their keys. */
   readonly competed?: readonly { readonly route: string; readonly key: string }[];
+  /** For an interruption: the calls of the undisturbed request, and whether it had to leave them alone. */
+  readonly calls?: readonly {
+    readonly server: ServerKind;
+    readonly isWrite: boolean;
+    readonly isUnbreakable: boolean;
+  }[];
   /** Whether the part `best` has left out further interleavings or faults. */
   readonly hasRest?: boolean;
   /** Whether the service serialized the two requests in its own memory, which two instances could not do. */

@@ -28,6 +28,7 @@ import { workOf } from './probe-work.ts';
 import { replay, timingOf, whyUnusable, withLikelyCause } from './replay.ts';
 import { RouteCoverage } from './route-coverage.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
+import { UninterruptedCalls } from './uninterrupted-calls.ts';
 
 /**
  * The maximum number of successful requests of a kind, and of refused requests of a route, that are followed by
@@ -99,6 +100,7 @@ export class Explorer implements RequestListener {
   readonly results: Results;
   readonly confirmations = new Confirmations();
   readonly coverage = new RouteCoverage();
+  readonly uninterrupted = new UninterruptedCalls();
   readonly untested = new UntestedRoutes();
   readonly uncompared = new Set<string>();
   /** The keys of queues, whose bookkeeping depends on the timing of their workers. The effects of the jobs are still compared. */
@@ -444,7 +446,10 @@ export class Explorer implements RequestListener {
       wantsSources: false,
     };
     const answer = await this.counted(lab, () => runProbe(lab, probe, listener));
-    const end = answer instanceof LabError ? { skipped: answer.message } : withLikelyCause(answer);
+    const end =
+      answer instanceof LabError
+        ? { skipped: answer.message }
+        : this.uninterrupted.record(routeNameOf(probe.subjects[0]), withLikelyCause(answer));
     // An earlier request may no longer apply, because the tests have changed their stubs or their tables since.
     const isStale = end.skipped !== null && !lab.hasEnded && !lab.isCurrent(probe.state);
     const relevant = findings.filter((finding) => only === null || isWanted(finding));
