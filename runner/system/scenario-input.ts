@@ -69,11 +69,19 @@ function diskModelOf(scenario: SystemScenario, system: DefinedSystem): DiskModel
   return scenario.diskModel ?? (wasShrunk ? undefined : system.diskModel);
 }
 
+/** A scenario, as its file states it or as `--set` has changed it. */
+export interface EditedScenario extends SystemScenario {
+  /**
+   * Whether the keys that `network` omits are as they would be without it. In a file, they get their defaults instead,
+   * because a shrunk file omits a loss of 0 %.
+   */
+  readonly isNetworkPartial?: boolean;
+}
+
 /** The input that follows from a scenario and a seed. */
-export function inputOf(withSettings: SystemScenario, seed: Seed, system: DefinedSystem): SystemInput {
+export function inputOf(withSettings: EditedScenario, seed: Seed, system: DefinedSystem): SystemInput {
   const scenario = withoutSettings(withSettings, system);
   const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
-  const { clientLatency } = network;
   const random = streams(seed);
   const drawn = (key: string, ends: Range | undefined, kind?: 'share'): number =>
     ends === undefined ? 0 : drawnFrom(ends, random.stream(`generate/scenario/${key}`), kind);
@@ -88,6 +96,7 @@ export function inputOf(withSettings: SystemScenario, seed: Seed, system: Define
   const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
     generated !== null && generates(scenario, part) ? of(generated) : null;
   const whole = generatesAll ? generated : null;
+  const inheritsNetwork = scenario.network === undefined || withSettings.isNetworkPartial === true;
   return {
     seed,
     profile: {
@@ -95,14 +104,16 @@ export function inputOf(withSettings: SystemScenario, seed: Seed, system: Define
       ...timingOf(scenario),
       ...ifDefined('diskModel', diskModelOf(scenario, system)),
       network: {
-        latency: network.latency ?? system.network?.latency ?? SCENARIO_DEFAULTS.latency,
-        ...(clientLatency === undefined ? {} : { clientLatency }),
-        loss: drawn('loss', network.loss, 'share'),
-        duplicate: drawn('duplicate', network.duplicate, 'share'),
-        order: network.order ?? 'any',
-        // A shrunk file omits a loss of 0 %, so beside this key only the system's latency applies.
-        ...(scenario.network === undefined &&
-          (from('network', ({ profile }) => profile.network) ?? system.network)),
+        latency: system.network?.latency ?? SCENARIO_DEFAULTS.latency,
+        loss: 0,
+        duplicate: 0,
+        order: 'any',
+        ...(inheritsNetwork && (from('network', ({ profile }) => profile.network) ?? system.network)),
+        ...ifDefined('latency', network.latency),
+        ...ifDefined('clientLatency', network.clientLatency),
+        ...(network.loss && { loss: drawn('loss', network.loss, 'share') }),
+        ...(network.duplicate && { duplicate: drawn('duplicate', network.duplicate, 'share') }),
+        ...ifDefined('order', network.order),
       },
       disk: {
         latency: disk.latency ?? SCENARIO_DEFAULTS.diskLatency,

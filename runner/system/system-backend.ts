@@ -152,8 +152,12 @@ export function openSystem(
     form,
     properties,
   );
+  // An option changes only the keys that it names.
+  const isNetworkPartial =
+    keys !== undefined && loaded.system.form === undefined && !('network' in (original ?? {}));
+  const edited = isNetworkPartial ? { ...scenario, isNetworkPartial } : scenario;
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
-    drawn?.inputOf(seed) ?? form.inputOf(scenario, seed, changes, quick);
+    drawn?.inputOf(seed) ?? form.inputOf(edited, seed, changes, quick);
   const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
   const content =
     loaded.isShipped === true
