@@ -3,6 +3,7 @@ import { CommandError } from '../host/command-error.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { ProcessResult, Host } from '../host/host.ts';
 import { isSystemPath } from '../files/system-path.ts';
+import { propertiesOf } from '../backend/mutant-catalogue.ts';
 import type { Mutant } from '../backend/mutant-catalogue.ts';
 
 /** The options of a search for known bugs: its seed range, and its output directory. */
@@ -109,22 +110,51 @@ async function shrunkOf(
   return shrunk === undefined ? {} : { shrunk: { faults: shrunk.faults, nodes: shrunk.nodes } };
 }
 
+/** A campaign of the unmodified code, which must pass with the seeds that have found bugs. */
+export interface ControlCampaign {
+  readonly scenario: string;
+  readonly options: readonly string[];
+  readonly lastSeed: number;
+}
+
+/**
+ * Returns the control campaigns for the bugs that were found: one for each scenario, and one for each selection of
+ * properties, because a scenario may omit the properties that have found a bug.
+ */
+export function controlCampaigns(
+  mutants: readonly Mutant[],
+  findings: ReadonlyMap<string, MutantFinding>,
+): readonly ControlCampaign[] {
+  const campaigns = new Map<string, ControlCampaign>();
+  for (const mutant of mutants) {
+    const seed = findings.get(mutant.id)?.first?.seed;
+    if (seed === undefined) continue;
+    for (const properties of [null, propertiesOf(mutant)]) {
+      const options = searchOptions(mutant, properties);
+      const key = options.join(' ');
+      const lastSeed = Math.max(seed, campaigns.get(key)?.lastSeed ?? seed);
+      campaigns.set(key, { scenario: mutant.scenario, options, lastSeed });
+    }
+  }
+  return [...campaigns.values()];
+}
+
 /**
  * Returns the seeds with which the unmodified code violates a property. A bug that only these seeds find does
  * not count as found.
  */
 export async function seedsFailingWithoutBug(
-  scenario: string,
+  options: readonly string[],
   search: Pick<MutantSearch, 'from' | 'to' | 'out'>,
   host: Host,
   interrupt: Stoppable,
 ): Promise<readonly number[]> {
-  const { failures } = await campaignOf(scenarioOption(scenario), search, host, interrupt);
+  const { failures } = await campaignOf(options, search, host, interrupt);
   return failures.map(({ seed }) => seed);
 }
 
 /** The option that names a scenario, or a system. */
-export function scenarioOption(scenario: string): readonly string[] {
+function scenarioOption(scenario: string): readonly string[] {
   return [isSystemPath(scenario) ? '--system' : '--scenario', scenario];
 }
 

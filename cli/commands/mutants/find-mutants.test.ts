@@ -48,6 +48,7 @@ describe('mutants', () => {
       '--mutant no-noop --scenario calm --properties recovers --seeds 1..10 --jobs 1 --json --no-shrink',
       '--mutant vote-twice --scenario chaos --seeds 1..10 --jobs 1 --json --no-shrink',
       '--scenario calm --seeds 1..3 --jobs 1 --json --no-shrink',
+      '--scenario calm --properties recovers --seeds 1..3 --jobs 1 --json --no-shrink',
       '--scenario chaos --seeds 1..3 --jobs 1 --json --no-shrink',
     ]);
     expect(sandbox.stdout).toMatch(/no-noop +found +calm +3 +20 % +1,003 +recovers/);
@@ -149,6 +150,13 @@ describe('mutants', () => {
     expect(await run(() => campaignOf(2), '--only', 'no-noop', '--seeds', '1..4')).toBe(5);
     expect(sandbox.stderr).toContain('the unmodified code violates a property of calm with seed 2');
     expect(sandbox.stderr).toContain('npm run sim -- --scenario calm --seed 2');
+  });
+
+  it('counts no bug as found by a property that the scenario omits and the unmodified code violates', async () => {
+    const says = (argv: readonly string[]): string =>
+      argv.includes('recovers') ? campaignOf(2) : campaignOf();
+    expect(await run(says, '--only', 'no-noop', '--seeds', '1..4')).toBe(5);
+    expect(sandbox.stderr).toContain('npm run sim -- --scenario calm --properties recovers --seed 2');
   });
 
   it("reports invalid input if the user's unmodified system fails with the same seeds", async () => {

@@ -17,12 +17,13 @@ import { interruptible } from '../../../runner/host/interrupt.ts';
 import { forEachParallel } from '../../../runner/mutants/for-each-parallel.ts';
 import type { Stop } from '../../../runner/mutants/for-each-parallel.ts';
 import {
+  controlCampaigns,
   hashWithoutBug,
   searchForMutant,
-  scenarioOption,
   searchOptions,
   seedsFailingWithoutBug,
 } from '../../../runner/mutants/mutant-search.ts';
+import type { ControlCampaign } from '../../../runner/mutants/mutant-search.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
@@ -113,22 +114,24 @@ export async function findMutants(
           miss: { kind: correct === hash ? 'not-reached' : 'not-noticed' },
         });
       });
-      const needed = new Map<string, number>();
-      for (const { scenario, first } of findings.values()) {
-        if (first !== null) needed.set(scenario, Math.max(needed.get(scenario) ?? from, first.seed));
-      }
+      const controls = controlCampaigns(chosen, findings);
       let compared = 0;
-      await forEachParallel([...needed], jobs, interrupt, async ([scenario, last], stop) => {
-        const anyway = seedsFailingWithoutBug(scenario, { from, to: last, out }, host, stop);
+      await forEachParallel(controls, jobs, interrupt, async (control, stop) => {
+        const anyway = seedsFailingWithoutBug(
+          control.options,
+          { from, to: control.lastSeed, out },
+          host,
+          stop,
+        );
         const wrong = await unlessStopped(stop, anyway);
         if (wrong === null) return;
-        if (wrong.length > 0) throw unmodifiedFailureError(request, scenario, wrong);
+        if (wrong.length > 0) throw unmodifiedFailureError(request, control, wrong);
         compared += 1;
       });
       const isUnexplained = [...findings.values()].some(
         ({ first, miss }) => first === null && miss === undefined,
       );
-      return findings.size < chosen.length || compared < needed.size || isUnexplained;
+      return findings.size < chosen.length || compared < controls.length || isUnexplained;
     });
     progress.end();
     show.suite(suite);
@@ -150,7 +153,7 @@ export async function findMutants(
 
 function unmodifiedFailureError(
   { system }: MutantsRequest,
-  scenario: string,
+  { scenario, options }: ControlCampaign,
   seeds: readonly number[],
 ): CommandError {
   return new CommandError(
@@ -158,7 +161,7 @@ function unmodifiedFailureError(
     system === undefined ? 'internal' : 'system',
     `the unmodified code violates a property of ${scenario} with ${seeds.length === 1 ? 'seed' : 'seeds'} ${seeds.join(', ')}: results for known bugs with these seeds are meaningless`,
     {
-      notes: [`Reproduce it: ${COMMAND} ${scenarioOption(scenario).join(' ')} --seed ${String(seeds[0])}`],
+      notes: [`Reproduce it: ${COMMAND} ${options.join(' ')} --seed ${String(seeds[0])}`],
     },
   );
 }
