@@ -67,6 +67,21 @@ describe('the findings about a file', () => {
     expect(sandbox.stdout).toContain('controller.forwarding is not stated');
   });
 
+  it.each([
+    ['leaderLeaseTimeout: 2s, heartbeatInterval: 1500ms', [], 4, '1s'],
+    ['leaderLeaseTimeout: 2s, heartbeatInterval: 1s', [], 0, undefined],
+    ['heartbeatTimeout: 3s, leaderLeaseTimeout: 500ms', [], 0, '250ms'],
+    ['leaderLeaseTimeout: 2s, heartbeatInterval: 1500ms', ['--set', 'heartbeatInterval=1s'], 0, undefined],
+    ['leaderLeaseTimeout: 2s, heartbeatInterval: 1s', ['--set', 'leaderLeaseTimeout=1500ms'], 0, undefined],
+  ])(
+    'say if the interval of { %s } is not simulated, with the options %j',
+    async (keys, options, code, used) => {
+      const file = write('ctrl1.yaml', `cluster: { ${keys} }`);
+      expect(await simulate('nodes: 3', '--config', file, ...options)).toBe(code);
+      expect(/heartbeatInterval of (\w+),/.exec(sandbox.stdout)?.[1]).toBe(used);
+    },
+  );
+
   it('include a missing health check only behind a balancer', async () => {
     const file = write('ctrl1.yaml', CONTROLLER.replace(/.*health-checks.*/, ''));
     expect(await simulate('nodes: 3', '--config', file)).toBe(0);

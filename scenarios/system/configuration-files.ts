@@ -1,11 +1,12 @@
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
-import type { NodeConfiguration } from '../../sim/index.ts';
+import type { FileDiagnostic, NodeConfiguration } from '../../sim/index.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
 import { fileFindings, findingsBehindBalancer } from '../configuration/file-findings.ts';
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { SETTING_FEATURE_NAMES } from '../file/scenario-keywords.ts';
 import type { Scenario } from '../file/scenario.ts';
+import { adjustedSettings } from '../generate/adjusted-settings.ts';
 import { usesOf } from '../generate/table-settings.ts';
 import { SETTINGS } from '../settings/table.ts';
 import { settingValues, statedIn, valueIn, withStated } from '../settings/values.ts';
@@ -38,20 +39,43 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
     if (isHaproxyFile(file, text)) return haproxyFiles.applied(scenario, file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
+    const configured = withConfiguration(scenario, parsed.configuration);
     return {
-      value: withConfiguration(scenario, parsed.configuration),
+      value: configured,
       ignored: fileFindings(parsed, 'run'),
-      findingsIn: ({ balancer, cluster }) => [
-        ...(balancer === undefined || balancer.check === 'tcp' ? [] : findingsBehindBalancer(parsed)),
-        ...assumedDefaults(parsed.configuration, cluster?.config ?? {}).map((message) => ({
+      findingsIn: (final) => [
+        ...(final.balancer === undefined || final.balancer.check === 'tcp'
+          ? []
+          : findingsBehindBalancer(parsed)),
+        ...assumedDefaults(parsed.configuration, final.cluster?.config ?? {}).map((message) => ({
           message,
           line: 1,
           column: 1,
         })),
+        ...shortenedInterval(parsed.configuration, configured, final),
       ],
     };
   },
 };
+
+/**
+ * Reports that the runs shorten the file's heartbeat interval. `final` is the scenario after all options: what only
+ * these cause is no finding about the file, and is reported as an adjusted setting.
+ */
+function shortenedInterval(
+  { raft }: ControllerConfiguration,
+  configured: Scenario,
+  final: Scenario,
+): readonly FileDiagnostic[] {
+  const [byFile, inRuns] = [configured, final].map((scenario) =>
+    adjustedSettings(scenario).find(({ key }) => key === 'heartbeatInterval'),
+  );
+  if (byFile === undefined || inRuns === undefined) return [];
+  const message = `the runs use a heartbeatInterval of ${inRuns.value ?? 'their own'}, because Lockstep simulates none above half of leaderLeaseTimeout`;
+  return [
+    { message, line: 1, column: 1, ...(raft?.heartbeatInterval !== undefined && { incomplete: true }) },
+  ];
+}
 
 /**
  * Returns the scenario with every controller configured by a file. The defaults are filled in and the
