@@ -91,7 +91,8 @@ it('words each result of a search, in green only if nothing was left out', async
 });
 
 it('gives the same verdicts as JSON, each with its evidence', () => {
-  for (const search of Object.values(SEARCHES)) {
+  const { 'Complete, but vacuous': _, ...others } = SEARCHES;
+  for (const search of Object.values(others)) {
     const document = searchDocument(search);
     expect(document).toHaveProperty(
       'verdict',
@@ -100,4 +101,12 @@ it('gives the same verdicts as JSON, each with its evidence', () => {
     expect('failedSeed' in document).toBe(search === SEARCHES['A seed fails']);
     expect('counterexample' in document).toBe(search.ending === 'violated');
   }
+});
+
+it('keeps the JSON verdict of a vacuous search, but does not call it complete', () => {
+  expect(searchDocument(SEARCHES['Complete, but vacuous'])).toMatchObject({
+    verdict: 'complete',
+    complete: false,
+    properties: { neverExercised: ['safe'] },
+  });
 });

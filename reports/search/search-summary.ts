@@ -6,7 +6,7 @@ import { replayOf, optionalLine } from '../terminal/failure-summary.ts';
 import { violationLines } from '../terminal/first-screen.ts';
 import type { Paint } from '../terminal/paint.ts';
 import { SUMMARY_WIDTH, summaryFacts } from '../terminal/summary-facts.ts';
-import { readsClocks } from './search-report.ts';
+import { readsClocks, searchVerdict } from './search-report.ts';
 import type { SearchReport } from './search-report.ts';
 
 const ONE_TIMING =
@@ -76,13 +76,14 @@ function verdictOf(report: SearchReport, paint: Paint): string {
       ? paint.yellow
       : paint.green;
   const title = (text: string): string => paint.bold(ink(text));
+  const isVacuous = searchVerdict(report).outcome === 'vacuous';
   if (ending === 'complete') {
     const bounds = reachedBoundsOf(report);
     const scope = bounds === '' ? ', and no bound reached' : ` with ${bounds}`;
-    return `${title('COMPLETE')}  ${scenario}: ${formatCount(states, 'state')}, nothing found${scope}`;
+    return `${title(isVacuous ? 'VACUOUS' : 'COMPLETE')}  ${scenario}: ${formatCount(states, 'state')}, nothing found${scope}`;
   }
   const reach = states <= 1 && walks > 0 ? `in ${formatCount(walks, 'walk')}` : `up to depth ${depth}`;
-  return `${title('INCOMPLETE')}  ${scenario}: nothing found ${reach}`;
+  return `${title(isVacuous ? 'VACUOUS' : 'INCOMPLETE')}  ${scenario}: nothing found ${reach}`;
 }
 
 function factsOf(report: SearchReport): (readonly [string, string[]])[] {
