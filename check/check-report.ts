@@ -20,6 +20,12 @@ export interface UncheckedRoute {
   readonly reason: string;
 }
 
+/** Two routes that use the same tables, and were not raced against each other. */
+export interface UnracedPair {
+  readonly routes: readonly [string, string];
+  readonly reason: string;
+}
+
 /** The reason given for a route that was not checked within the time limit. */
 export const OUT_OF_TIME = 'the time ran out';
 /** The reason given for a route whose method promises a change that none of its requests has made. */
@@ -88,6 +94,8 @@ export interface CheckReport {
   readonly possibleLimits?: readonly UncheckedRoute[];
   /** For a check in place: the routes with some calls that it cannot interrupt. They do not affect the verdict. */
   readonly uninterruptedRoutes?: readonly UncheckedRoute[];
+  /** For a check in place: the routes that never had their experiments on the same copies. They do not affect the verdict. */
+  readonly unracedPairs?: readonly UnracedPair[];
   /** The registered routes that may change data, and that no test calls. They do not affect the verdict. */
   readonly untestedRoutes?: readonly string[];
   readonly changes?: ReportedChanges;

@@ -194,7 +194,7 @@ describe('a limit', () => {
     };
     const tests: Tests = async (service) => {
       service.database.values['stock'] = stock;
-      await sending(...repeated(sold, 'POST /sell'))(service, 0);
+      await sending(...repeated(sold, 'POST /sell'))(service);
       service.database.values['stock'] = 0;
       await service.send('POST /sell');
     };
@@ -269,7 +269,7 @@ describe('the routes', () => {
           'POST /forbidden',
           'DELETE /report',
           'GET /report',
-        )(service, 0);
+        )(service);
         await service.send('POST /visits', { foreignServer: 'queue:5672' });
         await service.send('POST /likes', null);
       });

@@ -119,6 +119,7 @@ async function runPasses(
     ...results,
     ...(changes !== null && { changes: changes.report(routes) }),
     uninterruptedRoutes: explorer.uninterrupted.routes,
+    unracedPairs: isStopped() ? [] : explorer.unracedPairs,
     untestedRoutes: isStopped() ? [] : explorer.untested.names,
     backgroundTables: [...explorer.backgroundTables],
     uncompared: [...explorer.uncompared, ...explorer.results.noise],

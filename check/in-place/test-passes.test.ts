@@ -13,7 +13,7 @@ describe('the passes over the tests', () => {
   const scripted =
     (...passes: [requests: number, end?: Partial<RunEnd>][]): Tests =>
     async (service, pass) => {
-      await sending(...LINES.slice(0, passes[pass][0]))(service, pass);
+      await sending(...LINES.slice(0, passes[pass][0]))(service);
       return { exit: 'exit code 1', ...passes[pass][1] };
     };
   const SUCCEEDS = { exit: 'exit code 0' };

@@ -39,6 +39,7 @@ export function checkDocument(report: CheckReport): object {
     partlyChecked: report.partlyChecked,
     ...(report.possibleLimits?.[0] !== undefined && { possibleLimits: report.possibleLimits }),
     ...(report.uninterruptedRoutes?.[0] !== undefined && { uninterruptedRoutes: report.uninterruptedRoutes }),
+    ...(report.unracedPairs?.[0] !== undefined && { unracedPairs: report.unracedPairs }),
     uncompared: report.uncompared,
     logTables: report.logTables,
     realMs: Math.round(report.realMs),

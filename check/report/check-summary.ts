@@ -73,23 +73,47 @@ function cutShortLines({ cutShort, filesNotRun = [] }: CheckReport): string[] {
     : [cutShort, `these test files did not run: ${filesNotRun.join(', ')}`];
 }
 
+/** A route or a pair of routes under `not checked`, as the summary names it. */
+interface Omission {
+  readonly name: string;
+  readonly reason: string;
+}
+
+/** One line for each reason, or with `isVerbose` for each entry. `noun` says what the names stand for. */
+function linesByReason(entries: readonly Omission[], noun: string, isVerbose: boolean): string[] {
+  const namesByReason = new Map<string, string[]>();
+  for (const { name, reason } of entries)
+    namesByReason.set(reason, [...(namesByReason.get(reason) ?? []), name]);
+  return [...namesByReason].flatMap(([reason, names]) =>
+    isVerbose || names.length === 1
+      ? names.map((name) => `${name}: ${reason}`)
+      : `${names[0]} and ${formatCount(names.length - 1, `more ${noun}`)}: ${reason}`,
+  );
+}
+
 /** One line for each reason why something was not checked. */
 function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
-  const { unchecked, partlyChecked, possibleLimits = [], uninterruptedRoutes = [], probes } = report;
-  const routesByReason = new Map<string, string[]>();
-  for (const [routes, suffix] of [
-    [unchecked, ''],
-    [partlyChecked.filter(({ reason }) => !Object.hasOwn(BUDGET_OPTIONS, reason)), ' (in part)'],
-    [possibleLimits, ' (if it has a limit)'],
-    [uninterruptedRoutes, ' (some faults)'],
-  ] as const)
-    for (const { route, reason } of routes)
-      routesByReason.set(reason, [...(routesByReason.get(reason) ?? []), route + suffix]);
-  const lines = [...routesByReason].flatMap(([reason, routes]) =>
-    isVerbose || routes.length === 1
-      ? routes.map((route) => `${route}: ${reason}`)
-      : `${routes[0]} and ${formatCount(routes.length - 1, 'more route')}: ${reason}`,
-  );
+  const {
+    unchecked,
+    partlyChecked,
+    possibleLimits = [],
+    uninterruptedRoutes = [],
+    unracedPairs = [],
+    probes,
+  } = report;
+  const marked = (routes: readonly UncheckedRoute[], suffix: string): Omission[] =>
+    routes.map(({ route, reason }) => ({ name: route + suffix, reason }));
+  const routes = [
+    ...marked(unchecked, ''),
+    ...marked(
+      partlyChecked.filter(({ reason }) => !Object.hasOwn(BUDGET_OPTIONS, reason)),
+      ' (in part)',
+    ),
+    ...marked(possibleLimits, ' (if it has a limit)'),
+    ...marked(uninterruptedRoutes, ' (some faults)'),
+  ];
+  const pairs = unracedPairs.map(({ routes: [a, b], reason }) => ({ name: `${a} against ${b}`, reason }));
+  const lines = [...linesByReason(routes, 'route', isVerbose), ...linesByReason(pairs, 'pair', isVerbose)];
   const listed = isVerbose ? lines : lines.slice(0, MAX_UNCHECKED);
   const option = BUDGET_OPTIONS[budgetReasonOf([...unchecked, ...partlyChecked]) ?? OUT_OF_TIME];
   return [

@@ -1,4 +1,5 @@
 import type { Accepted } from '../../accept-file.ts';
+import type { UnracedPair } from '../../check-report.ts';
 import { isMeantToRead, isSuccess } from '../../../experiments/flow/step.ts';
 import { LabError } from '../../../experiments/lab/lab-error.ts';
 import type { RoutedStep } from '../../../experiments/plan/plan-probes.ts';
@@ -11,7 +12,7 @@ import { isIgnored } from '../../../experiments/verdict/effects.ts';
 import { isListed, majorFormOf, signatureOf } from '../../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../../experiments/verdict/finding.ts';
 import { Results } from '../../search/results.ts';
-import { isInShard, ownsLimits, routesOf, sequentialPartOf } from '../../shard.ts';
+import { isInShard, ownsLimits, ownsRaces, routesOf, sequentialPartOf } from '../../shard.ts';
 import type { CheckShard } from '../../shard.ts';
 import { UntestedRoutes } from '../../untested-routes.ts';
 import type { Budget, Work } from '../budget/budget.ts';
@@ -27,6 +28,7 @@ import type { AgendaItem, PlannedWork, VisitedKind } from './probe-agenda.ts';
 import { workOf } from './probe-work.ts';
 import { replay, timingOf, whyUnusable, withLikelyCause } from './replay.ts';
 import { RouteCoverage } from './route-coverage.ts';
+import { RoutePairs } from './route-pairs.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
 import { UninterruptedCalls } from './uninterrupted-calls.ts';
 
@@ -122,6 +124,7 @@ export class Explorer implements RequestListener {
   private injectsFaults = true;
   private readonly agenda: ProbeAgenda;
   private readonly routes = new Routes();
+  private readonly pairs = new RoutePairs();
   private readonly histories = new Map<object, History>();
   /** The tables that the tests' requests have read. `addReads` keeps `results` in step with it. */
   private readonly read = new Set<string>();
@@ -143,6 +146,13 @@ export class Explorer implements RequestListener {
   /** Whether a final pass would have work to do. */
   get hasWaitingWork(): boolean {
     return this.agenda.waiting.length > 0;
+  }
+
+  /** The pairs of routes that this check would have raced if they had shared a workspace. */
+  get unracedPairs(): readonly UnracedPair[] {
+    return this.pairs.unraced.filter(
+      ({ routes }) => this.concerns(routes) && ownsRaces(routes, this.options.shard),
+    );
   }
 
   wantsFiles(line: RequestLine): boolean {
@@ -188,6 +198,7 @@ export class Explorer implements RequestListener {
       const replayed = await this.surveyKind(lab, label, step, skip);
       if (replayed === null) return;
       history.kinds.set(label, { route, visit, steps: [step], survey: replayed });
+      this.pairs.add(workspace, route, replayed);
       await this.runProbes(lab, this.openProbes(history, label));
     }, skip);
   }
@@ -253,6 +264,7 @@ export class Explorer implements RequestListener {
   private beginPass(isLeftAlone: (label: string) => boolean): void {
     this.requests = 0;
     this.histories.clear();
+    this.pairs.beginPass();
     for (const label of this.visits.keys()) this.visits.set(label, isLeftAlone(label) ? Infinity : 0);
   }
 

@@ -41,14 +41,16 @@ export const ROUTES: MemoryRoutes = {
 };
 export const NOTHING_ACCEPTED = { accept: [], ignore: [], prefix: null, requiresComplete: false };
 
+/** `startWorker` starts a service on another copy of the database, which gets all later copies of requests. */
 export type Tests = (
   service: MemoryService,
   pass: number,
+  startWorker: () => MemoryService,
 ) => Promise<(Partial<RunEnd> & { stall?: Stall }) | void>;
 
 export const sending =
-  (...lines: string[]): Tests =>
-  async (service) => {
+  (...lines: string[]) =>
+  async (service: MemoryService): Promise<void> => {
     for (const line of lines) await service.send(line);
   };
 
@@ -65,8 +67,9 @@ export async function check(
     { mayStartSlowly, onOutput, onStall },
   ) {
     expect(mayStartSlowly).toBe(passes.length === 0);
-    const service = new MemoryService(routes, (workspace) => this.handlerFor(workspace));
-    const end = await tests(service, passes.push(service) - 1);
+    const start = (): MemoryService => new MemoryService(routes, (workspace) => this.handlerFor(workspace));
+    const service = start();
+    const end = await tests(service, passes.push(service) - 1, start);
     onOutput(end?.output ?? '');
     if (end?.stall !== undefined) onStall(end.stall);
     this.warnings = ['a role remains'];
