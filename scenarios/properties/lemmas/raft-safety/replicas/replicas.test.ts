@@ -190,9 +190,13 @@ describe('snapshots', () => {
   });
 
   /** Node 0 saves a snapshot of entries that these nodes have, and restarts before that step is released. */
-  const restartedFrom = (holders: readonly number[], changes: Partial<Image> = {}): string[] => {
+  const restartedFrom = (
+    holders: readonly number[],
+    changes: Partial<Image> = {},
+    later: readonly ClusterEntry[] = [],
+  ): string[] => {
     const b = fixture();
-    for (const node of holders) write(b, node, ...entries);
+    for (const node of holders) write(b, node, ...entries, ...later);
     const state = stateOf(b, 0);
     const durable = { ...state.durable, vote: 0, snapshot: good, ...changes };
     const replica = { applied: 3, machine: good.machine, sessions: good.sessions };
@@ -214,6 +218,16 @@ describe('snapshots', () => {
   ])('fail after such a crash if %s', (_, holders, changes, property) => {
     expect(restartedFrom(holders, changes)).toEqual([property]);
   });
+
+  it.each([
+    ['follows', [noop(2), configure(2, voters(4))], []],
+    ['precedes', [configure(1, voters(4)), noop(2)], ['state-machine-safety']],
+  ])(
+    'count by the old voters only if a fourth one is added later: it %s the commit',
+    (_, later, violated) => {
+      expect(restartedFrom([0, 1], {}, later)).toEqual(violated);
+    },
+  );
 
   /** Node 0 commits, applies and compacts its log in one step, with this resulting state. */
   const committedAndCompacted = (value: number): MonitorFixture => {
