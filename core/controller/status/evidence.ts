@@ -12,6 +12,7 @@ import type {
 import { causeOf, reconcile } from './records.ts';
 import { armExpiryTimer, mayHaveQueued, sendHeartbeats, withView } from './status.ts';
 import type { StatusContext, StatusOutbox } from './status.ts';
+import { onUnlistedSender } from './unlisted-leader.ts';
 
 /**
  * Handles a peer's heartbeat. The proof that the peer is alive is not the heartbeat's arrival, but the newest
@@ -27,11 +28,8 @@ export function onHeartbeat(
 ): StatusState {
   if (message.to !== context.raft.durable.incarnation) return status;
   const peer = status.peers[from] ?? statusOfUnknownSender(message, context);
-  if (peer === undefined || peer.incarnation !== message.incarnation) {
-    if (from === context.raft.leader && message.view !== null)
-      out.send(from, echoOf(message, status, context));
-    return status;
-  }
+  if (peer === undefined || peer.incarnation !== message.incarnation)
+    return onUnlistedSender(status, from, message, context, out);
   const seen = updatePeer(peer, message, mayHaveQueued(status, context), context.now);
   const online = context.now < deadlineOf(seen, context.settings.heartbeat) && seen.provenAt >= 0;
   const current = online === seen.online ? seen : withOnline(seen, online);
@@ -53,24 +51,6 @@ export function onHeartbeat(
 }
 
 /**
- * Returns the heartbeat with which a follower responds to a leader whose join it has yet to find in its log. It does not
- * monitor that leader, which would otherwise list it as offline for as long as it catches up.
- */
-function echoOf(message: StatusHeartbeat, status: StatusState, context: StatusContext): StatusHeartbeat {
-  return {
-    kind: 'heartbeat',
-    incarnation: message.to,
-    to: message.incarnation,
-    sentAt: context.now,
-    echo: message.sentAt,
-    latest: message.sentAt,
-    held: mayHaveQueued(status, context) ? -1 : 0,
-    preferred: context.settings.preferredLeader,
-    view: null,
-  };
-}
-
-/**
  * Returns a new peer status for an unknown sender, if this node is a new member whose log does not list the
  * members yet. A node that addresses it as a member must itself be one. Otherwise returns undefined.
  */
@@ -86,6 +66,8 @@ function statusOfUnknownSender(
 export function onSyncResponse(status: StatusState, from: NodeId, message: SyncResponse): StatusState {
   const peer = status.peers[from];
   if (peer === undefined || message.sentAt < peer.viewSentAt) return status;
+  // The peer status is that of the leader's earlier incarnation, or has yet to get a heartbeat.
+  if (status.leaderReport?.from === from && status.leaderReport.unlisted !== undefined) return status;
   const leaderReport = selectLeaderReport(status, from, message.view, peer.online);
   const peers = status.peers.with(from, withLeaderUpdate(peer, message.sentAt));
   return makeStatus({ ...status, peers, leaderReport });
@@ -163,6 +145,7 @@ function selectLeaderReport(
   const leaderReport = status.leaderReport;
   if (view === null || !isReachable) return leaderReport?.from === from ? null : leaderReport;
   if (leaderReport === null) return { from, view };
-  if (leaderReport.from === from) return leaderReport.view === view ? leaderReport : { from, view };
+  if (leaderReport.from === from)
+    return leaderReport.view === view && leaderReport.unlisted === undefined ? leaderReport : { from, view };
   return view.term > leaderReport.view.term ? { from, view } : leaderReport;
 }

@@ -117,6 +117,11 @@ export interface Pace {
 export interface LeaderReport {
   readonly from: NodeId;
   readonly view: LeaderView;
+  /**
+   * Set if the leader was not a peer when the view arrived, so that no peer status shows whether it is reachable.
+   * `sentAt` is the leader's timestamp in that heartbeat, and `expiresAt` the local time at which its echo is too old.
+   */
+  readonly unlisted?: { readonly sentAt: Micros; readonly expiresAt: Micros };
 }
 
 /** A proposed status change that is not yet applied. */

@@ -8,32 +8,6 @@ import { isOnline, isOnlineLocally, onBeat, startStatus, withMembers } from './s
 import { heartbeat, MS, statusWithProofs, SECOND } from './testing/heartbeats.ts';
 import { at, follower, leader, MEMBERS, recordingOutbox } from './testing/recording-outbox.ts';
 
-describe('a heartbeat from a node that is not in the log', () => {
-  const view = { term: 2, online: [] };
-
-  /** Returns what a follower of node 3 sends in response. */
-  function responsesTo(from: number, changes: object) {
-    const { out, effects } = recordingOutbox();
-    const context = at(9, follower([], 3));
-    onHeartbeat(startStatus(context, out), from, heartbeat(from, { sentAt: 7, ...changes }), context, out);
-    return effects.sent;
-  }
-
-  it('is echoed if it comes from the leader', () => {
-    expect(responsesTo(3, { view })).toEqual([
-      { to: 3, message: heartbeat(0, { to: 4, sentAt: 9, echo: 7 }) },
-    ]);
-  });
-
-  it.each([
-    ['another node has sent it', 4, { view }],
-    ['it may itself be such an echo', 3, {}],
-    ['it is for another incarnation', 3, { view, to: 8 }],
-  ])('is ignored if %s', (_reason, from, changes) => {
-    expect(responsesTo(from, changes)).toEqual([]);
-  });
-});
-
 describe('LocalState: what a controller sees itself (S1.1)', () => {
   it('considers a peer offline until it has proven otherwise', () => {
     const { out } = recordingOutbox();

@@ -88,8 +88,10 @@ export function withMembers(status: StatusState, context: StatusContext): Status
       known?.incarnation === member.incarnation ? known : unseenPeer(member.incarnation, now);
   }
   // A leader's view is dropped with its incarnation: the member may return under the same id with a new disk.
-  const from = status.leaderReport?.from;
-  const leaderReport = from !== undefined && peers[from] === status.peers[from] ? status.leaderReport : null;
+  // The view of an unlisted leader stays until it expires, or until that leader's next heartbeat as a peer replaces it.
+  const { from, unlisted } = status.leaderReport ?? {};
+  const hasSamePeer = from !== undefined && peers[from] === status.peers[from];
+  const leaderReport = hasSamePeer || unlisted !== undefined ? status.leaderReport : null;
   return makeStatus({ ...status, peers, leaderReport, proposed: [], syncRequested: [] });
 }
 
@@ -110,9 +112,15 @@ export function withoutPeers({ pace }: StatusState): StatusState {
 export function onBeat(status: StatusState, context: StatusContext, out: StatusOutbox): StatusState {
   out.beatAfter(context.settings.heartbeat.interval);
   const pace = { beatAt: context.now, catchingUp: isLate(status.pace, context) };
-  const viewed = withView(withPace(status, pace), context);
+  const viewed = withView(withPace(withoutExpiredView(status, context.now), pace), context);
   sendHeartbeats(viewed, context, out);
   return viewed;
+}
+
+/** Drops the view of an unlisted leader whose last echo is too old. */
+function withoutExpiredView(status: StatusState, now: Micros): StatusState {
+  const expiresAt = status.leaderReport?.unlisted?.expiresAt;
+  return expiresAt === undefined || now < expiresAt ? status : makeStatus({ ...status, leaderReport: null });
 }
 
 function withPace(status: StatusState, pace: Pace): StatusState {

@@ -121,7 +121,9 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     when: ({ was }) => was.status.leaderReport !== null,
     check(step) {
       const { leaderReport, peers } = step.is.status;
-      return leaderReport === null || peers[leaderReport.from]?.online === true
+      // The heartbeat timer drops the view of a leader that is not a peer.
+      if (leaderReport === null || leaderReport.unlisted !== undefined) return null;
+      return peers[leaderReport.from]?.online === true
         ? null
         : `keeps the view of ${step.name(leaderReport.from)}, which is offline`;
     },

@@ -261,7 +261,9 @@ class StatusesMonitor implements ClusterMonitor {
       const { from, message } = input;
       if (message.kind === 'heartbeat') {
         this.threshold.checkAverage(node, from, after);
-        this.updates.onUpdate(node, from, message.sentAt, message.view, after);
+        // The clock of a successor that is not in the log yet cannot be compared with that of the peer.
+        if (message.incarnation === after.peers[from]?.incarnation)
+          this.updates.onUpdate(node, from, message.sentAt, message.view, after);
         // A heartbeat without a leader's status update can change only the status of its sender.
         if (
           before.leaderReport === after.leaderReport &&

@@ -1,0 +1,47 @@
+import type { NodeId } from '../../process/process.ts';
+import { makeStatus, timeoutOf, unseenPeer } from './status-state.ts';
+import type { StatusHeartbeat, StatusState } from './status-state.ts';
+import { mayHaveQueued } from './status.ts';
+import type { StatusContext, StatusOutbox } from './status.ts';
+
+/**
+ * Handles a heartbeat from a node that is not a peer. It is ignored, unless it has the view of a leader whose join this
+ * follower has yet to find in its log. Catching up can take much longer than the lists may be wrong, so the follower
+ * echoes such a heartbeat, and uses the view for as long as that leader's echo is recent.
+ */
+export function onUnlistedSender(
+  status: StatusState,
+  from: NodeId,
+  message: StatusHeartbeat,
+  context: StatusContext,
+  out: StatusOutbox,
+): StatusState {
+  const { raft, settings, now } = context;
+  const { view, sentAt, echo } = message;
+  if (from !== raft.leader || view === null) return status;
+  out.send(from, echoOf(message, status, context));
+  const expiresAt = echo + timeoutOf(unseenPeer(message.incarnation, now), settings.heartbeat);
+  if (echo < 0 || expiresAt <= now || view.term !== raft.durable.term) return status;
+  const report = status.leaderReport;
+  const isOutdated =
+    report !== null &&
+    (report.view.term === view.term
+      ? sentAt < (report.unlisted?.sentAt ?? -1)
+      : report.view.term > view.term);
+  if (isOutdated) return status;
+  return makeStatus({ ...status, leaderReport: { from, view, unlisted: { sentAt, expiresAt } } });
+}
+
+function echoOf(message: StatusHeartbeat, status: StatusState, context: StatusContext): StatusHeartbeat {
+  return {
+    kind: 'heartbeat',
+    incarnation: message.to,
+    to: message.incarnation,
+    sentAt: context.now,
+    echo: message.sentAt,
+    latest: message.sentAt,
+    held: mayHaveQueued(status, context) ? -1 : 0,
+    preferred: context.settings.preferredLeader,
+    view: null,
+  };
+}
