@@ -68,6 +68,13 @@ describe.each([
     expect(used).toEqual([true, false]);
   });
 
+  it.each([
+    [8, false],
+    [6, true],
+  ])('after a heartbeat without a view, sent at %i, is still used: %s', (sentAt, expected) => {
+    expect(isUsed(received(received(start), { sentAt, view: null }))).toBe(expected);
+  });
+
   it('survives a sync response', () => {
     const response = { kind: 'sync-response', sentAt: 8, view } as const;
     expect(isUsed(onSyncResponse(received(start), leader, response))).toBe(true);

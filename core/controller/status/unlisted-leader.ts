@@ -7,7 +7,7 @@ import type { StatusContext, StatusOutbox } from './status.ts';
 /**
  * Handles a heartbeat from a node that is not a peer. It is ignored, unless it has the view of a leader whose join this
  * follower has yet to find in its log. Catching up can take much longer than the lists may be wrong, so the follower
- * echoes such a heartbeat, and uses the view for as long as that leader's echo is recent.
+ * echoes such a heartbeat, and uses the view for as long as that leader holds its lease and its echo is recent.
  */
 export function onUnlistedSender(
   status: StatusState,
@@ -18,11 +18,15 @@ export function onUnlistedSender(
 ): StatusState {
   const { raft, settings, now } = context;
   const { view, sentAt, echo } = message;
-  if (from !== raft.leader || view === null) return status;
+  const report = status.leaderReport;
+  if (view === null) {
+    const isWithdrawn = report?.from === from && sentAt >= (report.unlisted?.sentAt ?? Infinity);
+    return isWithdrawn ? makeStatus({ ...status, leaderReport: null }) : status;
+  }
+  if (from !== raft.leader) return status;
   out.send(from, echoOf(message, status, context));
   const expiresAt = echo + timeoutOf(unseenPeer(message.incarnation, now), settings.heartbeat);
   if (echo < 0 || expiresAt <= now || view.term !== raft.durable.term) return status;
-  const report = status.leaderReport;
   const isOutdated =
     report !== null &&
     (report.view.term === view.term
