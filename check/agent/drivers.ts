@@ -18,6 +18,8 @@ const WRAPPER =
 /** Matches the files of connection pools, which replace a connection that has broken. */
 const POOL =
   /\/node_modules\/(?:pg-pool|postgres|knex|tarn|sequelize[\w-]*|generic-pool|mongodb|(?:mysql2?|mariadb)\/lib\/(?:base\/)?pool)\b/i;
+/** Matches a pool's function in the CommonJS bundle of mariadb, whose one file also opens single connections. */
+const BUNDLED_POOL = /\/node_modules\/mariadb\/dist\/\S+ \w*Pool/;
 
 const directCaller = (files: readonly string[]): string => files.find((file) => !WRAPPER.test(file)) ?? '';
 
@@ -38,9 +40,12 @@ export function unsupportedDriverOf(files: readonly string[]): string | undefine
   return UNSUPPORTED_DRIVER.exec(directCaller(files))?.[1];
 }
 
-/** Whether a connection is opened by a pool, so that it may be broken without harm to later tests. */
-export function isOpenedByPool(files: readonly string[]): boolean {
-  return files.some((file) => POOL.test(file));
+/**
+ * Whether a connection is opened by a pool, so that it may be broken without harm to later tests. `callers` has the file
+ * and the function of each stack frame.
+ */
+export function isOpenedByPool(callers: readonly string[]): boolean {
+  return callers.some((caller) => POOL.test(caller) || BUNDLED_POOL.test(caller));
 }
 
 /** Recognises a database's protocol by the first bytes that a client sends. */

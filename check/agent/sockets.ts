@@ -14,7 +14,7 @@ import { refuse } from './hub-link.ts';
 import type { ForeignConnection } from './isolation.ts';
 import { bytesOf, patch } from './patch.ts';
 import type { AnyFunction } from './patch.ts';
-import { callerFiles, locate } from './stacks.ts';
+import { callerFiles, callerNames, locate } from './stacks.ts';
 
 const MAIL_PORTS = [25, 587, 1025, 2525];
 const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/;
@@ -109,7 +109,7 @@ export class Sockets {
         );
       this.outgoing.delete(socket);
       connectTo(settings.hubPort);
-      socket.write(encodeFrame(this.greeting({ kind, address }, isOpenedByPool(files))));
+      socket.write(encodeFrame(this.greeting({ kind, address }, isOpenedByPool(callerNames()))));
       track({ to: 'database' });
       return socket;
     }

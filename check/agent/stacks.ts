@@ -39,7 +39,7 @@ export function callerFiles(limit = MAX_FRAMES): readonly string[] {
 }
 
 /** The file and the function of each caller, separated by a space, the innermost first. */
-export function callerNames(limit: number): readonly string[] {
+export function callerNames(limit = MAX_FRAMES): readonly string[] {
   return callSites(limit)
     .filter((site) => ![OWN_FILE, ''].includes(fileOf(site)))
     .map((site) => `${fileOf(site)} ${site.getFunctionName()}`);

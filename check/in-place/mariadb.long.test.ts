@@ -28,3 +28,18 @@ it('finds a race and a half-done request in MariaDB, and leaves the original unc
   });
   expect(run('dump')).toBe(before);
 });
+
+it("interrupts the pool of mariadb's CommonJS bundle, but not its single connection", async () => {
+  installClients('mariadb');
+  const directory = temporaryProject({
+    node_modules: `-> ${join(clientFolder('mariadb'), 'node_modules')}`,
+    'test.cjs': readFileSync(join(import.meta.dirname, 'testing/mariadb-pool.cjs'), 'utf8'),
+  });
+  execFileSync('node', ['test.cjs', server.url, 'create'], { cwd: directory });
+  const result = await checkedInPlace(directory, `node test.cjs ${server.url} test`);
+  expect(failedOutput(directory, result)).toBe('');
+  expect(result).toMatchObject({
+    ids: ['half-done POST /pooled'],
+    partlyChecked: [{ route: 'POST /single' }],
+  });
+});

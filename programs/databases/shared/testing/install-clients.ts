@@ -2,6 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 
+/** The versions of the drivers that are not in the compatibility table. */
+const OTHER_DRIVERS: Readonly<Record<string, string>> = { mariadb: '3.5.5' };
+
 /** Returns the folder into which {@link installClients} copies the programs that use a driver. */
 export function clientFolder(driver: string): string {
   return resolve('build', driver);
@@ -15,5 +18,9 @@ export function installClients(driver: string, ...programs: readonly string[]): 
   mkdirSync(folder, { recursive: true });
   for (const program of programs) cpSync(program, join(folder, basename(program)));
   const options = ['--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund'];
-  execFileSync('npm', ['install', ...options, `${driver}@${dependencies[driver] ?? ''}`]);
+  execFileSync('npm', [
+    'install',
+    ...options,
+    `${driver}@${dependencies[driver] ?? OTHER_DRIVERS[driver] ?? ''}`,
+  ]);
 }
