@@ -67,7 +67,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     id: 'echoes-prove-life',
     subject: 'status-convergence',
     sentence:
-      "A peer's proof of life is the newest time that it has echoed, in whatever order heartbeats arrive; a heartbeat from or for another incarnation changes nothing.",
+      "A peer's proof of life is the newest time that it has echoed, in whatever order heartbeats arrive; a heartbeat from or for another incarnation changes nothing about that peer.",
     requirements: ['S1.3'],
     on: ['heartbeat'],
     when: ({ from, was }) => was.status.peers[from] !== undefined,
