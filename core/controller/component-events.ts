@@ -1,5 +1,6 @@
 import type { RaftRequest, RaftState } from '../raft/index.ts';
 import type { Contact } from './discovery/index.ts';
+import type { AwaitedCommit } from './forwarding/awaited-commits.ts';
 import type { RaftChangeResponse } from './operating/index.ts';
 import type { Replicated } from './replicated/replicated.ts';
 
@@ -32,6 +33,8 @@ export type ComponentEvent =
    * members again.
    */
   | { readonly kind: 'leaderless-threshold' }
+  /** The leader has sent a response that its receiver passes on only when it knows of a commit. */
+  | ({ readonly kind: 'commit-awaited' } & AwaitedCommit)
   /** A peer went online or offline, so the preferred-leader check must run again. */
   | { readonly kind: 'peer-status-changed' }
   /**

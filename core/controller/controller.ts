@@ -78,6 +78,7 @@ function start(
     settled: port.settled,
     view: null,
     forwarded: undefined,
+    awaited: undefined,
   });
   port.events.emit({ kind: 'view-changed' });
   return handleComponentEvents(started, now, port);

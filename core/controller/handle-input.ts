@@ -1,5 +1,6 @@
 import type { Micros, NodeId } from '../process/process.ts';
 import type { ClientRequest } from './client-request.ts';
+import { announceCommits } from './forwarding/awaited-commits.ts';
 import {
   canForward,
   completeForwarded,
@@ -145,7 +146,7 @@ function onTimer(state: ControllerState, timer: number, now: Micros, port: Port)
       return withStatus(state, reconcile(state.status, statusContext(state, now), 'repair', port));
     case LEADERLESS: {
       const leaderless = onLeaderlessTimer(state.leaderless, settings.leaderless, now, port);
-      return makeController({ ...state, leaderless, forwarded: state.forwarded });
+      return makeController({ ...state, leaderless, forwarded: state.forwarded, awaited: state.awaited });
     }
     case FORWARDING:
       onForwardTimer(state, now, port);
@@ -272,19 +273,35 @@ export function handleComponentEvents(state: ControllerState, now: Micros, port:
       const controller = controllerContext(next, now);
       next = withMembership(next, checkPreference(next.membership, controller, port), controller, port);
     } else {
-      // Only `view-changed` and `voted` can remain, and neither causes further events.
+      // Only `view-changed`, `voted` and `commit-awaited` can remain, and none causes further events.
       break;
     }
   }
+  if (next.awaited !== undefined || events.has('commit-awaited')) next = notifyFollowers(next, now, port);
   next = withForwarded(next, completeForwarded(next, now, port));
   return events.has('view-changed') || isReportDue(next, now) ? reportViewChanges(next, now, port) : next;
+}
+
+/** Sends the commit index to the followers that wait for it, and keeps those that lack their entry for a later step. */
+function notifyFollowers(state: ControllerState, now: Micros, port: Port): ControllerState {
+  const earlier = state.awaited ?? [];
+  const added = port.events.take('commit-awaited');
+  const awaited = announceCommits(
+    added.length === 0 ? earlier : [...earlier, ...added],
+    state.raft,
+    now,
+    port,
+  );
+  return awaited === state.awaited
+    ? state
+    : makeController({ ...state, forwarded: state.forwarded, awaited });
 }
 
 /** Updates the cluster view and emits a cluster event for each change. */
 function reportViewChanges(state: ControllerState, now: Micros, port: Port): ControllerState {
   const { view, events } = updateView(state, now);
   for (const event of events) port.clusterEvent(event);
-  return makeController({ ...state, view, forwarded: state.forwarded });
+  return makeController({ ...state, view, forwarded: state.forwarded, awaited: state.awaited });
 }
 
 /** Runs a step of Raft and propagates its result to the other components. */
@@ -353,6 +370,7 @@ function afterRaftStep(
     settled: port.settled,
     view,
     forwarded,
+    awaited: state.awaited,
   });
   const controller = controllerContext(updated, now);
   return withMembership(updated, onRaftChanged(membership, before, controller, port), controller, port);
@@ -414,12 +432,15 @@ function withStatus(state: ControllerState, status: StatusState): ControllerStat
     settled,
     view,
     forwarded,
+    awaited: state.awaited,
   });
 }
 
 /** Returns the controller's state with its forwarded requests replaced. */
 function withForwarded(state: ControllerState, forwarded: ForwardedRequests | undefined): ControllerState {
-  return forwarded === state.forwarded ? state : makeController({ ...state, forwarded });
+  return forwarded === state.forwarded
+    ? state
+    : makeController({ ...state, forwarded, awaited: state.awaited });
 }
 
 /**
@@ -452,5 +473,6 @@ function withMembership(
     settled: port.settled,
     view,
     forwarded,
+    awaited: state.awaited,
   });
 }

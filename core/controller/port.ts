@@ -14,6 +14,7 @@ import type { ComponentRequest, RequestingComponent } from './component-events.t
 import type { Contact, DiscoveryOutbox } from './discovery/index.ts';
 import type { EvictionOutbox } from './eviction/index.ts';
 import type { InitialConfiguration, BootstrapDurable, BootstrapOutbox } from './bootstrap/index.ts';
+import { awaitedIndex } from './forwarding/awaited-commits.ts';
 import type { ForwardOutbox } from './forwarding/client-forwarding.ts';
 import type { GossipOutbox } from './gossip/index.ts';
 import type { BoundRecord, JoinOutbox, JoinDurable } from './joining/index.ts';
@@ -128,6 +129,8 @@ export class Port
   }
 
   send(to: NodeId, message: ControllerMessage): void {
+    const index = awaitedIndex(message);
+    if (index > 0) this.events.emit({ kind: 'commit-awaited', node: to, index });
     if (this.held === null) this.out.send(to, message);
     else this.held.push({ to, message });
   }
@@ -259,7 +262,7 @@ export class Port
   /** Responds to a client, through the follower that has forwarded its request if there is one. */
   respondToClient(id: number, response: ClientResponse): void {
     if (id < FORWARDED) this.out.respond(id, response);
-    else this.out.send(id - FORWARDED, { kind: 'forward-response', response });
+    else this.send(id - FORWARDED, { kind: 'forward-response', response });
   }
 
   note(observation: RaftNote | MembershipNote): void {

@@ -1,4 +1,5 @@
 import type { Durable, LogIndex, RaftProcess, RaftState } from '../raft/index.ts';
+import type { AwaitedCommit } from './forwarding/awaited-commits.ts';
 import type { ForwardedRequests } from './forwarding/client-forwarding.ts';
 import type { LeaderlessState } from './leaderless/leaderless.ts';
 import type { MembershipDurable, MembershipState } from './membership/membership-state.ts';
@@ -27,6 +28,8 @@ export interface ControllerState {
   readonly view: ClusterView | null;
   /** The clients' requests that this controller has forwarded to a leader; undefined before the first. */
   readonly forwarded?: ForwardedRequests | undefined;
+  /** At the leader: the commits for which followers wait, and of which they have not been notified yet. */
+  readonly awaited?: readonly AwaitedCommit[] | undefined;
 }
 
 /** The part of the state that is constant while the process runs. */
@@ -63,6 +66,7 @@ export function makeController({
   settled,
   view,
   forwarded,
+  awaited,
 }: Required<ControllerState>): ControllerState {
-  return { fixed, raft, status, leaderless, membership, cluster, saved, settled, view, forwarded };
+  return { fixed, raft, status, leaderless, membership, cluster, saved, settled, view, forwarded, awaited };
 }

@@ -64,6 +64,7 @@ export {
 } from './state/observers.ts';
 export { leaseDuration } from './clients/lease.ts';
 export { raft } from './raft.ts';
+export { sendCommitNotice } from './replication/commit-notice.ts';
 export { compact } from './replication/snapshot.ts';
 export type { RaftInput, RaftOutbox, RaftProcess } from './types/raft-process.ts';
 export { optionErrors, validateOptions } from './options/validate-options.ts';

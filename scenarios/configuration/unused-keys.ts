@@ -30,7 +30,7 @@ export const UNUSED_RAFT_KEYS: readonly AnyField[] = [
   optional(
     'commitTimeout',
     unusedDuration,
-    'How soon followers hear of a commit when nothing else is sent. No effect: here they hear of it at once. Default 50ms.',
+    'How soon followers hear of a commit when nothing else is sent. No effect: here a follower that waits for a commit hears of it at once. Default 50ms.',
   ),
   optional(
     'snapshotInterval',

@@ -136,7 +136,7 @@ function responseTo(pending: PendingRequest, follower: Follower, now: Micros): C
 }
 
 /** Returns the index of the entry that a response acknowledges, or 0 if there is none. */
-function writtenAt(response: ClientResponse): LogIndex {
+export function writtenAt(response: ClientResponse): LogIndex {
   if (response.kind === 'session') return response.session;
   return response.kind === 'result' ? response.index : 0;
 }
