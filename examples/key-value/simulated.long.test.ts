@@ -16,7 +16,7 @@ rmSync(folder, { recursive: true });
 
 const member = (name: string): ProgramNode =>
   program('./store.ts', {
-    args: [name],
+    args: [name, '--bootstrap'],
     env: { MEMBERS: 'a=a:7001 b=b:7001 c=c:7001' },
     files: Object.fromEntries(keys) as Record<string, string>,
   });

@@ -48,14 +48,14 @@ async function ask(name: string, key: string, value?: string): Promise<Response>
 it('loses no acknowledged write when the leader is killed and then restarted', async () => {
   expect(await once(run('keys.ts'), 'exit')).toEqual([0, null]);
   let leader = '';
-  const start = (name: string): void => {
-    const child = run('store.ts', name);
+  const start = (name: string, ...flags: string[]): void => {
+    const child = run('store.ts', name, ...flags);
     child.stdout?.on('data', (text) => {
       leader = /(\w) leads/.exec(String(text))?.[1] ?? leader;
     });
     running.set(name, child);
   };
-  for (const name of NAMES) start(name);
+  for (const name of NAMES) start(name, '--bootstrap');
   const soon = { timeout: 60_000, interval: 50 };
   await vi.waitFor(async () => {
     expect((await ask('c', 'first', 'one')).status).toBe(204);

@@ -28,7 +28,7 @@ const store: StreamingMachine<Store> = {
   },
 };
 
-const [name = 'a'] = process.argv.slice(2);
+const [name = 'a', flag] = process.argv.slice(2);
 const { MEMBERS = 'a=localhost:7001 b=localhost:7002 c=localhost:7003' } = process.env;
 const members = Object.fromEntries(MEMBERS.split(' ').map((each) => each.split('=') as [string, string]));
 
@@ -37,6 +37,7 @@ const member = await startMember({
   folder: `data/${name}`,
   identity: { cert: `keys/${name}.pem`, key: `keys/${name}.key`, ca: 'keys/ca.pem' },
   members,
+  join: flag !== '--bootstrap',
   onLeader: (leader) => {
     console.log(leader === null ? 'no leader' : `${leader} leads`);
   },

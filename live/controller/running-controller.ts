@@ -24,6 +24,7 @@ import { IdentityWatcher } from '../identity/identity-watcher.ts';
 import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
+import { SplitGuard } from '../peers/split-guard.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { recordedProcess } from '../recording/recorded-process.ts';
 import { RecordingFile } from '../recording/recording-file.ts';
@@ -105,6 +106,7 @@ export class RunningController {
   private readonly known: KnownControllers;
   private readonly runtime: ProcessRuntime<ControllerTypes>;
   private readonly network: PeerNetwork;
+  private readonly splits: SplitGuard;
   private readonly health: DiskHealth<Replicated>;
   private readonly certificates: IdentityWatcher;
   private readonly log: ControllerLog;
@@ -154,8 +156,24 @@ export class RunningController {
     // Without discovery, a controller that belongs to no cluster waits until an operator adds it.
     const discovers = config.seeds.length > 0 || discovery.bootstrapExpect > 0;
     const services = discovers ? [DIRECTORY] : [];
+    this.splits = new SplitGuard({
+      folder: resolve(config.dataDir),
+      howToJoin: 'with bootstrapExpect: 0, and use ctl add instead of ctl init',
+      membership: () => {
+        const { state } = this.runtime;
+        return state && { raft: state.raft, decided: state.membership.bootstrap.durable.decided };
+      },
+      halt: (reason) => {
+        this.runtime.halt(reason);
+      },
+      warn: (message) => {
+        log.line('WARNING', 'discovery', message);
+      },
+    });
     this.network = new PeerNetwork(identity, settings.address, {
-      clusterIdentity: () => this.folder,
+      origin: () => this.folder,
+      clusterIdentity: (peer) => this.splits.identityFor(peer),
+      greeted: this.splits.onHello.bind(this.splits),
       onLaterGeneration: (generation) => this.folder?.onLaterGeneration(generation, this.runtime),
       connected: (peer) => {
         known.add(peer.id);
@@ -221,6 +239,7 @@ export class RunningController {
         },
         note: (observation) => {
           log.note(observation);
+          if (observation.kind === 'founding-chosen') this.splits.check();
         },
         halted,
       },
@@ -271,6 +290,7 @@ export class RunningController {
   async stop(): Promise<void> {
     this.runtime.stop();
     this.certificates.stop();
+    await this.splits.marked;
     await Promise.all([this.network.close(), ...this.web.map((server) => server.close())]);
     await this.folder?.close();
     this.recording?.close();
@@ -308,6 +328,7 @@ export class RunningController {
       this.log.line('WARNING', 'storage', message);
     });
     const { image } = this.folder.state;
+    this.splits.checkStart(image?.raft.incarnation);
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(id), disk, randomInt(1, INCARNATIONS));

@@ -25,7 +25,7 @@ export interface CheckedSettings {
  * @throws {RaftError} with a message that says what to change
  */
 export function validateSettings<M extends MachineTypes>(
-  { machine, members, learners = [], listen, raft }: AnyMemberSettings<M>,
+  { machine, members, learners = [], listen, raft, join = false }: AnyMemberSettings<M>,
   name: string,
 ): CheckedSettings {
   const options = { ...MEMBER_DEFAULTS, ...raft };
@@ -40,6 +40,8 @@ export function validateSettings<M extends MachineTypes>(
       'the initial state of the machine has to be plain JSON data: no Map, no Date. For other states, a machine has snapshot() and restore() instead of initial (docs/raft.md)',
     );
   }
+  if (typeof join !== 'boolean')
+    throw cannotStart(`join has to be true or false, and is ${JSON.stringify(join)}`);
   const own = members[name];
   if (own === undefined) {
     const names = Object.keys(members).join(', ');

@@ -20,7 +20,7 @@ import type {
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process } from '../../sim/index.ts';
 import { MemberPort } from './member-port.ts';
-import type { BlankMember, MemberState, MemberTypes } from './member-types.ts';
+import type { BlankMember, MemberState, MemberTypes, PeerContact } from './member-types.ts';
 import { withQuorumTimeout } from './quorum-grace.ts';
 
 /** The minimum and maximum delay between two bootstrap attempts. */
@@ -39,6 +39,8 @@ export interface Deployment {
   readonly initialMembers: readonly NodeIndex[];
   /** The nodes that join the cluster without a vote. Default: none. */
   readonly learners?: readonly NodeIndex[];
+  /** Whether this node only joins an existing cluster. Unlike the other settings, it may differ. Default: false. */
+  readonly mustJoin?: boolean;
 }
 
 type Out<M extends MachineTypes> = Outbox<MemberTypes<M>>;
@@ -78,10 +80,10 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const own =
       found === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: found.raft } as const);
     const started = this.raft.start(self, own, incarnation, now, port);
-    const blank: MemberState<M> = {
-      raft: started,
-      bootstrap: startBootstrap(found?.founding ?? null, this.contextOf(started, []), port),
-      blank: [],
+    const alone = { raft: started, blank: [], mustJoin: this.deployment.mustJoin ?? false, contacts: [] };
+    const blank = {
+      ...alone,
+      bootstrap: startBootstrap(found?.founding ?? null, this.contextOf(alone), port),
     };
     if (isBlank(blank)) this.announceBlank(blank, out);
     return this.applyBootstrap(blank, port, now);
@@ -93,7 +95,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       founding: state.bootstrap.durable,
     });
     if (input.kind === 'timer' && input.timer === this.bootstrapTimer) {
-      const bootstrap = onBootstrapTimer(state.bootstrap, this.contextOf(state.raft, state.blank), port);
+      const bootstrap = onBootstrapTimer(state.bootstrap, this.contextOf(state), port);
       return this.applyBootstrap({ ...state, bootstrap }, port, now);
     }
     if (input.kind === 'timer' && input.timer === this.presenceTimer) {
@@ -103,6 +105,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     if (input.kind === 'timer') return withRaft(state, this.raft.step(state.raft, input, now, port));
     if (input.kind === 'request') {
       const { id, body } = input;
+      if (body.kind === 'contact') return withContact(state, body);
       if (body.kind === 'compact') return withRaft(state, compact(state.raft, body.base, port));
       if (body.kind === 'quorum-timeout') return withRaft(state, withQuorumTimeout(state.raft, body.timeout));
       return withRaft(state, this.raft.step(state.raft, { kind: 'request', id, body }, now, port));
@@ -110,7 +113,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const { from, message } = input;
     if (message.kind === 'blank') return this.onBlank(state, message, from, now, port);
     if (isBootstrapMessage(message)) {
-      const context = this.contextOf(state.raft, state.blank);
+      const context = this.contextOf(state);
       const bootstrap = onBootstrapMessage(state.bootstrap, from, message, context, port);
       return this.applyBootstrap({ ...state, bootstrap }, port, now);
     }
@@ -133,7 +136,7 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     const blank = message.isLearner === true ? others : [...others, { node, incarnation, address: '' }];
     const heard = { ...state, blank };
     const contact = { node, incarnation, address: '', cluster: 0 };
-    const context = this.contextOf(heard.raft, heard.blank);
+    const context = this.contextOf(heard);
     const bootstrap = onContactSeen(heard.bootstrap, contact, context, port);
     const next = this.applyBootstrap({ ...heard, bootstrap }, port, now);
     if (!isLeader(next.raft)) {
@@ -166,27 +169,29 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
     return withRaft(state, this.raft.start(self, disk, durable.incarnation, now, port));
   }
 
-  private announceBlank({ raft: { fixed, durable } }: MemberState<M>, out: Out<M>): void {
+  private announceBlank({ raft: { fixed, durable }, mustJoin, contacts }: MemberState<M>, out: Out<M>): void {
     const { initialMembers, learners = [] } = this.deployment;
     const isLearner = learners.includes(fixed.self);
-    for (const node of [...initialMembers, ...learners])
+    for (const node of new Set([...initialMembers, ...learners, ...(mustJoin ? contacts : [])]))
       if (node !== fixed.self)
         out.send(node, { kind: 'blank', node: fixed.self, incarnation: durable.incarnation, isLearner });
     out.setTimer(this.presenceTimer, ...PRESENCE);
   }
 
-  private contextOf(
-    { fixed: { self }, durable: { incarnation }, configuration }: MemberState<M>['raft'],
-    contacts: MemberState<M>['blank'],
-  ): BootstrapContext {
+  private contextOf(state: Omit<MemberState<M>, 'bootstrap'>): BootstrapContext {
+    const {
+      fixed: { self },
+      durable: { incarnation },
+      configuration,
+    } = state.raft;
     const { name, initialMembers, learners = [] } = this.deployment;
     const bootstrapExpect = learners.includes(self) ? 0 : initialMembers.length;
     return {
       self: { node: self, incarnation, address: '' },
       cluster: configuration.members.length > 0 ? 1 : 0,
       reserved: false,
-      connected: false,
-      contacts,
+      connected: state.mustJoin,
+      contacts: state.blank,
       settings: { deployment: name, seeds: [], services: [], bootstrapExpect, retry: RETRY },
     };
   }
@@ -205,7 +210,18 @@ function withRaft<M extends MachineTypes>(
   state: MemberState<M>,
   raft: MemberState<M>['raft'],
 ): MemberState<M> {
-  return raft === state.raft ? state : { raft, bootstrap: state.bootstrap, blank: state.blank };
+  return raft === state.raft ? state : { ...state, raft };
+}
+
+function withContact<M extends MachineTypes>(
+  state: MemberState<M>,
+  { node, knowsMember }: PeerContact,
+): MemberState<M> {
+  return {
+    ...state,
+    mustJoin: state.mustJoin || knowsMember,
+    contacts: [...new Set([...state.contacts, node])],
+  };
 }
 
 function votersOf({ founders: initialMembers }: InitialConfiguration): Parameters<typeof initialDurable>[0] {

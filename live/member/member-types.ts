@@ -25,7 +25,7 @@ export interface MemberTypes<M extends MachineTypes> {
   readonly State: MemberState<M>;
   readonly Durable: MemberDurable<M>;
   readonly Message: RaftMessage<M> | BootstrapMessage | BlankMember;
-  readonly Request: RaftRequest<M> | Compaction | QuorumTimeout;
+  readonly Request: RaftRequest<M> | Compaction | QuorumTimeout | PeerContact;
   readonly Response: RaftResponse<M>;
   readonly Note: RaftNote | BootstrapNote;
 }
@@ -40,6 +40,14 @@ export interface Compaction {
 export interface QuorumTimeout {
   readonly kind: 'quorum-timeout';
   readonly timeout: Micros;
+}
+
+/** Reports a new connection to a peer, which need not be in the member's settings. It gets no response. */
+export interface PeerContact {
+  readonly kind: 'contact';
+  readonly node: NodeIndex;
+  /** Whether the peer belongs to a cluster that has, or once had, a member with this member's name. */
+  readonly knowsMember: boolean;
 }
 
 /**
@@ -69,4 +77,8 @@ export interface MemberState<M extends MachineTypes> {
    * learners.
    */
   readonly blank: readonly InitialMember[];
+  /** Whether this member takes no part in a bootstrap, because its settings or a peer say that its cluster exists. */
+  readonly mustJoin: boolean;
+  /** The peers that have connected. A member that must join also announces itself to them. */
+  readonly contacts: readonly NodeIndex[];
 }

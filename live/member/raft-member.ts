@@ -22,6 +22,11 @@ export interface MemberSettings<M extends MachineTypes> {
    * cluster together; a member that starts later joins it.
    */
   readonly members: Readonly<Record<string, string>>;
+  /**
+   * Whether a member with an empty folder only joins an existing cluster, and never bootstraps one. Set it for every
+   * start but the first of a new cluster. Default: false.
+   */
+  readonly join?: boolean;
   /** Names in `members` that replicate without voting. The others bootstrap the cluster without them. Default: none. */
   readonly learners?: readonly string[];
   /** Listen address, such as `0.0.0.0:7000`. Default: its address in `members`. */

@@ -18,6 +18,7 @@ import type { StreamingMachineTypes } from '../machines/streaming/streaming-mach
 import { statusOf } from '../metrics/controller-monitor.ts';
 import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
+import { SplitGuard } from '../peers/split-guard.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
 import { writeNewFile } from '../storage/durable-folder.ts';
@@ -77,6 +78,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly mismatched = new Set<string>();
   private readonly health: DiskHealth<Batched<M>>;
   private readonly network: PeerNetwork;
+  private readonly splits: SplitGuard;
   private readonly appends: PacedAppends<Batched<M>>;
   private readonly host: MachineHost<M>;
   private readonly fetches: FetchChannel;
@@ -116,8 +118,26 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.timeout = timeout;
     const { addresses, options } = checked;
     for (const name of addresses.keys()) this.names.set(nodeNumber(name), name);
+    this.splits = new SplitGuard({
+      folder: resolve(settings.folder),
+      howToJoin: 'with the option join: true',
+      membership: () => {
+        const { state } = this.runtime;
+        return state && { raft: state.raft, decided: state.bootstrap.durable.decided };
+      },
+      halt: (reason) => {
+        this.runtime.halt(reason);
+      },
+      warn: log,
+    });
     this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', {
-      clusterIdentity: () => this.folder,
+      origin: () => this.folder,
+      clusterIdentity: (peer) => this.splits.identityFor(peer),
+      greeted: (peer, cluster) => {
+        const knowsMember = cluster !== null && cluster.knowsReceiverAs.length > 0;
+        this.runtime.submit({ kind: 'contact', node: peer.node, knowsMember });
+        this.splits.onHello(peer, cluster);
+      },
       onLaterGeneration: (generation) => {
         this.host.abandon();
         this.folder?.onLaterGeneration(generation, this.runtime);
@@ -171,7 +191,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     });
     const learners = (settings.learners ?? []).map(nodeNumber);
     this.initialMembers = [...this.names.keys()].filter((node) => !learners.includes(node));
-    const deployment = { name: identity.trustDomain, initialMembers: this.initialMembers, learners };
+    const deployment = {
+      name: identity.trustDomain,
+      initialMembers: this.initialMembers,
+      learners,
+      mustJoin: settings.join ?? false,
+    };
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: (image) => this.save(image),
@@ -240,6 +265,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(this.name), disk, randomInt(1, INCARNATIONS));
+    if (this.settings.join === true && this.raft.configuration.members.length === 0)
+      this.settings.log?.(`${this.name} waits to join a cluster: with the option join, it starts no new one`);
     const limit = new LogLimit(this.host.logBytes);
     this.runtime.observe((state) => {
       const base = state === null ? null : limit.exceeded(state.raft);
@@ -260,6 +287,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     );
     const { image } = folder.state;
     try {
+      this.splits.checkStart(image?.raft.incarnation);
       await this.host.open(path, image === null ? null : { state: image.raft.snapshot.machine });
     } catch (error) {
       await folder.close();
@@ -415,6 +443,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.commands.close((isSent) => (isSent ? unknownOutcomeError() : noLeaderError()));
     this.queries.close(noLeaderError);
     this.readIndexes.close(noLeaderError);
+    await this.splits.marked;
     await this.network.close();
     await this.saving.catch(() => undefined);
     await this.host.close();
@@ -457,6 +486,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       this.halt(this.removal());
       return;
     }
+    if (observation.kind === 'founding-chosen') this.splits.check();
     if (observation.kind === 'founding-mismatch') {
       const { from, expect } = observation;
       this.logMismatch(this.nameOf(from), expect);

@@ -5,6 +5,7 @@ import { identityIn } from '../identity/peer-identity.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
 import type { Generation } from '../recovery/generation.ts';
 import type { PeerAddress } from './address-book.ts';
+import type { ClusterIdentity } from './cluster-identity.ts';
 import { FrameReader, frameOf } from './frames.ts';
 
 /** The version of the peer protocol. Both ends of a connection must have the same one. */
@@ -21,6 +22,8 @@ export interface Hello {
   readonly generation?: Generation | null;
   /** Whether the sender belongs to no cluster. */
   readonly isBlank?: boolean;
+  /** The identity of the sender's cluster. It is null if the sender belongs to none, and a sender may omit it. */
+  readonly cluster?: ClusterIdentity | null;
 }
 
 /**

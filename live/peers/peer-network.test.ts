@@ -57,7 +57,9 @@ async function listening(
   const messages: unknown[] = [];
   const lines: string[] = [];
   const network = new PeerNetwork(identity, address, {
-    clusterIdentity: () => ({ generation: null, isBlank: false }),
+    origin: () => ({ generation: null, isBlank: false }),
+    clusterIdentity: () => null,
+    greeted: () => undefined,
     onLaterGeneration: () => undefined,
     connected: (peer) => connected.push(peer.id),
     message: (from, message) => messages.push([from, message]),

@@ -13,6 +13,7 @@ import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import type { AddressBook } from './address-book.ts';
+import type { ClusterIdentity } from './cluster-identity.ts';
 import { Dialer } from './dialer.ts';
 import { PeerLink, authenticatePeer } from './peer-link.ts';
 import type { Hello, LinkEvents } from './peer-link.ts';
@@ -31,12 +32,17 @@ export interface PeerEvents {
    * cluster, and whether the node belongs to no cluster yet (`isBlank`). While that is unknown, it returns
    * null and every new connection is closed.
    */
-  clusterIdentity(): Required<Omit<Hello, 'address'>> | null;
+  origin(): Required<Pick<Hello, 'generation' | 'isBlank'>> | null;
+  /** Returns what this node tells a peer about its cluster, or null if it belongs to none. */
+  clusterIdentity(peer: NodeIndex): ClusterIdentity | null;
   /**
    * Called when a peer belongs to a cluster that a later recovery or restore has created, which replaces this
    * node's cluster. This node then switches to that cluster generation, halts, or waits to be notified again.
    */
   onLaterGeneration(generation: Generation): void;
+  /** Called for each accepted connection, with the identity of the peer's cluster if it has sent one. */
+  greeted(peer: ConnectedPeer, cluster: ClusterIdentity | null): void;
+  /** Called when a peer that had no connection gets one. */
   connected(peer: ConnectedPeer): void;
   message(from: NodeIndex, message: unknown): void;
   notice(from: NodeIndex, notice: HealthNotice): void;
@@ -227,14 +233,15 @@ export class PeerNetwork {
       this.logRefusal(at, peer);
       return false;
     }
-    const cluster = this.events.clusterIdentity();
-    if (cluster === null) socket.on('error', () => undefined).destroy();
+    const origin = this.events.origin();
+    if (origin === null) socket.on('error', () => undefined).destroy();
     else {
-      const { generation, isBlank } = cluster;
+      const { generation, isBlank } = origin;
+      const cluster = this.events.clusterIdentity(nodeNumber(peer.id));
       const link = new PeerLink(
         socket,
         peer,
-        { address: this.address, generation, isBlank },
+        { address: this.address, generation, isBlank, cluster },
         this.linkEvents,
       );
       this.open.add(link);
@@ -248,7 +255,7 @@ export class PeerNetwork {
    * connection, which ensures that it has received the other's hello.
    */
   private hasSameGeneration(link: PeerLink, { generation = null, isBlank }: Hello): boolean {
-    const own = this.events.clusterIdentity()?.generation ?? null;
+    const own = this.events.origin()?.generation ?? null;
     const order = compareGenerations(generation, own);
     if (order < 0 && own !== null && isBlank !== true)
       this.logRefusal(link.peer.id, `it belongs to a cluster that ${generationText(own)} has replaced`);
@@ -287,9 +294,11 @@ export class PeerNetwork {
       this.links.set(node, [...links, link]);
       this.book?.set({ id: link.peer.id, address: link.address });
       link.sendBook(this.book?.all() ?? []);
+      const peer = { node, id: link.peer.id, address: link.address };
+      this.events.greeted(peer, hello.cluster ?? null);
       if (links.length > 0) return true;
       this.exchangePeerAddresses(link);
-      this.events.connected({ node, id: link.peer.id, address: link.address });
+      this.events.connected(peer);
       return true;
     },
     peers: (addresses) => {

@@ -68,7 +68,7 @@ export class StoreCluster {
         platform: 'node',
         format: 'esm',
       });
-      for (const name of INITIAL_MEMBERS) cluster.run(name);
+      for (const name of INITIAL_MEMBERS) cluster.run(name, '--bootstrap');
       await cluster.until(() => cluster.serving.length === INITIAL_MEMBERS.length, 'no cluster was founded');
       return cluster;
     } catch (error) {
@@ -86,11 +86,11 @@ export class StoreCluster {
   }
 
   /** Starts a member's process, which resumes from its data directory. */
-  run(name: string): void {
+  run(name: string, ...flags: readonly string[]): void {
     const members = (name === NEW_MEMBER ? NAMES : INITIAL_MEMBERS).map(
       (each) => `${each}=127.0.0.1:${this.firstPort + NAMES.indexOf(each)}`,
     );
-    const child = spawn(process.execPath, ['store.mjs', name], {
+    const child = spawn(process.execPath, ['store.mjs', name, ...flags], {
       cwd: this.folder,
       env: { ...process.env, MEMBERS: members.join(' ') },
       stdio: ['ignore', 'pipe', 'pipe'],

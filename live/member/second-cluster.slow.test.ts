@@ -1,0 +1,58 @@
+import { rename } from 'node:fs/promises';
+import { expect, it } from 'vitest';
+import { recoverMember } from './recover-member.ts';
+import { LocalMembers, eventually } from './testing/local-members.ts';
+
+/** Grows a cluster from the member `a` to three, writes a word, stops all members, and renames the folder of `a`. */
+async function withoutFirstFolder() {
+  const local = await LocalMembers.named('a', 'b', 'c');
+  const alone = { members: { a: local.settings('a').members['a'] } };
+  const members = [await local.start('a', alone)];
+  await members[0].propose('old');
+  for (const name of ['b', 'c']) members.push(await local.start(name, { join: true }));
+  await eventually(() => expect(members.map(({ voters }) => voters.length)).toEqual([3, 3, 3]));
+  await Promise.all(members.map((member) => member.stop()));
+  await rename(local.path('a'), local.path('a.old'));
+  return { local, alone };
+}
+
+it('with the option join, the first member waits for its cluster, and rejoins it', async () => {
+  const { local, alone } = await withoutFirstFolder();
+  const early = await local.start('a', { ...alone, join: true, timeout: 1000 });
+  await expect(early.propose('early')).rejects.toMatchObject({ code: 'NO_LEADER' });
+  expect(local.lines).toContainEqual(expect.stringContaining('a waits to join a cluster'));
+
+  const [b] = await Promise.all([local.start('b'), local.start('c')]);
+  await eventually(() => expect(early.voters).toContain('a'));
+  expect(await b.read('all')).toEqual(['old']);
+});
+
+it('without it, that member stops when it meets its cluster, and refuses to start until it is replaced', async () => {
+  const { local, alone } = await withoutFirstFolder();
+  const split = await local.start('a', alone);
+  await split.propose('stray');
+  await Promise.all([local.start('b'), local.start('c')]);
+  const message: unknown = expect.stringMatching(/holds a second cluster.*join: true/);
+  await expect(split.stopped).rejects.toMatchObject({ code: 'HALTED', message });
+  await expect(local.start('a', alone)).rejects.toMatchObject({ code: 'CANNOT_START', message });
+  await eventually(() => expect(local.lines.join('\n')).toContain('a has started a second cluster'));
+
+  await rename(local.path('a'), local.path('a.split'));
+  const replaced = await local.start('a', { ...alone, join: true });
+  expect(await replaced.read('all')).toEqual(['old']);
+});
+
+it('a recovered member wins over the cluster that lists its earlier incarnation', async () => {
+  const { local, alone } = await withoutFirstFolder();
+  await rename(local.path('a.old'), local.path('a'));
+  await recoverMember(local.settings('a'), () => true);
+  const recovered = await local.start('a', { ...alone, join: true });
+  const old = await local.start('b');
+  await expect(old.stopped).rejects.toThrow('has replaced');
+  expect(await recovered.read('all')).toEqual(['old']);
+});
+
+it('refuses a value of join that is not a boolean, such as the text of an environment variable', async () => {
+  const local = await LocalMembers.named('a');
+  await expect(local.start('a', { join: 'false' })).rejects.toThrow('join has to be true or false');
+});
