@@ -8,7 +8,7 @@ import { nodeNumber } from '../identity/node-number.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
 import { preserveMachineFiles } from '../machines/streaming/copy-backup.ts';
 import { keptName, writeNewFile } from '../storage/durable-folder.ts';
-import { lockFolder } from '../storage/folder-lock.ts';
+import { lockFolder } from '../storage/lock/folder-lock.ts';
 import { DamagedStateFile, StateFileError } from '../storage/state-file-error.ts';
 import { StateFile } from '../storage/state-file.ts';
 import { INCARNATIONS, hasLostEntries, successorIn } from '../storage/state-folder.ts';
@@ -62,7 +62,7 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
 ): Promise<Recovered | null> {
   const { identity, folder, kind } = node;
   const format = { path: join(folder, kind.file), owner: identity.uri, changes: kind.changes };
-  const unlock = await lockFolder(folder);
+  const lock = await lockFolder(folder);
   try {
     const content = await StateFile.contentOf(format.path);
     const read = (): FoundState<Image> | null => (content === null ? null : readIntactPart(content, format));
@@ -71,7 +71,8 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
       backup === null
         ? await ownSource<M>(format.path, unlessDamaged(read), successor)
         : await backupSource<M>(backup, identity, unlessDamaged(read));
-    const plan = planOf(node, source);
+    const warnings = lock.weakness === null ? [] : [`${lock.weakness}: make sure that none uses it.`];
+    const plan = planOf(node, { ...source, losses: [...source.losses, ...warnings] });
     if (!(await confirm(plan))) return null;
     const generation = generationAfter([...source.known, successor], identity.id);
     const image = node.imageOf(withOnlyVoter(source.raft, nodeNumber(identity.id)), generation);
@@ -82,7 +83,7 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
     await StateFile.replace(format, image, generation);
     return { ...plan, kept: content === null ? null : kept };
   } finally {
-    await unlock();
+    await lock.release();
   }
 }
 

@@ -23,14 +23,15 @@ afterEach(() => rm(join(path, '..'), { recursive: true }));
 const modeOf = async (name: string) => (await stat(join(path, name))).mode & 0o777;
 
 async function saved(image = { raft: { incarnation: 1 } }) {
-  const folder = await StateFolder.open(path, 'a', KIND);
+  const folder = await StateFolder.open(path, 'a', KIND, () => {});
   await folder.state.save(image);
   return folder;
 }
 
 it.runIf(HAS_MODES)('a new data directory and all its files are private to their owner', async () => {
   const folder = await saved();
-  const modes = await Promise.all((await readdir(path)).map(modeOf));
+  const files = (await readdir(path, { withFileTypes: true })).filter((entry) => !entry.isSocket());
+  const modes = await Promise.all(files.map(({ name }) => modeOf(name)));
   await folder.close();
   expect({ folder: await modeOf('.'), files: new Set(modes) }).toEqual({
     folder: 0o700,

@@ -6,7 +6,8 @@ import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { StartError } from '../start-error.ts';
 import { replaceFile } from './durable-folder.ts';
-import { lockFolder } from './folder-lock.ts';
+import { lockFolder } from './lock/folder-lock.ts';
+import type { FolderLock } from './lock/folder-lock.ts';
 import { lostEntries } from './state-file-error.ts';
 import { StateFile } from './state-file.ts';
 import type { ImageChanges } from './state-format.ts';
@@ -50,7 +51,7 @@ export class StateFolder<Image extends MemberImage> {
   readonly addresses: AddressBook;
   private readonly path: string;
   private readonly kind: StateKind<Image>;
-  private readonly unlock: () => Promise<void>;
+  private readonly lock: FolderLock;
   private marking: Promise<void> = Promise.resolve();
 
   private constructor(
@@ -60,7 +61,7 @@ export class StateFolder<Image extends MemberImage> {
       state: StateFile<Image>;
       clock: LocalClock;
       addresses: AddressBook;
-      unlock: () => Promise<void>;
+      lock: FolderLock;
     },
   ) {
     this.path = path;
@@ -68,7 +69,7 @@ export class StateFolder<Image extends MemberImage> {
     this.state = opened.state;
     this.clock = opened.clock;
     this.addresses = opened.addresses;
-    this.unlock = opened.unlock;
+    this.lock = opened.lock;
   }
 
   /**
@@ -82,9 +83,10 @@ export class StateFolder<Image extends MemberImage> {
     kind: StateKind<Image>,
     warn: (line: string) => void,
   ): Promise<StateFolder<Image>> {
-    const unlock = await lockFolder(path);
+    const lock = await lockFolder(path);
     let state: StateFile<Image> | undefined;
     try {
+      if (lock.weakness !== null) warn(lock.weakness);
       state = await StateFile.open({ path: join(path, kind.file), owner, changes: kind.changes });
       if (state.tornBytes > 0)
         warn(
@@ -100,11 +102,11 @@ export class StateFolder<Image extends MemberImage> {
         state,
         addresses: await AddressBook.in(path),
         clock: await LocalClock.open(join(path, 'clock')),
-        unlock,
+        lock,
       });
     } catch (error) {
       await state?.close();
-      await unlock();
+      await lock.release();
       throw error;
     }
   }
@@ -157,7 +159,7 @@ export class StateFolder<Image extends MemberImage> {
     // A save that waits for the addresses begins first, and the state file then waits for it.
     await this.addresses.written;
     await Promise.all([this.state.close(), this.clock.close(), this.marking]);
-    await this.unlock();
+    await this.lock.release();
   }
 
   /** Writes a marker file. A failure is ignored, because the node then halts again when it next meets that peer. */
