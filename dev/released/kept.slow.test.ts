@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { inRepository } from '../../live/testing/repository.ts';
 import { releasedProject } from './testing/released-project.ts';
@@ -11,9 +12,10 @@ const PROPERTIES = [
   'no-entry-is-lost',
   'no-line-is-lost',
   'one-vote-per-term',
+  'no-number-is-given-twice',
 ];
 
-it('each test that --keep wrote runs its scenario, and finds its bug', () => {
+it('each test that --keep wrote, and a gate that draws its plans, finds its bug', () => {
   const sandbox = releasedProject();
   onTestFinished(() => sandbox.remove());
   const cwd = sandbox.directory;
@@ -28,8 +30,10 @@ it('each test that --keep wrote runs its scenario, and finds its bug', () => {
     environment: inRepository('dev/vitest/environment.mjs'),
   };
   writeFileSync(join(cwd, 'vitest.config.mjs'), `export default ${JSON.stringify({ test })};`);
-  const command = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--no-cache', ...PROPERTIES];
+  const files = [...PROPERTIES, 'drawn-plan'];
+  const command = [inRepository('node_modules/vitest/vitest.mjs'), 'run', '--no-cache', ...files];
   const { status, stderr } = spawnSync(process.execPath, command, { cwd, encoding: 'utf8' });
   for (const property of PROPERTIES) expect(stderr).toContain(`VIOLATED  ${property}`);
+  expect(stripVTControlCharacters(stderr)).toMatch(/under drawn crashes\n.*VIOLATED {2}no-two-customers/);
   expect(status).toBe(1);
 });

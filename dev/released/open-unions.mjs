@@ -3,7 +3,7 @@ import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /*
- * `npm run types` runs this first. Beside the frozen `declarations.d.ts` of each release it writes `declarations.open.d.ts`,
+ * `npm run types` runs this first. Beside the frozen `declarations.d.ts` of the last release it writes `declarations.open.d.ts`,
  * in which the unions below also have today's new variants. The compiler prefers that file, because of `moduleSuffixes`.
  */
 
@@ -12,11 +12,9 @@ const HERE = dirname(fileURLToPath(import.meta.url));
 /** The unions that may gain variants, each with the module that exports it today. Their variants differ in `kind`. */
 const OPEN_UNIONS = {
   Fault: join(HERE, '../../sim/index.ts'),
+  FaultEffect: join(HERE, '../../sim/index.ts'),
   RaftNote: join(HERE, '../../core/raft/index.ts'),
 };
-
-/** The open unions that the first releases do not have. */
-const LATER_UNIONS = { FaultEffect: join(HERE, '../../sim/index.ts') };
 
 /** The union of the cluster's messages is open too. It has no name, but is a field of `ClusterTypes`. */
 const CLUSTER_MESSAGES = /(?<=readonly Message: )MemberTypes\['Message'\][^;]*/;
@@ -44,12 +42,10 @@ export function withOpenUnions(declarations, folder, unions) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  for (const folder of [HERE, ...readdirSync(HERE).map((name) => join(HERE, name))]) {
+  for (const folder of readdirSync(HERE).map((name) => join(HERE, name))) {
     const [frozen, target] = [join(folder, 'declarations.d.ts'), join(folder, 'declarations.open.d.ts')];
     if (!existsSync(frozen)) continue;
-    const declarations = readFileSync(frozen, 'utf8');
-    const later = Object.entries(LATER_UNIONS).filter(([name]) => declarations.includes(`\ntype ${name} =`));
-    const text = withOpenUnions(declarations, folder, { ...OPEN_UNIONS, ...Object.fromEntries(later) });
+    const text = withOpenUnions(readFileSync(frozen, 'utf8'), folder, OPEN_UNIONS);
     // A file that is written again makes the compiler check its project again.
     if (!existsSync(target) || readFileSync(target, 'utf8') !== text) writeFileSync(target, text);
   }

@@ -35,6 +35,10 @@ describe('a scenario file', () => {
     ['regressions/one-vote-per-term-bf1266.yaml', 'stored/voters/shrunk/trace.jsonl'],
     ['after-election.yaml', 'stored/after-election.jsonl.gz'],
     ['after-join.yaml', 'stored/after-join.jsonl.gz'],
+    ['regressions/no-number-is-given-twice-bab61c.yaml', 'stored/numbers/shrunk/trace.jsonl'],
+    ['two-removals.yaml', 'stored/two-removals.jsonl.gz'],
+    ['works-after-isolation.yaml', 'stored/works-after-isolation.jsonl.gz'],
+    ['two-regions.yaml', 'stored/two-regions.jsonl.gz'],
   ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
 
   it('from a search takes the same steps to the same violation', async () => {
@@ -74,6 +78,10 @@ const TRACES = [
   'stored/voters/shrunk/trace.jsonl',
   'stored/after-join.jsonl.gz',
   'stored/balanced.jsonl.gz',
+  'stored/numbers/shrunk/trace.jsonl',
+  'stored/two-removals.jsonl.gz',
+  'stored/works-after-isolation.jsonl.gz',
+  'stored/two-regions.jsonl.gz',
 ];
 
 describe('a trace', () => {
@@ -89,6 +97,14 @@ describe('a trace', () => {
     writeFileSync(join(sandbox.directory, 'forgetful-voters.ts'), "export { default } from './voters.ts';");
     expect(await run('replay', 'stored/voters/shrunk/trace.jsonl', '--nearby', '20', '--json')).toBe(0);
     expect(missingOutput('documents/fixed-replay.json', sandbox.stdout)).toEqual([]);
+  });
+
+  it('with an origin is checked in the original run, once its own run passes', async () => {
+    const [respond, save] = ['out.respond(input.id, given.length);', 'out.save(given);'];
+    const fixed = releasedText('numbers.ts').replace(save, respond).replace(respond, save);
+    writeFileSync(join(sandbox.directory, 'numbers.ts'), fixed);
+    const { recheck } = await documentOf('replay', 'stored/numbers/shrunk/trace.jsonl', '--nearby', '5');
+    expect(recheck).toMatchObject({ origin: { variants: 9, isServing: true } });
   });
 
   it('of a script names the script that repeats it', async () => {

@@ -5,9 +5,16 @@ import { gunzipSync } from 'node:zlib';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
 
 /** The `project/` folder of each release, oldest first. A later one holds only the files that it adds or writes differently. */
-const PROJECTS = ['.', 'ac490a1c', '77f6d5b6', '4f582d79', '17c7aef3', '413a96f4', '2dfc334f'].map(
-  (release) => fileURLToPath(new URL(`../${release}/project`, import.meta.url)),
-);
+const PROJECTS = [
+  '.',
+  'ac490a1c',
+  '77f6d5b6',
+  '4f582d79',
+  '17c7aef3',
+  '413a96f4',
+  '2dfc334f',
+  'e56089d0',
+].map((release) => fileURLToPath(new URL(`../${release}/project`, import.meta.url)));
 
 /** Returns a sandbox with a copy of the project folder in which the releases stored their files. */
 export function releasedProject(): Sandbox {
