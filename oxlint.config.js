@@ -27,7 +27,7 @@ const ALLOWED_IMPORTS = {
   },
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
   reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
-  live: { modules: ['core', 'sim'], packages: ['prom-client'], node: true },
+  live: { modules: ['core', 'sim', 'sim/format'], packages: ['prom-client'], node: true },
   check: {
     modules: ['sim', 'sim/format', 'programs', 'reports', 'experiments', 'runner'],
     packages: ['esbuild', 'yaml'],

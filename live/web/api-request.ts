@@ -1,14 +1,11 @@
 import type { ControllerRequest } from '../../core/controller/index.ts';
-
-/** The HTTP error for an invalid request. */
-export interface BadRequest {
-  readonly status: 400 | 404 | 405;
-  readonly code: string;
-  readonly message: string;
-}
+import type { BadRequest } from './bad-request.ts';
+import { misspelledParameter } from './misspelled-parameter.ts';
 
 /** The largest key of the store. It is limited because keys index an array. */
 const LARGEST_KEY = 9_999;
+
+const WRITE_PARAMETERS = ['expected', 'session', 'sequence', 'cluster'] as const;
 
 /** Converts an HTTP request to a controller request, or returns the error if it is invalid. */
 export function requestFor(method: string, target: string, body: string): ControllerRequest | BadRequest {
@@ -27,6 +24,10 @@ export function requestFor(method: string, target: string, body: string): Contro
   if (method === 'GET') return { kind: 'read', tag: 0, query: { kind: 'get', key } };
   if (method !== 'PUT')
     return { status: 405, code: 'METHOD_NOT_ALLOWED', message: 'a key accepts GET and PUT' };
+  return misspelledParameter(searchParams, WRITE_PARAMETERS) ?? writeFor(key, searchParams, body);
+}
+
+function writeFor(key: number, searchParams: URLSearchParams, body: string): ControllerRequest | BadRequest {
   const value = wholeNumber(body);
   const session = wholeNumber(searchParams.get('session') ?? '0');
   const sequence = wholeNumber(searchParams.get('sequence') ?? '0');

@@ -1,6 +1,7 @@
 import type { ControllerRequest } from '../../core/controller/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
-import type { BadRequest } from './api-request.ts';
+import type { BadRequest } from './bad-request.ts';
+import { misspelledParameter } from './misspelled-parameter.ts';
 
 /**
  * An operator's request to add the controller at an address. Its node id is known only once it is connected.
@@ -28,15 +29,33 @@ export function operatorRequestFor(method: string, target: string): OperatorRequ
     case 'POST /init':
       return { kind: 'init' };
     case 'POST /members':
-      return { kind: 'add', address: searchParams.get('address') ?? '', suffrage };
+      return (
+        misspelledParameter(searchParams, ['address', 'as']) ?? {
+          kind: 'add',
+          address: searchParams.get('address') ?? '',
+          suffrage,
+        }
+      );
     case 'DELETE /members/ID':
       return { kind: 'operate', tag: 0, wish: { verb: 'remove', node: Number(node) } };
     case 'PATCH /members/ID':
-      return { kind: 'operate', tag: 0, wish: { verb: 'set-suffrage', node: Number(node), suffrage } };
+      return (
+        misspelledParameter(searchParams, ['as']) ?? {
+          kind: 'operate',
+          tag: 0,
+          wish: { verb: 'set-suffrage', node: Number(node), suffrage },
+        }
+      );
     case 'POST /leader': {
       const to = searchParams.get('to');
       const leader = to === null ? null : nodeNumber(to);
-      return { kind: 'operate', tag: 0, wish: { verb: 'transfer-leadership', to: leader } };
+      return (
+        misspelledParameter(searchParams, ['to']) ?? {
+          kind: 'operate',
+          tag: 0,
+          wish: { verb: 'transfer-leadership', to: leader },
+        }
+      );
     }
     default:
       return null;
