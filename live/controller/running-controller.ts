@@ -21,6 +21,7 @@ import type { IdentityFiles, LoadedIdentity } from '../identity/identity-files.t
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { IdentityWatcher } from '../identity/identity-watcher.ts';
+import { hasMember } from '../peers/cluster-identity.ts';
 import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
@@ -29,6 +30,7 @@ import { ProcessRuntime } from '../process/process-runtime.ts';
 import { recordedProcess } from '../recording/recorded-process.ts';
 import { RecordingFile } from '../recording/recording-file.ts';
 import { backupOf } from '../recovery/backup-file.ts';
+import { RELEASE } from '../release.ts';
 import { StartError } from '../start-error.ts';
 import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
 import { controllerApi } from '../web/controller-api.ts';
@@ -134,6 +136,7 @@ export class RunningController {
         ? null
         : statusOf(state.raft, this.network.heard(), this.certificates.secondsLeft);
     });
+    monitor?.watchReleases(() => [{ id: identity.id, release: RELEASE }, ...this.network.peers()]);
     this.config = config;
     this.identity = identity;
     this.known = known;
@@ -173,6 +176,8 @@ export class RunningController {
     this.network = new PeerNetwork(identity, settings.address, {
       origin: () => this.folder,
       clusterIdentity: (peer) => this.splits.identityFor(peer),
+      isMember: (peer, incarnation) => hasMember(this.runtime.state?.raft, peer, incarnation),
+      refused: (reason) => monitor?.onRefusal('ctrl', reason),
       greeted: this.splits.onHello.bind(this.splits),
       onLaterGeneration: (generation) => this.folder?.onLaterGeneration(generation, this.runtime),
       connected: (peer) => {
@@ -309,6 +314,7 @@ export class RunningController {
         nameOf: (node) => this.known.nameOf(node),
         epoch: () => this.folder?.clock.epoch ?? 0,
         addressOf: (node) => this.addressesOf(node)[0] ?? '',
+        releaseOf: (node) => this.network.releaseOf(node),
         isComplete,
         find: (address, closed) => this.find(address, closed),
         backup: (closed) => this.backup(closed),
@@ -317,7 +323,13 @@ export class RunningController {
         trustDomain: this.identity.trustDomain,
         ...(this.monitor === undefined ? {} : { monitor: this.monitor }),
       });
-      this.web = [...this.web, await WebServer.listen(address, this.identity, api)];
+      const server = await WebServer.listen(address, this.identity, api, {
+        refused: (reason) => this.monitor?.onRefusal('web', reason),
+        log: (message, level) => {
+          this.log.line(level, 'web', message);
+        },
+      });
+      this.web = [...this.web, server];
     }
   }
 

@@ -63,7 +63,7 @@ async function webServer() {
     trustDomain: 'ours',
     isComplete: true,
   });
-  const server = await WebServer.listen({ host, port: 0 }, identity, api);
+  const server = await WebServer.listen({ host, port: 0 }, identity, api, { refused() {}, log() {} });
   onTestFinished(() => server.close());
   return server;
 }
@@ -85,7 +85,11 @@ async function peerPort() {
   const messages: unknown[] = [];
   const warnings: string[] = [];
   const network = new PeerNetwork(identity, `tls:${host}:${port}`, {
-    clusterIdentity: () => ({ generation: null, isBlank: false }),
+    origin: () => ({ generation: null, isBlank: false }),
+    clusterIdentity: () => null,
+    isMember: () => false,
+    greeted() {},
+    refused() {},
     connected() {},
     message: (_from, message) => messages.push(message),
     log: (line, level) => level === 'WARNING' && warnings.push(line),

@@ -35,7 +35,7 @@ export interface MemberSettings<M extends MachineTypes> {
   readonly timeout?: number;
   /** Called when the leader changes, with its name, or with null if there is none. */
   readonly onLeader?: (leader: string | null) => void;
-  /** Receives log lines about refused or lost connections, certificates and the disk. Default: no logging. */
+  /** Receives log lines about the members' releases, refused or lost connections, certificates and the disk. Default: no logging. */
   readonly log?: (line: string) => void;
   /** Overrides of {@link MEMBER_DEFAULTS}. Must be the same on all members. */
   readonly raft?: Partial<RaftOptions>;
@@ -60,6 +60,10 @@ export interface MemberMetrics extends NodeStatus {
   readonly saves: number;
   /** Total duration of those writes, in seconds. */
   readonly saveSeconds: number;
+  /** Number of connections that it has refused since its start, or closed because they were too slow or too many. */
+  readonly refusedConnections: number;
+  /** The release of Lockstep that it runs, such as `0.3.0`. */
+  readonly release: string;
 }
 
 /** A running member of a Raft cluster, as returned by {@link startMember}. */

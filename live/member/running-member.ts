@@ -16,11 +16,13 @@ import { PlainHost } from '../machines/plain-host.ts';
 import { StreamingHost } from '../machines/streaming/streaming-host.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import { statusOf } from '../metrics/controller-monitor.ts';
+import { hasMember } from '../peers/cluster-identity.ts';
 import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { SplitGuard } from '../peers/split-guard.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
+import { RELEASE } from '../release.ts';
 import { writeNewFile } from '../storage/durable-folder.ts';
 import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
 import { toWireValue } from './wire-value.ts';
@@ -29,8 +31,8 @@ import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
-import { listedMembers } from './listed-members.ts';
 import { LogLimit } from './log-limit.ts';
+import { MemberNames } from './member-names.ts';
 import { changeMember, transferLeadership } from './member-operations.ts';
 import type { OperationPort } from './member-operations.ts';
 import { MemberProcess } from './member-process.ts';
@@ -68,8 +70,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly settings: AnyMemberSettings<M>;
   private readonly checked: CheckedSettings;
   private readonly identity: LoadedIdentity;
-  /** The names from the settings and of all peers that have connected, by node number. */
-  private readonly names = new Map<NodeIndex, string>();
+  private readonly names: MemberNames;
   private readonly initialMembers: readonly NodeIndex[];
   /**
    * The names of the members whose bootstrap settings differ from this member's, and that have been logged as
@@ -89,7 +90,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly queries: Batcher<M['Query'], M['Answer']>;
   private readonly readIndexes: Batcher<null, number>;
   private readonly timeout: number;
-  private readonly saved = { saves: 0, saveSeconds: 0 };
+  private readonly counts = { saves: 0, saveSeconds: 0, refusedConnections: 0 };
   /** The open data directory, or null until the member has started. */
   private folder: StateFolder<MemberDurable<Batched<M>>> | null = null;
   /** The latest save, for which `release` waits before it closes the files. */
@@ -117,7 +118,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { timeout = TIMEOUT_MS, log = () => {} } = settings;
     this.timeout = timeout;
     const { addresses, options } = checked;
-    for (const name of addresses.keys()) this.names.set(nodeNumber(name), name);
+    this.names = new MemberNames(addresses.keys(), (node) => this.folder?.addresses.get(node)?.id);
     this.splits = new SplitGuard({
       folder: resolve(settings.folder),
       howToJoin: 'with the option join: true',
@@ -133,6 +134,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', {
       origin: () => this.folder,
       clusterIdentity: (peer) => this.splits.identityFor(peer),
+      isMember: (peer, incarnation) => hasMember(this.runtime.state?.raft, peer, incarnation),
+      refused: () => {
+        this.counts.refusedConnections += 1;
+      },
       greeted: (peer, cluster) => {
         const knowsMember = cluster !== null && cluster.knowsReceiverAs.length > 0;
         this.runtime.submit({ kind: 'contact', node: peer.node, knowsMember });
@@ -143,7 +148,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.folder?.onLaterGeneration(generation, this.runtime);
       },
       connected: ({ node, id }) => {
-        this.names.set(node, id);
+        this.names.add(id);
         this.fetches.abandon(node);
       },
       message: (from, message) => {
@@ -163,7 +168,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.runtime.submit({ kind: 'transfer', tag: 0, target });
       },
       onLostEntries: () => this.folder?.onLostEntries(this.runtime),
-      nameOf: (node) => this.nameOf(node),
+      nameOf: (node) => this.names.of(node),
       log: (_level, line) => {
         log(line);
       },
@@ -190,7 +195,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       },
     });
     const learners = (settings.learners ?? []).map(nodeNumber);
-    this.initialMembers = [...this.names.keys()].filter((node) => !learners.includes(node));
+    this.initialMembers = [...addresses.keys()].map(nodeNumber).filter((node) => !learners.includes(node));
     const deployment = {
       name: identity.trustDomain,
       initialMembers: this.initialMembers,
@@ -233,17 +238,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   }
 
   get voters(): readonly string[] {
-    return this.namesOf(true);
+    return this.names.inConfiguration(this.runtime.state?.raft, true);
   }
 
   get learners(): readonly string[] {
-    return this.namesOf(false);
+    return this.names.inConfiguration(this.runtime.state?.raft, false);
   }
 
   metrics(): MemberMetrics {
     return {
       ...statusOf(this.raft, this.network.heard(), this.certificates.secondsLeft),
-      ...this.saved,
+      ...this.counts,
+      release: RELEASE,
     };
   }
 
@@ -299,8 +305,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private async save(image: MemberDurable<Batched<M>>): Promise<void> {
     this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.save(image));
     const seconds = await this.health.timeSave(() => this.saving);
-    this.saved.saves += 1;
-    this.saved.saveSeconds += seconds;
+    this.counts.saves += 1;
+    this.counts.saveSeconds += seconds;
     const { options } = this.checked;
     const timeout = options.leaderLeaseTimeout + quorumGrace(options, seconds * SECOND);
     if (timeout !== this.raft.fixed.options.leaderLeaseTimeout)
@@ -456,18 +462,6 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return state.raft;
   }
 
-  private namesOf(areVoters: boolean): readonly string[] {
-    if (this.runtime.state === undefined) return [];
-    const { configuration, fixed, durable } = this.raft;
-    return listedMembers(configuration.members, { id: fixed.self, incarnation: durable.incarnation })
-      .filter(({ suffrage }) => (suffrage === 'voter') === areVoters)
-      .map(({ id }) => this.nameOf(id));
-  }
-
-  private nameOf(node: NodeIndex): string {
-    return this.names.get(node) ?? this.folder?.addresses.get(node)?.id ?? `node ${node}`;
-  }
-
   private receive(from: NodeIndex, message: Message<M>): void {
     if (message.kind === 'append-response') {
       this.appends.onResponse(from, message);
@@ -489,10 +483,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (observation.kind === 'founding-chosen') this.splits.check();
     if (observation.kind === 'founding-mismatch') {
       const { from, expect } = observation;
-      this.logMismatch(this.nameOf(from), expect);
+      this.logMismatch(this.names.of(from), expect);
     }
-    const node = this.runtime.state?.raft.leader ?? -1;
-    const leader = node < 0 ? null : (this.names.get(node) ?? null);
+    const leader = this.names.find(this.runtime.state?.raft.leader ?? -1);
     if (leader === this.leader) return;
     this.leader = leader;
     this.requests.leaderChanged();

@@ -1,6 +1,7 @@
 import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import type { RefusalReason } from '../listeners/refusal-log.ts';
 
 /** Status of a controller or member after its last step. */
 export interface NodeStatus {
@@ -21,12 +22,22 @@ export interface NodeStatus {
   readonly certificateSecondsLeft: number;
 }
 
+/** The name of a controller, and the release of Lockstep that it runs, or null if it does not say. */
+export interface NodeRelease {
+  readonly id: string;
+  readonly release: string | null;
+}
+
 /**
  * Collects a controller's metrics, and formats them for the HTTP metrics endpoint. Durations are in seconds.
  */
 export interface ControllerMonitor {
   /** Registers the function that returns the controller's current status, or null before it has started. */
   watch(status: () => NodeStatus | null): void;
+  /** Registers the function that returns the releases of the controller and of its connected peers. */
+  watchReleases(releases: () => readonly NodeRelease[]): void;
+  /** Counts a refused connection. `listener` is the section of the controller's file that describes the port. */
+  onRefusal(listener: 'ctrl' | 'web', reason: RefusalReason): void;
   /** Records how long it took to write and sync the state. */
   onSave(seconds: number): void;
   onResponse(method: string, status: number, seconds: number): void;

@@ -1,5 +1,6 @@
-import { Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
-import type { ControllerMonitor, NodeStatus } from './controller-monitor.ts';
+import { Counter, Gauge, Histogram, Registry, collectDefaultMetrics } from 'prom-client';
+import type { RefusalReason } from '../listeners/refusal-log.ts';
+import type { ControllerMonitor, NodeRelease, NodeStatus } from './controller-monitor.ts';
 
 /** The Prometheus gauges for a controller's status, each with its name, help text and value. */
 const GAUGES: readonly (readonly [name: string, help: string, value: (status: NodeStatus) => number])[] = [
@@ -27,6 +28,8 @@ export class PrometheusMonitor implements ControllerMonitor {
   private readonly registry = new Registry();
   private readonly saves: Histogram;
   private readonly requests: Histogram<'method' | 'status'>;
+  private readonly refusals: Counter<'listener' | 'reason'>;
+  private releases: () => readonly NodeRelease[] = () => [];
   private status: () => NodeStatus | null = () => null;
 
   constructor() {
@@ -43,6 +46,23 @@ export class PrometheusMonitor implements ControllerMonitor {
         },
       });
     }
+    const releases: Gauge<'member' | 'release'> = new Gauge({
+      name: 'lockstep_release_info',
+      help: 'The release of Lockstep that this controller and each connected one runs; always 1',
+      labelNames: ['member', 'release'],
+      registers,
+      collect: () => {
+        releases.reset();
+        for (const { id, release } of this.releases())
+          releases.set({ member: id, release: release ?? 'unknown' }, 1);
+      },
+    });
+    this.refusals = new Counter({
+      name: 'lockstep_refused_connections_total',
+      help: 'Connections that were refused, or closed because they were too slow or too many',
+      labelNames: ['listener', 'reason'],
+      registers,
+    });
     this.saves = new Histogram({
       name: 'lockstep_save_duration_seconds',
       help: 'Time to write and sync the state',
@@ -60,6 +80,14 @@ export class PrometheusMonitor implements ControllerMonitor {
 
   watch(status: () => NodeStatus | null): void {
     this.status = status;
+  }
+
+  watchReleases(releases: () => readonly NodeRelease[]): void {
+    this.releases = releases;
+  }
+
+  onRefusal(listener: 'ctrl' | 'web', reason: RefusalReason): void {
+    this.refusals.inc({ listener, reason });
   }
 
   onSave(seconds: number): void {

@@ -22,6 +22,17 @@ export interface ClusterIdentity {
   readonly knowsReceiverAs: readonly number[];
 }
 
+/** Returns whether a node's latest configuration has this incarnation of `peer`. A node that has not started has none. */
+export function hasMember(
+  raft: Membership['raft'] | undefined,
+  peer: NodeIndex,
+  incarnation: number,
+): boolean {
+  return (
+    raft?.configuration.members.some((each) => each.id === peer && each.incarnation === incarnation) ?? false
+  );
+}
+
 /** Returns what a node tells `peer` about its cluster, or null if it belongs to none. */
 export function clusterIdentityFor(peer: NodeIndex, { raft, decided }: Membership): ClusterIdentity | null {
   const { members, removed } = raft.configuration;

@@ -15,6 +15,10 @@ const PROTOCOL = 1;
 export interface Hello {
   /** The address at which the sender listens. */
   readonly address: string;
+  /** A random id of the sender's process. A sender may omit it. */
+  readonly instance?: string;
+  /** The release of Lockstep that the sender runs. A sender may omit it. */
+  readonly release?: string;
   /**
    * The generation of the sender's cluster. It is null or omitted if the cluster has never been recovered or
    * restored.
@@ -42,6 +46,8 @@ interface Frame {
   /** The sender's address book, which also has the nodes to which it is not connected. */
   readonly book?: readonly PeerAddress[];
   readonly notice?: HealthNotice;
+  /** Says that the sender ignores this connection, because another process has connected with the same certificate. */
+  readonly isDuplicate?: true;
   readonly message?: unknown;
 }
 
@@ -80,6 +86,8 @@ export interface LinkEvents {
   book(peers: readonly PeerAddress[]): void;
   notice(link: PeerLink, notice: HealthNotice): void;
   message(link: PeerLink, message: unknown): void;
+  /** Called when the peer reports that another process has connected to it with this node's certificate. */
+  ignored(link: PeerLink): void;
   /** Called once when the peer's certificate has expired. The connection stays open, or the quorum could be lost. */
   expired(link: PeerLink): void;
   /**
@@ -94,6 +102,12 @@ export class PeerLink {
   readonly peer: PeerIdentity;
   /** The address at which the peer listens. It is empty until the peer's hello has arrived. */
   address = '';
+  /** Identifies the peer's process. For a peer that sends no such id, its address stands in. */
+  instance = '';
+  /** The peer's incarnation when it connected, or null if it has sent no cluster identity. */
+  incarnation: number | null = null;
+  /** The release of Lockstep that the peer runs, or null if it does not say. */
+  release: string | null = null;
   /** Whether the peer runs a version that fetches large snapshots in parts. */
   fetches = false;
   /** Whether the peer runs a version that knows forwarded requests of clients. They halt an earlier controller. */
@@ -167,6 +181,10 @@ export class PeerLink {
     this.write({ book });
   }
 
+  reportDuplicate(): void {
+    this.write({ isDuplicate: true });
+  }
+
   close(reason: string | null): void {
     this.reason ??= reason;
     this.socket.destroy();
@@ -178,7 +196,7 @@ export class PeerLink {
     if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} has stopped reading`);
   }
 
-  private take({ hello, peers, book, notice, message }: Frame): void {
+  private take({ hello, peers, book, notice, isDuplicate, message }: Frame): void {
     if (this.socket.destroyed) return;
     if (hello !== undefined) {
       if (hello.protocol !== PROTOCOL) {
@@ -186,6 +204,9 @@ export class PeerLink {
         return;
       }
       this.address = hello.address;
+      this.instance = hello.instance ?? hello.address;
+      this.incarnation = hello.cluster?.incarnation ?? null;
+      this.release = typeof hello.release === 'string' ? hello.release : null;
       this.fetches = hello.fetches === true;
       this.servesForwarded = hello.servesForwarded === true;
       this.isAdmitted = this.events.opened(this, hello);
@@ -194,6 +215,7 @@ export class PeerLink {
     if (peers !== undefined) this.events.peers(peers);
     if (book !== undefined) this.events.book(book);
     if (notice !== undefined) this.events.notice(this, notice);
+    if (isDuplicate === true) this.events.ignored(this);
     if (message !== undefined) this.events.message(this, message);
   }
 }

@@ -19,6 +19,8 @@ interface Special {
   readonly trustDomain?: string;
   readonly authority?: Authority;
   readonly to?: Date;
+  /** The incarnation that it reports. Only incarnation 1 of each controller is a member. */
+  readonly incarnation?: number;
 }
 
 /** The connections, messages and log lines that a test controller has observed. */
@@ -38,7 +40,7 @@ afterEach(async () => {
 /** Starts a controller's peer network on loopback. */
 async function listening(
   id: string,
-  { trustDomain = 'ours', authority = ours, to = dates.to }: Special = {},
+  { trustDomain = 'ours', authority = ours, to = dates.to, incarnation = 1 }: Special = {},
 ): Promise<Seen> {
   const uri = `spiffe://${trustDomain}/controller/${id}`;
   const issued = issueCertificate({ name: id, subjects: [uri], from: dates.from, to }, authority);
@@ -58,7 +60,9 @@ async function listening(
   const lines: string[] = [];
   const network = new PeerNetwork(identity, address, {
     origin: () => ({ generation: null, isBlank: false }),
-    clusterIdentity: () => null,
+    clusterIdentity: () => ({ id: 1, incarnation, isInitialMember: false, knowsReceiverAs: [] }),
+    isMember: (_peer, each) => each === 1,
+    refused: () => undefined,
     greeted: () => undefined,
     onLaterGeneration: () => undefined,
     connected: (peer) => connected.push(peer.id),
@@ -134,6 +138,32 @@ it.each<[string, Special, RegExp]>([
     }
   },
 );
+
+it('a second process with the same certificate is ignored and reported, until the first one ends', async () => {
+  const [own, first, second] = [await listening('ctrl1'), await listening('ctrl2'), await listening('ctrl2')];
+  first.network.reach(own.address);
+  await soon(() => expect(own.connected).toEqual(['ctrl2']));
+  second.network.reach(own.address);
+  await soon(() => expect(second.lines.join()).toContain('ctrl1 ignores this process'));
+  expect(own.lines.join()).toContain(`the one at ${first.address} stays connected`);
+  second.network.send(nodeNumber('ctrl1'), 'ignored');
+  own.network.send(nodeNumber('ctrl2'), 'to the first');
+  await soon(() => expect(first.messages).toHaveLength(1));
+  expect(own.messages).toEqual([]);
+  expect(second.messages).toEqual([]);
+
+  await first.network.close();
+  await soon(() => expect(own.network.peers()).toMatchObject([{ address: second.address }]));
+});
+
+it('a member takes its place from a process that has its certificate, but is not the member', async () => {
+  const [own, member] = [await listening('ctrl1'), await listening('ctrl2')];
+  const other = await listening('ctrl2', { incarnation: 2 });
+  other.network.reach(own.address);
+  await soon(() => expect(own.connected).toEqual(['ctrl2']));
+  member.network.reach(own.address);
+  await soon(() => expect(own.network.peers()).toMatchObject([{ address: member.address }]));
+});
 
 it("closes at once, even while a connection's TLS handshake is incomplete", async () => {
   const { network, address } = await listening('ctrl1');

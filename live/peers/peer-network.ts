@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
 import type { Socket } from 'node:net';
@@ -9,24 +10,30 @@ import type { HealthNotice } from '../health/health-notice.ts';
 import { Authenticator } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import { ConnectionGate, HANDSHAKE_MS } from '../listeners/connection-gate.ts';
+import type { RefusalEvents } from '../listeners/refusal-log.ts';
 import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
+import { RELEASE } from '../release.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import type { AddressBook } from './address-book.ts';
 import type { ClusterIdentity } from './cluster-identity.ts';
 import { Dialer } from './dialer.ts';
 import { PeerLink, authenticatePeer } from './peer-link.ts';
 import type { Hello, LinkEvents } from './peer-link.ts';
+import { PeerTable } from './peer-table.ts';
 
 /** Another controller or member to which this node is connected. */
 export interface ConnectedPeer {
   readonly node: NodeIndex;
   readonly id: string;
   readonly address: string;
+  /** The release of Lockstep that it runs, or null if it does not say. */
+  readonly release: string | null;
 }
 
 /** The callbacks of a {@link PeerNetwork}. */
-export interface PeerEvents {
+export interface PeerEvents extends RefusalEvents {
   /**
    * Returns this node's cluster generation, which identifies the recovery or restore that created its
    * cluster, and whether the node belongs to no cluster yet (`isBlank`). While that is unknown, it returns
@@ -40,6 +47,8 @@ export interface PeerEvents {
    * node's cluster. This node then switches to that cluster generation, halts, or waits to be notified again.
    */
   onLaterGeneration(generation: Generation): void;
+  /** Returns whether this node's configuration has this incarnation of a peer. */
+  isMember(peer: NodeIndex, incarnation: number): boolean;
   /** Called for each accepted connection, with the identity of the peer's cluster if it has sent one. */
   greeted(peer: ConnectedPeer, cluster: ClusterIdentity | null): void;
   /** Called when a peer that had no connection gets one. */
@@ -55,9 +64,6 @@ export interface PeerEvents {
  */
 const MAX_REFUSALS = 1_000;
 
-/** The timeout of the TLS handshake, in milliseconds. */
-const HANDSHAKE_MS = 10_000;
-
 /** How long an old connection stays open while its replacement is being established, in milliseconds. */
 const REPLACEMENT_MS = 5_000;
 
@@ -71,17 +77,18 @@ export class PeerNetwork {
   private authenticator: Authenticator;
   private readonly address: string;
   private readonly events: PeerEvents;
+  private readonly instance = randomUUID();
   private readonly server: Server;
+  private readonly gate: ConnectionGate;
   private readonly dialer: Dialer;
   private book: AddressBook | undefined;
-  /**
-   * For each peer, the connections on which its hello has been received and accepted, with the newest last.
-   */
-  private readonly links = new Map<NodeIndex, readonly PeerLink[]>();
+  private readonly links: PeerTable;
   /** All open peer connections, including those on which no hello has been accepted yet. */
   private readonly open = new Set<PeerLink>();
   /** All sockets, including those whose TLS handshake is incomplete. */
   private readonly sockets = new Set<Socket>();
+  /** The release that was last logged for each peer. */
+  private readonly releases = new Map<NodeIndex, string | null>();
   /** The last logged reason for rejecting a connection, keyed by the remote address or name. */
   private readonly refusals = new Map<string, string>();
 
@@ -92,7 +99,20 @@ export class PeerNetwork {
     this.events = events;
     const { server, ca } = identity;
     this.server = createServer({ ...server, ...tlsOptions(ca), requestCert: true }, (socket) => {
-      this.accept(socket, socket.remoteAddress ?? 'somewhere');
+      if (this.accept(socket, socket.remoteAddress ?? 'somewhere') && !this.gate.admit(socket, 'peer'))
+        socket.destroy();
+    });
+    this.gate = new ConnectionGate(this.server, events);
+    this.links = new PeerTable({
+      isMember: (node, incarnation) => events.isMember(node, incarnation),
+      duplicate: (link, first) => {
+        link.reportDuplicate();
+        events.refused('duplicate');
+        events.log(
+          `two processes run with the certificate of ${link.peer.id}: the one at ${first.address} stays connected, and a second one at ${link.address} is ignored. Stop one of them`,
+          'WARNING',
+        );
+      },
     });
     this.server.on('connection', (socket: Socket) => {
       this.sockets.add(socket);
@@ -100,7 +120,8 @@ export class PeerNetwork {
     });
     this.server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
       // A reset means that the other end closed the connection, and has logged its own reason.
-      if (error.code !== 'ECONNRESET') this.logRefusal(socket.remoteAddress ?? 'somewhere', error.message);
+      if (error.code !== 'ECONNRESET') this.refuse(socket.remoteAddress ?? 'somewhere', error.message);
+      socket.destroy();
     });
     this.dialer = new Dialer(
       address,
@@ -113,6 +134,7 @@ export class PeerNetwork {
   async listen({ host, port }: HostAndPort): Promise<void> {
     this.server.listen(port, host);
     await once(this.server, 'listening');
+    this.events.log(`${this.identity.id} runs Lockstep ${RELEASE}`);
   }
 
   /**
@@ -149,35 +171,37 @@ export class PeerNetwork {
 
   /** Sends a message to a peer. The message may be lost. */
   send(to: NodeIndex, message: unknown): void {
-    this.links.get(to)?.at(-1)?.send(message);
+    this.links.newest(to)?.send(message);
   }
 
   /** Sends a notice to a peer. The notice may be lost. */
   notify(to: NodeIndex, notice: HealthNotice): void {
-    this.links.get(to)?.at(-1)?.notify(notice);
+    this.links.newest(to)?.notify(notice);
   }
 
   /** Returns the number of bytes waiting to be sent to a peer. */
   unsent(to: NodeIndex): number {
-    return this.links.get(to)?.at(-1)?.unsent ?? 0;
+    return this.links.newest(to)?.unsent ?? 0;
   }
 
   /** Whether a peer is connected, and fetches large snapshots in parts. */
   fetches(peer: NodeIndex): boolean {
-    return this.links.get(peer)?.at(-1)?.fetches ?? false;
+    return this.links.newest(peer)?.fetches ?? false;
   }
 
   /** Whether a peer is connected, and knows forwarded requests of clients. */
   servesForwarded(peer: NodeIndex): boolean {
-    return this.links.get(peer)?.at(-1)?.servesForwarded ?? false;
+    return this.links.newest(peer)?.servesForwarded ?? false;
   }
 
   /** Returns all peers to which this node is connected. */
   peers(): readonly ConnectedPeer[] {
-    return [...this.links].flatMap(([node, links]) => {
-      const link = links.at(-1);
-      return link === undefined ? [] : [{ node, id: link.peer.id, address: link.address }];
-    });
+    return this.links.all().map(([node, link]) => peerOf(node, link));
+  }
+
+  /** Returns the release of Lockstep that this node or a peer runs, or null if that is not connected or does not say. */
+  releaseOf(node: NodeIndex): string | null {
+    return node === nodeNumber(this.identity.id) ? RELEASE : (this.links.newest(node)?.release ?? null);
   }
 
   /**
@@ -185,11 +209,15 @@ export class PeerNetwork {
    * still open.
    */
   heard(): readonly NodeIndex[] {
-    return [...this.links].filter(([, links]) => links.some(({ isHeard }) => isHeard)).map(([node]) => node);
+    return this.links
+      .all()
+      .map(([node]) => node)
+      .filter((node) => this.links.isHeard(node));
   }
 
   async close(): Promise<void> {
     this.dialer.stop();
+    this.gate.closeAll();
     for (const socket of this.sockets) socket.destroy();
     if (!this.server.listening) return;
     const closed = once(this.server, 'close');
@@ -230,7 +258,7 @@ export class PeerNetwork {
     const peer = authenticatePeer(this.authenticator.callerOf(socket), this.identity);
     if (typeof peer === 'string') {
       socket.on('error', () => undefined).destroy();
-      this.logRefusal(at, peer);
+      this.refuse(at, peer);
       return false;
     }
     const origin = this.events.origin();
@@ -241,7 +269,7 @@ export class PeerNetwork {
       const link = new PeerLink(
         socket,
         peer,
-        { address: this.address, generation, isBlank, cluster },
+        { address: this.address, instance: this.instance, release: RELEASE, generation, isBlank, cluster },
         this.linkEvents,
       );
       this.open.add(link);
@@ -267,6 +295,23 @@ export class PeerNetwork {
     return order === 0;
   }
 
+  /** Counts and logs a connection whose TLS handshake or certificate was not acceptable. */
+  private refuse(at: string, reason: string): void {
+    this.events.refused('handshake');
+    this.logRefusal(at, reason);
+  }
+
+  /** Logs a peer's release when it first connects, and when that has changed. */
+  private logRelease({ node, id, release }: ConnectedPeer): void {
+    if (this.releases.get(node) === release) return;
+    this.releases.set(node, release);
+    this.events.log(
+      release === null
+        ? `${id} runs a release of Lockstep that does not report its version`
+        : `${id} runs Lockstep ${release}`,
+    );
+  }
+
   /** Logs why a connection was rejected, unless the same reason was last logged for that address. */
   private logRefusal(at: string, reason: string): void {
     if (this.refusals.get(at) === reason) return;
@@ -279,11 +324,10 @@ export class PeerNetwork {
     opened: (link, hello) => {
       if (!this.hasSameGeneration(link, hello)) return false;
       const node = nodeNumber(link.peer.id);
-      const links = this.links.get(node) ?? [];
-      const other = links.find(({ peer }) => peer.id !== link.peer.id)?.peer.id;
-      if (other !== undefined || node === nodeNumber(this.identity.id)) {
-        const { id } = link.peer;
-        const same = other ?? this.identity.id;
+      const { id } = link.peer;
+      const same =
+        node === nodeNumber(this.identity.id) ? this.identity.id : (this.links.newest(node)?.peer.id ?? id);
+      if (same !== id) {
         this.logRefusal(
           id,
           `it has the same number as ${same}: give one of them a certificate with another id`,
@@ -291,12 +335,14 @@ export class PeerNetwork {
         link.close(null);
         return false;
       }
-      this.links.set(node, [...links, link]);
-      this.book?.set({ id: link.peer.id, address: link.address });
+      const position = this.links.add(node, link);
+      if (position === 'waiting') return false;
+      this.book?.set({ id, address: link.address });
       link.sendBook(this.book?.all() ?? []);
-      const peer = { node, id: link.peer.id, address: link.address };
+      const peer = peerOf(node, link);
       this.events.greeted(peer, hello.cluster ?? null);
-      if (links.length > 0) return true;
+      if (position === 'further') return true;
+      this.logRelease(peer);
       this.exchangePeerAddresses(link);
       this.events.connected(peer);
       return true;
@@ -311,6 +357,12 @@ export class PeerNetwork {
     notice: (link, notice) => {
       this.events.notice(nodeNumber(link.peer.id), notice);
     },
+    ignored: ({ peer }) => {
+      this.events.log(
+        `${peer.id} ignores this process, because another one runs with the certificate of ${this.identity.id}. Stop one of them`,
+        'WARNING',
+      );
+    },
     expired: ({ peer }) => {
       this.events.log(
         `the certificate with which ${peer.id} connected has expired: the connection stays open, but the next one needs a renewed certificate`,
@@ -319,22 +371,24 @@ export class PeerNetwork {
     },
     closed: (link, reason) => {
       this.open.delete(link);
-      const node = nodeNumber(link.peer.id);
-      const left = (this.links.get(node) ?? []).filter((each) => each !== link);
-      if (left.length === 0) this.links.delete(node);
-      else this.links.set(node, left);
+      this.links.remove(nodeNumber(link.peer.id), link);
       if (reason !== null) this.events.log(reason);
     },
   };
 
   /** Sends a new peer the addresses of all other peers, and sends them the new peer's address. */
   private exchangePeerAddresses(link: PeerLink): void {
-    const others = [...this.links.values()]
-      .flatMap((links) => links.at(-1) ?? [])
+    const others = this.links
+      .all()
+      .map(([, each]) => each)
       .filter((each) => each !== link);
     link.sendPeers(others.map(({ address }) => address));
     for (const other of others) other.sendPeers([link.address]);
   }
+}
+
+function peerOf(node: NodeIndex, { peer, address, release }: PeerLink): ConnectedPeer {
+  return { node, id: peer.id, address, release };
 }
 
 /**
@@ -348,6 +402,5 @@ function tlsOptions(ca: string): object {
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
     minVersion: 'TLSv1.2',
-    handshakeTimeout: HANDSHAKE_MS,
   };
 }

@@ -42,6 +42,7 @@ beforeAll(async () => {
       },
       nameOf: (node) => `ctrl${node}`,
       addressOf: (node) => `tls:ctrl${node}:6262`,
+      releaseOf: (node) => (node === 2 ? '0.3.0' : null),
       epoch: () => 0,
       find: (address) => Promise.resolve(address === 'tls:ctrl4.example:6262' ? 4 : null),
       backup: () => Promise.resolve(null),
@@ -50,7 +51,9 @@ beforeAll(async () => {
       trustDomain,
       isComplete,
     });
-    servers.push(await WebServer.listen({ host: '127.0.0.1', port: 0 }, identity, api));
+    servers.push(
+      await WebServer.listen({ host: '127.0.0.1', port: 0 }, identity, api, { refused() {}, log() {} }),
+    );
   }
 });
 afterAll(async () => {
@@ -209,6 +212,9 @@ it('does not name a leader from which it has stopped hearing', async () => {
     members: [2, 9].map((id) => ({ ...member, id, isSelf: false, raftConnCount: 1 })),
   };
   expect((await client.send(port(), '/members'))?.json).toMatchObject({
-    data: [{ isLeader: true }, { isLeader: false }],
+    data: [
+      { isLeader: true, release: '0.3.0' },
+      { isLeader: false, release: null },
+    ],
   });
 });

@@ -41,6 +41,8 @@ export interface ControllerApi {
   readonly nameOf: (node: NodeIndex) => string;
   /** Returns a member's address, also before the controller has applied its log, or else an empty string. */
   readonly addressOf: (node: NodeIndex) => string;
+  /** Returns the release of Lockstep that a node runs, or null if it is not connected or does not say. */
+  readonly releaseOf: (node: NodeIndex) => string | null;
   /** Returns the wall-clock time at which the controller's clock read 0, in microseconds since 1970. */
   readonly epoch: () => Micros;
   /**
@@ -155,7 +157,7 @@ async function bodyOf(message: IncomingMessage): Promise<string | null> {
 
 function toWebResponse(
   response: ControllerResponse,
-  { nameOf, addressOf, epoch, hears }: ControllerApi,
+  { nameOf, addressOf, releaseOf, epoch, hears }: ControllerApi,
 ): WebResponse {
   const noLeader = noLeaderError(response);
   if (noLeader !== null) return { status: noLeader.status, json: apiErrorJson(noLeader) };
@@ -171,7 +173,8 @@ function toWebResponse(
       return okResponse(heardLeader(response.controllers).map((each) => ({ ...each, id: nameOf(each.id) })));
     case 'members': {
       const members = response.members.map((each) => ({ ...each, addr: each.addr || addressOf(each.id) }));
-      return okResponse(JSON.parse(memberListJson(heardLeader(members), nameOf)));
+      const listed = JSON.parse(memberListJson(heardLeader(members), nameOf)) as readonly object[];
+      return okResponse(members.map(({ id }, at) => ({ ...listed[at], release: releaseOf(id) })));
     }
     case 'session':
       return okResponse({ session: response.session, cluster: response.cluster });

@@ -2,11 +2,13 @@ import { once } from 'node:events';
 import { createServer } from 'node:https';
 import type { Server } from 'node:https';
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Socket } from 'node:net';
 import type { SecureContextOptions, TLSSocket } from 'node:tls';
 import { Authenticator } from '../identity/authenticator.ts';
 import type { Caller } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
+import { isOperator } from '../identity/peer-identity.ts';
+import { ConnectionGate } from '../listeners/connection-gate.ts';
+import type { RefusalEvents } from '../listeners/refusal-log.ts';
 
 /** A network address, as a host and a TCP port. */
 export interface HostAndPort {
@@ -38,40 +40,67 @@ export type WebHandler = (
 const HEAD_MS = 5_000;
 const REQUEST_MS = 10_000;
 
-/** The maximum number of open client connections. Further ones are refused. */
-const MAX_CONNECTIONS = 1_000;
+/** How often Node checks those two timeouts, in milliseconds. Its default is 30 s. */
+const CHECK_MS = 1_000;
+
+/** How long a client may leave a response unread, in milliseconds. */
+const UNREAD_MS = 10_000;
+
+/** The parts of a controller's identity that its listener uses. */
+type ServerIdentity = Pick<LoadedIdentity, 'server' | 'ca' | 'trustDomain'>;
 
 /** An HTTPS listener for clients. A client certificate is optional, so the handler must check its caller. */
 export class WebServer {
   private readonly server: Server;
-  private readonly sockets = new Set<Socket>();
+  private readonly gate: ConnectionGate;
+  private readonly trustDomain: string;
+  /** The connections that use the capacity of clients or operators. */
+  private readonly admitted = new WeakSet<TLSSocket>();
   private authenticator: Authenticator;
 
-  private constructor(server: Server, ca: string, handler: WebHandler) {
+  private constructor(
+    server: Server,
+    { ca, trustDomain }: ServerIdentity,
+    handler: WebHandler,
+    events: RefusalEvents,
+  ) {
     this.server = server;
+    this.gate = new ConnectionGate(server, events);
+    this.trustDomain = trustDomain;
     this.authenticator = new Authenticator(ca);
     server.on('request', (request, response) => {
-      void respond(response, async (closed) =>
-        handler(request, closed, this.authenticator.callerOf(request.socket as TLSSocket)),
-      );
+      void respond(response, async (closed) => {
+        const socket = request.socket as TLSSocket;
+        const caller = this.authenticator.callerOf(socket);
+        if (!this.mayStayOpen(socket, caller)) response.setHeader('connection', 'close');
+        return handler(request, closed, caller);
+      });
     });
-    server.on('connection', (socket: Socket) => {
-      this.sockets.add(socket);
-      socket.on('close', () => this.sockets.delete(socket));
+    server.on('secureConnection', (socket: TLSSocket) => {
+      this.gate.limit(socket, HEAD_MS);
+    });
+    server.prependListener('tlsClientError', ({ code }: NodeJS.ErrnoException, socket: TLSSocket) => {
+      // A reset is no refusal. It is also how a load balancer's TCP check ends.
+      if (code !== 'ECONNRESET') this.gate.record('handshake', socket);
     });
   }
 
   /** Starts a server that listens at the address. Rejects if the address is in use. */
   static async listen(
     { host, port }: HostAndPort,
-    identity: Pick<LoadedIdentity, 'server' | 'ca'>,
+    identity: ServerIdentity,
     handler: WebHandler,
+    events: RefusalEvents,
   ): Promise<WebServer> {
-    const limits = { headersTimeout: HEAD_MS, requestTimeout: REQUEST_MS, maxHeaderSize: 8 * 1024 };
+    const limits = {
+      headersTimeout: HEAD_MS,
+      requestTimeout: REQUEST_MS,
+      connectionsCheckingInterval: CHECK_MS,
+      maxHeaderSize: 8 * 1024,
+    };
     const clients = { requestCert: true, rejectUnauthorized: false };
     const server = createServer({ ...contextOf(identity), ...clients, ...limits });
-    server.maxConnections = MAX_CONNECTIONS;
-    const web = new WebServer(server, identity.ca, handler);
+    const web = new WebServer(server, identity, handler, events);
     server.listen(port, host);
     await once(server, 'listening');
     return web;
@@ -90,15 +119,31 @@ export class WebServer {
   renew(identity: LoadedIdentity, isTrustReduced: boolean): void {
     this.server.setSecureContext(contextOf(identity));
     this.authenticator = this.authenticator.renewed(identity.ca);
-    if (isTrustReduced) for (const socket of this.sockets) socket.destroy();
+    if (isTrustReduced) this.gate.closeAll();
   }
 
   async close(): Promise<void> {
     const closed = once(this.server, 'close');
     this.server.close();
-    // This includes sockets with an incomplete TLS handshake, which the HTTP server does not track.
-    for (const socket of this.sockets) socket.destroy();
+    this.gate.closeAll();
     await closed;
+  }
+
+  /**
+   * Accounts for a request, and returns whether its connection may stay open after the response. A caller beyond the
+   * capacity of its kind is still served once, because its request may be a health check.
+   */
+  private mayStayOpen(socket: TLSSocket, caller: Caller): boolean {
+    if (caller.kind === 'verified') {
+      if (this.admitted.has(socket)) return true;
+      if (this.gate.admit(socket, isOperator(caller.certificate, this.trustDomain) ? 'operator' : 'client')) {
+        this.admitted.add(socket);
+        return true;
+      }
+    }
+    this.admitted.delete(socket);
+    this.gate.limit(socket, REQUEST_MS);
+    return caller.kind === 'anonymous';
   }
 }
 
@@ -119,6 +164,7 @@ async function respond(
   const type = json === undefined ? plain?.type : 'application/json';
   response.writeHead(status, { ...headers, ...(type === undefined ? {} : { 'content-type': type }) });
   response.end(json ?? plain?.text);
+  if (response.socket?.writableNeedDrain === true) response.setTimeout(UNREAD_MS);
 }
 
 /** Converts an error from the handler to a 500 response. */

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { availablePorts } from '../../../live/cluster/available-ports.ts';
 import { writeClusterFiles } from '../../../live/cluster/cluster-files.ts';
 import { PrometheusMonitor, RunningController } from '../../../live/index.ts';
+import { RELEASE } from '../../../live/release.ts';
 import { WebClient } from '../../../live/testing/web-client.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
@@ -56,6 +57,7 @@ describe('ctl', () => {
     );
     expect(await ctl('ctrl1.yml', 'list')).toBe(0);
     expect(sandbox.stdout).toMatch(/\n +ctrl1 .* yes +yes +yes [^]*\n +ctrl2 .* no +no /);
+    expect(sandbox.stdout).toMatch(new RegExp(`Release\n +ctrl1 .* ${RELEASE}\n +ctrl2 `));
     expect(await ctl('ctrl2.yml', 'promote', 'ctrl2'), sandbox.stderr).toBe(0);
     expect(await ctl('ctrl1.yml', 'transfer-leadership', 'ctrl2'), sandbox.stderr).toBe(0);
     expect(await ctl('ctrl1.yml', 'remove', 'ctrl1')).toBe(0);
@@ -80,6 +82,24 @@ describe('ctl', () => {
     expect(await ctl('ctrl3.yml', 'list')).toBe(2);
     expect(sandbox.stderr).toMatch(/the controller of ctrl3.yml does not respond: .*ECONNREFUSED/);
   });
+});
+
+it('the log and the metrics have the release of the controller and of its peer', async () => {
+  const metrics = await new WebClient(sandbox.directory).send(webPorts[1] ?? 0, '/metrics');
+  for (const id of ['ctrl1', 'ctrl2']) {
+    expect(metrics?.text).toContain(`lockstep_release_info{member="${id}",release="${RELEASE}"} 1`);
+    expect(lines.filter((line) => line.endsWith(`${id} runs Lockstep ${RELEASE}`))).toHaveLength(2);
+  }
+});
+
+it('a controller logs and counts the connections that it refuses, on both of its ports', async () => {
+  for (const port of [webPorts[1], peerPorts[1]]) await fetch(`http://127.0.0.1:${port}/`).catch(() => null);
+  const metrics = await new WebClient(sandbox.directory).send(webPorts[1] ?? 0, '/metrics');
+  for (const listener of ['web', 'ctrl'])
+    expect(metrics?.text).toContain(
+      `lockstep_refused_connections_total{listener="${listener}",reason="handshake"} 1`,
+    );
+  expect(lines.join('\n')).toMatch(/WARNING web: closed a connection from .*: the TLS handshake failed/);
 });
 
 it('a controller warns of a misspelt setting at its start, with the time of day', () => {

@@ -9,6 +9,8 @@ export interface ShownMember {
   readonly isLeader: boolean;
   readonly isConnected: boolean;
   readonly version: string;
+  /** The release of Lockstep. It is null or omitted if the member is not connected, or does not say. */
+  readonly release?: string | null;
   readonly isSelf: boolean;
   /**
    * The number of Raft connections. It is 0 for this controller itself, for a disconnected member, and for a
@@ -27,10 +29,10 @@ export function memberTable(
   members: readonly ShownMember[],
   { paint }: Pick<Printer, 'paint'>,
 ): readonly string[] {
-  const titles = ['Id', 'Address', 'Votes', 'Leads', 'Connected', 'Version'];
+  const titles = ['Id', 'Address', 'Votes', 'Leads', 'Connected', 'Version', 'Release'];
   const yes = (is: boolean): string => (is ? 'yes' : 'no');
   const rows = members.map((member) => {
-    const { id, addr, isVoter, isLeader, isConnected, version } = member;
+    const { id, addr, isVoter, isLeader, isConnected, version, release } = member;
     return [
       id,
       addr,
@@ -38,6 +40,7 @@ export function memberTable(
       yes(isLeader),
       yes(isConnected),
       version,
+      release ?? 'unknown',
     ];
   });
   return columns(

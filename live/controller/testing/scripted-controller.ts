@@ -38,6 +38,8 @@ export async function start(): Promise<void> {
     (line) => printed.push(line),
     {
       watch: (watched) => (status = watched),
+      watchReleases: () => undefined,
+      onRefusal: () => undefined,
       onSave: () => undefined,
       onResponse: () => undefined,
       report: () => Promise.reject(new Error('the script calls metrics() instead')),
