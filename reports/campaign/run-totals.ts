@@ -34,9 +34,10 @@ export function totalsOf({ features, counts = {} }: Pick<RunEvidence, 'features'
 export function withSeed(totals: RunTotals, firstSeed: Seed): RunTotals {
   const { expectedService: service } = totals;
   if (service === undefined) return totals;
-  const seeded = ({ failures, ...counts }: ServedCount): ServedCount => ({
+  const seeded = ({ failures, causes, ...counts }: ServedCount): ServedCount => ({
     ...counts,
     ...(failures && { failures: failures.map((each) => ({ ...each, firstSeed })) }),
+    ...(causes && { causes: causes.map((each) => ({ ...each, firstSeed })) }),
   });
   const [expected, inOutages] = [seeded(service.expected), seeded(service.inOutages)];
   return { ...totals, expectedService: { ...service, expected, inOutages } };

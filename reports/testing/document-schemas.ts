@@ -143,6 +143,17 @@ const servedCount = z.strictObject({
   asked: count,
   served: count,
   excluded: z.record(z.string(), z.int().min(1)).optional(),
+  causes: z
+    .array(
+      z.strictObject({
+        cause: z.string().min(1),
+        setting: z.string().min(1).optional(),
+        times: z.int().min(1),
+        firstSeed: z.union([z.int(), z.string()]).optional(),
+      }),
+    )
+    .min(1)
+    .optional(),
   failures: z
     .array(
       z.strictObject({

@@ -1,6 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExpectedService, ServedCount } from '../../sim/index.ts';
-import type { ExclusionCause } from '../../sim/results/activity.ts';
+import type { ExclusionCause, ExplainedRequests } from '../../sim/results/activity.ts';
 import { INJECTED_OUTAGE, PENDING_AT_END } from '../../sim/service/request-excuses.ts';
 import { seedText } from '../seed.ts';
 
@@ -16,7 +16,7 @@ export function formatExpectedService(service: ExpectedService): string[] {
   return [formatServed(service), ...formatUnserved(service)];
 }
 
-/** Lists the failed requests by reason, and the excused ones by excuse. */
+/** Lists the failed requests by cause, and the excused ones by excuse. */
 export function formatUnserved({ expected, inOutages }: ExpectedService): string[] {
   const failures = formatFailures(expected).join(', ');
   const excused = [
@@ -60,9 +60,17 @@ function failedIn({ asked, served, excluded = {} }: ServedCount): number {
   return CAUSES.reduce((rest, [cause]) => rest - (excluded[cause] ?? 0), asked - served);
 }
 
-function formatFailures({ failures = [] }: ServedCount): string[] {
-  return failures.map(({ reason, times, firstSeed }) => {
-    return `${count(times)} × ${reason}${firstSeed === undefined ? '' : ` (seed ${seedText(firstSeed)})`}`;
+/** Results of earlier releases have only the errors, so a merged campaign may lack some causes. */
+function formatFailures({ failures = [], causes = [] }: ServedCount): string[] {
+  const total = (groups: readonly { readonly times: number }[]): number =>
+    groups.reduce((sum, { times }) => sum + times, 0);
+  const groups: readonly ExplainedRequests[] =
+    total(causes) === total(failures)
+      ? causes
+      : failures.map((each) => ({ ...each, cause: `× ${each.reason}` }));
+  return groups.map(({ cause, setting, times, firstSeed }) => {
+    const notes = [setting ?? [], firstSeed === undefined ? [] : `seed ${seedText(firstSeed)}`].flat();
+    return `${count(times)} ${cause}${notes.length === 0 ? '' : ` (${notes.join(', ')})`}`;
   });
 }
 

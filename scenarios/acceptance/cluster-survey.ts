@@ -6,9 +6,10 @@ import { memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Member, View } from '../properties/cluster.ts';
 import { whyUnsettled } from '../properties/guarantees/recovery/settled.ts';
 import type { LogGrowth } from '../properties/guarantees/recovery/settled.ts';
-import { hasRunningMajority } from '../properties/guarantees/single-leader/connected-majority.ts';
-import { isActiveAs, votersIn } from '../properties/tracking/log-reading.ts';
+import { hasRunningMajority, isMajority } from '../properties/availability/majority.ts';
+import { isActiveAs } from '../properties/tracking/log-reading.ts';
 import { asClient, asController } from '../raft-cluster/types.ts';
+import { currentLeader } from '../properties/tracking/leaders.ts';
 
 /** What the acceptance phase knows about the run's first cluster. It reads the simulator's record, and changes nothing. */
 export class ClusterSurvey implements ClusterMonitor {
@@ -57,7 +58,9 @@ export class ClusterSurvey implements ClusterMonitor {
 
   /** Whether a majority of these members' voters runs, not counting the nodes in `without`. */
   hasMajority(members: readonly Member[], without: readonly NodeIndex[] = []): boolean {
-    return 2 * votersIn(this.running(members).filter(({ id }) => !without.includes(id))) > votersIn(members);
+    const counts = (node: NodeIndex): boolean =>
+      this.state(node)?.cluster === this.id && !without.includes(node);
+    return isMajority(this.view, members, counts);
   }
 
   canElectLeader(): boolean {
@@ -89,9 +92,7 @@ export class ClusterSurvey implements ClusterMonitor {
 
   /** Returns the node that leads in the highest term, or -1. */
   currentLeader(): NodeIndex {
-    const termOf = (node: NodeIndex): number => this.state(node)?.raft.durable.term ?? 0;
-    const leaders = this.nodes.filter((node) => this.state(node)?.raft.role.kind === 'leader');
-    return leaders.toSorted((a, b) => termOf(b) - termOf(a))[0] ?? -1;
+    return currentLeader(this.view);
   }
 
   /** Returns why the cluster is not settled and idle. If it is, `leader` and `members` are brought up to date. */

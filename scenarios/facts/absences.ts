@@ -1,6 +1,7 @@
 import type { Absence, DownServers, Micros, NodeIndex, RunFacts } from '../../sim/index.ts';
 import type { ClusterMonitor, Configuration, View } from '../properties/cluster.ts';
 import { clusterConfigurations, votersOf, memberNodes } from './members.ts';
+import { areLinked } from '../properties/availability/conditions.ts';
 
 /** The ways in which a member can be unavailable: it is down, paused, or cut off from all other members. */
 type AbsenceKind = 'down' | 'paused' | 'cutOff';
@@ -103,14 +104,7 @@ export class Absences implements ClusterMonitor {
     if (!view.isUp(node)) return 'down';
     if (view.isPaused(node)) return 'paused';
     const others = members.filter((other) => other !== node && view.isUp(other));
-    return others.length > 0 && others.every((other) => this.areApart(node, other)) ? 'cutOff' : null;
-  }
-
-  /** Whether at least one direction between two nodes delivers no messages. */
-  private areApart(a: NodeIndex, b: NodeIndex): boolean {
-    return [this.view.link(a, b), this.view.link(b, a)].some(
-      ({ cut, clogged, loss }) => cut || clogged || loss === 1,
-    );
+    return others.length > 0 && others.every((other) => !areLinked(view, node, other)) ? 'cutOff' : null;
   }
 
   private end(node: NodeIndex): void {

@@ -13,12 +13,12 @@ import { accountOf, countsOf } from './account.ts';
 import type { ClusterFindings } from './account.ts';
 import { SnapshotCounter, activityOf } from './activity.ts';
 import { watchBalancer } from './balancer.ts';
-import { ClientAttempts } from './client-attempts.ts';
+import { ClientAttempts } from './clients/client-attempts.ts';
 import { watchClocks } from './clocks.ts';
 import { watchDifferences } from './differences.ts';
 import { watchIneffectiveFaults } from './ineffective-faults.ts';
 import { watchLeaderlessReports } from './leaderless-reports.ts';
-import { MajorityService } from './majority-service.ts';
+import { MajorityService } from './clients/majority-service.ts';
 import { severalClusters, watchFullDisks, watchReturns } from './members.ts';
 import { NonMembers } from './non-members.ts';
 import { RefusedRequests } from './refused-requests.ts';
@@ -89,7 +89,7 @@ export function findingsWatch(generated: GeneratedRun): FindingsWatch {
   return {
     watch(view, report) {
       const facts = new FindingContext(view, generated);
-      const clients = new ClientAttempts();
+      const clients = new ClientAttempts(view);
       const requests = new RefusedRequests(view, generated.plan);
       const nonMembers = new NonMembers(facts);
       const snapshots = new SnapshotCounter();

@@ -65,7 +65,10 @@ export function hasPeer(state: string): boolean {
   return CLUSTER_STATES.get(state)?.label.includes(PEER) === true;
 }
 
-/** Finds a leader that has committed an entry of its own term, and that reaches a majority now. */
+/**
+ * Finds a leader that has committed an entry of its own term, and that no cut keeps from a majority. This decides when
+ * the faults of stored scenarios are injected, so it does not follow the record of availability.
+ */
 function servingLeader(view: WorldView<ClusterTypes>): Participants | null {
   for (let actor = 0; actor < view.nodeCount && view.isMember(actor); actor++) {
     const member = asMember(view.state(actor));

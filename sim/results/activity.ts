@@ -29,11 +29,24 @@ export interface ServedCount {
   readonly served: number;
   /** Those of the unserved requests that the system has not failed, by cause. Absent if there are none. */
   readonly excluded?: Readonly<Partial<Record<ExclusionCause, number>>>;
-  /** The other unserved requests, by cause. Absent if there are none. */
+  /** The other unserved requests, by their error. Absent if there are none. */
   readonly failures?: readonly FailedRequests[];
+  /** The same requests, by what has held them up. Absent if there are none, and in results of earlier releases. */
+  readonly causes?: readonly ExplainedRequests[];
 }
 
-/** The requests that have failed for one cause. */
+/** The failed requests that have spent most of their time on one thing. */
+export interface ExplainedRequests {
+  /** The words that follow their number, such as `in elections`. Where the cause is unknown, they name the error. */
+  readonly cause: string;
+  /** The setting that decides how many there are. */
+  readonly setting?: string;
+  readonly times: number;
+  /** In a campaign, the first seed that had such a request. */
+  readonly firstSeed?: number | string;
+}
+
+/** The requests that have failed with one error. */
 export interface FailedRequests {
   /** The error that ended them. After a timeout, it is the last refusal that the client got, or `NO_RESPONSE`. */
   readonly reason: string;
@@ -55,8 +68,8 @@ export type ExclusionCause = 'pending' | 'queueFull' | 'neverArrived';
 export interface ExpectedService {
   /** What the system needs in order to serve, such as `a connected majority`. */
   readonly condition: string;
-  /** The requests during which the condition held. */
+  /** The requests that met no outage, and those that failed although their outages left enough time. */
   readonly expected: ServedCount;
-  /** The requests that met an outage which the faults caused on purpose. */
+  /** The requests that met an outage which the faults caused on purpose, and were served or are excused by it. */
   readonly inOutages: ServedCount;
 }

@@ -1,4 +1,4 @@
-import type { ExclusionCause, FailedRequests, ServedCount } from './activity.ts';
+import type { ExclusionCause, ServedCount } from './activity.ts';
 
 const EXCLUSION_CAUSES: readonly ExclusionCause[] = ['pending', 'queueFull', 'neverArrived'];
 
@@ -9,21 +9,28 @@ export function addServed(before: ServedCount, next: ServedCount): ServedCount {
     const times = next.excluded?.[cause];
     if (times !== undefined) excluded[cause] = (excluded[cause] ?? 0) + times;
   }
-  const failures = addFailures(before.failures ?? [], next.failures ?? []);
+  const failures = addGroups(before.failures, next.failures, ({ reason }) => reason);
+  const causes = addGroups(before.causes, next.causes, ({ cause }) => cause);
   return {
     asked: before.asked + next.asked,
     served: before.served + next.served,
     ...((before.excluded ?? next.excluded) && { excluded }),
     ...(failures.length > 0 && { failures }),
+    ...(causes.length > 0 && { causes }),
   };
 }
 
-/** The result has the most frequent cause first. Its order does not depend on how a campaign was split into shards. */
-function addFailures(before: readonly FailedRequests[], next: readonly FailedRequests[]): FailedRequests[] {
-  const byReason = new Map(before.map((each) => [each.reason, each]));
+/** The result has the largest group first. Its order does not depend on how a campaign was split into shards. */
+function addGroups<G extends { readonly times: number }>(
+  before: readonly G[] | undefined,
+  next: readonly G[] | undefined,
+  keyOf: (group: G) => string,
+): readonly G[] {
+  if (next === undefined) return before ?? [];
+  const byKey = new Map(before?.map((each) => [keyOf(each), each]));
   for (const each of next) {
-    const known = byReason.get(each.reason);
-    byReason.set(each.reason, known === undefined ? each : { ...known, times: known.times + each.times });
+    const known = byKey.get(keyOf(each));
+    byKey.set(keyOf(each), known === undefined ? each : { ...known, times: known.times + each.times });
   }
-  return [...byReason.values()].sort((a, b) => b.times - a.times || (a.reason < b.reason ? -1 : 1));
+  return [...byKey.values()].sort((a, b) => b.times - a.times || (keyOf(a) < keyOf(b) ? -1 : 1));
 }

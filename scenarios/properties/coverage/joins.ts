@@ -4,8 +4,8 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { STEPS } from '../guarantees/join-validation/join-progress.ts';
 import type { JoinStep } from '../guarantees/join-validation/join-progress.ts';
-import { areDisconnected } from '../tracking/connectivity.ts';
 import { sometimes } from './coverage.ts';
+import { canExchange } from '../availability/conditions.ts';
 
 type Audit = Extract<MembershipNote, { kind: 'join-audit' }>;
 
@@ -63,7 +63,7 @@ class JoinCoverage implements ClusterMonitor {
   onSend(from: number, to: number, payload: Payload): void {
     if (!isMembershipPayload(payload) || payload.kind !== 'join-check' || payload.layer !== 'network') return;
     if (this.of(from, to) === undefined) {
-      this.open.push({ leader: from, target: to, step: 0, isIntact: !areDisconnected(this.view, from, to) });
+      this.open.push({ leader: from, target: to, step: 0, isIntact: canExchange(this.view, from, to) });
     }
   }
 
@@ -83,7 +83,7 @@ class JoinCoverage implements ClusterMonitor {
   onConditions(): void {
     if (this.open.length === 0) return;
     for (const each of this.open) {
-      if (each.isIntact && areDisconnected(this.view, each.leader, each.target)) this.interrupt(each);
+      if (each.isIntact && !canExchange(this.view, each.leader, each.target)) this.interrupt(each);
     }
   }
 
@@ -94,7 +94,7 @@ class JoinCoverage implements ClusterMonitor {
     if (outcome !== 'passed' || next === STEPS.length) this.drop(node, target);
     else if (next > join.step) {
       join.step = next;
-      join.isIntact = !areDisconnected(this.view, node, target);
+      join.isIntact = canExchange(this.view, node, target);
     }
   }
 

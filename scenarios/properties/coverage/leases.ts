@@ -2,9 +2,9 @@ import { leaseUntil } from '../../../core/raft/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
-import { majorityOf } from '../tracking/log-reading.ts';
-import { areDisconnected } from '../tracking/connectivity.ts';
 import { sometimes } from './coverage.ts';
+import { canExchange } from '../availability/conditions.ts';
+import { isMajority } from '../availability/majority.ts';
 
 const ISOLATED = sometimes(
   'isolated-leader-asked',
@@ -85,11 +85,7 @@ class LeaseEdgeCoverage implements ClusterMonitor {
       this.cachedLeader = node;
       this.configuration = configuration;
       this.version = view.conditionVersion;
-      let reached = 0;
-      for (const { id, suffrage } of configuration.members) {
-        if (suffrage === 'voter' && (id === node || !areDisconnected(view, node, id))) reached += 1;
-      }
-      this.isolated = reached < majorityOf(configuration.members);
+      this.isolated = !isMajority(view, configuration.members, (id) => canExchange(view, node, id));
     }
     return this.isolated;
   }

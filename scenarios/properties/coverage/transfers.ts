@@ -2,8 +2,8 @@ import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
-import { areDisconnected } from '../tracking/connectivity.ts';
 import { sometimes } from './coverage.ts';
+import { canExchange } from '../availability/conditions.ts';
 
 const INTERRUPTED = sometimes(
   'transfer-interrupted',
@@ -48,7 +48,7 @@ class TransferCoverage implements ClusterMonitor {
     if (note.kind === 'transfer-started') {
       this.open = this.open.filter(({ leader }) => leader !== node);
       // A target that is unreachable from the start does not count.
-      if (areDisconnected(this.view, node, note.target)) return;
+      if (!canExchange(this.view, node, note.target)) return;
       const until = this.view.now + this.timeout;
       this.open.push({ leader: node, target: note.target, term: note.term, until });
     } else if (note.kind === 'leadership-gained' && this.open.length > 0) {
@@ -63,7 +63,7 @@ class TransferCoverage implements ClusterMonitor {
 
   onConditions(): void {
     if (this.open.length === 0) return;
-    this.end((each) => areDisconnected(this.view, each.leader, each.target));
+    this.end((each) => !canExchange(this.view, each.leader, each.target));
   }
 
   private end(interrupted: (each: ActiveTransfer) => boolean): void {

@@ -6,6 +6,7 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { measureFollowerLag } from './follower-lag.ts';
 import { MajorityOutages } from './majority-outages.ts';
+import { Leaders } from '../tracking/leaders.ts';
 
 /**
  * Returns the family that measures what faults and settings cost, such as `leaderlessMs` and `followerLag` (see
@@ -20,7 +21,7 @@ export function costs(context: ClusterContext): ClusterFamily {
       parts: [
         new LeaderlessTimes(view, report),
         new NeedlessElections(context, view, report),
-        new MajorityOutages(view, report),
+        new MajorityOutages(context, view, report),
         measureFollowerLag(view, report),
         ...(context.controller === undefined ? [] : [warningCounter(report)]),
       ],
@@ -85,9 +86,7 @@ class NeedlessElections implements ClusterMonitor {
   private readonly report: Reporter;
   private readonly faults: FaultPeriods;
   private readonly longestWait: Micros;
-  private readonly leaders = new Set<NodeIndex>();
-  /** The true time at which a leader last ended. */
-  private ledUntil: Micros = -Infinity;
+  private readonly leaders: Leaders;
   /** The true time of the last operator request or transfer. */
   private operatedAt: Micros = 0;
   private lastTerm = 0;
@@ -97,7 +96,8 @@ class NeedlessElections implements ClusterMonitor {
     this.view = view;
     this.report = report;
     this.faults = new FaultPeriods(view, clientTerms);
-    this.parts = [this.faults];
+    this.leaders = Leaders.of(view);
+    this.parts = [this.faults, this.leaders];
     this.longestWait = 3 * options.heartbeatTimeout;
   }
 
@@ -106,23 +106,16 @@ class NeedlessElections implements ClusterMonitor {
       this.operatedAt = this.view.now;
   }
 
-  onNote(node: NodeIndex, note: ClusterTypes['Note']): void {
-    if (note.kind === 'leadership-gained') this.leaders.add(node);
-    else if (note.kind === 'leadership-lost') this.onStop(node);
-    else if (note.kind === 'transfer-started') this.operatedAt = this.view.now;
+  onNote(_node: NodeIndex, note: ClusterTypes['Note']): void {
+    if (note.kind === 'transfer-started') this.operatedAt = this.view.now;
     else if (note.kind === 'candidate' && note.term > this.lastTerm) {
       this.lastTerm = note.term;
       const disturbedUntil = this.faults.all.reduce(
         (last, { until }) => Math.max(last, until),
         this.operatedAt,
       );
-      const ledUntil = this.leaders.size > 0 ? this.view.now : this.ledUntil;
-      if (ledUntil >= disturbedUntil + this.longestWait) this.elections += 1;
+      if (this.leaders.ledUntil >= disturbedUntil + this.longestWait) this.elections += 1;
     }
-  }
-
-  onStop(node: NodeIndex): void {
-    if (this.leaders.delete(node)) this.ledUntil = this.view.now;
   }
 
   onEnd(): void {

@@ -15,7 +15,8 @@ export const MEASURES: Readonly<Record<string, string>> = {
   failoverMs: "Time from the old leader's last chance to commit until the next leader's first commit",
   loadBalancerFailoverMs: 'Time from the same moment until the balancer has marked the next leader up',
   balancerSwitchMs: 'Time from the same moment until the balancer has also marked all other servers down',
-  majorityLostMs: 'Time for which no running voter is connected to a majority, after the first election',
+  majorityLostMs:
+    'Time for which no member that can lead is connected to a majority, after the first election',
   failoverWithMajorityMs: 'The part of failoverMs in which there was a majority',
   balancerFailoverWithMajorityMs: 'The part of loadBalancerFailoverMs in which there was a majority',
   followerLag: "The most committed entries in a run that a running follower's log lacked",

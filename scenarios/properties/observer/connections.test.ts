@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { LinkView } from '../../../sim/index.ts';
 import { documented } from '../testing/controllers.ts';
 import { FakeWorld } from '../testing/fake-world.ts';
-import { Connectivity } from '../tracking/connectivity.ts';
+import { Connectivity } from '../availability/connectivity.ts';
 import { Connections } from './connections.ts';
 
 const SLOW_DISK = { kind: 'diskSlow', node: 'ctrl2', latency: [1, 1] } as const;

@@ -1,7 +1,7 @@
 import type { Micros } from '../../../sim/index.ts';
 import type { View } from '../cluster.ts';
 import type { Condition, Connection } from '../documented/observation.ts';
-import type { Connectivity } from '../tracking/connectivity.ts';
+import type { Connectivity } from '../availability/connectivity.ts';
 
 const CONDITIONS: readonly Condition[] = ['broken', 'degraded', 'works'];
 const [BROKEN, DEGRADED, WORKS] = [0, 1, 2];

@@ -8,7 +8,7 @@ import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterMonitor, Payload, View } from '../cluster.ts';
 import type { ClusterData, Connection, Listener, Observation, Responses } from '../documented/observation.ts';
 import type { Waker } from '../tracking/alarms.ts';
-import { Connectivity } from '../tracking/connectivity.ts';
+import { Connectivity } from '../availability/connectivity.ts';
 import { Connections } from './connections.ts';
 import { HeartbeatDelays } from './heartbeat-delays.ts';
 import { claimsToLead, clusterDataOf, isSameResponses, membersOf, responsesOf } from './inspection.ts';

@@ -3,7 +3,7 @@ import type { Micros } from '../../../sim/index.ts';
 import { patched } from '../../testing/patch.ts';
 import type { Patch } from '../../testing/patch.ts';
 import type { ClusterFamily, ClusterMonitor, Image, Reporter } from '../cluster.ts';
-import { Connectivity } from '../tracking/connectivity.ts';
+import { Connectivity } from '../availability/connectivity.ts';
 import { Checkers } from '../lemmas/raft-safety/checkers.ts';
 import { asLeader, context, follower, noop, preparedDisk, withEntries } from './builders.ts';
 import { FakeWorld } from './fake-world.ts';
@@ -73,13 +73,27 @@ export class Bench {
     world.now = situation.now;
   }
 
-  /** Creates a family's monitor. Each hit of a coverage property also gets a line. */
+  /**
+   * Creates a family's monitor, whose hooks call those of its parts first, except for the bench's own connectivity.
+   * Each hit of a coverage property also gets a line.
+   */
   monitor(family: ClusterFamily): ClusterMonitor {
     const exercise = (property: string): void => {
       if (family.properties.some(({ id, kind }) => id === property && kind === 'sometimes'))
         this.log(property);
     };
-    return family.monitor(this.world, { ...this.report, exercise }, new Set());
+    const monitor = family.monitor(this.world, { ...this.report, exercise }, new Set());
+    const all = [...(monitor.parts ?? []).filter((part) => part !== this.connectivity), monitor];
+    return new Proxy(monitor, {
+      get:
+        (_monitor, hook) =>
+        (...parameters: readonly unknown[]): void => {
+          for (const each of all) {
+            const handler: unknown = Reflect.get(each, hook);
+            if (typeof handler === 'function') Reflect.apply(handler, each, parameters);
+          }
+        },
+    });
   }
 
   /** Fills the committed log from a member's log. */

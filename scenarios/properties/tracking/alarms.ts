@@ -1,7 +1,7 @@
 import { missing } from '../../../sim/errors/missing.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
-import type { Connectivity } from './connectivity.ts';
+import type { Connectivity } from '../availability/connectivity.ts';
 
 /** The part of a reporter that schedules a monitor's wake-ups. */
 export type Waker = Pick<Reporter, 'wakeAt'>;

@@ -10,7 +10,7 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { declared } from '../../declaration.ts';
 
 /** The property that {@link search} checks. */

@@ -10,7 +10,7 @@ import type {
   ClusterContext,
 } from '../../cluster.ts';
 import { lastIndexOf, memberOf, isActiveAs } from '../../tracking/log-reading.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { declared } from '../../declaration.ts';
 
 /** The property that {@link catchingUp} checks. */

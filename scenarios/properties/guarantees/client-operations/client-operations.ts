@@ -10,7 +10,7 @@ import type {
   ClusterContext,
 } from '../../cluster.ts';
 import { ClockTrust } from '../../tracking/clock-trust.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { ResponseDeadlines } from './response-deadlines.ts';
 import { LinearizabilityCheck } from './linearizable.ts';
 import { OwnWrites } from './own-writes.ts';

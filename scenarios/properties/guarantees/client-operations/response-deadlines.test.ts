@@ -25,7 +25,7 @@ testCases(
     world.now = 9;
     world.setOneWay(1, 3, s.links[0] ?? {});
     world.setOneWay(3, 1, s.links[1] ?? {});
-    world.setLink(1, 4, { clogged: true });
+    world.setLink(1, 4, { loss: 0.5 });
     world.node(1).state &&= patched(s.ctrl2.state, { 'replica.applied': s.applied });
     monitor.onStop?.(s.stopped, null);
     if (s.changes) monitor.onConditions?.();
@@ -40,7 +40,7 @@ testCases(
       { 'ctrl2.state.replica.applied': 4, applied: 9 },
       { 'links.0.cut': true },
     ],
-    ['seen nothing; it is follower', {}],
+    ['seen nothing; it is follower', {}, { 'links.0.clogged': true }, { 'links.1.loss': 1 }],
     ['seen nothing [', { 'ctrl2.state': undefined }],
     ['at 4700009:', { changes: true }],
     ['at 5900005:', { kind: 'join' }, { kind: 'operate' }, { kind: 'init' }],
@@ -51,8 +51,8 @@ testCases(
       { stopped: 1 },
       { 'ctrl2.savingSince': 0 },
       { 'ctrl3.paused': true },
-      { 'links.0.clogged': true },
-      { 'links.1.clogged': true },
+      { 'links.0.loss': 0.5 },
+      { 'links.1.loss': 0.5 },
       { 'context.profile.network.loss': 0.5 },
     ],
   ],

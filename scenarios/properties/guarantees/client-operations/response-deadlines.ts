@@ -5,7 +5,7 @@ import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../../boun
 import type { Micros } from '../../../../sim/index.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { inheritedBacklog, lastIndexOf } from '../../tracking/log-reading.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
 
 /**
  * The fraction by which a response deadline is extended in case the member's clock is slow. A fault slows a
@@ -40,7 +40,7 @@ interface PendingRequest {
 
 /**
  * Checks the property `answered`: while the conditions stay the same, a running member responds to every
- * request within a bound, if only with a refusal. Each of its links must work or be cut; degraded links
+ * request within a bound, if only with a refusal. Each of its links must work or be broken; degraded links
  * exempt it. The bound allows for a new leader, a transfer and a lease, plus the configured timeout for that
  * kind of request.
  *
@@ -163,7 +163,7 @@ export class ResponseDeadlines {
 
   /**
    * Returns whether the node keeps up, no other member is paused, and each of its links either works or is
-   * cut.
+   * broken.
    */
   private hasClearConditions(node: number): boolean {
     const { view, connectivity } = this;
@@ -177,7 +177,7 @@ export class ResponseDeadlines {
   }
 
   private isClear(from: number, to: number): boolean {
-    return this.view.link(from, to).cut || this.connectivity.linkWorks(from, to);
+    return this.connectivity.linkCondition(from, to) !== 'degraded';
   }
 
   private scheduleWake(): void {

@@ -4,7 +4,7 @@ import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { asController } from '../../../raft-cluster/types.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { declared } from '../../declaration.ts';
 
 /** The property that {@link gossip} checks. */

@@ -2,7 +2,7 @@ import type { Micros } from '../../../../sim/index.ts';
 import { asMember } from '../../../raft-cluster/types.ts';
 import type { ClusterContext, Member, MemberState, Reporter, View } from '../../cluster.ts';
 import { votersIn } from '../../tracking/log-reading.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import type { MembershipTimes, EvictionQuota } from './departure.ts';
 import type { ContactTimes } from './contact-times.ts';
 import type { LeaseTimes } from './lease-times.ts';

@@ -6,6 +6,7 @@ import { LEADING, SILENT, partial, testCases } from '../../testing/checker-cases
 import type { Bench } from '../../testing/checker-cases.ts';
 import { JoinCompletion } from './join-completion.ts';
 import { joiningDisk } from './testing/disks.ts';
+import { Leaders } from '../../tracking/leaders.ts';
 
 const LEARNER = { id: 3, incarnation: 4, suffrage: 'learner' } as const;
 
@@ -33,7 +34,7 @@ function run(s: typeof CLUSTER, bench: Bench, begin: (completion: JoinCompletion
     partial({ isBound: () => s.isBound && world.now > s.now }),
   );
   world.now = s.electedAt;
-  completion.onRoleChange(0, partial({ raft: { role: { kind: s.role } } }));
+  Leaders.of(world).onStep(0, undefined, partial({ raft: { ...LEADING, role: { kind: s.role } } }));
   world.now = s.now;
   begin(completion);
   completion.checkDeadlines();

@@ -1,16 +1,17 @@
-import type { ControllerState } from '../../../../core/controller/index.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import type { Micros, ViolationDetail } from '../../../../sim/index.ts';
 import { asController } from '../../../raft-cluster/types.ts';
 import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { isLivenessChecked, longestRoundTrip } from '../../bounds.ts';
 import type { Member, Reporter, View, ClusterContext } from '../../cluster.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
 import { wakeUpScheduler } from '../../tracking/alarms.ts';
 import { joinStateOf } from '../../tracking/disk-state.ts';
 import type { JoinAtomicity } from './join-atomicity.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
+import { isMajority } from '../../availability/majority.ts';
+import { Leaders, currentLeader } from '../../tracking/leaders.ts';
 
 /** A committed member whose join is not complete yet. */
 interface IncompleteJoin {
@@ -69,8 +70,7 @@ export class JoinCompletion {
   private readonly releases: ReleasedReservation[] = [];
   /** By member key: the true time at which the removal was committed. */
   private readonly removedAt = new Map<string, Micros>();
-  /** By node: the true time since which it has led without interruption, or -1 if it does not lead. */
-  private readonly ledSince: number[] = [];
+  private readonly leaders: Leaders;
   /**
    * Whether `incomplete` and `removedAt` are checked every second, which lasts until both are empty.
    * Reservations and releases schedule their own wake-ups.
@@ -92,6 +92,7 @@ export class JoinCompletion {
     this.connectivity = connectivity;
     this.committedMembers = committedMembers;
     this.atomicity = atomicity;
+    this.leaders = Leaders.of(view);
     const { bindTimeout, standingInterval, reservationTime } = controller.join;
     const { electionTimeout } = context.options;
     const trips = 5 * longestRoundTrip(context) + 10 * context.profile.disk.latency[1];
@@ -101,16 +102,6 @@ export class JoinCompletion {
     this.leaveBound = 2 * standingInterval + 3 * electionTimeout + trips + 2 * SECOND;
     this.releaseBound = trips + SECOND;
     this.scheduleCheck = wakeUpScheduler(view, report, SECOND);
-  }
-
-  /** Records that a node has gained or lost leadership. */
-  onRoleChange(node: number, state: ControllerState): void {
-    const leading = state.raft.role.kind === 'leader';
-    this.ledSince[node] = leading ? this.view.now : -1;
-  }
-
-  onStop(node: number): void {
-    this.ledSince[node] = -1;
   }
 
   /** Starts the deadlines for members whose addition or removal has been committed. */
@@ -216,7 +207,7 @@ export class JoinCompletion {
   private checkAdditions(): void {
     const { view } = this;
     for (const [key, { cluster, node, incarnation, since }] of this.incomplete) {
-      const leader = this.leaderOf(cluster);
+      const leader = currentLeader(view, cluster);
       const state = leader < 0 ? undefined : asController(view.state(leader));
       const bound = this.atomicity.isBound(cluster, node, incarnation);
       const member = this.committedMembers.members(cluster).find((each) => each.id === node);
@@ -261,7 +252,7 @@ export class JoinCompletion {
         this.removedAt.delete(key);
         continue;
       }
-      const leader = this.leaderOf(cluster);
+      const leader = currentLeader(view, cluster);
       if (since > from || !this.hasHadQuorum(cluster, leader, from)) continue;
       const reached = this.committedMembers
         .members(cluster)
@@ -277,30 +268,14 @@ export class JoinCompletion {
     }
   }
 
-  /** Returns the cluster's leader with the highest term, or -1 if there is none. */
-  private leaderOf(cluster: number): number {
-    let leader = -1;
-    let highest = -1;
-    for (let node = 0; node < this.view.nodeCount; node += 1) {
-      const state = asController(this.view.state(node));
-      if (state?.cluster !== cluster || state.raft.role.kind !== 'leader') continue;
-      if (state.raft.durable.term <= highest) continue;
-      highest = state.raft.durable.term;
-      leader = node;
-    }
-    return leader;
-  }
-
   /**
    * Returns whether the leader has led and has been connected to a majority of voters since the true time
    * `from`.
    */
   private hasHadQuorum(cluster: number, leader: number, from: Micros): boolean {
-    const since = leader < 0 ? -1 : (this.ledSince[leader] ?? -1);
-    if (since < 0 || since > from) return false;
-    const voters = this.committedMembers.members(cluster).filter(({ suffrage }) => suffrage === 'voter');
-    const reached = voters.filter(({ id }) => this.connectivity.heldSince('works', leader, id, from));
-    return 2 * reached.length > voters.length;
+    if ((this.leaders.leadership(leader)?.since ?? Infinity) > from) return false;
+    const works = (node: number): boolean => this.connectivity.heldSince('works', leader, node, from);
+    return isMajority(this.view, this.committedMembers.members(cluster), works);
   }
 
   private violate(

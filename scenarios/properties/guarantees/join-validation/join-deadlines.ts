@@ -5,7 +5,7 @@ import type {
 } from '../../../../core/controller/index.ts';
 import type { Micros, ViolationDetail } from '../../../../sim/index.ts';
 import type { Reporter, View } from '../../cluster.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
 import { Deadlines } from '../../tracking/alarms.ts';
 import { STEPS } from './join-progress.ts';
 import type { JoinAudit, JoinStep } from './join-progress.ts';

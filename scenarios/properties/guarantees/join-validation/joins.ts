@@ -43,7 +43,7 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { OperatorRequests } from '../../tracking/operator-requests.ts';
 import { hasMember } from '../../tracking/log-reading.ts';
 import { JoinDeadlines } from './join-deadlines.ts';
@@ -54,6 +54,7 @@ import { JoinAtomicity, Reservations } from './join-atomicity.ts';
 import { CommittedMembers } from './committed-members.ts';
 import { JoinCompletion } from './join-completion.ts';
 import { declared } from '../../declaration.ts';
+import { Leaders } from '../../tracking/leaders.ts';
 
 /** The properties that {@link joins} checks. */
 const JOINS = declared({ tier: 'guarantee', subject: 'join-validation' }, [
@@ -172,7 +173,7 @@ class JoinsMonitor implements ClusterMonitor {
     this.connectivity = Connectivity.of(context, view);
     this.view = view;
     this.requests = OperatorRequests.of(view);
-    this.parts = [this.connectivity, this.requests];
+    this.parts = [this.connectivity, this.requests, Leaders.of(view)];
     this.atomicity = new JoinAtomicity(view, report, this.committedMembers);
     this.checks = new JoinChecks(view, report, this.atomicity);
     this.reservations = new Reservations(view, this.atomicity);
@@ -214,12 +215,9 @@ class JoinsMonitor implements ClusterMonitor {
     const { raft, cluster } = now;
     const before = asController(was)?.raft;
     const role = raft.role.kind;
-    // A change of role or term ends the node's join and its period as leader.
+    // A change of role or term ends the node's join.
     const hasSameRole = before?.role.kind === role && before.durable.term === raft.durable.term;
-    if (!hasSameRole) {
-      this.completion.onRoleChange(node, now);
-      this.deadlines.clearStep(node);
-    }
+    if (!hasSameRole) this.deadlines.clearStep(node);
     if (
       before !== undefined &&
       hasSameRole &&
@@ -314,7 +312,6 @@ class JoinsMonitor implements ClusterMonitor {
   onStop(node: number): void {
     this.deadlines.onStop(node);
     this.outages.onStop(node);
-    this.completion.onStop(node);
   }
 
   onWake(): void {

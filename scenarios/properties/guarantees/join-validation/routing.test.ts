@@ -14,16 +14,16 @@ const ADDED = {
 
 it.each<[number, Patch, string[]]>([
   [LEADER, { commit: 2 }, []],
-  [LEADER, { 'role.kind': 'follower' }, ['onRoleChange']],
+  [LEADER, { 'role.kind': 'follower' }, []],
   [LEADER, ADDED, ['onMemberAdded']],
-  [LEADER, { ...ADDED, 'durable.term': 9 }, ['onRoleChange']],
+  [LEADER, { ...ADDED, 'durable.term': 9 }, []],
   [1, { ...ADDED, commit: 2 }, ['onCommit']],
   [1, { 'configuration.index': 2, 'configuration.members.length': 2, commit: 2 }, ['onCommit']],
 ])('passes a step of node %i that sets %j to exactly %j', (node, change, expected) => {
   const b = new JoinFixture();
   const calls: string[] = [];
   recordCalls(calls, JoinChecks, 'onMemberAdded');
-  recordCalls(calls, JoinCompletion, 'onRoleChange', 'onCommit');
+  recordCalls(calls, JoinCompletion, 'onCommit');
   b.raft(node, patched(b.controller(node).raft, change));
   expect(calls).toEqual(expected);
 });

@@ -7,9 +7,13 @@ import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } fr
 import { declared } from '../../declaration.ts';
 import { balancerNode } from '../../tracking/balancer-of.ts';
 import { isServerUp } from '../leader-endpoint/balancer-routing.ts';
-import { UndisturbedPeriod } from '../recovery/undisturbed.ts';
+import { UndisturbedPeriod } from '../../availability/undisturbed.ts';
 import { serviceBounds } from './service-bounds.ts';
 import type { ServiceBounds } from './service-bounds.ts';
+import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
+import { Leaders } from '../../tracking/leaders.ts';
+import { OpenRequests, isReadOrWrite } from '../../tracking/open-requests.ts';
+import type { ClientRequest, RequestListener } from '../../tracking/open-requests.ts';
 
 /** The properties that {@link leaderChange} checks. */
 const LEADER_CHANGE = declared({ tier: 'guarantee', subject: 'cluster' }, [
@@ -62,17 +66,16 @@ export function leaderChange(context: ClusterContext): ClusterFamily {
   };
 }
 
-class LeaderChangeMonitor implements ClusterMonitor {
+class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
+  readonly parts: readonly ClusterMonitor[];
   private readonly context: ClusterContext;
   private readonly view: View;
   private readonly report: Reporter;
   private readonly balancer: number;
   private readonly undisturbed: UndisturbedPeriod;
-  /** The node that was elected last, or -1. */
-  private leader = -1;
+  private readonly leaders: Leaders;
+  private readonly requests: OpenRequests;
   private change: Change | null = null;
-  /** By request id: the true time at which a client was given a read or a write. */
-  private readonly open = new Map<number, Micros>();
   /** By client behind the balancer: the true time at which it was last served, or ceased to be idle. */
   private readonly waitingSince = new Map<number, Micros>();
 
@@ -82,6 +85,13 @@ class LeaderChangeMonitor implements ClusterMonitor {
     this.report = report;
     this.balancer = balancerNode(view);
     this.undisturbed = new UndisturbedPeriod(context, view);
+    this.leaders = Leaders.of(view);
+    this.requests = OpenRequests.of(view, this);
+    this.parts = [this.leaders, this.requests];
+  }
+
+  private get leader(): number {
+    return this.leaders.lastElected;
   }
 
   onFault(fault: Fault, ended: boolean): void {
@@ -104,28 +114,25 @@ class LeaderChangeMonitor implements ClusterMonitor {
     else if (note.kind === 'transfer-started') {
       this.onEnd();
       if (node === this.leader) this.begin('handover');
-    } else if (note.kind === 'leadership-gained') this.onElection(node);
+    } else if (note.kind === 'leadership-gained') this.onElection();
   }
 
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    const client = asClient(this.view.state(node));
-    if (body.kind !== 'operation' || client?.fixed.servers[0] !== this.balancer) return;
-    if ('key' in body) this.open.set(id, this.view.now);
-    if (client.phase === 'idle') this.restartWait(node);
+  onOpen(request: ClientRequest): void {
+    const isIdle = asClient(this.view.state(request.client))?.phase === 'idle';
+    if (isIdle && this.isBehindBalancer(request)) this.restartWait(request.client);
   }
 
-  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    if (body.kind !== 'outcome' || !this.waitingSince.has(node)) return;
+  onClose(request: ClientRequest, outcome: ClientOutcome | null): void {
+    if (outcome === null || !this.waitingSince.has(request.client)) return;
     const { change } = this;
-    const since = this.open.get(id);
-    this.open.delete(id);
-    if (change !== null && since !== undefined)
-      change.longestWait = Math.max(change.longestWait, this.view.now - since);
-    // Any other outcome is a response of the leader, or ends an operator's action that has held up the client.
-    if (since !== undefined && 'reason' in body && body.reason !== 'SESSION_EXPIRED') return;
+    if (isReadOrWrite(request)) {
+      if (change !== null) change.longestWait = Math.max(change.longestWait, this.view.now - request.at);
+      // Any other outcome is a response of the leader, or ends an operator's action that has held up the client.
+      if ('reason' in outcome && outcome.reason !== 'SESSION_EXPIRED') return;
+    }
     if (change?.hasReturned === false && this.view.now >= change.routedAt)
       this.report.exercise(CAUSES[change.cause].property);
-    this.restartWait(node);
+    this.restartWait(request.client);
   }
 
   onWake(): void {
@@ -152,15 +159,18 @@ class LeaderChangeMonitor implements ClusterMonitor {
     this.change = null;
     if (change === null || change.routedAt > this.view.now) return;
     // The oldest open request comes first. It may have waited longer than any that has ended.
-    const [oldest] = this.open.values();
-    const wait = Math.max(change.longestWait, oldest === undefined ? -1 : this.view.now - oldest);
+    const oldest = this.requests.find((each) => isReadOrWrite(each) && this.isBehindBalancer(each));
+    const wait = Math.max(change.longestWait, oldest === undefined ? -1 : this.view.now - oldest.at);
     if (wait >= 0) this.report.measure(CAUSES[change.cause].measure, Math.round(wait / 1000));
   }
 
-  private onElection(node: number): void {
+  private isBehindBalancer({ client }: ClientRequest): boolean {
+    return asClient(this.view.state(client))?.fixed.servers[0] === this.balancer;
+  }
+
+  private onElection(): void {
     const { change } = this;
     const { now } = this.view;
-    this.leader = node;
     if (change === null) return;
     const hasFailed = change.cause === 'handover' && now > change.at + this.context.options.electionTimeout;
     if (hasFailed || change.routedAt < Infinity) {

@@ -5,8 +5,9 @@ import type { BalancerState } from '../../../balancer/balancer-state.ts';
 import { downWithin, longestCheck, findShortLimit, upWithin } from '../../../balancer/check-times.ts';
 import { asBalancer } from '../../../raft-cluster/types.ts';
 import type { Reporter, View } from '../../cluster.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
 import { NodeAlarms } from '../../tracking/alarms.ts';
+import { areLinked, isAwake } from '../../availability/conditions.ts';
 
 /**
  * The highest one-way latency of the balancer's links, in microseconds, at which the monitor can be sure that
@@ -73,9 +74,8 @@ export class BalancerRouting {
       if (!view.isMember(node)) continue;
       const there = view.link(balancer, node);
       const back = view.link(node, balancer);
-      const passable = !there.cut && !there.clogged && !back.cut && !back.clogged;
-      const up = view.isUp(node) && !view.isPaused(node);
-      this.possible[node]?.setReachable(up && passable, view.now);
+      const passable = areLinked(view, balancer, node);
+      this.possible[node]?.setReachable(isAwake(view, node) && passable, view.now);
       const clear = there.loss === 0 && back.loss === 0;
       const slowest = Math.max(there.latency[1], back.latency[1]);
       // A check that times out before a response can arrive reveals nothing about the node.

@@ -16,7 +16,7 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { HealthCheckCounter } from './health-check-counter.ts';
 import { expectedResponse, leaseEndOf, formatResponse } from './expected-response.ts';
 import { FailoverTimer } from './failover.ts';

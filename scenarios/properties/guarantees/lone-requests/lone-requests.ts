@@ -19,7 +19,7 @@ import type {
   Reporter,
   View,
 } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { isActiveAs, lastIndexOf } from '../../tracking/log-reading.ts';
 import { formatCommand } from '../operating/confirmations.ts';
 import { outcomeOfJoin, outcomeOfOperation } from './expected-outcome.ts';

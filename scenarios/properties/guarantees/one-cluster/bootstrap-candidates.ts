@@ -2,7 +2,7 @@ import { asController, asService } from '../../../raft-cluster/types.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import type { View } from '../../cluster.ts';
 import { bootstrapStateOf } from '../../tracking/bootstrap-history.ts';
-import { WORKING_LOSS } from '../../bounds.ts';
+import { conditionOfLink } from '../../availability/conditions.ts';
 
 /** Determines which controllers can currently find each other and bootstrap a cluster together. */
 export class BootstrapCandidates {
@@ -77,7 +77,8 @@ export class BootstrapCandidates {
     const state = asService(view.state(service));
     if (state === undefined || state.lying !== null) return false;
     const reach = [view.link(from, service), view.link(service, from)];
-    if (reach.some(({ cut, clogged, loss }) => cut || clogged || loss > WORKING_LOSS)) return false;
+    // A lookup has no timeout, so a late response still counts.
+    if (reach.some((link) => conditionOfLink(link, Infinity) !== 'working')) return false;
     return state.service.kind === 'registry' || to < state.service.named;
   }
 

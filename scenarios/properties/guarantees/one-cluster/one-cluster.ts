@@ -13,7 +13,7 @@ import {
   bootstrapStateOf,
   clusterOnDisk,
 } from '../../tracking/bootstrap-history.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { memberOf } from '../../tracking/log-reading.ts';
 import { BootstrapCandidates, truthfulSince } from './bootstrap-candidates.ts';
 import { declared } from '../../declaration.ts';

@@ -4,6 +4,7 @@ import type { Patch } from '../../../testing/patch.ts';
 import { voters } from '../../testing/builders.ts';
 import { LEADING, SILENT, imageOf, partial, testCases } from '../../testing/checker-cases.ts';
 import { CommittedConfigurations, ConfirmationCheck } from './confirmations.ts';
+import { Leaders } from '../../tracking/leaders.ts';
 
 const SHRUNK = patched({ index: 3, members: voters(2) }, { 'members.1.suffrage': 'learner' });
 const stale = {
@@ -36,8 +37,7 @@ testCases(
       [2, 3],
       [-1, 4],
     ] as const)
-      check.recordLeader(node, term);
-    expect(check.leader).toBe(1);
+      Leaders.of(world).onNote(0, { kind: 'leader-known', leader: node, term });
     check.onConfirmed(partial(s.request), partial(s.done));
   },
   [

@@ -3,6 +3,7 @@ import type { OperatorOutcome, OperatorVerb } from '../../../../core/controller/
 import { isMember } from '../../../../core/raft/index.ts';
 import { asController, diskOf } from '../../../raft-cluster/types.ts';
 import type { Configuration, Reporter, View } from '../../cluster.ts';
+import { Leaders } from '../../tracking/leaders.ts';
 
 type Done = Extract<OperatorOutcome, { kind: 'done' }>;
 
@@ -26,31 +27,13 @@ export class ConfirmationCheck {
   private readonly view: View;
   private readonly report: Reporter;
   private readonly configurations: CommittedConfigurations;
-  /** The leader of each term. */
-  private readonly leaders = new Map<number, number>();
-  /** The highest term that has had a leader, or -1. */
-  highestTerm = -1;
+  private readonly leaders: Leaders;
 
   constructor(view: View, report: Reporter, configurations: CommittedConfigurations) {
     this.view = view;
     this.report = report;
     this.configurations = configurations;
-  }
-
-  /** The leader of the highest term so far, or -1. */
-  get leader(): number {
-    return this.leaders.get(this.highestTerm) ?? -1;
-  }
-
-  /**
-   * Records the leader of a term, as reported by itself or by a follower; -1 is ignored. A new leader sends
-   * its first entry before saving it, so if it crashes, a paused follower may be the only one to report it,
-   * even after later terms have had leaders.
-   */
-  recordLeader(node: number, term: number): void {
-    if (node < 0 || this.leaders.has(term)) return;
-    this.leaders.set(term, node);
-    this.highestTerm = Math.max(this.highestTerm, term);
+    this.leaders = Leaders.of(view);
   }
 
   /** Checks an operator's request that a controller has confirmed. */
@@ -89,7 +72,7 @@ export class ConfirmationCheck {
     // stepped down.
     if (to === null && unchanged) return;
     this.report.exercise('transfer-moves-leadership');
-    const since = [...this.leaders].filter(([term]) => term > termAtRequest);
+    const since = [...this.leaders.terms].filter(([term]) => term > termAtRequest);
     const has = to === null ? since.length > 0 : since.some(([, leader]) => leader === to);
     if (has || (unchanged && to === leaderAtRequest)) return;
     const expected = to === null ? 'another leader' : `${this.view.name(to)} as leader`;

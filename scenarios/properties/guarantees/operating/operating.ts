@@ -10,13 +10,14 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { OperatorRequests } from '../../tracking/operator-requests.ts';
 import { Deadlines } from '../../tracking/alarms.ts';
 import { ConfirmationCheck, formatCommand, CommittedConfigurations } from './confirmations.ts';
 import type { PendingOperation } from './confirmations.ts';
 import { RequestedChanges } from './requested-changes.ts';
 import { declared } from '../../declaration.ts';
+import { Leaders } from '../../tracking/leaders.ts';
 
 /** The properties that {@link operating} checks. */
 const OPERATING = declared({ tier: 'guarantee', subject: 'membership-changes' }, [
@@ -89,6 +90,7 @@ class OperatingMonitor implements ClusterMonitor {
   private readonly report: Reporter;
   private readonly configurations = new CommittedConfigurations();
   private readonly confirmations: ConfirmationCheck;
+  private readonly leaders: Leaders;
   private readonly changes: RequestedChanges;
   private readonly deadlines: Deadlines;
   private readonly timeout: Micros;
@@ -103,7 +105,8 @@ class OperatingMonitor implements ClusterMonitor {
     this.report = report;
     const connectivity = Connectivity.of(context, view);
     const requests = OperatorRequests.of(view);
-    this.parts = [connectivity, requests];
+    this.leaders = Leaders.of(view);
+    this.parts = [connectivity, requests, this.leaders];
     this.confirmations = new ConfirmationCheck(view, report, this.configurations);
     this.changes = new RequestedChanges(view, report, requests);
     this.deadlines = new Deadlines(view, report, connectivity);
@@ -124,10 +127,8 @@ class OperatingMonitor implements ClusterMonitor {
     }
   }
 
-  onNote(node: number, note: ClusterTypes['Note']): void {
-    if (note.kind === 'leadership-gained') this.confirmations.recordLeader(node, note.term);
-    else if (note.kind === 'leader-known') this.confirmations.recordLeader(note.leader, note.term);
-    else if (note.kind === 'configuration' && note.committed) this.recordCommitted(note.configuration);
+  onNote(_node: number, note: ClusterTypes['Note']): void {
+    if (note.kind === 'configuration' && note.committed) this.recordCommitted(note.configuration);
     else if (note.kind === 'evicted') this.changes.onAutomaticRemoval(note.node, note.incarnation);
     else if (note.kind === 'join-given-up') this.changes.onAutomaticRemoval(note.node, note.ticket);
   }
@@ -138,8 +139,8 @@ class OperatingMonitor implements ClusterMonitor {
       node,
       verb: body.wish,
       indexAtRequest: this.configurations.latest,
-      leaderAtRequest: this.confirmations.leader,
-      termAtRequest: this.confirmations.highestTerm,
+      leaderAtRequest: this.leaders.terms.get(this.leaders.highestTerm) ?? -1,
+      termAtRequest: this.leaders.highestTerm,
       deadline: this.deadlines.after(node, this.timeout),
     });
   }

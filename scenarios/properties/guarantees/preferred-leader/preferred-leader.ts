@@ -7,9 +7,11 @@ import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import { leadersAreSteady, isLivenessChecked } from '../../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { lastIndexOf, memberOf } from '../../tracking/log-reading.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { wakeUpScheduler } from '../../tracking/alarms.ts';
 import { declared } from '../../declaration.ts';
+import { Leaders } from '../../tracking/leaders.ts';
+import type { Leadership } from '../../tracking/leaders.ts';
 
 /** The properties that {@link preferredLeader} checks. */
 const PREFERRED_LEADER = declared({ tier: 'guarantee', subject: 'preference' }, [
@@ -66,17 +68,6 @@ export function preferredLeader(context: ClusterContext, controller: ControllerL
   };
 }
 
-/** A node's current term as leader. */
-interface Leadership {
-  readonly term: number;
-  /**
-   * The time of the election in true time, the simulator's global clock. `sinceLocal` is the same moment by
-   * the leader's own clock, which can drift.
-   */
-  readonly since: number;
-  readonly sinceLocal: number;
-}
-
 /**
  * Checks that a leader transfers leadership to a preferred controller neither too early
  * (hands-over-to-preferred) nor too late (preferred-leads). "The delay" is the setting
@@ -100,7 +91,7 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   private readonly delay: number;
   private readonly electionTimeout: number;
   private readonly isChecked: boolean;
-  private readonly leaderships: (Leadership | null)[] = [];
+  private readonly leaders: Leaders;
   /**
    * By node: the true time of its last attempt to transfer leadership to a preferred controller, or 0. The
    * deadline of the next attempt counts from here.
@@ -137,14 +128,14 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
+    this.leaders = Leaders.of(view);
+    this.parts = [this.connectivity, this.leaders];
     this.delay = controller.preference.preferredLeaderDelay;
     this.electionTimeout = context.options.electionTimeout;
     // A leader whose lease has gaps cannot decide on a transfer, so the bound needs steady leaders.
     this.isChecked = isLivenessChecked(context) && leadersAreSteady(context);
     this.scheduleCheck = wakeUpScheduler(view, report, CHECK_INTERVAL);
     for (let node = 0; node < view.nodeCount; node += 1) {
-      this.leaderships.push(null);
       this.attemptedAt.push(0);
       this.attemptedLocal.push(-Infinity);
       this.backoff.push(1);
@@ -155,11 +146,10 @@ class PreferredLeaderMonitor implements ClusterMonitor {
 
   onConditions(): void {
     this.changedAt = this.view.now;
-    for (let node = 0; node < this.leaderships.length; node += 1) this.scheduleIfNeeded(node);
+    for (let node = 0; node < this.preferred.length; node += 1) this.scheduleIfNeeded(node);
   }
 
   onStop(node: number): void {
-    this.leaderships[node] = null;
     this.attemptedLocal[node] = -Infinity;
     this.backoff[node] = 1;
   }
@@ -168,23 +158,14 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     const now = asController(after);
     if (now === undefined) return;
     if (before === undefined) this.preferred[node] = now.fixed.settings.preferredLeader;
-    const { role, durable } = now.raft;
-    const leadership = this.leaderships[node] ?? null;
-    if (role.kind !== 'leader') {
-      if (leadership !== null) this.leaderships[node] = null;
-      return;
-    }
+    const leadership = this.leaders.leadership(node);
+    if (leadership === undefined) return;
     const { view } = this;
     // Restart the bound: a new voter has not been passed over yet, and a leader whose candidate has left
     // waits for another.
     const hasNewMembers = asController(before)?.raft.configuration.members !== now.raft.configuration.members;
     if (hasNewMembers) this.membersSince[node] = view.now;
-    if (leadership?.term === durable.term) {
-      if (hasNewMembers) this.scheduleIfNeeded(node);
-      return;
-    }
-    this.leaderships[node] = { term: durable.term, since: view.now, sinceLocal: view.localClock(node) };
-    this.scheduleIfNeeded(node);
+    if (hasNewMembers || leadership.since === view.now) this.scheduleIfNeeded(node);
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
@@ -194,8 +175,8 @@ class PreferredLeaderMonitor implements ClusterMonitor {
     // A transfer to a preferred controller also fulfils preferred-leads.
     this.report.exercise('preferred-leads');
     this.attemptedAt[node] = view.now;
-    const leadership = this.leaderships[node] ?? null;
-    const led = leadership === null ? -1 : view.localClock(node) - leadership.sinceLocal;
+    const leadership = this.leaders.leadership(node);
+    const led = leadership === undefined ? -1 : view.localClock(node) - leadership.sinceLocal;
     if (this.preferred[node] === true)
       this.violate(
         node,
@@ -230,7 +211,7 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   }
 
   onWake(): void {
-    for (let node = 0; node < this.leaderships.length; node += 1) this.check(node);
+    for (let node = 0; node < this.preferred.length; node += 1) this.check(node);
   }
 
   /**
@@ -266,8 +247,8 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   }
 
   private scheduleIfNeeded(node: number): void {
-    const leadership = this.leaderships[node] ?? null;
-    if (!this.isChecked || leadership === null || this.preferred[node] === true) return;
+    const leadership = this.leaders.leadership(node);
+    if (!this.isChecked || leadership === undefined || this.preferred[node] === true) return;
     if (this.preferred.includes(true)) this.scheduleCheck();
   }
 
@@ -277,8 +258,8 @@ class PreferredLeaderMonitor implements ClusterMonitor {
    */
   private check(node: number): void {
     const { view } = this;
-    const leadership = this.leaderships[node] ?? null;
-    if (leadership === null || this.preferred[node] === true) return;
+    const leadership = this.leaders.leadership(node);
+    if (leadership === undefined || this.preferred[node] === true) return;
     this.scheduleIfNeeded(node);
     const state = asController(view.state(node));
     if (state === undefined) return;

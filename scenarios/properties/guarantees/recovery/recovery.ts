@@ -1,7 +1,7 @@
 import { isMember } from '../../../../core/raft/index.ts';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asClient, asMember } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import {
   everywhereWithin,
@@ -18,8 +18,8 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
-import { hasConnectedMajority } from '../single-leader/connected-majority.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { hasWorkingMajority } from '../../availability/majority.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { UnservedOperations } from './unserved-operations.ts';
 import { LogGrowth, reachabilityIn, whyUnsettled } from './settled.ts';
 import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
@@ -125,7 +125,6 @@ class RecoveryMonitor implements ClusterMonitor {
     this.view = view;
     this.report = report;
     this.connectivity = Connectivity.of(context, view);
-    this.parts = [this.connectivity];
     this.isChecked = isLivenessChecked(context);
     this.expectsSteadyLeader = leadersAreSteady(context);
     this.bound = leaderReturnsWithin(context);
@@ -140,22 +139,15 @@ class RecoveryMonitor implements ClusterMonitor {
     this.from = view.recoveryFrom;
     this.due = this.from + this.bound;
     this.unserved = new UnservedOperations(context, view, this.due);
+    this.parts = [this.connectivity, this.unserved.requests];
     this.nextCheckAt = this.from;
     this.quietUntil = (context.acceptance?.from ?? Infinity) - 1;
     if (this.isChecked) report.wakeAt(this.from);
   }
 
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    if (this.isChecked && body.kind === 'operation' && asClient(this.view.state(node)) !== undefined) {
-      this.unserved.onRequest(node, id, body.op);
-      // Check soon after the operation, because with random message loss the cluster may be settled only
-      // briefly.
-      if (this.term >= 0) this.checkBy(this.view.now + this.checkInterval);
-    }
-  }
-
-  onRespond(node: number, id: number, body: ClusterTypes['Response']): void {
-    if (body.kind === 'outcome') this.unserved.onOutcome(node, id, body);
+  /** Checks soon after an operation, because with random message loss the cluster may be settled only briefly. */
+  onRequest(_node: number, _id: number, body: ClusterTypes['Request']): void {
+    if (body.kind === 'operation' && this.term >= 0) this.checkBy(this.view.now + this.checkInterval);
   }
 
   onSend(_from: number, _to: number, payload: Payload): void {
@@ -167,10 +159,6 @@ class RecoveryMonitor implements ClusterMonitor {
     if (!this.isChecked) return;
     this.unserved.onMessageLost(from);
     this.unserved.onMessageLost(to);
-  }
-
-  onStop(node: number): void {
-    this.unserved.onStop(node);
   }
 
   onConditions(): void {
@@ -217,7 +205,7 @@ class RecoveryMonitor implements ClusterMonitor {
     const { view } = this;
     // Nothing can be checked if the run ends too early, or if no majority is connected.
     if (!this.isChecked || this.term < 0 || view.now < this.due + 2 * this.settlingTime) return;
-    if (!hasConnectedMajority(view, this.connectivity, this.from)) return;
+    if (!hasWorkingMajority(view, this.connectivity, this.from)) return;
     this.checkSettled(true);
     this.report.exercise('recovers');
     const reasons: Obstacle[] = [];

@@ -2,7 +2,7 @@ import { SECOND } from '../../../../sim/index.ts';
 import type { Fault, Micros, WorldProfile } from '../../../../sim/index.ts';
 import { duration } from '../../../../sim/format/text/number-format.ts';
 import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
-import { asClient, asMember } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import {
@@ -21,11 +21,13 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
-import { hasRunningMajority } from '../single-leader/connected-majority.ts';
+import { hasRunningMajority } from '../../availability/majority.ts';
 import { isActiveAs, votersIn } from '../../tracking/log-reading.ts';
 import { ServedShare } from './served-share.ts';
-import { UndisturbedPeriod } from './undisturbed.ts';
+import { UndisturbedPeriod } from '../../availability/undisturbed.ts';
 import { declared } from '../../declaration.ts';
+import { OpenRequests, isReadOrWrite } from '../../tracking/open-requests.ts';
+import type { ClientRequest, RequestListener } from '../../tracking/open-requests.ts';
 
 /** The property that {@link serving} checks. */
 const SERVING = declared({ tier: 'guarantee', subject: 'cluster' }, [
@@ -69,7 +71,8 @@ const SLOW_CLOCK = 1.1;
  * Accumulates the time for which clients wait without being served by an undisturbed cluster, and checks it
  * at the end of the run.
  */
-class ServingMonitor implements ClusterMonitor {
+class ServingMonitor implements ClusterMonitor, RequestListener {
+  readonly parts: readonly ClusterMonitor[];
   private readonly view: View;
   private readonly report: Reporter;
   private readonly undisturbed: UndisturbedPeriod;
@@ -77,15 +80,14 @@ class ServingMonitor implements ClusterMonitor {
   private readonly isChecked: boolean;
   /** The waiting time without a served operation after which the property is violated. */
   private readonly bound: Micros;
-  /** The pending client operations: by request id, the client's node. */
-  private readonly open = new Map<number, number>();
+  private readonly requests: OpenRequests;
   /**
    * The time for which clients have had pending operations since one was last served, or since the cluster
    * became able to serve.
    */
   private waited: Micros = 0;
   /**
-   * The true time up to which `waited` and `clearFor` are counted. Call `accumulate` before changing `open`,
+   * The true time up to which `waited` and `clearFor` are counted. Call `accumulate` before changing `requests`,
    * `clearSince` or `undisturbed.from`, because it applies their values to all the time since then.
    */
   private countedUntil: Micros = 0;
@@ -115,6 +117,8 @@ class ServingMonitor implements ClusterMonitor {
     this.report = report;
     this.context = context;
     this.undisturbed = new UndisturbedPeriod(context, view);
+    this.requests = OpenRequests.of(view, this);
+    this.parts = [this.requests];
     this.diagnosis = new MajorityLossDiagnosis(view);
     const members = memberNodes(view).length;
     const withoutLosses =
@@ -138,19 +142,20 @@ class ServingMonitor implements ClusterMonitor {
     if (this.isChecked) report.wakeAt(0);
   }
 
-  onRequest(node: number, id: number, body: ClusterTypes['Request']): void {
-    if (body.kind !== 'operation' || asClient(this.view.state(node)) === undefined) return;
-    if (body.op !== 'put' && body.op !== 'cas' && body.op !== 'get') return;
-    this.accumulate();
-    this.open.set(id, node);
-    this.share?.onRequest(id, body, this.view.now);
+  /** The number of pending reads and writes. */
+  private get pending(): number {
+    return this.requests.all.filter(isReadOrWrite).length;
   }
 
-  onRespond(_node: number, id: number, body: ClusterTypes['Response']): void {
-    if (body.kind !== 'outcome' || !this.open.has(id)) return;
+  onOpen(request: ClientRequest): void {
+    if (isReadOrWrite(request)) this.accumulate();
+  }
+
+  onClose(request: ClientRequest, body: ClientOutcome | null): void {
+    if (!isReadOrWrite(request)) return;
     this.accumulate();
-    this.open.delete(id);
-    this.share?.onOutcome(id, 'reason' in body ? body.reason : null, this.view.now, this.clearSince);
+    if (body === null) return;
+    this.share?.onOutcome(request, 'reason' in body ? body.reason : null, this.view.now, this.clearSince);
     const reason = reasonOf(body);
     if (reason !== null) {
       this.reasons.set(reason, (this.reasons.get(reason) ?? 0) + 1);
@@ -162,11 +167,6 @@ class ServingMonitor implements ClusterMonitor {
     if (body.status === 'done') return;
     this.everServed = true;
     this.served = this.view.now >= this.undisturbed.from;
-  }
-
-  onStop(node: number): void {
-    this.accumulate();
-    for (const [id, client] of this.open) if (client === node) this.open.delete(id);
   }
 
   onNote(_node: number, note: ClusterTypes['Note']): void {
@@ -204,7 +204,7 @@ class ServingMonitor implements ClusterMonitor {
     if (this.checkLostForGood()) return;
     if (!this.isChecked) return;
     this.accumulate();
-    const failures = [...this.reasons.values()].reduce((sum, times) => sum + times, this.open.size);
+    const failures = [...this.reasons.values()].reduce((sum, times) => sum + times, this.pending);
     const failed = this.waited >= this.bound && failures >= MIN_FAILURES && this.canServe();
     if (this.served || failed) this.report.exercise('serves');
     if (!failed) {
@@ -212,7 +212,7 @@ class ServingMonitor implements ClusterMonitor {
       return;
     }
     const reasons = [...this.reasons].sort((a, b) => b[1] - a[1]).map(([why, times]) => `${times} × ${why}`);
-    if (this.open.size > 0) reasons.push(`${this.open.size} × no response yet`);
+    if (this.pending > 0) reasons.push(`${this.pending} × no response yet`);
     this.report.violate('serves', {
       node: null,
       message: `No client has been served for ${this.waited} µs of waiting, although no fault is active and a majority is running.${this.obstacleHints()}`,
@@ -244,7 +244,7 @@ class ServingMonitor implements ClusterMonitor {
    */
   private checkLostForGood(): boolean {
     const { view } = this;
-    const waits = this.failedSince + this.open.size > 0;
+    const waits = this.failedSince + this.pending > 0;
     if (!this.everServed || !waits || view.now < view.recoveryFrom + this.bound) return false;
     if (this.context.isLaterCluster === true || hasRunningMajority(view, () => true)) return false;
     this.report.exercise('serves');
@@ -253,7 +253,7 @@ class ServingMonitor implements ClusterMonitor {
       message:
         'The cluster can never serve again: the nodes that are left are not a majority of the voters in their configuration, so none of them can become leader.',
       expected: 'a majority of the voters, with their disks',
-      seen: `${this.failedSince + this.open.size} failed operations since everything was repaired`,
+      seen: `${this.failedSince + this.pending} failed operations since everything was repaired`,
       cause: this.diagnosis.cause(),
     });
     return true;
@@ -275,8 +275,9 @@ class ServingMonitor implements ClusterMonitor {
    * leader.
    */
   private isWaiting(): boolean {
-    for (const client of this.open.values()) if (!isKeptFromLeader(this.view, client)) return true;
-    return false;
+    const waits = (each: ClientRequest): boolean =>
+      isReadOrWrite(each) && !isKeptFromLeader(this.view, each.client);
+    return this.requests.find(waits) !== undefined;
   }
 
   private timeoutHint(): { readonly remedy?: string } {

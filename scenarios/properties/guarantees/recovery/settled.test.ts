@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { patched } from '../../../testing/patch.ts';
 import type { Patch } from '../../../testing/patch.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
 import { asLeader, follower, machineWith, noop, preparedDisk, withEntries } from '../../testing/builders.ts';
 import { FakeWorld } from '../../testing/fake-world.ts';
 import { LogGrowth, reachabilityIn, whyUnsettled } from './settled.ts';

@@ -9,7 +9,7 @@ import {
   digestOfSessions,
 } from '../../lemmas/raft-safety/replicas/reference-state-machine.ts';
 import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
 
 /** Tells which nodes must have settled. */
 export interface Reachability {

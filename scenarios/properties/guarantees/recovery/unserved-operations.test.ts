@@ -39,13 +39,13 @@ class Books {
   ask(at: number, op: 'put' | 'get'): number {
     this.world.now = at;
     this.asked += 1;
-    this.debts.onRequest(CLIENT, this.asked, op);
+    this.debts.requests.onRequest(CLIENT, this.asked, partial({ kind: 'operation', op }));
     return this.asked;
   }
 
   answer(at: number, id: number, outcome: ClientOutcome): this {
     this.world.now = at;
-    this.debts.onOutcome(CLIENT, id, outcome);
+    this.debts.requests.onRespond(CLIENT, id, outcome);
     return this;
   }
 
@@ -62,7 +62,7 @@ class Books {
 
   stop(at: number): this {
     this.world.now = at;
-    this.debts.onStop(CLIENT);
+    this.debts.requests.onStop(CLIENT);
     return this;
   }
 
@@ -172,7 +172,7 @@ const keptAway = {
   balancer: {
     fixed: { servers: [0], settings: { mode: 'tcp', rise: 1 } },
     backends: [{ health: 0 }],
-    connections: [{ client: 3, server: 0 }],
+    connections: [{ client: 4, server: 0 }],
   },
 };
 
@@ -192,11 +192,12 @@ testCases(
   (s, { world, lines }) => {
     const unserved = new UnservedOperations(s.context, world, 5);
     world.node(4).state = s.balancer;
-    unserved.onRequest(3, 7, s.op);
+    // The bench has no client, so its balancer is given the operation.
+    unserved.requests.onRequest(4, 7, partial({ kind: 'operation', op: s.op }));
     unserved.onMessageLost(s.lostAt);
-    unserved.onStop(s.stopped);
+    unserved.requests.onStop(s.stopped);
     world.now += s.took;
-    unserved.onOutcome(3, s.answered, partial(s.outcome));
+    unserved.requests.onRespond(4, s.answered, partial({ kind: 'outcome', ...s.outcome }));
     lines.push(...unserved.outstanding().map(({ what }) => what));
   },
   [
@@ -206,19 +207,19 @@ testCases(
       { took: 1 },
       { op: 'get' },
       { op: 'put' },
-      { lostAt: 3, took: 3_960_000 },
+      { lostAt: 4, took: 3_960_000 },
       { 'context.clientTimeout': 500_000 },
       { 'context.drawnTimeouts': true },
     ],
-    ['(OVERLOADED)', queueFull, { ...queueFull, lostAt: 3 }],
+    ['(OVERLOADED)', queueFull, { ...queueFull, lostAt: 4 }],
     ['more clients write', { 'outcome.reason': 'STALE_SEQUENCE' }],
     ['never got a response', unanswered],
     [
       SILENT,
       { now: 4 },
       { op: 'transfer' },
-      { stopped: 3 },
-      { lostAt: 3 },
+      { stopped: 4 },
+      { lostAt: 4 },
       { 'context.clientTimeout': 499_999 },
       { ...queueFull, now: 9, took: 1_099_999 },
       { ...unanswered, took: 1_499_999 },

@@ -3,15 +3,8 @@ import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import { isKeptFromLeader } from '../../tracking/balancer-of.ts';
 import type { View, ClusterContext } from '../../cluster.ts';
-
-/** An operation that a client has been given. */
-interface ClientOperation {
-  readonly node: number;
-  readonly op: string;
-  readonly at: number;
-  /** Whether the operation is a read or write that started after the cluster should have recovered. */
-  readonly fresh: boolean;
-}
+import { OpenRequests, isReadOrWrite } from '../../tracking/open-requests.ts';
+import type { ClientRequest, RequestListener } from '../../tracking/open-requests.ts';
 
 /** An operation that started after the recovery and was not served. */
 interface FailedOperation {
@@ -48,7 +41,8 @@ const PAUSE = 250_000;
  * Third, a client that its load balancer keeps connected to a server marked down is exempt. The balancer's
  * settings cause that, and the run's report says what to change.
  */
-export class UnservedOperations {
+export class UnservedOperations implements RequestListener {
+  readonly requests: OpenRequests;
   private readonly view: View;
   /**
    * The true time from which the cluster should have recovered, so that new operations must succeed. The
@@ -65,7 +59,6 @@ export class UnservedOperations {
   private readonly maxWait: number;
   /** The longest duration of one attempt, including its backoff. */
   private readonly attempt: number;
-  private readonly open = new Map<number, ClientOperation>();
   /**
    * By operation: the number of its client's messages that the network lost at random while it was pending.
    */
@@ -87,6 +80,7 @@ export class UnservedOperations {
   constructor(context: ClusterContext, view: View, due: number) {
     this.view = view;
     this.due = due;
+    this.requests = OpenRequests.of(view, this);
     this.isLimitDrawn = context.drawnTimeouts === true || context.drawnSessionLimit === true;
     // A client gives up after the first attempt that ends past its timeout, by a clock that may run slow.
     this.maxDuration = SLOW_CLOCK * (context.clientTimeout ?? 0) + 4 * (context.clientAttemptTimeout ?? 0);
@@ -96,18 +90,16 @@ export class UnservedOperations {
     this.maxWait = ROUNDS * SLOW_CLOCK * round;
   }
 
-  onRequest(node: number, id: number, op: string): void {
-    const at = this.view.now;
-    const fresh = at >= this.due && (op === 'put' || op === 'cas' || op === 'get');
+  onOpen({ client, at }: ClientRequest): void {
     this.lastStartedAt = at;
-    if (!this.waiting.has(node)) this.waiting.set(node, at);
-    this.open.set(id, { node, op, at, fresh });
+    if (!this.waiting.has(client)) this.waiting.set(client, at);
   }
 
   /** Records that the network has lost a message to or from this node at random. */
   onMessageLost(node: number): void {
-    for (const [id, operation] of this.open) {
-      if (operation.node === node) this.losses.set(id, (this.losses.get(id) ?? 0) + 1);
+    if (!this.waiting.has(node)) return;
+    for (const { id, client } of this.requests.all) {
+      if (client === node) this.losses.set(id, (this.losses.get(id) ?? 0) + 1);
     }
   }
 
@@ -115,12 +107,14 @@ export class UnservedOperations {
    * Records the outcome of an operation, and counts it as a failure unless it was served or an exemption
    * applies.
    */
-  onOutcome(node: number, id: number, outcome: ClientOutcome): void {
-    const operation = this.open.get(id);
-    if (operation === undefined) return;
-    this.open.delete(id);
-    const unlucky = this.wasUnlucky(id, operation);
+  onClose(operation: ClientRequest, outcome: ClientOutcome | null): void {
+    const { id, client: node } = operation;
+    const unlucky = this.wasUnlucky(operation);
     this.losses.delete(id);
+    if (outcome === null) {
+      this.waiting.delete(node);
+      return;
+    }
     this.endedAt.set(node, this.view.now);
     const reason = 'reason' in outcome ? outcome.reason : 'no value';
     // If clients outnumber the session limit, they evict each other's sessions. Seeds draw such
@@ -128,9 +122,10 @@ export class UnservedOperations {
     const isSessionError = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
     const served = !('reason' in outcome) || (isSessionError && this.isLimitDrawn);
     const waiting = this.waiting.get(node) ?? this.view.now;
-    if (!this.hasOpen(node)) this.waiting.delete(node);
+    const next = this.requests.find((each) => each.client === node && each.id !== id);
+    if (next === undefined) this.waiting.delete(node);
     else if (served) this.waiting.set(node, this.view.now);
-    if (!operation.fresh) return;
+    if (operation.at < this.due || !isReadOrWrite(operation)) return;
     const write = operation.op !== 'get';
     if (served) {
       (write ? this.wrote : this.read).add(node);
@@ -145,29 +140,15 @@ export class UnservedOperations {
     this.failures.push({ node, write, what });
   }
 
-  onStop(node: number): void {
-    for (const [id, operation] of this.open) {
-      if (operation.node !== node) continue;
-      this.open.delete(id);
-      this.losses.delete(id);
-    }
-    this.waiting.delete(node);
-  }
-
   /**
    * Returns whether lost messages can explain why the operation reached no member that served it. Call it
    * before `losses` and `endedAt` are updated for this operation's outcome.
    */
-  private wasUnlucky(id: number, { node, at }: ClientOperation): boolean {
+  private wasUnlucky({ id, client: node, at }: ClientRequest): boolean {
     const losses = this.losses.get(id) ?? 0;
     if (losses === 0) return false;
     const took = this.view.now - Math.max(at, this.endedAt.get(node) ?? 0);
     return took / this.attempt - losses < ROUNDS * (memberNodes(this.view).length + 1);
-  }
-
-  private hasOpen(node: number): boolean {
-    for (const operation of this.open.values()) if (operation.node === node) return true;
-    return false;
   }
 
   /** Returns a description of each operation that counts against the recovery. */
@@ -175,7 +156,7 @@ export class UnservedOperations {
     const problems = this.failures
       .filter(({ node, write }) => !(write ? this.wrote : this.read).has(node))
       .map(({ node, what }) => ({ nodes: [node], what }));
-    for (const { node, op, at } of this.open.values()) {
+    for (const { client: node, op, at } of this.requests.all) {
       if (at + this.maxDuration <= this.view.now && !isKeptFromLeader(this.view, node))
         problems.push({ nodes: [node], what: `${this.view.name(node)} never got a response to its ${op}` });
     }

@@ -7,7 +7,7 @@ import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import { leadersAreSteady } from '../../bounds.ts';
 import type { ClusterContext, ClusterMonitor, MemberState, View } from '../../cluster.ts';
 import { clusterDataOf } from '../../observer/inspection.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 
 type State = ClusterTypes['State'];
 type Request = ClusterTypes['Request'];

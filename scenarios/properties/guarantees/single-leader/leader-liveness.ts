@@ -4,13 +4,13 @@ import type { Micros } from '../../../../sim/index.ts';
 import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../../bounds.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { inheritedBacklog, describeMembers, lastIndexOf, isActiveAs } from '../../tracking/log-reading.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
-import { hasConnectedMajority } from './connected-majority.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
+import { hasWorkingMajority } from '../../availability/majority.ts';
 
 /**
  * Checks leader-returns: within a bound after the last change of the conditions, some leader holds a lease,
  * has committed in its own term, and is known to all members that can exchange messages with it. The property
- * applies only if a majority is connected (see {@link hasConnectedMajority}) and the settings allow liveness to be
+ * applies only if a majority is connected (see {@link hasWorkingMajority}) and the settings allow liveness to be
  * checked. The bound is extended while a leader makes progress with entries of earlier terms.
  */
 export class LeaderLiveness {
@@ -112,7 +112,7 @@ export class LeaderLiveness {
       return;
     }
     this.isDeadlinePending = false;
-    if (!hasConnectedMajority(this.view, this.connectivity, this.since)) return;
+    if (!hasWorkingMajority(this.view, this.connectivity, this.since)) return;
     const backlog = this.hasLeader ? 0 : this.replicatedBacklog();
     if (backlog > 0) {
       this.isDeadlinePending = true;

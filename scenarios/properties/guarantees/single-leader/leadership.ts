@@ -37,7 +37,7 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { isLeaderEndpoint } from '../leader-endpoint/expected-response.ts';
 import { SaveBacklog } from './save-backlog.ts';
 import { ForgottenLeader } from './forgotten-leader.ts';

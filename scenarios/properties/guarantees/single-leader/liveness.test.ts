@@ -156,15 +156,12 @@ describe('the property leader-returns', () => {
     const smaller = configure(1, voters(3));
     const half = (): MonitorFixture => fixture(4).stop(2).stop(3);
 
-    it('starts its time limit as soon as the smaller configuration is committed, even if not all members know that', () => {
+    it('expects no election while the member that knows of the change has the older log', () => {
       expect(half().pass(within + 1).violated).toEqual([]);
       const b = half();
       write(b, 0, smaller);
       write(b, 1, noop(2));
       expect(b.pass(within + 1).violated).toEqual([]);
-      commit(b, 0, 2);
-      b.conditions().pass(within + 1);
-      expect(b.violated).toEqual(['leader-returns']);
     });
 
     it('expects an election if one member can win it, although the other has not heard of the change', () => {

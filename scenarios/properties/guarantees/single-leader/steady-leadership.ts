@@ -1,19 +1,13 @@
 import type { Input } from '../../../../sim/index.ts';
 import { leaseUntil } from '../../../../core/raft/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
 import { leadersAreSteady, longestRoundTrip } from '../../bounds.ts';
 import type { Configuration, MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { grantingNode } from '../../tracking/granted-vote.ts';
-import {
-  configurationsIn,
-  describeMembers,
-  majorityOf,
-  isActiveAs,
-  isVoterIn,
-} from '../../tracking/log-reading.ts';
-import type { Connectivity } from '../../tracking/connectivity.ts';
+import { configurationsIn, describeMembers, majorityOf, isVoterIn } from '../../tracking/log-reading.ts';
+import type { Connectivity } from '../../availability/connectivity.ts';
 import type { SaveBacklog } from './save-backlog.ts';
+import { isMajority } from '../../availability/majority.ts';
 
 /**
  * Whether a candidate was entitled to depose a leader, by a won pre-vote or by TimeoutNow. The value for one
@@ -136,13 +130,9 @@ export class SteadyLeadership {
   }
 
   private hasSteadyMajority(leader: number, configuration: Configuration, from: number): boolean {
-    let steady = 0;
-    for (const member of configuration.members) {
-      if (member.suffrage !== 'voter') continue;
-      if (!isActiveAs(asMember(this.view.state(member.id)), member)) continue;
-      if (!this.connectivity.heldSince('steady', leader, member.id, from)) continue;
-      if (!this.backlog.isBacklogged(leader, member.id, from)) steady += 1;
-    }
-    return steady >= majorityOf(configuration.members);
+    const isSteady = (node: number): boolean =>
+      this.connectivity.heldSince('steady', leader, node, from) &&
+      !this.backlog.isBacklogged(leader, node, from);
+    return isMajority(this.view, configuration.members, isSteady);
   }
 }

@@ -5,7 +5,7 @@ import { asController } from '../../../raft-cluster/types.ts';
 import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 import { DOCUMENTED_LATENCY } from '../../bounds.ts';
 import { formatStatus } from '../../documented/true-statuses.ts';
 import type { TrueStatuses } from '../../documented/true-statuses.ts';

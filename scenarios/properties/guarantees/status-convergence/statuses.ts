@@ -25,7 +25,7 @@ import { TrueStatuses } from '../../documented/true-statuses.ts';
 import { statusExemptions } from '../../observer/documented-conditions.ts';
 import { Observer } from '../../observer/observer.ts';
 import { ScopedView } from '../../per-cluster/scoped-view.ts';
-import { Connectivity } from '../../tracking/connectivity.ts';
+import { Connectivity } from '../../availability/connectivity.ts';
 
 /** The properties that {@link statuses} checks. */
 const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, [

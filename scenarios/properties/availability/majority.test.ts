@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { initialDurable } from '../../../../core/raft/index.ts';
-import { replicatedMachine } from '../../../../core/controller/index.ts';
-import type { ClusterEntry, Member } from '../../cluster.ts';
-import { configure, follower, noop, voters, withEntries } from '../../testing/builders.ts';
-import { FakeWorld } from '../../testing/fake-world.ts';
-import { hasRunningMajority } from './connected-majority.ts';
+import { initialDurable } from '../../../core/raft/index.ts';
+import { replicatedMachine } from '../../../core/controller/index.ts';
+import type { ClusterEntry, Member } from '../cluster.ts';
+import { configure, follower, noop, voters, withEntries } from '../testing/builders.ts';
+import { FakeWorld } from '../testing/fake-world.ts';
+import { hasRunningMajority } from './majority.ts';
 
 /**
  * There are three voters, and node 0 is a learner. The last voter is down; the arguments are the entries that

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { patched } from '../../../testing/patch.ts';
-import type { Patch } from '../../../testing/patch.ts';
-import { context } from '../../testing/builders.ts';
-import { partial } from '../../testing/checker-cases.ts';
-import { FakeWorld } from '../../testing/fake-world.ts';
+import { patched } from '../../testing/patch.ts';
+import type { Patch } from '../../testing/patch.ts';
+import { context } from '../testing/builders.ts';
+import { partial } from '../testing/checker-cases.ts';
+import { FakeWorld } from '../testing/fake-world.ts';
 import { UndisturbedPeriod } from './undisturbed.ts';
 
 it.each<[number, Patch]>([

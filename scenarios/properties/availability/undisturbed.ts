@@ -1,5 +1,6 @@
-import type { Fault, Micros } from '../../../../sim/index.ts';
-import type { View, ClusterContext } from '../../cluster.ts';
+import type { Fault, Micros } from '../../../sim/index.ts';
+import type { View, ClusterContext } from '../cluster.ts';
+import { isAwake, isBroken } from './conditions.ts';
 
 /**
  * Tracks the time since which no fault has affected any node or link, including those of clients. Any later
@@ -43,15 +44,16 @@ export class UndisturbedPeriod {
     const drift = Math.max(context.options.clockDriftPpm, context.profile.clocks.driftPpm);
     for (let node = 0; node < view.nodeCount; node += 1) {
       if (node === excepted || view.starts(node) === 0) continue;
-      if (!view.isUp(node) || view.isPaused(node) || Math.abs(view.driftPpm(node)) > drift) return false;
+      if (!isAwake(view, node) || Math.abs(view.driftPpm(node)) > drift) return false;
     }
     return true;
   }
 
   private allLinked(): boolean {
     return this.everyLink((from, to) => {
-      const { cut, clogged, loss, latency } = this.view.link(from, to);
-      return !cut && !clogged && loss <= this.context.profile.network.loss && latency[1] <= this.maxLatency;
+      const link = this.view.link(from, to);
+      const { loss } = this.context.profile.network;
+      return !isBroken(link) && link.loss <= loss && link.latency[1] <= this.maxLatency;
     });
   }
 

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { SECOND } from '../../sim/index.ts';
-import type { ClusterMonitor, View } from '../properties/cluster.ts';
-import { contextOf } from '../system/prepare.ts';
-import { watchScenario } from '../testing/watch-scenario.ts';
+import { SECOND } from '../../../sim/index.ts';
+import type { ClusterMonitor, View } from '../../properties/cluster.ts';
+import { contextOf } from '../../system/prepare.ts';
+import { watchScenario } from '../../testing/watch-scenario.ts';
 import { MajorityService } from './majority-service.ts';
 
 const END = 40;

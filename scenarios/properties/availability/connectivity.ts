@@ -1,6 +1,8 @@
 import type { Fault } from '../../../sim/index.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../cluster.ts';
-import { SLOW_SAVE, WORKING_LOSS } from '../bounds.ts';
+import { SLOW_SAVE } from '../bounds.ts';
+import { conditionOfLink, isAwake } from './conditions.ts';
+import type { Condition } from './conditions.ts';
 
 /**
  * A level of connection quality between two nodes that a property can require: working, or entirely
@@ -28,6 +30,8 @@ export class Connectivity implements ClusterMonitor {
   private readonly view: View;
   private readonly driftPpm: number;
   private readonly maxLatency: number;
+  /** The longest delay of a working link to a client, a balancer or a service. */
+  private readonly maxClientLatency: number;
   private readonly count: number;
   private readonly slowDisks: number[] = [];
   /**
@@ -46,6 +50,7 @@ export class Connectivity implements ClusterMonitor {
     this.view = view;
     this.driftPpm = context.options.clockDriftPpm;
     this.maxLatency = context.profile.network.latency[1];
+    this.maxClientLatency = Math.max(this.maxLatency, context.profile.network.clientLatency?.[1] ?? 0);
     this.count = view.nodeCount;
     for (let i = 0; i < this.count; i += 1) this.slowDisks.push(0);
     for (let i = 0; i < this.count * this.count; i += 1) {
@@ -74,16 +79,11 @@ export class Connectivity implements ClusterMonitor {
     for (let a = 0; a < count; a += 1) {
       if (!view.isMember(a)) continue;
       const runs = this.runs(a);
-      this.set(a, a, runs, runs && !this.hasSlowDisk(a));
+      this.set(a, a, runs, runs);
       for (let b = 0; b < a; b += 1) {
         if (!view.isMember(b)) continue;
         const works = runs && this.runs(b) && this.linkWorks(a, b) && this.linkWorks(b, a);
-        const steady =
-          works &&
-          view.link(a, b).loss === 0 &&
-          view.link(b, a).loss === 0 &&
-          !this.hasSlowDisk(a) &&
-          !this.hasSlowDisk(b);
+        const steady = works && this.linkIsSteady(a, b) && this.linkIsSteady(b, a);
         this.set(a, b, works, steady);
         this.set(b, a, works, steady);
       }
@@ -123,7 +123,7 @@ export class Connectivity implements ClusterMonitor {
    */
   keepsUp(node: number): boolean {
     const { view } = this;
-    if (!view.isUp(node) || view.isPaused(node) || this.hasSlowDisk(node)) return false;
+    if (!isAwake(view, node) || this.hasSlowDisk(node)) return false;
     const saving = view.savingSince(node);
     return saving < 0 || (!this.waitsForSlowSave(node) && view.now - saving <= SLOW_SAVE);
   }
@@ -158,13 +158,35 @@ export class Connectivity implements ClusterMonitor {
     return this.view.savingSince(node) < 0 && this.heldSince('steady', node, node, from);
   }
 
-  /**
-   * Returns whether the link from one node to another works: it is not cut or clogged, loses at most 5 %, and
-   * is no slower than the slowest link that the time limits allow for (`slowestNetwork`).
-   */
+  /** Returns the condition of the link from one node to another, for the slowest network that the limits allow for. */
+  linkCondition(from: number, to: number): Condition {
+    const { view } = this;
+    const isBetweenMembers = view.isMember(from) && view.isMember(to);
+    return conditionOfLink(view.link(from, to), isBetweenMembers ? this.maxLatency : this.maxClientLatency);
+  }
+
+  /** Returns whether the link from one node to another is `working`. */
   linkWorks(from: number, to: number): boolean {
-    const link = this.view.link(from, to);
-    return !link.cut && !link.clogged && link.loss <= WORKING_LOSS && link.latency[1] <= this.maxLatency;
+    return this.linkCondition(from, to) === 'working';
+  }
+
+  /** Returns whether a link works, and loses no message at all. */
+  linkIsSteady(from: number, to: number): boolean {
+    return this.linkWorks(from, to) && this.view.link(from, to).loss === 0;
+  }
+
+  /**
+   * Returns the present condition of a connection, which is the worst of its two nodes and two links. A node is
+   * degraded while a fault slows its disk, or its clock is outside the drift bound.
+   */
+  condition(a: number, b: number): Condition {
+    const { view } = this;
+    if (!isAwake(view, a) || !isAwake(view, b)) return 'broken';
+    const there = a === b ? 'working' : this.linkCondition(a, b);
+    const back = a === b ? 'working' : this.linkCondition(b, a);
+    if (there === 'broken' || back === 'broken') return 'broken';
+    const isSound = (node: number): boolean => !this.hasSlowDisk(node) && this.hasAccurateClock(node);
+    return there === 'working' && back === 'working' && isSound(a) && isSound(b) ? 'working' : 'degraded';
   }
 
   /**
@@ -192,12 +214,4 @@ export class Connectivity implements ClusterMonitor {
     for (let node = 0; node < this.count; node += 1) if (this.view.name(node) === name) return node;
     return -1;
   }
-}
-
-/**
- * Returns whether two nodes cannot exchange messages, because one of them is down or a link between them is
- * cut.
- */
-export function areDisconnected(view: View, a: number, b: number): boolean {
-  return !view.isUp(a) || !view.isUp(b) || view.link(a, b).cut || view.link(b, a).cut;
 }

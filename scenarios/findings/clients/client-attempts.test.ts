@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientOutcome } from '../raft-cluster/client-state.ts';
+import type { ClientOutcome } from '../../raft-cluster/client-state.ts';
+import { FakeWorld } from '../../properties/testing/fake-world.ts';
+import { OpenRequests } from '../../properties/tracking/open-requests.ts';
 import { ClientAttempts } from './client-attempts.ts';
 
 const read: ClientOutcome = { kind: 'outcome', status: 'read', index: 2, value: 1 };
@@ -8,12 +10,19 @@ const [timeout, full]: readonly ClientOutcome[] = [
   { kind: 'outcome', status: 'failed', reason: 'OVERLOADED' },
 ];
 
+const CLIENT = 3;
+
+function setUp() {
+  const world = new FakeWorld(CLIENT, 1);
+  return { attempts: new ClientAttempts(world), requests: OpenRequests.of(world, {}) };
+}
+
 /** Runs writes of one client with the given outcomes. Null stands for no response. */
 function attemptsWith(...outcomes: readonly (ClientOutcome | null | undefined)[]): ClientAttempts {
-  const attempts = new ClientAttempts();
+  const { attempts, requests } = setUp();
   outcomes.forEach((outcome, id) => {
-    attempts.onRequest(9, id, { kind: 'operation', op: 'put', key: 0, value: 1 }, -1);
-    if (outcome) attempts.onRespond(9, id, outcome);
+    requests.onRequest(CLIENT, id, { kind: 'operation', op: 'put', key: 0, value: 1 });
+    if (outcome) requests.onRespond(CLIENT, id, outcome);
   });
   return attempts;
 }
@@ -38,14 +47,15 @@ describe("the clients' unserved operations in a run's findings", () => {
   });
 
   it('exclude those of a client that goes down', () => {
-    const attempts = attemptsWith(null);
-    attempts.onStop(9);
+    const { attempts, requests } = setUp();
+    requests.onRequest(CLIENT, 1, { kind: 'operation', op: 'get', key: 0 });
+    requests.onStop(CLIENT);
     expect(attempts.unserved(true)).toBeNull();
   });
 
   it('exclude an operator’s requests', () => {
-    const attempts = new ClientAttempts();
-    attempts.onRequest(1, 1, { kind: 'operation', op: 'transfer', target: null }, -1);
+    const { attempts, requests } = setUp();
+    requests.onRequest(CLIENT, 1, { kind: 'operation', op: 'transfer', target: null });
     expect(attempts.unserved(true)).toBeNull();
     expect(attempts.attempts).toBeNull();
   });

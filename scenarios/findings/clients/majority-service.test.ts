@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { run } from '../../sim/index.ts';
-import { parseScenario } from '../file/parse-scenario.ts';
-import { generateRun } from '../generate/generate-run.ts';
-import { VOCABULARY } from '../system/known-properties.ts';
-import { contextOf, prepare } from '../system/prepare.ts';
+import { run } from '../../../sim/index.ts';
+import { parseScenario } from '../../file/parse-scenario.ts';
+import { generateRun } from '../../generate/generate-run.ts';
+import { VOCABULARY } from '../../system/known-properties.ts';
+import { contextOf, prepare } from '../../system/prepare.ts';
 import { MajorityService } from './majority-service.ts';
 
 /** Returns the summary of three members, to which a client writes at 25 s, 30 s and 80 s. */

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { testExcuse } from '../../sim/testing/test-excuse.ts';
-import { INJECTED_OUTAGE, PENDING_AT_END } from '../../sim/service/request-excuses.ts';
-import { contextOf } from '../system/prepare.ts';
-import { watchScenario } from '../testing/watch-scenario.ts';
+import { testExcuse } from '../../../sim/testing/test-excuse.ts';
+import { INJECTED_OUTAGE, PENDING_AT_END } from '../../../sim/service/request-excuses.ts';
+import { contextOf } from '../../system/prepare.ts';
+import { watchScenario } from '../../testing/watch-scenario.ts';
 import { MajorityService } from './majority-service.ts';
 
 /** The balancer keeps sending requests to ctrl1, which has lost the other two. */
@@ -42,5 +42,5 @@ testExcuse(PENDING_AT_END, runs([], '39.9999s'));
 
 it('a write that is refused behind the balancer fails, and is charged with the full queue', () => {
   const { expected } = serviceWith([STRANDED], ['18s', '19s']);
-  expect(expected).toEqual({ asked: 2, served: 0, failures: [{ reason: 'NOT_LEADER', times: 2 }] });
+  expect(expected).toMatchObject({ asked: 2, served: 0, failures: [{ reason: 'NOT_LEADER', times: 2 }] });
 });

@@ -1,0 +1,188 @@
+import type { Micros, NodeIndex } from '../../../sim/index.ts';
+import { overlapOf } from '../../../sim/service/client-waits.ts';
+import type { Span } from '../../../sim/service/client-waits.ts';
+import { memberNodes } from '../../facts/members.ts';
+import { asClient, asController, asMember, isBlank } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterContext, ClusterMonitor, MemberState, View } from '../cluster.ts';
+import { canExchange } from './conditions.ts';
+import type { Condition } from './conditions.ts';
+import { Connectivity } from './connectivity.ts';
+import { findMajority, isMajority } from './majority.ts';
+import type { AreConnected } from './majority.ts';
+
+/** What the cluster offers at one time. */
+interface Service {
+  /** The best condition of a connected majority. It is `broken` if there is none, which is an *outage*. */
+  readonly majority: Condition;
+  /** Whether that majority has a leader that has committed an entry of its own term. */
+  readonly hasLeader: boolean;
+}
+
+/** A period with constant service. The last one of a run lasts until Infinity. */
+export interface Period extends Service {
+  readonly from: Micros;
+  until: Micros;
+}
+
+const OUTAGE: Service = { majority: 'broken', hasLeader: false };
+
+const instances = new WeakMap<View, Availability>();
+
+/**
+ * Records when the run's first cluster had a connected majority ({@link findMajority}), and when each client reached
+ * one. It reads only the simulator's record and the members' logs, and never their opinions of each other.
+ */
+export class Availability implements ClusterMonitor {
+  readonly stepsOf = ['raft', 'cluster'];
+  readonly parts: readonly ClusterMonitor[];
+  /** The periods of the cluster itself, whichever clients reach it. */
+  readonly periods: Period[] = [{ ...OUTAGE, from: 0, until: Infinity }];
+  private readonly view: View;
+  private readonly connectivity: Connectivity;
+  private readonly members: readonly NodeIndex[];
+  /** By client: the node to which it sends, if that is a balancer, and its periods. */
+  private readonly clients = new Map<NodeIndex, { readonly entry: NodeIndex; readonly periods: Period[] }>();
+  private readonly listeners: (() => void)[] = [];
+  /** The id of the first cluster. Plain Raft members form cluster 0. */
+  private cluster: number | undefined;
+  /** Whether the cluster and all clients have a leader. Until they do, any change of a log can matter. */
+  private isLed = false;
+
+  private constructor(context: ClusterContext, view: View) {
+    this.view = view;
+    this.connectivity = Connectivity.of(context, view);
+    this.parts = [this.connectivity];
+    this.members = memberNodes(view);
+  }
+
+  /** Returns the shared instance of a run. A monitor that uses it must list it in its `parts`. */
+  static of(context: ClusterContext, view: View): Availability {
+    const known = instances.get(view) ?? new Availability(context, view);
+    instances.set(view, known);
+    return known;
+  }
+
+  /** Returns the periods of the service that a client has reached, clipped to a span. */
+  reachedBy(client: NodeIndex, span: Span): readonly Period[] {
+    return clipped(this.clients.get(client)?.periods ?? [], span);
+  }
+
+  /** Calls `listener` whenever a new one of {@link periods} has begun. */
+  onPeriod(listener: () => void): void {
+    this.listeners.push(listener);
+  }
+
+  onStep(node: NodeIndex, before: ClusterTypes['State'] | undefined, after: ClusterTypes['State']): void {
+    const state = asMember(after);
+    if (state === undefined) {
+      if (before === undefined) this.addClient(node, after);
+      return;
+    }
+    if (!isBlank(after)) this.cluster ??= asController(after)?.cluster ?? 0;
+    const was = asMember(before);
+    const hasChanged =
+      was === undefined ||
+      hasChangedStanding(was, state) ||
+      asController(before)?.cluster !== asController(after)?.cluster ||
+      (!this.isLed && was.durable.log !== state.durable.log);
+    if (hasChanged) this.onConditions();
+  }
+
+  onStop(): void {
+    this.onConditions();
+  }
+
+  onConditions(): void {
+    const { view, connectivity } = this;
+    const whole = this.serviceAmong(() => 'working');
+    const hasBegun = extend(this.periods, whole, view.now);
+    this.isLed = whole.hasLeader;
+    for (const [client, { entry, periods }] of this.clients) {
+      const reach = (member: NodeIndex): Condition =>
+        worse(connectivity.condition(client, entry), connectivity.condition(entry, member));
+      const reachesAll = this.members.every((each) => reach(each) === connectivity.condition(each, each));
+      const service = reachesAll ? whole : this.serviceAmong(reach);
+      extend(periods, service, view.now);
+      this.isLed &&= service.hasLeader;
+    }
+    if (hasBegun) for (const listener of this.listeners) listener();
+  }
+
+  private addClient(node: NodeIndex, state: ClusterTypes['State']): void {
+    const [server] = asClient(state)?.fixed.servers ?? [];
+    if (server === undefined || this.clients.has(node)) return;
+    this.clients.set(node, { entry: this.view.isMember(server) ? node : server, periods: [] });
+    this.onConditions();
+  }
+
+  /** Returns the service among the members to which `reach` gives a connection. */
+  private serviceAmong(reach: (member: NodeIndex) => Condition): Service {
+    const { view, connectivity } = this;
+    const reached = this.members.map((node) => (this.isInCluster(node) ? reach(node) : 'broken'));
+    const exchange: AreConnected = (a, b) =>
+      reached[a] !== 'broken' && reached[b] !== 'broken' && canExchange(view, a, b);
+    const found = findMajority(view, exchange);
+    if (found === undefined) return OUTAGE;
+    const work: AreConnected = (a, b) =>
+      reached[a] === 'working' && reached[b] === 'working' && connectivity.condition(a, b) === 'working';
+    const { configuration, durable, fixed } = found;
+    const follows = (node: NodeIndex, state: MemberState): boolean =>
+      state.durable.term <= durable.term && exchange(fixed.self, node);
+    const hasLeader = isEstablished(found) && isMajority(view, configuration.members, follows);
+    // A leader that keeps its majority over degraded links stays, even if the others could work without it.
+    const works = hasLeader
+      ? isMajority(view, configuration.members, (node) => work(fixed.self, node))
+      : findMajority(view, work) !== undefined;
+    return { majority: works ? 'working' : 'degraded', hasLeader };
+  }
+
+  private isInCluster(node: NodeIndex): boolean {
+    const state = this.view.state(node);
+    return state !== undefined && !isBlank(state) && (asController(state)?.cluster ?? 0) === this.cluster;
+  }
+}
+
+/** Returns the parts of the periods that lie within a span. */
+export function clipped(periods: readonly Period[], span: Span): readonly Period[] {
+  return periods
+    .filter((period) => overlapOf(period, span) > 0)
+    .map((period) => ({
+      ...period,
+      from: Math.max(period.from, span.from),
+      until: Math.min(period.until, span.until),
+    }));
+}
+
+/** Records the present service, and returns whether it has changed. A period without a length is dropped. */
+function extend(periods: Period[], service: Service, now: Micros): boolean {
+  const isSame = (period: Period | undefined): period is Period =>
+    period?.majority === service.majority && period.hasLeader === service.hasLeader;
+  if (isSame(periods.at(-1))) return false;
+  if (periods.at(-1)?.from === now) periods.pop();
+  const last = periods.at(-1);
+  if (last !== undefined) last.until = now;
+  if (isSame(last)) last.until = Infinity;
+  else periods.push({ majority: service.majority, hasLeader: service.hasLeader, from: now, until: Infinity });
+  return true;
+}
+
+/** Returns whether a step has changed something other than the log that decides who can lead. */
+function hasChangedStanding(before: MemberState, after: MemberState): boolean {
+  return (
+    (before.role.kind === 'leader') !== (after.role.kind === 'leader') ||
+    before.configuration !== after.configuration ||
+    before.durable.term !== after.durable.term ||
+    before.durable.incarnation !== after.durable.incarnation ||
+    before.durable.removed !== after.durable.removed ||
+    isEstablished(before) !== isEstablished(after)
+  );
+}
+
+function isEstablished({ role, commit }: MemberState): boolean {
+  return role.kind === 'leader' && commit >= role.firstIndex;
+}
+
+function worse(a: Condition, b: Condition): Condition {
+  return a === 'working' || b === 'broken' ? b : a;
+}
