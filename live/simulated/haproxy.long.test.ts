@@ -3,7 +3,13 @@ import { expect, it } from 'vitest';
 import { HOSTS } from './testing/deployment.ts';
 import { machineOptions } from './testing/machine-options.ts';
 
-const deployment = { role: 'controller', grows: false, compacts: false, streams: false } as const;
+const deployment = {
+  role: 'controller',
+  grows: false,
+  compacts: false,
+  streams: false,
+  joins: true,
+} as const;
 const controllers = HOSTS.controller.map(
   (name) =>
     [name, program('./testing/balancer/balanced-controller.ts', machineOptions(name, deployment))] as const,

@@ -30,9 +30,20 @@ export function clusterSystem(role: Role): DefinedSystem {
         ...(role === 'controller' && { default: 0 }),
         summary: 'Whether the machine is a StreamingMachine.',
       },
+      joins: {
+        ...flag,
+        ...(role === 'controller' && { default: 1 }),
+        summary: 'Whether the service uses the option join.',
+      },
     },
-    nodes: ({ grows, compacts, streams }) =>
-      nodesOf({ role, grows: grows === 1, compacts: compacts === 1, streams: streams === 1 }),
+    nodes: ({ grows, compacts, streams, joins }) =>
+      nodesOf({
+        role,
+        grows: grows === 1,
+        compacts: compacts === 1,
+        streams: streams === 1,
+        joins: joins === 1,
+      }),
     properties: ({ grows }) => [clusterProperties(role, grows === 1), linearizable(register)],
     // The reads of a controller rely on a lease, which assumes that its clock runs.
     faults: { also: role === 'member' ? ['suspend'] : [] },

@@ -9,6 +9,7 @@ import { readBack, write } from './ledger.ts';
 export { write };
 export { expectService, expectStableLeader } from './availability.ts';
 export { useRegister } from './register.ts';
+export { crowd, duplicate } from './strangers.ts';
 export { visitApi, visitPeerPort } from './visitors.ts';
 
 async function initAndAdd(): Promise<void> {

@@ -7,32 +7,34 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { RaftError } from '../../../member/raft-error.ts';
 import type { RaftMember } from '../../../member/raft-member.ts';
 import { startMember } from '../../../member/start-member.ts';
-import { hosts } from '../api-client.ts';
 import type { ApiResponse } from '../api-client.ts';
 import { PEER_PORT, WEB_PORT, ownDeployment } from '../deployment.ts';
 import { check } from '../observations.ts';
+import { join, listed, mayStartSecondCluster, recordCluster, repairSecondCluster } from './joining.ts';
 import { plainStore, streamingStore } from './store-machines.ts';
 import type { Store } from './store-machines.ts';
-import { DATA, isReplacement, supervise } from './supervisor.ts';
+import { DATA, supervise } from './supervisor.ts';
 
 /* This program is a user's service on `lockstep/raft`. It has the controller's routes, so that one client tests both. */
 
 export { loseData } from './supervisor.ts';
 
-const { grows, compacts, streams } = ownDeployment();
+const { compacts, streams } = ownDeployment();
 const name = hostname();
 let running: RaftMember<Store> | undefined;
 
 function start(): Promise<RaftMember<Store>> {
-  // A member that is added later lists only the initial one and itself.
-  const listed = hosts.filter((host, at) => !grows || isReplacement() || at === 0 || host === name);
   const settings = {
     folder: DATA,
     identity: { cert: 'own.pem', key: 'own.key', ca: 'ca.pem' },
     members: Object.fromEntries(listed.map((host) => [host, `${host}:${PEER_PORT}`])),
+    join,
     listen: `0.0.0.0:${PEER_PORT}`,
     log: console.log,
-    onLeader: (leader: string | null) => console.log(`the leader is ${leader}`),
+    onLeader: (leader: string | null) => {
+      console.log(`the leader is ${leader}`);
+      if (leader !== null) recordCluster();
+    },
     ...(compacts && { raft: { snapshotThreshold: 10, trailingLogs: 3 } }),
   };
   return streams
@@ -40,8 +42,12 @@ function start(): Promise<RaftMember<Store>> {
     : startMember({ ...settings, machine: plainStore });
 }
 
+/** Whether the member may be in a second cluster. The manual says that its writes are lost then, so it gets none. */
+const isInDoubt = ({ voters }: RaftMember<Store>): boolean => mayStartSecondCluster && voters.length <= 1;
+
 async function respond(member: RaftMember<Store>, request: IncomingMessage): Promise<ApiResponse> {
   const [, resource, key = ''] = String(request.url).split(/[/?]/);
+  if (resource === 'store' && isInDoubt(member)) return { status: 503, text: 'the member has not rejoined' };
   const ok = (data: unknown): ApiResponse => ({ status: 200, text: JSON.stringify({ data }) });
   switch (`${request.method} ${resource}`) {
     case 'GET store':
@@ -67,7 +73,7 @@ async function respond(member: RaftMember<Store>, request: IncomingMessage): Pro
 /** Increments a new counter far more often than HTTP clients could, and checks it against the outcomes. */
 export async function flood(perSecond: number, seconds: number): Promise<void> {
   const member = running;
-  if (member === undefined) return;
+  if (member === undefined || isInDoubt(member)) return;
   const key = crypto.randomUUID();
   const increment = (): Promise<string> =>
     member.propose({ kind: 'add', key, value: 1 }).then(
@@ -89,7 +95,7 @@ export async function flood(perSecond: number, seconds: number): Promise<void> {
   check('applied-at-most-once', count <= done + unknown, problem);
 }
 
-void supervise(async () => {
+async function serve(): Promise<void> {
   const member = await start();
   running = member;
   process.on('SIGTERM', () => void member.stop());
@@ -99,4 +105,6 @@ void supervise(async () => {
       .then((result) => response.writeHead(result.status).end(result.text));
   }).listen(WEB_PORT);
   await member.stopped;
-});
+}
+
+void supervise(() => serve().catch((error: Error) => repairSecondCluster(error, DATA)));

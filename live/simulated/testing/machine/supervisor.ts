@@ -37,7 +37,7 @@ const PLANNED = '/planned';
 const ADDED = '/added';
 
 /** Whether this machine has lost its first data folder. */
-export const isReplacement = (): boolean => existsSync(OLD_DATA);
+const isReplacement = (): boolean => existsSync(OLD_DATA);
 
 /** Ends the process. A simulated machine restarts only a program that has failed. */
 const restart = (): never => process.exit(1);

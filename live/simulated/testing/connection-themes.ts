@@ -1,0 +1,58 @@
+import { SECOND } from 'lockstep';
+import type { Crowd } from './client/strangers.ts';
+import { CLIENT, PEER_PORT, WEB_PORT } from './deployment.ts';
+import { FAILOVER_SECONDS, FORMED } from './plan.ts';
+import type { Plan } from './plan.ts';
+
+/** More connections than a listener holds for strangers. */
+const TOO_MANY = 1_100;
+
+/** Strangers occupy a port. The web port of a service on `lockstep/raft` is the user's own, so it is left alone. */
+function crowdedPort(plan: Plan): void {
+  const { random } = plan;
+  const crowd: Crowd = {
+    host: plan.host(),
+    port: plan.role === 'controller' && random.chance(0.75) ? WEB_PORT : PEER_PORT,
+    ...random.pick([
+      { behaviour: 'silent', size: TOO_MANY },
+      { behaviour: 'silent', size: TOO_MANY },
+      { behaviour: 'slow', size: 10 },
+    ] as const),
+  };
+  plan.call(plan.time(FORMED, FORMED + 5 * SECOND), CLIENT, 'crowd', crowd);
+}
+
+function secondProcess(plan: Plan): void {
+  plan.call(plan.time(FORMED, FORMED + 5 * SECOND), CLIENT, 'duplicate', plan.host());
+}
+
+/** Single connections are reset, or lose all further packets, as behind a firewall that has forgotten them. */
+function brokenConnections(plan: Plan): void {
+  const end = FORMED + 8 * SECOND;
+  for (let left = plan.random.pick([3, 12]); left > 0; left -= 1) {
+    const at = plan.time(FORMED, end);
+    plan.call(at - SECOND / 100, CLIENT, 'write', plan.host());
+    const node = plan.host();
+    plan.inject(
+      at,
+      plan.random.chance(0.5) ? { kind: 'blackhole', node } : { kind: 'isolate', node, only: 'connection' },
+    );
+  }
+  plan.expectService(end, FAILOVER_SECONDS);
+}
+
+/** The first member loses its folder. If the cluster has grown from it, its own list names nobody else. */
+function firstMemberReplaced(plan: Plan): void {
+  const [first = ''] = plan.hosts;
+  const at = plan.time(FORMED, FORMED + 5 * SECOND);
+  plan.call(at, first, 'loseData', 'lost-folder');
+  for (let second = 1; second <= 8; second += 1) plan.call(at + second * SECOND, CLIENT, 'write', first);
+}
+
+/** The main events of a run that concern who is connected to a member, with their weights. */
+export const CONNECTION_THEMES: readonly (readonly [(plan: Plan) => void, number])[] = [
+  [crowdedPort, 1],
+  [secondProcess, 1],
+  [brokenConnections, 1],
+  [firstMemberReplaced, 1],
+];
