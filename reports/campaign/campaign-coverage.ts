@@ -1,5 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExcusedChecks, PropertyKind, PropertyResult } from '../../sim/index.ts';
+import type { Seed } from '../seed.ts';
 import type { UndecidedCheck } from '../verdict/verdict.ts';
 
 /** How many of its coverage goals (`sometimes` properties and required properties) a campaign has reached. */
@@ -65,6 +66,8 @@ export interface CampaignProperty {
   readonly firstUndecided?: UndecidedCheck;
   /** The checks that were exempt or undecided, by cause. Absent if there were none. */
   readonly excused?: readonly ExcusedChecks[];
+  /** By cause: the first seed with such an exempt check. Results of older releases lack it. */
+  readonly firstExempt?: Readonly<Record<string, Seed>>;
   /** The settings that rule out what the property promises, if no run has exercised it. */
   readonly exemption?: string;
   /** Whether the scenario requires a campaign to exercise the property. */

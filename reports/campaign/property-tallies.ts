@@ -1,12 +1,12 @@
 import { isObjective, sumOfExcused } from '../../sim/index.ts';
-import type { PropertyInfo, PropertyResult } from '../../sim/index.ts';
+import type { ExcusedChecks, PropertyInfo, PropertyResult } from '../../sim/index.ts';
 import type { Seed } from '../seed.ts';
 import type { CampaignProperty } from './campaign-coverage.ts';
 
 /** The counts of one property over the runs so far. */
 export interface PropertyTally extends Pick<
   CampaignProperty,
-  'exercised' | 'runs' | 'undecidedRuns' | 'firstUndecided' | 'excused' | 'exemption'
+  'exercised' | 'runs' | 'undecidedRuns' | 'firstUndecided' | 'excused' | 'firstExempt' | 'exemption'
 > {
   readonly violated: boolean;
   /** Set if some run has reached the property without exercising it. */
@@ -66,6 +66,7 @@ export class PropertyTallies {
           },
         }),
         ...(excused && { excused }),
+        ...(excused && seed !== undefined && { firstExempt: seedsOfExemptions(excused, seed) }),
         ...(exemption !== undefined && { exemption }),
       });
   }
@@ -111,6 +112,9 @@ export class PropertyTallies {
     const excused = more.excused
       ? sumOfExcused([...(before.excused ?? []), ...more.excused])
       : before.excused;
+    const firstExempt = more.firstExempt
+      ? { ...more.firstExempt, ...before.firstExempt }
+      : before.firstExempt;
     const exemption = before.exemption ?? more.exemption;
     const couldNotFail = before.couldNotFail ?? more.couldNotFail;
     this.byId.set(id, {
@@ -122,7 +126,14 @@ export class PropertyTallies {
       ...(undecidedRuns > 0 && { undecidedRuns }),
       ...(firstUndecided && { firstUndecided }),
       ...(excused && { excused }),
+      ...(firstExempt && { firstExempt }),
       ...(exemption !== undefined && { exemption }),
     });
   }
+}
+
+function seedsOfExemptions(excused: readonly ExcusedChecks[], seed: Seed): Record<string, Seed> {
+  return Object.fromEntries(
+    excused.flatMap(({ effect, cause }) => (effect === 'exempt' ? [[cause, seed]] : [])),
+  );
 }

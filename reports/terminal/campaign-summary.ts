@@ -18,6 +18,7 @@ import { campaignAttentionLines, campaignOutageLines, unservedLines } from './at
 import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { wrapAtCommas, wrapHanging, formatHeading, wrapped } from './columns.ts';
+import { exemptionLines } from './exemption-lines.ts';
 import { optionalLine } from './failure-summary.ts';
 import { firstScreen } from './first-screen.ts';
 import type { Paint } from './paint.ts';
@@ -52,7 +53,8 @@ const MAX_ROUTINE_LINES = 20;
 /** The details that such a summary gives up, in this order, until it fits. `--verbose` and `--json` have them all. */
 const DETAILS = ['time', 'activity', 'states', 'durations', 'service', 'injected', 'next'] as const;
 
-type Detail = (typeof DETAILS)[number];
+/** Only `--verbose` has the seeds of the exemptions. */
+type Detail = (typeof DETAILS)[number] | 'exempt';
 
 /**
  * Formats the summary of a campaign: its verdict, its clearest failure, its statistics, and the suggested next command.
@@ -71,7 +73,7 @@ export function campaignSummary(
       rerun,
       paint,
       linesAbove,
-      (detail) => DETAILS.indexOf(detail) >= omitted,
+      (detail) => detail !== 'exempt' && DETAILS.indexOf(detail) >= omitted,
     );
     if (!isLimited || lines.length <= MAX_ROUTINE_LINES || omitted === DETAILS.length) return lines;
   }
@@ -117,6 +119,7 @@ function summaryWith(
     ...summaryFacts(
       [
         ['coverage', [...optional('states', statesLines(summary)), ...missedGoalLines(summary)]],
+        ['exempt', optional('exempt', exemptionLines(summary.properties))],
         ['vacuous', vacuousLines(summary.vacuous)],
         ['failed', failedLines(summary, clearest)],
         ['time', optional('time', timeLines(injected))],
