@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
-# Heartbeats that were delayed for seconds raise the leader's timeout for their sender, which has crashed meanwhile. The
-# leader sees it go offline after more than 3 s, and cannot record that any earlier.
+# Heartbeats that were delayed for seconds arrive together, when their sender has already crashed. They raise the leader's
+# timeout for it, so the record has less time to be committed than after an ordinary crash.
 # npm run sim -- --scenario ./scenarios/false-alarms/record-after-slow-link.yaml --seed 12
 name: record-after-slow-link
 summary: a controller crashes just before its delayed heartbeats reach the leader

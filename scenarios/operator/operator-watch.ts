@@ -245,7 +245,7 @@ export function measureBounds(
   const why = articles || generated.controller === undefined ? {} : { why: 'not the documented settings' };
   return [
     { measure: 'checkedConvergenceMs', bound: when('converges-in-3s', CONVERGENCE_BOUND / 1000) },
-    // These two include the changes that delayed heartbeats exempt, so no bound applies to them.
+    // These two include the changes to which the 3 s do not apply, so no bound applies to them.
     { measure: 'statusConvergenceMs', bound: null, ...why },
     { measure: 'statusAccuracy', bound: null, ...why },
     { measure: 'failoverMs', bound: null },

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../schema/scenario.schema.json
 # A reordered heartbeat could mark the leader as offline while the leader's view stayed in use. No timer discarded the
 # view later, because the leader was already offline.
-# npm run sim -- --scenario ./scenarios/regressions/word-out-of-reach.yaml --seed 1 --mutant word-outlives-late-heartbeat
+# npm run sim -- --scenario ./scenarios/regressions/word-out-of-reach.yaml --seed 5 --mutant word-outlives-late-heartbeat
 name: word-out-of-reach
 summary: heartbeats overtake each other, and arrive later than controllers wait for them
 system: controllers

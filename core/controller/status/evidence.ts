@@ -1,6 +1,7 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import { isMember } from '../../raft/index.ts';
-import { ageOf, updateAverage, deadlineOf, makePeer, makeStatus, unseenPeer } from './status-state.ts';
+import { emptyHistory, staysSlow, updateAverage, updateHistory } from './average-delay.ts';
+import { ageOf, deadlineOf, makePeer, makeStatus, unseenPeer } from './status-state.ts';
 import type {
   LeaderReport,
   LeaderView,
@@ -30,7 +31,7 @@ export function onHeartbeat(
   const peer = status.peers[from] ?? statusOfUnknownSender(message, context);
   if (peer === undefined || peer.incarnation !== message.incarnation)
     return onUnlistedSender(status, from, message, context, out);
-  const seen = updatePeer(peer, message, mayHaveQueued(status, context), context.now);
+  const seen = updatePeer(status, peer, message, mayHaveQueued(status, context), context.now);
   const online = context.now < deadlineOf(seen, context.settings.heartbeat) && seen.provenAt >= 0;
   const current = online === seen.online ? seen : withOnline(seen, online);
   const newer = message.sentAt >= peer.viewSentAt;
@@ -104,17 +105,24 @@ function onPeersChanged(
   return armExpiryTimer(reconcile(viewed, context, causeOf(status, viewed), out), context, out);
 }
 
-function updatePeer(peer: PeerStatus, message: StatusHeartbeat, wasQueued: boolean, now: Micros): PeerStatus {
+function updatePeer(
+  status: StatusState,
+  peer: PeerStatus,
+  message: StatusHeartbeat,
+  wasQueued: boolean,
+  now: Micros,
+): PeerStatus {
   // One-way delay: half the round trip of the heartbeat that the peer received last, minus the time it was held
   // there; clock drift may make it negative. Samples that include a pause of either node are skipped.
-  const delay =
-    wasQueued || message.held < 0
-      ? peer.delay
-      : updateAverage(peer.delay, Math.max(0, Math.floor((now - message.latest - message.held) / 2)));
+  const observed = Math.max(0, Math.floor((now - message.latest - message.held) / 2));
+  const isSkipped = wasQueued || message.held < 0;
+  const earlier = peer.history ?? emptyHistory(peer.awaitedAt);
+  const history = updateHistory(earlier, observed, message.echo > peer.provenAt, now);
   return makePeer({
     ...peer,
     provenAt: Math.max(peer.provenAt, message.echo),
-    delay,
+    delay: isSkipped ? peer.delay : updateAverage(peer.delay, observed, staysSlow(history, status.peers)),
+    history: isSkipped ? peer.history : history,
     heardSentAt: Math.max(peer.heardSentAt, message.sentAt),
     lastSentAt: message.sentAt,
     lastAt: wasQueued ? -1 : now,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { settings } from '../testing/settings.ts';
 import { onExpiry, onHeartbeat } from './evidence.ts';
-import { INITIAL_DELAY } from './status-state.ts';
+import { INITIAL_DELAY } from './average-delay.ts';
 import { causeOf, onSyncRequest, reconcile, onLeaderChanged } from './records.ts';
 import { onBeat, startStatus, withView } from './status.ts';
 import { heartbeat, MS, statusWithProofs } from './testing/heartbeats.ts';

@@ -1,6 +1,8 @@
 import type { Micros, NodeId } from '../../process/process.ts';
 import type { Term } from '../../raft/index.ts';
 import type { HeartbeatSettings } from '../settings.ts';
+import { INITIAL_DELAY } from './average-delay.ts';
+import type { LinkHistory } from './average-delay.ts';
 
 /**
  * A status heartbeat between controllers. It shows that the sender is alive, and acknowledges the receiver's
@@ -167,8 +169,10 @@ export interface PeerStatus {
   readonly provenAt: Micros;
   /** The local time at which this controller began to wait for the peer's first echo. */
   readonly awaitedAt: Micros;
-  /** Exponential moving average of the one-way delay, in microseconds; each heartbeat is a sample with weight 1/8. */
+  /** Exponential moving average of the one-way delay, in microseconds; see average-delay.ts. */
   readonly delay: number;
+  /** Undefined before the first sample of the delay. */
+  readonly history?: LinkHistory | undefined;
   /** The peer's timestamp in its newest received heartbeat; -1 for none. */
   readonly heardSentAt: Micros;
   /**
@@ -183,12 +187,6 @@ export interface PeerStatus {
   readonly isPreferred: boolean;
 }
 
-/**
- * The moving average of the one-way delay before the first sample, in microseconds. It is the middle of the
- * 50 to 200 ms for which status convergence is specified.
- */
-export const INITIAL_DELAY = 125_000;
-
 /** Returns the status of a new peer, which is offline until it is proven alive. */
 export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
   return makePeer({
@@ -197,6 +195,7 @@ export function unseenPeer(incarnation: number, now: Micros): PeerStatus {
     provenAt: -1,
     awaitedAt: now,
     delay: INITIAL_DELAY,
+    history: undefined,
     heardSentAt: -1,
     lastSentAt: -1,
     lastAt: -1,
@@ -212,6 +211,7 @@ export function makePeer({
   provenAt,
   awaitedAt,
   delay,
+  history,
   heardSentAt,
   lastSentAt,
   lastAt,
@@ -224,6 +224,7 @@ export function makePeer({
     provenAt,
     awaitedAt,
     delay,
+    history,
     heardSentAt,
     lastSentAt,
     lastAt,
@@ -240,11 +241,6 @@ export function timeoutOf(peer: PeerStatus, settings: HeartbeatSettings): Micros
 /** Local time at which the peer goes offline without new proof of liveness. */
 export function deadlineOf(peer: PeerStatus, settings: HeartbeatSettings): Micros {
   return peer.provenAt + timeoutOf(peer, settings);
-}
-
-/** Returns the moving average of the one-way delay after adding one sample with weight 1/8. */
-export function updateAverage(delay: number, observed: Micros): number {
-  return delay + Math.round((observed - delay) / 8);
 }
 
 /** Returns the age of the newest proof that the peer is alive, or -1 if there is none. */

@@ -2,7 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { settings } from '../testing/settings.ts';
 import { onExpiry, onHeartbeat, onSyncResponse } from './evidence.ts';
-import { updateAverage, INITIAL_DELAY, timeoutOf, unseenPeer } from './status-state.ts';
+import { INITIAL_DELAY, PROMPT_DELAY, updateAverage } from './average-delay.ts';
+import { timeoutOf, unseenPeer } from './status-state.ts';
 import type { LeaderView } from './status-state.ts';
 import { isOnline, isOnlineLocally, onBeat, startStatus, withMembers } from './status.ts';
 import { heartbeat, MS, statusWithProofs, SECOND } from './testing/heartbeats.ts';
@@ -83,7 +84,7 @@ describe('LocalState: what a controller sees itself (S1.1)', () => {
 describe('the timeout after which a peer counts as offline (S1.3)', () => {
   it('is the base timeout plus twice the moving average of the one-way delay, in which each sample has a weight of 1/8', () => {
     fc.assert(
-      fc.property(fc.array(fc.integer({ min: 0, max: 3 * SECOND }), { maxLength: 40 }), (delays) => {
+      fc.property(fc.array(fc.integer({ min: 0, max: PROMPT_DELAY }), { maxLength: 40 }), (delays) => {
         const { out } = recordingOutbox();
         let status = startStatus(at(0, follower()), out);
         let average = INITIAL_DELAY;
@@ -95,7 +96,7 @@ describe('the timeout after which a peer counts as offline (S1.3)', () => {
           // The heartbeat timer fires on time throughout, because messages queued during a stall are not used
           // as delay samples.
           status = { ...status, pace: { beatAt: now, catchingUp: false } };
-          average = updateAverage(average, delay);
+          average += Math.round((delay - average) / 8);
           const message = heartbeat(1, { sentAt: index, echo, held: held + 1 });
           status = onHeartbeat(status, 1, message, at(now, follower()), out);
         }
@@ -137,9 +138,9 @@ describe('the timeout after which a peer counts as offline (S1.3)', () => {
     const { out } = recordingOutbox();
     // The timers fire on time, so no message counts as queued.
     const punctual = { ...once, pace: { beatAt: 900 * MS, catchingUp: false } };
-    const overtaken = heartbeat(1, { sentAt: 3, echo: 100 * MS, latest: 50 * MS, held: 20 * MS });
+    const overtaken = heartbeat(1, { sentAt: 3, echo: 100 * MS, latest: 50 * MS, held: 420 * MS });
     const status = onHeartbeat(punctual, 1, overtaken, at(900 * MS, follower()), out);
-    const delay = updateAverage(once.peers[1]?.delay ?? -1, ((900 - 50 - 20) * MS) / 2);
+    const delay = updateAverage(once.peers[1]?.delay ?? -1, ((900 - 50 - 420) * MS) / 2, false);
     expect(status.peers[1]).toMatchObject({ delay, provenAt: 100 * MS });
   });
 

@@ -13,6 +13,7 @@ const BUGS = {
     'everyone-listed-online',
     'offline-rows-omitted',
     'delay-overestimated',
+    'late-heartbeats-raise-timeout',
     'static-heartbeat-15s',
   ],
   'warns-when-leaderless': [

@@ -3,19 +3,31 @@ import type { LeaderView } from '../../../core/controller/index.ts';
 import {
   MS,
   SECOND,
-  delayHeartbeats,
+  deliverHeartbeats,
   listingControllers,
   withNetwork,
 } from '../guarantees/status-convergence/testing/status-fixture.ts';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
 import { partial } from '../testing/checker-cases.ts';
 import type { ControllerFixture } from '../testing/controllers.ts';
-import { SLOW_HEARTBEATS } from './status-convergence.ts';
+import { SLOW_LINK } from './status-convergence.ts';
 
-/** Heartbeats of ctrl3 reach ctrl1 after 1.2 s, which adds up to 1 s to its timeout. Then ctrl3 stops. */
-function afterSlowHeartbeats(listedAfter: number) {
-  const fixture = delayHeartbeats(listingControllers().pass(4 * SECOND), 2, 0, 1_200 * MS);
-  return fixture.stop(2).setOnline(1, 2, false).pass(listedAfter).setOnline(0, 2, false).pass(SECOND);
+/** The link between ctrl1 and ctrl3 is slow for a time, with a round trip of 2 s. Then ctrl3 stops. */
+function stopsBehindSlowLink(
+  listedAfter: number,
+  { heartbeatsBefore = 8, slowFor = 13 * SECOND, heartbeatsAfter = 0 } = {},
+) {
+  const fixture = deliverHeartbeats(listingControllers().pass(4 * SECOND), [2, 0], heartbeatsBefore);
+  fixture.world.setLink(0, 2, { latency: [SECOND, SECOND] });
+  fixture.conditions().pass(slowFor);
+  fixture.world.setLink(0, 2, {});
+  deliverHeartbeats(fixture.conditions(), [2, 0], heartbeatsAfter);
+  return fixture
+    .stop(2)
+    .setOnline(1, 2, false)
+    .pass(listedAfter)
+    .setOnline(0, 2, false)
+    .pass(2 * SECOND);
 }
 
 const outcomeOf = ({ excused, violated }: ControllerFixture) => ({
@@ -23,9 +35,9 @@ const outcomeOf = ({ excused, violated }: ControllerFixture) => ({
   violation: violated[0] ?? null,
 });
 
-testExcuse(SLOW_HEARTBEATS, {
-  alone: () => outcomeOf(afterSlowHeartbeats(3_990 * MS)),
-  withBug: () => outcomeOf(afterSlowHeartbeats(4_001 * MS)),
+testExcuse(SLOW_LINK, {
+  alone: () => outcomeOf(stopsBehindSlowLink(4_990 * MS)),
+  withBug: () => outcomeOf(stopsBehindSlowLink(5_001 * MS)),
 });
 
 describe('the property converges-in-3s', () => {
@@ -129,8 +141,27 @@ describe('the property converges-in-3s', () => {
     expect(fixture.pass(3 * SECOND).violated).toEqual(['converges-in-3s']);
   });
 
-  it('measures a change that slow heartbeats have delayed apart from the others', () => {
-    const fixture = afterSlowHeartbeats(3_500 * MS);
+  it('allows no more time after late heartbeats', () => {
+    const fixture = deliverHeartbeats(listingControllers().pass(4 * SECOND), [2, 0], 50, 20 * SECOND);
+    fixture.stop(2).setOnline(1, 2, false);
+    expect(fixture.pass(3 * SECOND).violated).toEqual(['converges-in-3s']);
+  });
+
+  it.each([
+    { link: 'was slow for 12 s', history: { slowFor: 12 * SECOND }, isExempt: false },
+    { link: 'has recovered', history: { heartbeatsAfter: 24 }, isExempt: false },
+    { link: 'is still recovering', history: { heartbeatsAfter: 23 }, isExempt: true },
+    { link: 'was slow from the start', history: { heartbeatsBefore: 7, slowFor: SECOND }, isExempt: true },
+  ])('exempts a change behind a link that $link: $isExempt', ({ history, isExempt }) => {
+    expect(outcomeOf(stopsBehindSlowLink(3_500 * MS, history))).toEqual(
+      isExempt
+        ? { causes: [SLOW_LINK.cause], violation: null }
+        : { causes: [], violation: 'converges-in-3s' },
+    );
+  });
+
+  it('measures a change behind a link that stayed slow apart from the others', () => {
+    const fixture = stopsBehindSlowLink(3_500 * MS);
     expect(Math.max(...(fixture.measured.get('checkedConvergenceMs') ?? []))).toBe(0);
     expect(fixture.measured.get('statusConvergenceMs')).toContain(3500);
   });
@@ -195,29 +226,13 @@ describe('the property lists-are-right', () => {
     expect(fixture.exercised.get('lists-are-right')).toBeUndefined();
   });
 
-  it('excludes only the wrong observations made while slow messages had lengthened a relevant timeout', () => {
+  it('counts wrong observations after late heartbeats too', () => {
     const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(3 * SECOND);
-    delayHeartbeats(fixture, 1, 0, 6 * SECOND)
+    deliverHeartbeats(fixture, [1, 0], 50, 6 * SECOND)
       .setOnline(0, 1, false)
       .pass(5 * SECOND)
       .setOnline(0, 1, true);
-    delayHeartbeats(fixture, 1, 0, 100 * MS);
-    ended(fixture);
-    expect(fixture.violated).toEqual([]);
-    expect(fixture.exercised.get('lists-are-right')).toBe(1);
-    fixture.setOnline(0, 1, false).pass(2 * SECOND);
-    expect(fixture.end().violated).toEqual(['lists-are-right']);
-  });
-
-  it.each([
-    { wrongFor: 5 * SECOND, violated: [] },
-    { wrongFor: 30 * SECOND, violated: ['lists-are-right'] },
-  ])('allows for heartbeats that are slow only around the deadline: %j', ({ wrongFor, violated }) => {
-    const fixture = listingControllers(withNetwork({ loss: 0.05 })).pass(4 * SECOND);
-    fixture.stop(2).setOnline(1, 2, false).pass(SECOND);
-    delayHeartbeats(fixture, 1, 0, 6 * SECOND).pass(wrongFor);
-    delayHeartbeats(fixture, 1, 0, 100 * MS).setOnline(0, 2, false);
-    expect(ended(fixture.pass(60 * SECOND)).violated).toEqual(violated);
+    expect(ended(fixture).violated).toEqual(['lists-are-right']);
   });
 });
 

@@ -9,7 +9,7 @@ import type { DeclaredProperty } from '../declaration.ts';
 export const CONVERGENCE_BOUND: Micros = 3_000_000;
 
 /** Exemption b, where a list has needed more than 3 s. */
-export const SLOW_HEARTBEATS = defineExcuse({ effect: 'exempt', cause: 'after delayed heartbeats' });
+export const SLOW_LINK = defineExcuse({ effect: 'exempt', cause: 'behind a link that stayed slow' });
 
 /** The declaration of the property. */
 export const CONVERGES_IN_3S: DeclaredProperty = {
@@ -17,7 +17,7 @@ export const CONVERGES_IN_3S: DeclaredProperty = {
   tier: 'documented',
   subject: 'status-convergence',
   sentence:
-    "When everything that determines whether one controller is online for another has been constant for 3 s, the other's list shows the correct status. Heartbeats that a fault has delayed extend the 3 s, as they extend the timeout.",
+    "When everything that determines whether one controller is online for another has been constant for 3 s, the other's list shows the correct status. If a link that has stayed slow breaks, they begin one round trip of that link later.",
   requirements: ['C4', 'S1.5', 'S1.6', 'S1.7'],
   kind: 'eventually',
   bounds: { checkedConvergenceMs: CONVERGENCE_BOUND / 1000 },
@@ -40,28 +40,19 @@ export const CONVERGES_IN_3S: DeclaredProperty = {
  *
  * EXEMPTIONS
  * a. A row without a true status is not checked, because both statuses are acceptable.
- * b. The timeout for a peer grows by twice the average delay (requirement S1.3). Heartbeats that really were slow
- *    extend the 3 s by that much.
+ * b. A link that stays slow is outside the documented network, and must get a longer timeout (requirement S1.3). If it
+ *    breaks, the 3 s begin one of its round trips later. Heartbeats that are merely late extend nothing.
  * c. The 3 s are documented only for certain settings and networks. Other runs do not start this specification.
  */
 export function statusConverges(world: Observation, verdict: Verdict): void {
   const statuses = TrueStatuses.of(world);
-  const excused = new Set<TrueStatus>();
   const loggedMembers = new Map<number, readonly { readonly id: number }[]>();
 
   function checkStatus(truth: TrueStatus, isDeadline: boolean): void {
     const { observer, subject, online, reference, since } = truth;
     if (online === undefined || statuses.of(observer, subject) !== truth) return;
-    const isWrong = statuses.listed(truth) !== online;
-    const limit = CONVERGENCE_BOUND + statuses.allowance(truth);
-    if (world.now < since + limit) {
-      if (isWrong && !excused.has(truth)) verdict.excuse(SLOW_HEARTBEATS);
-      if (isWrong) excused.add(truth);
-      world.at(since + limit, () => checkStatus(truth, isDeadline));
-      return;
-    }
     if (isDeadline) verdict.exercise();
-    if (!isWrong) {
+    if (statuses.listed(truth) === online) {
       if (isDeadline) checkMembers(truth);
       return;
     }
@@ -72,10 +63,15 @@ export function statusConverges(world: Observation, verdict: Verdict): void {
       node: observer,
       others: [...new Set([subject, reference])].filter((node) => node !== observer),
       message: `${a} lists ${b} as ${formatStatus(!online)}, although nothing has changed for ${world.now - since} µs.`,
-      expected: `${formatStatus(online)} within ${limit} µs (${viewpoint})`,
+      expected: `${formatStatus(online)} within ${CONVERGENCE_BOUND} µs (${viewpoint})`,
       seen: formatStatus(!online),
       since,
     });
+  }
+
+  function countExemption(truth: TrueStatus): void {
+    const isCurrent = statuses.of(truth.observer, truth.subject) === truth;
+    if (isCurrent && statuses.listed(truth) !== truth.online) verdict.excuse(SLOW_LINK);
   }
 
   function checkMembers({ observer, subject, since }: TrueStatus): void {
@@ -120,8 +116,10 @@ export function statusConverges(world: Observation, verdict: Verdict): void {
 
   statuses.listen({
     onTruth(truth) {
-      if (truth.online !== undefined)
-        world.at(truth.since + CONVERGENCE_BOUND, () => checkStatus(truth, true));
+      if (truth.online === undefined) return;
+      const deadline = truth.since + CONVERGENCE_BOUND;
+      if (truth.postponedBy > 0) world.at(deadline - truth.postponedBy, () => countExemption(truth));
+      world.at(deadline, () => checkStatus(truth, true));
     },
     onListed(truth) {
       if (world.now >= truth.since + CONVERGENCE_BOUND) checkStatus(truth, false);

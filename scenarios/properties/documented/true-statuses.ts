@@ -17,6 +17,8 @@ export interface TrueStatus {
   readonly reference: number;
   /** The true time since which all of that has been constant. It is in the future while a link is held up. */
   readonly since: Micros;
+  /** The time by which `since` is later because a link that had stayed slow has just broken. Usually 0. */
+  readonly postponedBy: Micros;
 }
 
 /** The events of {@link TrueStatuses}. */
@@ -83,18 +85,6 @@ export class TrueStatuses {
   /** Returns the status that the observer's list shows for the subject, or undefined without such a row. */
   listed({ observer, subject }: TrueStatus): boolean | undefined {
     return rowOf(this.world.responses(observer), subject)?.online;
-  }
-
-  /**
-   * Returns the time that slow heartbeats add to the timeouts on which a status depends: those for the subject, and
-   * the observer's for any peer that it still hears, which may be a former leader whose view it uses.
-   */
-  allowance({ observer, subject, reference }: TrueStatus): Micros {
-    const { world } = this;
-    let extra = Math.max(world.extraDelay(subject, reference), world.extraDelay(subject, observer));
-    for (const { id, local } of world.responses(observer)?.list ?? [])
-      if (local) extra = Math.max(extra, world.extraDelay(id, observer));
-    return 2 * extra;
   }
 
   private onLog(node: number, line: LogLine): void {
@@ -176,18 +166,19 @@ export class TrueStatuses {
   }
 
   /** Replaces a true status if it or one of its connections has changed, and returns whether it did. */
-  private update(next: TrueStatus): boolean {
+  private update(next: Omit<TrueStatus, 'postponedBy'>): boolean {
     const { world } = this;
     const { observer, subject, online, reference } = next;
     const previous = this.of(observer, subject);
     const isSame = previous !== undefined && previous.online === online && previous.reference === reference;
     if (isSame && online === undefined) return false;
     const from = isSame
-      ? previous.since
+      ? previous.since - previous.postponedBy
       : Math.max(world.inTimeFrom(observer, reference), world.inTimeFrom(reference, subject));
-    const since = Math.max(from, next.since, world.connection(reference, subject).since);
-    if (isSame && since === previous.since) return false;
-    const truth = { observer, subject, online, reference, since };
+    const changedAt = Math.max(from, next.since, world.connection(reference, subject).since);
+    if (isSame && changedAt === from) return false;
+    const since = Math.max(changedAt, world.extendedUntil(observer), world.extendedUntil(reference));
+    const truth = { observer, subject, online, reference, since, postponedBy: since - changedAt };
     (this.truths[observer] ?? [])[subject] = truth;
     for (const listener of this.listeners) listener.onTruth?.(truth, previous);
     return true;

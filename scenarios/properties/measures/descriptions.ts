@@ -4,7 +4,7 @@ export const MEASURES: Readonly<Record<string, string>> = {
   checkedConvergenceMs: 'The same time, for the changes to which the limit of 3 s applies',
   lostLeaderMs: 'The same time, for a peer that goes offline after the controller has lost its leader',
   statusAccuracy: 'Share of the listed statuses that are correct from 3 s after a change',
-  statusPromised: 'Share of the checks whose limit of 3 s no delayed heartbeats have extended',
+  statusPromised: 'Share of the checks whose 3 s were not postponed because a link had stayed slow',
   falselyOffline: 'Times in a run that a controller listed a healthy peer as offline',
   leaderlessMs: 'Time for which a running member knows no leader, also at the start',
   leaderlessWarnings: 'Warnings in a run that there is no leader',

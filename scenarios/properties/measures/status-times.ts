@@ -21,7 +21,7 @@ export function measureStatusTimes(world: Observation, report: Reporter, isPromi
   const unlisted = new Map<TrueStatus, UnlistedChange>();
   /** Null until some peer has been online for 3 s. */
   let falselyOffline: number | null = null;
-  const ageOf = ({ since }: TrueStatus): Micros => Math.max(0, world.now - since);
+  const ageOf = ({ since, postponedBy }: TrueStatus): Micros => Math.max(0, world.now - since + postponedBy);
   const measure = (name: string, truth: TrueStatus): void =>
     report.measure(name, Math.round(ageOf(truth) / 1000));
 
@@ -40,7 +40,7 @@ export function measureStatusTimes(world: Observation, report: Reporter, isPromi
 
   function onDeadline(truth: TrueStatus): void {
     if (statuses.of(truth.observer, truth.subject) !== truth) return;
-    if (isPromised) report.share('statusPromised', statuses.allowance(truth) === 0 ? 1 : 0, 1);
+    if (isPromised) report.share('statusPromised', truth.postponedBy === 0 ? 1 : 0, 1);
     if (truth.online === true && truth.observer !== truth.subject) falselyOffline ??= 0;
   }
 

@@ -1,4 +1,3 @@
-import type { Micros } from '../../../sim/index.ts';
 import type { View } from '../cluster.ts';
 import type { Condition, Connection } from '../documented/observation.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
@@ -23,24 +22,16 @@ export class Connections {
   private readonly nodes: readonly number[];
   /** At the index `a * nodes.length + b`. */
   private readonly known: KnownConnection[];
-  /** By node: the true time at which its last pause ended. */
-  private readonly resumedAt: Micros[];
 
   constructor(view: View, connectivity: Connectivity, nodes: readonly number[]) {
     this.view = view;
     this.connectivity = connectivity;
     this.nodes = nodes;
     this.known = Array.from({ length: nodes.length * nodes.length }, () => UNSTARTED);
-    this.resumedAt = nodes.map(() => 0);
   }
 
   between(a: number, b: number): Connection {
     return this.known[a * this.nodes.length + b] ?? UNSTARTED;
-  }
-
-  /** Returns the true time since which a running node has been neither down nor paused. */
-  runsSince(node: number): Micros {
-    return this.between(node, node).condition === 'broken' ? this.view.now : (this.resumedAt[node] ?? 0);
   }
 
   /** Reads the conditions of all nodes and links, and returns whether any has changed. */
@@ -49,7 +40,6 @@ export class Connections {
     const own = nodes.map((node) => this.conditionOfNode(node));
     let hasChanged = false;
     for (const a of nodes) {
-      this.resumedAt[a] = this.runsSince(a);
       for (let b = 0; b <= a; b += 1) {
         const [ofA = BROKEN, ofB = BROKEN] = [own[a], own[b]];
         const [forward, backward] = [this.conditionOfLink(a, b), this.conditionOfLink(b, a)];

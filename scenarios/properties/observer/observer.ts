@@ -10,8 +10,8 @@ import type { ClusterData, Connection, Listener, Observation, Responses } from '
 import type { Waker } from '../tracking/alarms.ts';
 import { Connectivity } from '../availability/connectivity.ts';
 import { Connections } from './connections.ts';
-import { HeartbeatDelays } from './heartbeat-delays.ts';
 import { claimsToLead, clusterDataOf, isSameResponses, membersOf, responsesOf } from './inspection.ts';
+import { SlowLinks } from './slow-links.ts';
 import { StepStarts } from './step-starts.ts';
 
 /** The interval at which each controller is asked, besides after the steps that change what it reports. */
@@ -32,7 +32,7 @@ export class Observer implements Observation, ClusterMonitor {
   private readonly waker: Waker;
   private readonly connectivity: Connectivity;
   private readonly connections: Connections;
-  private readonly delays: HeartbeatDelays;
+  private readonly slowLinks: SlowLinks;
   private readonly steps: StepStarts;
   private readonly listeners: Listener[] = [];
   private readonly latest: (Responses | undefined)[] = [];
@@ -54,7 +54,7 @@ export class Observer implements Observation, ClusterMonitor {
     this.heard = new Float64Array(view.nodeCount * view.nodeCount);
     this.connectivity = Connectivity.of(context, view);
     this.connections = new Connections(view, this.connectivity, this.controllers);
-    this.delays = new HeartbeatDelays(context, view, this.connections);
+    this.slowLinks = new SlowLinks(context, view, this.connections, this.controllers);
     this.steps = new StepStarts(view);
     this.parts = [this.connectivity, this.steps];
   }
@@ -118,8 +118,8 @@ export class Observer implements Observation, ClusterMonitor {
     return this.heard[peer * this.view.nodeCount + node] ?? 0;
   }
 
-  extraDelay(peer: number, node: number): Micros {
-    return this.delays.extra(peer, node);
+  extendedUntil(node: number): Micros {
+    return this.slowLinks.extendedUntil(node);
   }
 
   isBusy(node: number): boolean {
@@ -149,7 +149,7 @@ export class Observer implements Observation, ClusterMonitor {
   onStart(node: number): void {
     if (this.controllers.length === 0) return;
     this.readDisk(node);
-    this.delays.onStart(node);
+    this.slowLinks.onStart(node);
     if (!this.isPolling) this.at(this.view.now + POLL_INTERVAL, () => this.poll());
     this.isPolling = true;
   }
@@ -167,8 +167,8 @@ export class Observer implements Observation, ClusterMonitor {
     for (const listener of this.listeners) listener.onLog?.(node, line, at);
   }
 
-  onDeliver(from: number, to: number, payload: Payload, sentAt: Micros): void {
-    if (payload.kind === 'heartbeat') this.delays.onHeartbeat(from, to, sentAt);
+  onDeliver(from: number, to: number, payload: Payload): void {
+    if (payload.kind === 'heartbeat') this.slowLinks.onHeartbeat(from, to);
     else if (REPLICATION.includes(payload.kind)) this.heard[from * this.view.nodeCount + to] = this.view.now;
   }
 
@@ -215,7 +215,9 @@ export class Observer implements Observation, ClusterMonitor {
   }
 
   private refreshConnections(): void {
-    if (this.connections.refresh()) for (const listener of this.listeners) listener.onConditions?.();
+    const hasChanged = this.connections.refresh();
+    this.slowLinks.refresh();
+    if (hasChanged) for (const listener of this.listeners) listener.onConditions?.();
   }
 
   private poll(): void {

@@ -101,7 +101,7 @@ export class FakeObservation implements Observation, Verdict {
   heardAt = (): Micros => this.now;
   members: Observation['members'] = () => [];
   claimsToLead: Observation['claimsToLead'] = () => false;
-  extraDelay = (): Micros => 0;
+  extendedUntil = (): Micros => 0;
   isBusy = (): boolean => false;
   whenIdle = (_node: number, check: () => void): void => check();
   exercise = (): void => void (this.exercised += 1);

@@ -71,11 +71,6 @@ export class AgreedRecords {
    * committed before then.
    */
   private majorityResentBy = 0;
-  /**
-   * By node: the true time at which a leader last listed it as offline after a timeout that slow messages had
-   * lengthened.
-   */
-  private readonly timedOutAt: number[] = [];
   private lastScheduled: Micros = -1;
   /** Whether the property has been violated. Only the first violation is reported. */
   private hasFailed = false;
@@ -104,7 +99,6 @@ export class AgreedRecords {
     this.truth.listen({
       onTruth: (truth) => this.onTruth(truth),
       onRefreshed: () => this.refresh(),
-      onListed: (truth) => this.onListed(truth),
     });
     world.listen({
       onResponses: (node, before) => {
@@ -173,20 +167,6 @@ export class AgreedRecords {
   }
 
   /**
-   * Restarts the deadline for B's replicated status record when the leader A lists B as offline after a
-   * timeout that slow messages have lengthened. That timeout can use up the whole deadline, and the leader
-   * cannot propose the record earlier. Allowing only one more commit would be too little, because an entry
-   * that overtakes its predecessor is rejected and resent.
-   */
-  private onListed(truth: TrueStatus): void {
-    const { observer: a, subject: b } = truth;
-    if (a !== this.leader.node || this.truth.listed(truth) !== false || this.world.extraDelay(b, a) === 0)
-      return;
-    this.timedOutAt[b] = this.view.now;
-    this.report.wakeAt(this.view.now + this.bound);
-  }
-
-  /**
    * Checks the replicated status record of each pair of observer and subject whose deadline has just passed.
    */
   wake(): void {
@@ -221,8 +201,7 @@ export class AgreedRecords {
     if (truth?.online === undefined || truth.reference !== leader.node || ofLeader?.online === undefined) {
       return Infinity;
     }
-    const viewSince = Math.max(ofLeader.since, this.timedOutAt[b] ?? 0);
-    return Math.max(truth.since, viewSince, leader.since, this.writesSince[leader.node] ?? 0);
+    return Math.max(truth.since, ofLeader.since, leader.since, this.writesSince[leader.node] ?? 0);
   }
 
   /**

@@ -28,13 +28,11 @@ const OBSERVATION_INTERVAL: Micros = 100_000;
 interface Period {
   readonly from: Micros;
   readonly isCorrect: boolean;
-  /** The longest time that slow heartbeats have added to the 3 s, at the period's start or at a deadline. */
-  allowance: Micros;
 }
 
 /**
  * Measures `statusAccuracy`, the share of correct rows from 3 s after a change, and checks lists-are-right if
- * `isPromised`. The property does not count a wrong row while slow heartbeats extend its 3 s.
+ * `isPromised`.
  */
 export function checkListAccuracy(world: Observation, report: Reporter, isPromised: boolean): void {
   const statuses = TrueStatuses.of(world);
@@ -46,32 +44,17 @@ export function checkListAccuracy(world: Observation, report: Reporter, isPromis
   function open(truth: TrueStatus): void {
     if (truth.online === undefined) return;
     const isCorrect = statuses.listed(truth) === truth.online;
-    const period = { from: world.now, isCorrect, allowance: 0 };
-    periods.set(truth, period);
-    if (!isCorrect) extend(truth, period);
-  }
-
-  /** Reads the allowance again at each deadline, as converges-in-3s does, because slow heartbeats arrive late. */
-  function extend(truth: TrueStatus, period: Period): void {
-    if (periods.get(truth) !== period) return;
-    period.allowance = Math.max(period.allowance, statuses.allowance(truth));
-    const deadline = truth.since + CONVERGENCE_BOUND + period.allowance;
-    if (world.now < deadline) world.at(deadline, () => extend(truth, period));
+    periods.set(truth, { from: world.now, isCorrect });
   }
 
   function close(truth: TrueStatus | undefined): void {
     const period = truth === undefined ? undefined : periods.get(truth);
     if (truth === undefined || period === undefined) return;
     periods.delete(truth);
-    const deadline = truth.since + CONVERGENCE_BOUND;
-    const count = observationsFrom(Math.max(period.from, deadline));
+    const count = observationsFrom(Math.max(period.from, truth.since + CONVERGENCE_BOUND));
     if (count === 0) return;
     report.share('statusAccuracy', period.isCorrect ? count : 0, count);
-    if (period.isCorrect) totals.correct += count;
-    else {
-      const allowance = Math.max(period.allowance, statuses.allowance(truth));
-      totals.wrong += observationsFrom(Math.max(period.from, deadline + allowance));
-    }
+    totals[period.isCorrect ? 'correct' : 'wrong'] += count;
   }
 
   statuses.listen({

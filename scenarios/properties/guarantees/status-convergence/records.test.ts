@@ -5,7 +5,7 @@ import { DEFAULTS } from '../../../file/defaults.ts';
 import { documented } from '../../testing/controllers.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 import { peer } from '../../testing/builders.ts';
-import { MS, SECOND, connectedControllers, delayHeartbeats, records } from './testing/status-fixture.ts';
+import { MS, SECOND, connectedControllers, deliverHeartbeats, records } from './testing/status-fixture.ts';
 
 describe('the property record-converges', () => {
   const bound = 3 * SECOND + 4 * 200 * MS + DEFAULTS.raft.heartbeatInterval + 4 * 10 * MS;
@@ -103,10 +103,10 @@ describe('the property record-converges', () => {
      * earlier heartbeats.
      */
     const noticed = (after: number, delay: number): ControllerFixture => {
-      const fixture = delayHeartbeats(
+      const fixture = deliverHeartbeats(
         everywhere(led(connectedControllers().pass(SECOND)), true, true, true),
-        0,
-        2,
+        [0, 2],
+        50,
         delay,
       );
       fixture.world.setLinks(0, { cut: true });
@@ -123,20 +123,8 @@ describe('the property record-converges', () => {
         .status(1, { leaderReport: { from: 2, view } });
     };
 
-    it.each([
-      ['just before', bound - MS],
-      ['after', bound + SECOND],
-    ])(
-      'restarts the deadline if a timeout that slow messages have lengthened expires %s that deadline',
-      (_, after) => {
-        const fixture = noticed(after, 2 * SECOND).passAsLeader(2, bound - 1);
-        expect(fixture.violated).toEqual([]);
-        expect(fixture.pass(1).violated).toEqual(['record-converges']);
-      },
-    );
-
-    it("keeps the deadline if the average delay is within the network's normal latency", () => {
-      const fixture = noticed(2400 * MS, 200 * MS).passAsLeader(2, bound - 2400 * MS - 1);
+    it.each([200 * MS, 2 * SECOND])('keeps the deadline after heartbeats that took %i µs', (delay) => {
+      const fixture = noticed(2400 * MS, delay).passAsLeader(2, bound - 2400 * MS - 1);
       expect(fixture.violated).toEqual([]);
       expect(fixture.pass(1).violated).toEqual(['record-converges']);
     });

@@ -32,14 +32,14 @@ const STATUSES = declared({ tier: 'guarantee', subject: 'status-convergence' }, 
   {
     id: 'record-converges',
     sentence:
-      "Within 3 s and one commit round, while nothing changes, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes. If unusually slow messages have raised the leader's timeout, the bound starts when that expires.",
+      "Within 3 s and one commit round, while nothing changes, the agreed record of each controller equals the leader's view on every member that can exchange messages with the leader. After earlier message loss, the bound also includes the time until Raft resends and the commit rounds that this takes.",
     requirements: ['S1.1', 'S1.4'],
     kind: 'eventually',
   },
   {
     id: 'dynamic-threshold',
     sentence:
-      'A controller goes offline exactly when there has been no proof of life for the base timeout plus twice the moving average of the observed one-way delay.',
+      'A controller goes offline exactly when there has been no proof of life for the base timeout plus twice the moving average of the observed one-way delay. The average exceeds 300 ms only while a link stays slow.',
     requirements: ['S1.3'],
     kind: 'always',
   },

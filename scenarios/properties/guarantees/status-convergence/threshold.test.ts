@@ -54,6 +54,18 @@ describe('the property dynamic-threshold', () => {
     expect(fixture.violated).toEqual(['dynamic-threshold']);
   });
 
+  it.each([
+    { average: 250 * MS, violated: [] },
+    { average: 125 * MS + (4_000 - 125) * 125, violated: ['dynamic-threshold'] },
+  ])('lets a late heartbeat add at most 125 ms to the average: %j', ({ average, violated }) => {
+    const fixture = bare()
+      .pass(8 * SECOND)
+      .timer(0, BEAT)
+      .timer(0, BEAT);
+    hears(fixture, heartbeat(1, 0, { echo: 0, latest: 0, held: 0 }), average);
+    expect(fixture.violated).toEqual(violated);
+  });
+
   it('expects no delay sample from a heartbeat that was queued at the sender or the receiver, or is addressed to another incarnation', () => {
     const held = bare().pass(200 * MS);
     hears(beats(held), heartbeat(1, 0, { echo: 0, latest: 0 }), 125 * MS);

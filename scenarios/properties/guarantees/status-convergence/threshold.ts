@@ -4,6 +4,19 @@ import type { Reporter, View } from '../../cluster.ts';
 /** The average delay before the first sample, in microseconds. It must equal the core's initial value. */
 const INITIAL_AVERAGE = 125_000;
 
+/** The limit of the average, in microseconds, unless the link stays slow. */
+const PROMPT = 300_000;
+
+const SECOND = 1_000_000;
+
+/** The range of an estimate's `slowFor`, and the values from which its link stays slow. */
+const SLOW_FOR = {
+  min: -3 * SECOND,
+  max: 20 * SECOND,
+  usually: 13 * SECOND,
+  withoutPromptLink: 1_200_000,
+};
+
 /**
  * The microseconds by which a timeout may be late, because timers round to whole microseconds of a drifting
  * clock.
@@ -17,6 +30,12 @@ interface PeerEstimate {
   average: number;
   /** The newest echoed timestamp that has arrived, by the observer's clock, or -1 if there is none. */
   provenAt: number;
+  /** How long the link has been slow, less a second for each prompt sample, in microseconds. */
+  slowFor: number;
+  /** The observer's time of the last sample that brought a newer proof, or of any while `wasPrompt` is false. */
+  countedAt: number;
+  /** Whether `slowFor` has reached its minimum. */
+  wasPrompt: boolean;
   /** The number of delay samples so far. */
   samples: number;
 }
@@ -79,26 +98,57 @@ export class DynamicThreshold {
     if (peer?.incarnation !== message.incarnation) return;
     const at = this.indexOf(node, from);
     let estimate = this.estimates[at];
-    if (estimate?.incarnation !== peer.incarnation) estimate = this.open(at, peer.incarnation);
+    if (estimate?.incarnation !== peer.incarnation) estimate = this.open(at, peer);
     this.addSample(estimate, node, message);
   }
 
-  private open(at: number, incarnation: number): PeerEstimate {
+  private open(
+    at: number,
+    { incarnation, awaitedAt }: NonNullable<StatusState['peers'][number]>,
+  ): PeerEstimate {
     this.close(at);
-    const estimate = { incarnation, average: INITIAL_AVERAGE, provenAt: -1, samples: 0 };
+    const estimate = {
+      incarnation,
+      average: INITIAL_AVERAGE,
+      provenAt: -1,
+      slowFor: 0,
+      countedAt: awaitedAt,
+      wasPrompt: false,
+      samples: 0,
+    };
     this.estimates[at] = estimate;
     return estimate;
   }
 
   private addSample(estimate: PeerEstimate, node: number, message: StatusHeartbeat): void {
-    if (message.echo > estimate.provenAt) estimate.provenAt = message.echo;
+    const isNewProof = message.echo > estimate.provenAt;
+    if (isNewProof) estimate.provenAt = message.echo;
     // A heartbeat that waited at either end during a pause does not measure the network.
     if (message.held < 0 || this.hasWaited(node)) return;
-    const roundTrip = this.view.localClock(node) - message.latest - message.held;
+    const now = this.view.localClock(node);
+    const roundTrip = now - message.latest - message.held;
     const oneWay = Math.max(0, Math.floor(roundTrip / 2));
-    estimate.average += Math.round((oneWay - estimate.average) / 8);
+    const counts = isNewProof || !estimate.wasPrompt;
+    if (oneWay <= PROMPT) estimate.slowFor = Math.max(estimate.slowFor - SECOND, SLOW_FOR.min);
+    else if (counts)
+      estimate.slowFor = Math.min(
+        estimate.slowFor + Math.min(now - estimate.countedAt, SECOND),
+        SLOW_FOR.max,
+      );
+    if (counts) estimate.countedAt = now;
+    if (estimate.slowFor === SLOW_FOR.min) estimate.wasPrompt = true;
+    const staysSlow = this.staysSlow(estimate, node);
+    if (staysSlow) estimate.average = Math.max(estimate.average, PROMPT);
+    estimate.average += Math.round(Math.min(oneWay - estimate.average, SECOND) / 8);
+    if (!staysSlow) estimate.average = Math.min(estimate.average, PROMPT);
     estimate.samples += 1;
     if (estimate.samples === WARM_SAMPLES) this.warm += 1;
+  }
+
+  private staysSlow({ slowFor }: PeerEstimate, node: number): boolean {
+    if (slowFor < SLOW_FOR.withoutPromptLink) return false;
+    const own = this.estimates.slice(this.indexOf(node, 0), this.indexOf(node + 1, 0));
+    return slowFor >= SLOW_FOR.usually || own.every((each) => each?.wasPrompt !== true);
   }
 
   /** Records that a node's heartbeat timer has fired, and whether it was late. */
@@ -113,7 +163,7 @@ export class DynamicThreshold {
     const fromUnknownPeer = this.fromUnknownPeers[node];
     this.fromUnknownPeers[node] = undefined;
     if (fromUnknownPeer !== undefined && peer?.incarnation === fromUnknownPeer.incarnation) {
-      this.addSample(this.open(this.indexOf(node, from), peer.incarnation), node, fromUnknownPeer);
+      this.addSample(this.open(this.indexOf(node, from), peer), node, fromUnknownPeer);
     }
     const estimate = this.estimates[this.indexOf(node, from)];
     if (estimate === undefined || peer?.incarnation !== estimate.incarnation) return;

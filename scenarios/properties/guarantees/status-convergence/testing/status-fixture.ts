@@ -33,14 +33,14 @@ export function listingControllers(of: ClusterContext = documented): ControllerF
   return new ControllerFixture(statusConvergence(of, DEFAULTS.controller)).startControllers().setAllOnline();
 }
 
-/** Delivers heartbeats from one controller to another, which took this long. */
-export function delayHeartbeats(
+/** Delivers this many heartbeats from one controller to another, which took this long. */
+export function deliverHeartbeats(
   fixture: ControllerFixture,
-  from: number,
-  to: number,
-  delay: number,
+  [from, to]: readonly [number, number],
+  count: number,
+  delay = 0,
 ): ControllerFixture {
-  for (let count = 0; count < 50; count += 1) fixture.deliver(from, to, heartbeat(from, to, {}), delay);
+  for (let sent = 0; sent < count; sent += 1) fixture.deliver(from, to, heartbeat(from, to, {}), delay);
   return fixture;
 }
 

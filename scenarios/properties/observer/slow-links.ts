@@ -1,0 +1,101 @@
+import type { Micros } from '../../../sim/index.ts';
+import { DOCUMENTED_LATENCY, longestTransit } from '../bounds.ts';
+import type { ClusterContext, View } from '../cluster.ts';
+import type { Connections } from './connections.ts';
+
+/** The time for which a link must have been slow to count as staying slow. No single fault of a default seed is longer. */
+const STAYS_SLOW: Micros = 12_000_001;
+/** The same for a controller that has had no working link since its start. */
+const STAYS_SLOW_FROM_START: Micros = 500_000;
+/** The number of heartbeats over a working link after which a controller has had one. */
+const HEARTBEATS_TO_WORK = 8;
+/** The number of heartbeats over a working link after which it no longer counts as slow. */
+const HEARTBEATS_TO_RECOVER = 24;
+
+/** The record of the link between a controller and one peer. */
+interface SlowLink {
+  /** Whether the two were connected at the last refresh, and whether the link was slow as well. */
+  isConnected: boolean;
+  isSlow: boolean;
+  /** Whether any heartbeat has arrived over it. Only the members of one cluster exchange them. */
+  isUsed: boolean;
+  /** The time for which it has been slow, and its longest round trip, since it last recovered. */
+  slowFor: Micros;
+  roundTrip: Micros;
+  /** The number of heartbeats that have arrived while it worked, since it was last slow. */
+  heartbeats: number;
+}
+
+/**
+ * Finds the links that stay slow, from the simulator's record of faults. Such a link must get a longer timeout
+ * (requirement S1.3), so nobody can notice within 3 s that it has gone silent.
+ */
+export class SlowLinks {
+  private readonly view: View;
+  private readonly connections: Connections;
+  private readonly nodes: readonly number[];
+  /** The longest round trip without a fault. */
+  private readonly usual: Micros;
+  /** By controller and peer. */
+  private readonly links: SlowLink[][] = [];
+  /** By controller: whether it has had a working link since its start. */
+  private readonly hasWorked: boolean[] = [];
+  private readonly endsAt: Micros[] = [];
+  private refreshedAt: Micros = 0;
+
+  constructor(context: ClusterContext, view: View, connections: Connections, nodes: readonly number[]) {
+    this.view = view;
+    this.connections = connections;
+    this.nodes = nodes;
+    this.usual = 2 * Math.max(DOCUMENTED_LATENCY, longestTransit(context));
+  }
+
+  /** Returns the true time one round trip after the last such link of a controller has broken, or 0. */
+  extendedUntil(node: number): Micros {
+    return this.endsAt[node] ?? 0;
+  }
+
+  onStart(node: number): void {
+    this.links[node] = this.nodes.map(() => {
+      return { isConnected: false, isSlow: false, isUsed: false, slowFor: 0, roundTrip: 0, heartbeats: 0 };
+    });
+    this.hasWorked[node] = false;
+    this.endsAt[node] = 0;
+  }
+
+  onHeartbeat(from: number, to: number): void {
+    const link = this.links[to]?.[from];
+    if (link === undefined || link.heartbeats === HEARTBEATS_TO_RECOVER) return;
+    link.isUsed = true;
+    const { condition, since } = this.connections.between(from, to);
+    if (condition !== 'works' || this.view.now < since) return;
+    link.heartbeats += 1;
+    if (link.heartbeats === HEARTBEATS_TO_WORK) this.hasWorked[to] = true;
+    if (link.heartbeats === HEARTBEATS_TO_RECOVER) Object.assign(link, { slowFor: 0, roundTrip: 0 });
+  }
+
+  /** Reads all links, after the connections have been refreshed. */
+  refresh(): void {
+    for (const node of this.nodes) {
+      for (const peer of this.nodes) {
+        const link = this.links[node]?.[peer];
+        if (link !== undefined && peer !== node) this.refreshLink(link, node, peer);
+      }
+    }
+    this.refreshedAt = this.view.now;
+  }
+
+  private refreshLink(link: SlowLink, node: number, peer: number): void {
+    const { view } = this;
+    if (link.isSlow && link.isUsed) link.slowFor += view.now - this.refreshedAt;
+    const { condition } = this.connections.between(node, peer);
+    const staysSlow = link.slowFor >= (this.hasWorked[node] === true ? STAYS_SLOW : STAYS_SLOW_FROM_START);
+    if (staysSlow && link.isConnected && condition === 'broken')
+      this.endsAt[node] = Math.max(this.extendedUntil(node), view.now + link.roundTrip);
+    link.isConnected = condition !== 'broken';
+    const roundTrip =
+      condition === 'degraded' ? view.link(node, peer).latency[1] + view.link(peer, node).latency[1] : 0;
+    link.isSlow = roundTrip > this.usual;
+    if (link.isSlow) Object.assign(link, { heartbeats: 0, roundTrip: Math.max(link.roundTrip, roundTrip) });
+  }
+}
