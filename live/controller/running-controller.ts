@@ -344,6 +344,7 @@ export class RunningController {
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(id), disk, randomInt(1, INCARNATIONS));
+    this.folder.watch(this.runtime);
     this.network.stayConnected(this.folder.addresses, () => {
       const raft = this.runtime.state?.raft;
       return [

@@ -17,6 +17,12 @@ export type CatchUpStep<M extends MachineTypes> = (
 const BUSY_MS = 5;
 
 /**
+ * The pauses after failed fetches, in milliseconds. They double from `first` to `max`. A pause is spent in `slice`s, so
+ * that a stop or a new leader ends it.
+ */
+const BACKOFF = { first: 250, max: 32_000, slice: 100 };
+
+/**
  * Holds back a leader's latest snapshot offer until the state that it refers to has been fetched, and then
  * delivers it to Raft. To Raft, this looks like a message delayed by the network. Meanwhile the leader
  * repeats its offer, and its heartbeats still arrive.
@@ -30,6 +36,8 @@ export class CatchUp<M extends MachineTypes> {
    * The number of calls to `stop`. A fetch in progress detects its cancellation by a change of this counter.
    */
   private stops = 0;
+  /** The pause after the last failure in a leader's term, and its end. It is null once a snapshot is installed. */
+  private backoff: { readonly term: number; readonly ms: number; readonly until: number } | null = null;
 
   constructor(port: HostPort<M>, step: CatchUpStep<M>) {
     this.port = port;
@@ -44,6 +52,14 @@ export class CatchUp<M extends MachineTypes> {
     if (!this.isNeeded(offer) || offer.term < (this.latest?.offer.term ?? 0)) return;
     this.latest = { from, offer };
     this.running ??= this.run();
+  }
+
+  /** Delays the next step after a failure that is likely to repeat. Returns the delay in milliseconds. */
+  backOff(): number {
+    const term = this.latest?.offer.term ?? 0;
+    const ms = this.backoff?.term === term ? Math.min(2 * this.backoff.ms, BACKOFF.max) : BACKOFF.first;
+    this.backoff = { term, ms, until: performance.now() + ms };
+    return ms;
   }
 
   /** Discards the current offer. Resolves when no fetch is in progress any more. */
@@ -67,6 +83,8 @@ export class CatchUp<M extends MachineTypes> {
     const { latest, stops } = this;
     if (latest === null) return;
     const { from, offer } = latest;
+    if (this.backoff?.term === offer.term && performance.now() < this.backoff.until)
+      return pause(BACKOFF.slice);
     const isOver = (): boolean => this.stops !== stops;
     const handOver = this.isNeeded(offer) ? await this.step(from, offer, isOver) : null;
     if (isOver()) return;
@@ -74,6 +92,7 @@ export class CatchUp<M extends MachineTypes> {
       // The snapshot is delivered only to an idle member, so that no other input can come first and prevent
       // its installation.
       if (!this.port.isIdle()) return pause(BUSY_MS);
+      this.backoff = null;
       this.port.receive(from, { ...offer, snapshot: { ...offer.snapshot, machine: handOver() } });
     }
     if (this.latest === latest && (handOver !== null || !this.isNeeded(offer))) this.latest = null;

@@ -31,6 +31,12 @@ export interface MachineHost<M extends MachineTypes> {
    * snapshot.
    */
   save(state: unknown, write: () => Promise<void>): Promise<void>;
+  /**
+   * Checks that the machine's own files, which the next start needs, are still in place. `save` does so too.
+   *
+   * @throws {DamagedStateFile} if one has been deleted or replaced
+   */
+  checkFiles(): void;
   /** Evaluates a query against the member's local state. */
   query(state: unknown, query: M['Query']): M['Answer'];
   /** Sends a snapshot offer to a follower on behalf of Raft. */

@@ -71,6 +71,9 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     });
   }
 
+  /** The state file holds the whole state, so there are no other files. */
+  checkFiles(): void {}
+
   query(state: unknown, query: M['Query']): M['Answer'] {
     return this.own.query(state, query);
   }

@@ -278,6 +278,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       const base = state === null ? null : limit.exceeded(state.raft);
       if (base !== null) this.runtime.submit({ kind: 'compact', base });
     });
+    this.folder.watch(this.runtime, this.host.checkFiles.bind(this.host));
     const { addresses } = this.folder;
     this.network.stayConnected(addresses, () => [
       ...this.checked.addresses.values(),
@@ -404,9 +405,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const head = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
     await writeNewFile(resolve(file), this.host.backup(head, state.raft.durable.snapshot.machine)).catch(
       (error: Error) => {
-        throw new RaftError(
-          'COMMAND_FAILED',
-          `the backup needs a new file that can be written: ${error.message}`,
+        throw (
+          this.end ??
+          new RaftError('COMMAND_FAILED', `the backup needs a new file that can be written: ${error.message}`)
         );
       },
     );

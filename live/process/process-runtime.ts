@@ -1,4 +1,5 @@
 import type { Disk, Input, Micros, NodeIndex, Outbox, Process, ProcessTypes } from '../../sim/index.ts';
+import { haltReason } from '../storage/state-file-error.ts';
 import { Timers } from './timers.ts';
 
 /** The clock, disk and network on which a {@link ProcessRuntime} runs its process. */
@@ -267,7 +268,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
       (error: unknown) => {
         // There is no retry: after a failed sync it is unknown what is durable, and a second attempt could
         // not reveal it.
-        this.halt(`the state could not be saved: ${textOf(error)}`);
+        this.halt(`the state could not be saved: ${haltReason(error)}`);
       },
     );
   }
@@ -279,7 +280,7 @@ export class ProcessRuntime<T extends ProcessTypes> {
     } catch (error) {
       // The effects of a step that throws are discarded.
       this.effects.length = before;
-      this.outbox.halt(error instanceof Error && error.stack !== undefined ? error.stack : textOf(error));
+      this.outbox.halt(error instanceof Error && error.stack !== undefined ? error.stack : haltReason(error));
     }
   }
 
@@ -334,8 +335,4 @@ export class ProcessRuntime<T extends ProcessTypes> {
     this.generations[timer] = generation;
     return generation;
   }
-}
-
-function textOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }

@@ -1,12 +1,13 @@
 import type { Durable, MachineTypes, RaftState } from '../../core/raft/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { PeerIdentity, Role } from '../identity/peer-identity.ts';
-import { isCompleteBackup, restoreCopy } from '../machines/streaming/copy-backup.ts';
+import { restoreCopy, verifyBackupRecords } from '../machines/streaming/copy-backup.ts';
 import { isStoredStateRef, newId } from '../machines/streaming/stored-state-ref.ts';
 import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
 import type { RaftChange } from '../storage/raft-change.ts';
-import { recordOf, recordsIn, textOf } from '../storage/records.ts';
-import { StateFileError } from '../storage/state-file-error.ts';
+import { recordOf, textOf } from '../storage/records.ts';
+import { DamagedStateFile, StateFileError } from '../storage/state-file-error.ts';
+import { storedRecords } from '../storage/stored-records.ts';
 import type { Generation } from './generation.ts';
 
 /**
@@ -64,7 +65,12 @@ export function backupOf<M extends MachineTypes>(
  */
 export async function readBackup<M extends MachineTypes>(path: string, role: Role): Promise<Backup<M>> {
   const texts: string[] = [];
-  for await (const record of recordsIn(path)) if (texts.push(textOf(record)) === 2) break;
+  try {
+    for await (const record of storedRecords(path)) if (texts.push(textOf(record)) === 2) break;
+  } catch (error) {
+    // The header, if there is one, can name a better cause.
+    if (!(error instanceof DamagedStateFile)) throw error;
+  }
   const [first, image] = texts;
   const header = first === undefined ? null : (fromExactJson(first) as FileHeader);
   if (header?.format !== 'lockstep-backup')
@@ -80,7 +86,9 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
   const raft = applyRaftChange<M>(undefined, fromExactJson(image) as RaftChange);
   const { machine } = raft.snapshot;
   if (!isStoredStateRef(machine)) return { ...header, raft, restoreFiles: () => Promise.resolve() };
-  if (!(await isCompleteBackup(recordsIn(path)))) throw incomplete(path);
+  await verifyBackupRecords(path).catch((error: unknown) => {
+    throw error instanceof DamagedStateFile ? incomplete(path) : error;
+  });
   // The restored copy gets a new id, because the folder may still hold the copy from which the backup was
   // made.
   const copy = newId();
@@ -88,7 +96,7 @@ export async function readBackup<M extends MachineTypes>(path: string, role: Rol
     ...header,
     raft: { ...raft, snapshot: { ...raft.snapshot, machine: { ...machine, copy } } },
     async restoreFiles(folder) {
-      const records = recordsIn(path);
+      const records = storedRecords(path);
       try {
         await Promise.all(texts.map(() => records.next()));
         await restoreCopy(records, folder, copy);

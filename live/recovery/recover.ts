@@ -66,7 +66,7 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
   try {
     const content = await StateFile.contentOf(format.path);
     const read = (): FoundState<Image> | null => (content === null ? null : readIntactPart(content, format));
-    const successor = await successorIn(folder);
+    const successor = await successorIn(folder).catch(nullIfDamaged);
     const source =
       backup === null
         ? await ownSource<M>(format.path, unlessDamaged(read), successor)
@@ -139,9 +139,13 @@ function unlessDamaged<Found>(read: () => Found): Found | null {
   try {
     return read();
   } catch (error) {
-    if (error instanceof DamagedStateFile) return null;
-    throw error;
+    return nullIfDamaged(error);
   }
+}
+
+function nullIfDamaged(error: unknown): null {
+  if (error instanceof DamagedStateFile) return null;
+  throw error;
 }
 
 function planOf<M extends MachineTypes>(

@@ -78,19 +78,6 @@ export async function replaceFile(path: string, text: string): Promise<void> {
 }
 
 /**
- * Reads up to `length` bytes of a file, starting at `offset`. The result is shorter at the end of the file.
- */
-export async function readRange(path: string, offset: number, length: number): Promise<Buffer> {
-  const file = await open(path, 'r');
-  try {
-    const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(length), 0, length, offset);
-    return buffer.subarray(0, bytesRead);
-  } finally {
-    await file.close();
-  }
-}
-
-/**
  * Returns the path under which the previous version of a file or folder is preserved. `at` is the time of its
  * replacement, in milliseconds since 1970.
  */

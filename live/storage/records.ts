@@ -1,4 +1,3 @@
-import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 
 /**
@@ -46,27 +45,6 @@ export function readRecords(file: Buffer): FoundRecords {
   return { texts, ends };
 }
 
-/** Yields the records of a file of any size, up to the first incomplete one. */
-export async function* recordsIn(path: string): AsyncGenerator<Buffer, void> {
-  const file = await open(path, 'r');
-  try {
-    const { size } = await file.stat();
-    const head = Buffer.alloc(HEAD);
-    for (let start = 0; start + HEAD <= size;) {
-      await file.read(head, 0, HEAD, start);
-      const length = HEAD + head.readUInt32LE(4);
-      if (start + length > size || !MARK.equals(head.subarray(0, MARK.length))) return;
-      const record = Buffer.allocUnsafe(length);
-      await file.read(record, 0, length, start);
-      if (endOfRecord(record, 0) === null) return;
-      yield record;
-      start += length;
-    }
-  } finally {
-    await file.close();
-  }
-}
-
 /** Returns the text of a record, without its header. */
 export function textOf(record: Buffer): string {
   return record.toString('utf8', HEAD);
@@ -75,7 +53,7 @@ export function textOf(record: Buffer): string {
 /**
  * Returns the end offset of the record that begins at `start`, or null if no complete record begins there.
  */
-function endOfRecord(file: Buffer, start: number): number | null {
+export function endOfRecord(file: Buffer, start: number): number | null {
   if (file.length < start + HEAD || !MARK.equals(file.subarray(start, start + MARK.length))) return null;
   const length = file.readUInt32LE(start + 4);
   const end = start + HEAD + length;

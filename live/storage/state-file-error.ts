@@ -32,3 +32,25 @@ export function lostEntries(folder: string): DamagedStateFile {
     ADVICE,
   );
 }
+
+/** Creates the error for a file that is no longer as its running node has left it. */
+export function displacedFile(path: string): DamagedStateFile {
+  return new DamagedStateFile(
+    `${path} has been deleted or replaced while it was in use`,
+    'find out what has changed it. If it was only moved, put it back and start again. Otherwise, replace this member, and do not start it from an older copy (docs/repair.md)',
+  );
+}
+
+/** Creates the error for a running node whose data directory is no longer locked. */
+export function lostLock(folder: string): StateFileError {
+  return new StateFileError(
+    `the lock of ${folder} has been deleted or replaced while it was in use`,
+    'find out what has changed it, and make sure that no other process uses the folder. If the other files are unchanged, start again. Otherwise, replace this member (docs/repair.md)',
+  );
+}
+
+/** Describes the error for which a running node halts, with its advice if it has one. */
+export function haltReason(error: unknown): string {
+  if (error instanceof StateFileError) return `${error.message}: ${error.advice}`;
+  return error instanceof Error ? error.message : String(error);
+}

@@ -1,9 +1,10 @@
 import { appendFileSync } from 'node:fs';
-import { open, readFile, rename, rm } from 'node:fs/promises';
+import { open, readFile, rename, rm, stat } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Generation } from '../recovery/generation.ts';
 import { PRIVATE_FILE, makeDurableFolder, syncFolder } from './durable-folder.ts';
+import { checkInPlace } from './file-in-place.ts';
 import { changeRecord, readState, wholeFile } from './state-format.ts';
 import type { StateFormat } from './state-format.ts';
 
@@ -35,6 +36,9 @@ export class StateFile<Image> {
   private last: Image | null = null;
   private ownGeneration: Generation | null = null;
   private size = 0;
+  /** The inode number of the open file. */
+  private inode = 0;
+  private isWriting = false;
   /**
    * The size in bytes above which the file is rewritten. `adopt` sets 0, because only a rewrite writes a
    * header.
@@ -79,7 +83,8 @@ export class StateFile<Image> {
   ): Promise<void> {
     const file = new StateFile(format);
     file.adopt(generation);
-    await file.save(image);
+    await rm(unfinished(format.path), { force: true });
+    await file.rewrite(image);
     await file.close();
   }
 
@@ -105,10 +110,25 @@ export class StateFile<Image> {
   /**
    * Saves a persistent state. Once the promise resolves, no crash can lose it. Calls must not overlap, and
    * none may follow a failed one.
+   *
+   * @throws {DamagedStateFile} if the file has been deleted or replaced, so that the next start would lack the state
    */
   save(image: Image): Promise<void> {
     this.saving = this.write(image);
     return this.saving;
+  }
+
+  /**
+   * Checks that the file at the path is still the open one, and that nobody else has changed its size. It does nothing
+   * during a save, which checks that itself.
+   *
+   * @throws {DamagedStateFile} if it is not
+   */
+  checkInPlace(): void {
+    if (this.isWriting) return;
+    checkInPlace(this.settings.path, (found) =>
+      this.file === null ? found === undefined : found?.ino === this.inode && found.size === this.size,
+    );
   }
 
   /** Closes the file, after waiting for any save in progress. */
@@ -120,6 +140,9 @@ export class StateFile<Image> {
 
   private async write(image: Image): Promise<void> {
     const change = changeRecord(this.last, image, this.settings);
+    // The first check protects a file that somebody else has put there, and the second one the acknowledgement.
+    this.checkInPlace();
+    this.isWriting = true;
     if (this.file === null || this.size + change.length > this.limit) {
       await this.rewrite(image);
     } else {
@@ -129,6 +152,8 @@ export class StateFile<Image> {
       await this.file.datasync();
       this.size += change.length;
     }
+    this.isWriting = false;
+    this.checkInPlace();
     this.last = image;
   }
 
@@ -144,7 +169,7 @@ export class StateFile<Image> {
     // durable.
     await this.file.sync();
     await syncFolder(dirname(this.settings.path));
-    this.opened(size, wholeSize);
+    await this.opened(size, wholeSize);
   }
 
   /**
@@ -156,7 +181,8 @@ export class StateFile<Image> {
     const content = wholeFile(image, this.settings, this.ownGeneration);
     // The new file takes over the mode of the old one, on which an operator's tools may rely.
     const mode = ((await this.file?.stat())?.mode ?? PRIVATE_FILE) & 0o777;
-    const file = await open(unfinished(path), 'w', mode);
+    // Without the append mode, a write after somebody's truncation would leave a hole, and restore the expected size.
+    const file = await open(unfinished(path), 'ax', mode);
     try {
       // The umask may have removed some bits. A file system without modes can refuse the call.
       if (mode !== PRIVATE_FILE) await file.chmod(mode).catch(() => undefined);
@@ -172,10 +198,12 @@ export class StateFile<Image> {
     }
     await this.file?.close();
     this.file = file;
-    this.opened(content.length, content.length);
+    await this.opened(content.length, content.length);
   }
 
-  private opened(size: number, wholeSize: number): void {
+  private async opened(size: number, wholeSize: number): Promise<void> {
+    // On some overlay file systems, a descriptor and its path report different numbers.
+    this.inode = (await stat(this.settings.path)).ino;
     this.size = size;
     this.limit = Math.max(GROWTH * wholeSize, this.settings.shortest ?? MIN_BYTES);
   }

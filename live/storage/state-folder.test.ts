@@ -1,4 +1,5 @@
-import { chmod, mkdtemp, readdir, rm, stat } from 'node:fs/promises';
+import { truncateSync } from 'node:fs';
+import { chmod, mkdir, mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -52,3 +53,40 @@ it.runIf(HAS_MODES)(
     });
   },
 );
+
+it.runIf(HAS_MODES)('a first save does not go into a folder that has replaced the locked one', async () => {
+  const folder = await StateFolder.open(path, 'a', KIND, () => {});
+  await rm(path, { recursive: true });
+  await mkdir(path);
+  await expect(folder.save({ raft: { incarnation: 1 } })).rejects.toThrow(
+    `the lock of ${path} has been deleted`,
+  );
+  await folder.close();
+  expect(await readdir(path)).toEqual([]);
+});
+
+it.each([0, 2 ** 21])(
+  'a save of %i bytes leaves a file alone that somebody else has written',
+  async (bytes) => {
+    const folder = await saved();
+    await writeFile(join(path, KIND.file), 'other');
+    const image = { raft: { incarnation: 1 }, large: 'x'.repeat(bytes) };
+    await expect(folder.save(image)).rejects.toThrow('has been deleted or replaced');
+    await folder.close();
+    expect(await readFile(join(path, KIND.file), 'utf8')).toBe('other');
+  },
+);
+
+it('a save fails if its file is emptied while it is synced', async () => {
+  const folder = await saved();
+  const saving = folder.state.save({ raft: { incarnation: 2 } });
+  truncateSync(join(path, KIND.file));
+  await expect(saving).rejects.toThrow('has been deleted or replaced');
+  await folder.close();
+});
+
+it('a damaged marker of a recovery is reported as damage', async () => {
+  await (await saved()).close();
+  await writeFile(join(path, 'replaced'), '{"at');
+  await expect(saved()).rejects.toThrow(`${join(path, 'replaced')} is damaged`);
+});

@@ -8,7 +8,7 @@ import { StartError } from '../start-error.ts';
 import { replaceFile } from './durable-folder.ts';
 import { lockFolder } from './lock/folder-lock.ts';
 import type { FolderLock } from './lock/folder-lock.ts';
-import { lostEntries } from './state-file-error.ts';
+import { damagedFile, haltReason, lostEntries, lostLock } from './state-file-error.ts';
 import { StateFile } from './state-file.ts';
 import type { ImageChanges } from './state-format.ts';
 
@@ -26,6 +26,9 @@ const SUCCESSOR_FILE = 'replaced';
  * marker does not concern the state of a recovery or of a new member.
  */
 const LOST_ENTRIES_FILE = 'lost-entries-';
+
+/** The interval at which a running node checks that its files are in place, even without saves, in milliseconds. */
+const CHECK_MS = 1_000;
 
 /** The part of a persistent state that the data directory itself reads. */
 interface MemberImage {
@@ -52,6 +55,7 @@ export class StateFolder<Image extends MemberImage> {
   private readonly path: string;
   private readonly kind: StateKind<Image>;
   private readonly lock: FolderLock;
+  private checks: NodeJS.Timeout | undefined;
   private marking: Promise<void> = Promise.resolve();
 
   private constructor(
@@ -125,7 +129,25 @@ export class StateFolder<Image extends MemberImage> {
   /** Saves a persistent state, after the addresses of the members that it may name. Calls must not overlap. */
   async save(image: Image): Promise<void> {
     await this.addresses.written;
+    // Before the first save, only the lock shows that the folder is still the one that was opened.
+    if (this.state.image === null) this.checkLock();
     await this.state.save(image);
+  }
+
+  /**
+   * Halts a node as soon as its folder, its lock or its state file has been deleted or replaced. `checkOtherFiles`
+   * throws if that has happened to a further file that the next start needs.
+   */
+  watch(process: { halt(reason: string): void }, checkOtherFiles = (): void => {}): void {
+    this.checks = setInterval(() => {
+      try {
+        this.state.checkInPlace();
+        checkOtherFiles();
+        this.checkLock();
+      } catch (error) {
+        process.halt(haltReason(error));
+      }
+    }, CHECK_MS).unref();
   }
 
   /**
@@ -156,10 +178,15 @@ export class StateFolder<Image extends MemberImage> {
   }
 
   async close(): Promise<void> {
+    clearInterval(this.checks);
     // A save that waits for the addresses begins first, and the state file then waits for it.
     await this.addresses.written;
     await Promise.all([this.state.close(), this.clock.close(), this.marking]);
     await this.lock.release();
+  }
+
+  private checkLock(): void {
+    if (!this.lock.isHeld()) throw lostLock(this.path);
   }
 
   /** Writes a marker file. A failure is ignored, because the node then halts again when it next meets that peer. */
@@ -177,10 +204,19 @@ function lostEntriesFile({ raft }: MemberImage): string {
   return `${LOST_ENTRIES_FILE}${raft.incarnation}`;
 }
 
-/** Returns the latest generation that has replaced this folder's cluster, or null if there is none. */
+/**
+ * Returns the latest generation that has replaced this folder's cluster, or null if there is none.
+ *
+ * @throws {DamagedStateFile} if the file that names it is damaged
+ */
 export async function successorIn(folder: string): Promise<Generation | null> {
-  const content = await StateFile.contentOf(join(folder, SUCCESSOR_FILE));
-  return content === null ? null : (JSON.parse(content.toString()) as Generation);
+  const path = join(folder, SUCCESSOR_FILE);
+  const content = await StateFile.contentOf(path);
+  try {
+    return content === null ? null : (JSON.parse(content.toString()) as Generation);
+  } catch (error) {
+    throw damagedFile(path, 0, error);
+  }
 }
 
 function replacedText(folder: string, successor: Generation): string {

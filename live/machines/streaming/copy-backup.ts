@@ -1,8 +1,8 @@
 import { copyFile, link, readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { keptName, makeDurableFolder, syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
-import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
-import { damagedFile } from '../../storage/state-file-error.ts';
+import { recordOf, textOf } from '../../storage/records.ts';
+import { storedRecords } from '../../storage/stored-records.ts';
 import { segmentName } from './journal.ts';
 import { END, snapshotName } from './snapshot-file.ts';
 import type { StateCopy } from './state-copy.ts';
@@ -13,35 +13,41 @@ import type { StreamingMachineTypes } from './streaming-machine.ts';
  * Yields the records with which a backup file stores a streaming machine's state as it was after `position`
  * command batches. They are, in order: the position of the latest usable snapshot, that snapshot's records
  * including its `END` marker, the command batches since then, and a final `END` marker.
+ *
+ * @throws {DamagedStateFile} if a file of the copy is damaged
  */
 export async function* backupRecords<M extends StreamingMachineTypes>(
   copy: StateCopy<M>,
   position: number,
 ): AsyncGenerator<Buffer> {
   const snapshot = copy.snapshotFor(position);
-  if (snapshot === undefined) throw new Error('the member has just got a newer state: try again');
+  if (snapshot === undefined) throw newerState();
   yield recordOf(String(snapshot.position));
-  const path = join(copy.folder, snapshotName(snapshot));
-  let bytes = 0;
-  for await (const record of recordsIn(path)) {
-    bytes += record.length;
-    yield record;
-  }
-  if (bytes < snapshot.bytes) throw damagedFile(path, bytes);
+  yield* storedRecords(copy.pathOf(snapshot), 0, snapshot.bytes);
   for (let next = snapshot.position; next < position;) {
     const batches = await copy.journal.read(next);
-    if (batches === null) throw damagedFile(copy.folder, 0);
+    if (batches === null) throw newerState();
     yield recordOf(batches.text);
     next = batches.end;
   }
   yield END;
 }
 
-/** Returns whether the records include the complete output of {@link backupRecords}. */
-export async function isCompleteBackup(records: AsyncIterable<Buffer>): Promise<boolean> {
+function newerState(): Error {
+  return new Error('the member has just got a newer state: try again');
+}
+
+/**
+ * Reads a backup file up to the end of the output of {@link backupRecords}.
+ *
+ * @throws {DamagedStateFile} if it is damaged or incomplete
+ */
+export async function verifyBackupRecords(path: string): Promise<void> {
   let ends = 0;
-  for await (const record of records) if (record.equals(END)) ends += 1;
-  return ends === 2;
+  for await (const record of storedRecords(path)) {
+    if (record.equals(END)) ends += 1;
+    if (ends === 2) return;
+  }
 }
 
 /**

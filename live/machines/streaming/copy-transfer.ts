@@ -1,6 +1,6 @@
 import { open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { SYNC_BYTES, makeDurableFolder, readRange, syncFolder } from '../../storage/durable-folder.ts';
+import { PRIVATE_FILE, SYNC_BYTES, makeDurableFolder, syncFolder } from '../../storage/durable-folder.ts';
 import { PART_BYTES } from '../machine-host.ts';
 import { batchesIn } from './journal.ts';
 import type { Batches } from './journal.ts';
@@ -23,7 +23,11 @@ export type CopyRequest =
 /** Sends a fetch request to one particular member. See `Fetch` for the results. */
 export type FetchFromPeer = (request: CopyRequest) => Promise<unknown>;
 
-/** Returns the response to a fetch request, or null if this state copy does not have the requested data. */
+/**
+ * Returns the response to a fetch request, or null if this state copy does not have the requested data.
+ *
+ * @throws {DamagedStateFile} if that data is damaged
+ */
 export async function serveCopyRequest<M extends StreamingMachineTypes>(
   copy: StateCopy<M>,
   request: CopyRequest,
@@ -32,7 +36,7 @@ export async function serveCopyRequest<M extends StreamingMachineTypes>(
   const snapshot = copy.snapshotFor(request.position) ?? null;
   if (request.what === 'snapshot') return snapshot;
   if (snapshot?.id !== request.id) return null;
-  const part = await readRange(join(copy.folder, snapshotName(snapshot)), request.offset, PART_BYTES);
+  const part = await copy.readPart(snapshot, request.offset, PART_BYTES);
   return part.length === 0 ? null : part.toString('base64');
 }
 
@@ -65,7 +69,7 @@ export async function download(
   const name = snapshotName(snapshot);
   await makeDurableFolder(folder);
   for (const other of await readdir(folder)) if (other !== name) await rm(join(folder, other));
-  const file = await open(join(folder, name), 'a', 0o600);
+  const file = await open(join(folder, name), 'a', PRIVATE_FILE);
   try {
     let { size: offset } = await file.stat();
     let synced = offset;

@@ -1,9 +1,11 @@
 import { open, readdir, rm } from 'node:fs/promises';
 import type { FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { readRange, syncFolder } from '../../storage/durable-folder.ts';
-import { readRecords, recordOf, recordsIn, textOf } from '../../storage/records.ts';
-import { damagedFile, missingFile } from '../../storage/state-file-error.ts';
+import { PRIVATE_FILE, syncFolder } from '../../storage/durable-folder.ts';
+import { checkHolds } from '../../storage/file-in-place.ts';
+import { recordOf, textOf } from '../../storage/records.ts';
+import { missingFile } from '../../storage/state-file-error.ts';
+import { storedRecords } from '../../storage/stored-records.ts';
 import { PART_BYTES } from '../machine-host.ts';
 import { RECORD_SIZE } from './snapshot-file.ts';
 
@@ -53,6 +55,8 @@ export class Journal {
   private readonly folder: string;
   /** The written records, in the order of their positions. */
   private locations: RecordLocation[] = [];
+  /** For each segment in `locations`, the offset at which its last record ends. */
+  private readonly sizes = new Map<number, number>();
   private unwritten: string[] = [];
   private unwrittenSize = 0;
   /**
@@ -131,6 +135,8 @@ export class Journal {
   /**
    * Reads consecutive records, starting with the one that holds the batch after `position`. Returns null if
    * that batch is not written yet, or has been deleted.
+   *
+   * @throws {DamagedStateFile} if a record is damaged
    */
   async read(position: number): Promise<Batches | null> {
     const location = this.locations.find(({ end }) => end > position);
@@ -140,19 +146,29 @@ export class Journal {
       (each) => each.segment === segment && each.offset < offset + PART_BYTES,
     );
     const { end, isCut, offset: lastOffset, bytes } = last ?? location;
-    const length = lastOffset + bytes - offset;
-    const { texts, ends } = readRecords(await readRange(this.pathOf(segment), offset, length));
-    if (ends.at(-1) !== length) throw damagedFile(this.pathOf(segment), offset + (ends.at(-1) ?? 0));
+    const texts: string[] = [];
+    for await (const record of storedRecords(this.pathOf(segment), offset, lastOffset + bytes))
+      texts.push(textOf(record));
     const text = `[${texts.map((each) => each.slice(1, -1)).join()}]`;
     return { first, end, text: isCut ? JSON.stringify(batchesIn(text).slice(0, end - first)) : text };
+  }
+
+  /**
+   * Checks that the segments from a position on still have the size with which they were written.
+   *
+   * @throws {DamagedStateFile} if one has been deleted or replaced
+   */
+  checkFiles(position: number): void {
+    for (const [first, bytes] of this.sizes) if (first >= position) checkHolds(this.pathOf(first), bytes);
   }
 
   /** Deletes the segments that end at or before a position. */
   async dropBefore(position: number): Promise<void> {
     const kept = this.locations.find(({ end }) => end > position)?.segment ?? this.segment?.first ?? Infinity;
-    const dropped = new Set(this.locations.map(({ segment }) => segment).filter((first) => first < kept));
+    const dropped = [...this.sizes.keys()].filter((first) => first < kept);
+    for (const first of dropped) this.sizes.delete(first);
     this.locations = this.locations.filter(({ segment }) => segment >= kept);
-    for (const first of dropped) await rm(this.pathOf(first));
+    for (const first of dropped) await rm(this.pathOf(first), { force: true });
   }
 
   /** Closes the journal. Batches that have not been flushed may be lost. */
@@ -165,17 +181,21 @@ export class Journal {
   private async replay(end: number, apply: (batch: unknown) => void): Promise<void> {
     const segment = this.position;
     let offset = 0;
-    for await (const record of recordsIn(this.pathOf(segment))) {
+    for await (const record of storedRecords(this.pathOf(segment))) {
       const first = this.position;
       const batches = batchesIn(textOf(record));
       for (const batch of batches.slice(0, end - first)) apply(batch);
       this.position = Math.min(end, first + batches.length);
       const isCut = first + batches.length > end;
-      this.locations.push({ first, end: this.position, segment, offset, bytes: record.length, isCut });
+      this.locate({ first, end: this.position, segment, offset, bytes: record.length, isCut });
       if (this.position === end) return;
       offset += record.length;
     }
-    throw damagedFile(this.pathOf(segment), offset);
+  }
+
+  private locate(location: RecordLocation): void {
+    this.locations.push(location);
+    this.sizes.set(location.segment, location.offset + location.bytes);
   }
 
   private write(): void {
@@ -187,13 +207,13 @@ export class Journal {
     const record = recordOf(`[${unwritten.join()}]`);
     this.enqueue(async () => {
       if (this.segment === null) {
-        this.segment = { first, file: await open(this.pathOf(first), 'wx', 0o600), size: 0 };
+        this.segment = { first, file: await open(this.pathOf(first), 'ax', PRIVATE_FILE), size: 0 };
         await syncFolder(this.folder);
       }
       const { segment } = this;
       await segment.file.appendFile(record);
       const bytes = record.length;
-      this.locations.push({ first, end, segment: segment.first, offset: segment.size, bytes, isCut: false });
+      this.locate({ first, end, segment: segment.first, offset: segment.size, bytes, isCut: false });
       segment.size += bytes;
     });
   }

@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { plainCopy } from '../../encoding/plain-copy.ts';
 import { StartError } from '../../start-error.ts';
 import { syncFolder, writeNewFile } from '../../storage/durable-folder.ts';
-import { recordOf, recordsIn, textOf } from '../../storage/records.ts';
-import { damagedFile } from '../../storage/state-file-error.ts';
+import { recordOf, textOf } from '../../storage/records.ts';
+import { DamagedStateFile } from '../../storage/state-file-error.ts';
+import { storedRecords } from '../../storage/stored-records.ts';
 import { newId } from './stored-state-ref.ts';
 
 /**
@@ -68,15 +69,16 @@ export async function readSnapshot<Item, State>(
 ): Promise<State> {
   const read = { isComplete: false, damage: null as Error | null };
   async function* items(): AsyncGenerator<Item> {
-    let end = 0;
-    for await (const record of recordsIn(path)) {
-      read.isComplete = record.equals(END);
-      if (read.isComplete) return;
-      for (const item of JSON.parse(textOf(record)) as Item[]) yield item;
-      end += record.length;
+    try {
+      for await (const record of storedRecords(path)) {
+        read.isComplete = record.equals(END);
+        if (read.isComplete) return;
+        for (const item of JSON.parse(textOf(record)) as Item[]) yield item;
+      }
+    } catch (error) {
+      if (error instanceof DamagedStateFile) read.damage = error;
+      throw error;
     }
-    read.damage = damagedFile(path, end);
-    throw read.damage;
   }
   try {
     const state = await restore(items());

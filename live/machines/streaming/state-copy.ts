@@ -2,7 +2,9 @@ import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { plainCopy } from '../../encoding/plain-copy.ts';
 import { makeDurableFolder } from '../../storage/durable-folder.ts';
+import { checkHolds } from '../../storage/file-in-place.ts';
 import { missingFile } from '../../storage/state-file-error.ts';
+import { VerifiedRanges } from '../../storage/stored-records.ts';
 import { outcomeOf } from '../batch-machine.ts';
 import type { Outcome } from '../batch-machine.ts';
 import { Journal } from './journal.ts';
@@ -23,6 +25,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
   private readonly state: M['State'];
   /** The snapshot files in the folder, oldest first. */
   private snapshots: readonly SnapshotFile[];
+  /** The readers of the snapshot files that other members have fetched. */
+  private readonly ranges = new WeakMap<SnapshotFile, VerifiedRanges>();
   private readonly closing = new AbortController();
   /**
    * A random factor for the journal size that triggers a snapshot. Members apply the same commands, and
@@ -119,6 +123,31 @@ export class StateCopy<M extends StreamingMachineTypes> {
   }
 
   /**
+   * Reads `length` bytes of one of this copy's snapshot files, or fewer at its end.
+   *
+   * @throws {DamagedStateFile} if they are damaged
+   */
+  readPart(snapshot: SnapshotFile, offset: number, length: number): Promise<Buffer> {
+    const ranges = this.ranges.get(snapshot) ?? new VerifiedRanges(this.pathOf(snapshot), snapshot.bytes);
+    this.ranges.set(snapshot, ranges);
+    return ranges.read(offset, length);
+  }
+
+  pathOf(snapshot: SnapshotFile): string {
+    return join(this.folder, snapshotName(snapshot));
+  }
+
+  /**
+   * Checks that the files from which this state can be rebuilt are still in place.
+   *
+   * @throws {DamagedStateFile} if one has been deleted or replaced
+   */
+  checkFiles(): void {
+    for (const snapshot of this.snapshots) checkHolds(this.pathOf(snapshot), snapshot.bytes);
+    this.journal.checkFiles(this.snapshots[0]?.position ?? 0);
+  }
+
+  /**
    * Writes a snapshot if one is due, and deletes the files that are needed only for positions before
    * `needed()`. Calls made while this is in progress share its promise.
    */
@@ -153,7 +182,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const kept = this.snapshotFor(needed());
     const dropped = this.snapshots.filter(({ position }) => position < (kept?.position ?? 0));
     this.snapshots = this.snapshots.slice(dropped.length);
-    for (const each of dropped) await rm(join(this.folder, snapshotName(each)));
+    for (const each of dropped) await rm(this.pathOf(each));
     // The commands since the previous snapshot are kept, so that a follower that lags slightly needs no
     // snapshot.
     await this.journal.dropBefore(Math.min(needed(), dropped.at(-1)?.position ?? 0));

@@ -2,7 +2,7 @@ import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Machine } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
-import { DamagedStateFile, StateFileError } from '../../storage/state-file-error.ts';
+import { DamagedStateFile, StateFileError, haltReason } from '../../storage/state-file-error.ts';
 import { CatchUp } from '../catch-up.ts';
 import { HOLD_MS, MIXED_MACHINES } from '../machine-host.ts';
 import type { HostPort, MachineHost, SnapshotOffer } from '../machine-host.ts';
@@ -92,12 +92,23 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    * one.
    */
   async save(state: unknown, write: () => Promise<void>): Promise<void> {
-    if (state === this.saved) return write();
-    await this.live.journal.flush();
+    const isNew = state !== this.saved;
+    if (isNew) {
+      // If the folder is gone, the check names the cause better than the failed write does.
+      await this.live.journal.flush().finally(() => {
+        this.checkFiles();
+      });
+    }
     await write();
+    this.checkFiles();
+    if (!isNew) return;
     this.saved = state as StoredStateRef;
     this.inBackground(this.live.runMaintenance(() => this.oldestNeeded()));
     if (!this.catchUp.isRunning) this.inBackground(this.cleanUp(null));
+  }
+
+  checkFiles(): void {
+    this.live.checkFiles();
   }
 
   query(_state: unknown, query: M['Query']): M['Answer'] {
@@ -118,9 +129,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     const copyRequest = request as CopyRequest;
     this.readers.set(from, { position: copyRequest.position, until: performance.now() + HOLD_MS });
     return serveCopyRequest(this.live, copyRequest).catch((error: unknown) => {
-      // This member could not restart from the damaged file either. It halts, so that another leader can
-      // serve the follower.
-      if (error instanceof DamagedStateFile) this.port.halt(`${error.message}: ${error.advice}`);
+      this.haltIfDamaged(error);
       // A file that was deleted in the meantime is reported as unavailable.
       return null;
     });
@@ -133,6 +142,9 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     try {
       yield head;
       yield* backupRecords(this.live, position);
+    } catch (error) {
+      this.haltIfDamaged(error);
+      throw error;
     } finally {
       this.readers.delete(reader);
     }
@@ -146,6 +158,14 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     await this.catchUp.stop();
     await this.cleanupQueue;
     await Promise.all([this.opened?.close(), this.second?.copy.close()]);
+  }
+
+  /**
+   * Reacts to a failed read of the member's own files. Its next start would refuse a damaged one, so it must acknowledge
+   * nothing more. Another leader can then serve the followers.
+   */
+  private haltIfDamaged(error: unknown): void {
+    if (error instanceof DamagedStateFile) this.port.halt(haltReason(error));
   }
 
   private get live(): StateCopy<M> {
@@ -163,7 +183,12 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     isOver: () => boolean,
   ): Promise<(() => StoredStateRef) | null> {
     const { $lockstepPosition: target } = snapshot.machine as StoredStateRef;
-    const fetchFromPeer: FetchFromPeer = (request) => this.port.fetch(from, request);
+    const fetchFromPeer: FetchFromPeer = async (request) => {
+      const response = await this.port.fetch(from, request);
+      // A leader that cannot read its snapshot file keeps offering it.
+      if (response === null && request.what === 'part') this.catchUp.backOff();
+      return response;
+    };
     const copy = this.copyFor(target);
     if (copy !== null && copy.position >= target) return () => this.adopt(copy, target);
     if (copy === null || !(await fetchCommands(fetchFromPeer, copy, target, isOver)))
@@ -202,7 +227,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
       this.second = { copy: await StateCopy.open(this.own, folder, snapshot.position), isOver };
     } catch (error) {
       if (!(error instanceof DamagedStateFile)) throw error;
-      this.port.log(`${error.message}, and is fetched again`);
+      const seconds = this.catchUp.backOff() / 1000;
+      this.port.log(
+        `the leader's snapshot ${error.message}, and is fetched again in ${seconds} s: if this repeats, check the disks of this member and of the leader (docs/repair.md)`,
+      );
       await rm(folder, { recursive: true });
     }
   }
@@ -242,10 +270,15 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return done;
   }
 
+  /** Halts the member if the work fails. If its files are gone, it names that as the cause. */
   private inBackground(work: Promise<void>): void {
-    work.catch((error: unknown) => {
-      this.port.halt(error instanceof Error ? error.message : String(error));
-    });
+    work
+      .finally(() => {
+        this.checkFiles();
+      })
+      .catch((error: unknown) => {
+        this.port.halt(haltReason(error));
+      });
   }
 
   private oldestNeeded(): number {
