@@ -16,6 +16,7 @@ const NOT_BUILT = `This copy of Lockstep has no build, because its script "prepa
 In a checkout of Lockstep, run "npm ci && npm pack", and install the tarball that this writes.`;
 const STOPS = ['SIGINT', 'SIGTERM'];
 for (const signal of STOPS) process.on(signal, interrupted);
+const shellWatch = isWholeNpmScript() ? stopWithParent() : undefined;
 // glibc before 2.41 can lose the signal that wakes a waiting thread (glibc bug 25847). If that hits Node's
 // file system threads, the command waits for its bundle forever. Any further request wakes them.
 setInterval(() => stat('.', () => undefined), 1_000).unref();
@@ -60,6 +61,26 @@ async function fromSources(entry, coverage) {
 }
 
 /**
+ * Whether npm or npx runs this command in a shell that does nothing but wait for it. A script with `&`, or one that calls
+ * another program, may mean to leave the command running.
+ */
+function isWholeNpmScript() {
+  const script = process.env['npm_lifecycle_script'] ?? '';
+  return /^(['"]?lockstep['"]?|node (--\S+ )*cli\/launch\.mjs)( [^&]*)?$/.test(script);
+}
+
+/**
+ * Treats the end of the parent process as SIGTERM. npm passes a signal only to its shell, and a shell such as dash then
+ * ends without passing it on.
+ */
+function stopWithParent() {
+  const parent = process.ppid;
+  return setInterval(() => {
+    if (process.ppid !== parent) process.kill(process.pid, 'SIGTERM');
+  }, 200).unref();
+}
+
+/**
  * Exits with an internal error.
  *
  * @param {unknown} error
@@ -75,6 +96,8 @@ function fail(error) {
  * @param {string} signal
  */
 function interrupted(signal) {
+  // A signal to the whole process group also ends the shell, which must not count as a second one.
+  clearInterval(shellWatch);
   if (process.listenerCount(signal) > 1 || process.exitCode !== undefined) return;
   end('interrupted', 'interrupted before the command began', 130);
 }
