@@ -4,6 +4,7 @@ import type { Visitor } from './client/visitors.ts';
 import { CONNECTION_THEMES } from './connection-themes.ts';
 import { CLIENT } from './deployment.ts';
 import type { Role } from './deployment.ts';
+import { fileThemes } from './file-themes.ts';
 import type { DataLoss } from './machine/supervisor.ts';
 import { FAILOVER_SECONDS, FORMED, LONG_FAULT_END, Plan } from './plan.ts';
 
@@ -156,8 +157,9 @@ export function generatePlan(role: Role, random: RandomSource, input: InputParts
   // A shorter run has no room for a theme, and only forms and audits the cluster.
   if (input.chaos < MINUTE) return { faults: [] };
   const plan = new Plan(random, role, input.faults);
+  const themes = [...THEMES, ...fileThemes(input)];
   // A snapshot takes several syncs, so one in every few saves would outlast the default timeouts on slow disks.
-  random.weighted(input.settings?.['compacts'] === 1 ? THEMES : [...THEMES, [slowCluster, 2]])(plan);
+  random.weighted(input.settings?.['compacts'] === 1 ? themes : [...themes, [slowCluster, 2]])(plan);
   addWorkload(plan);
   addVisitors(plan);
   plan.inject(plan.end, { kind: 'heal', target: 'all' });

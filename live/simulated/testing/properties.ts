@@ -12,6 +12,8 @@ const propertiesOf = (sentences: Readonly<Record<string, string>>, kind: 'always
 /** The properties that the programs check themselves, by id. */
 export const CHECKS = {
   'acknowledged-is-kept': 'Every acknowledged write can be read in the end.',
+  'acknowledged-is-stored':
+    'A leader whose files have been deleted or replaced acknowledges no further write.',
   'applied-at-most-once': 'No write is applied twice, and none that was refused is applied.',
   'access-follows-certificate':
     'A caller gets exactly the access that a currently valid certificate gives it.',
@@ -42,7 +44,8 @@ const programChecks: Family = {
 };
 
 const DAMAGE = {
-  'damage-is-noticed': 'A member with a flipped bit in its state file refuses to start.',
+  'damage-is-noticed':
+    'A member with a flipped bit in its state file refuses to start, and one that loses its files halts.',
   'restarts-without-operator':
     'A member halts or refuses to start only if its data is damaged or its disk is full.',
 } as const;
@@ -68,13 +71,13 @@ const damageReports: Family = {
         } else if (observed.kind === 'emptied') {
           damaged.delete(node);
         } else if (observed.kind === 'halted' && !observed.reason.includes('ENOSPC')) {
-          if (observed.reason.includes('is damaged') && unnoticed.delete(node))
+          if (/is damaged|deleted or replaced/.test(observed.reason) && unnoticed.delete(node))
             report.exercise('damage-is-noticed');
           if (!damaged.has(node))
             violate('restarts-without-operator', node, `has halted: ${observed.reason}`);
         } else if (observed.kind === 'audited') {
           for (const each of unnoticed)
-            violate('damage-is-noticed', each, 'has started despite a flipped bit');
+            violate('damage-is-noticed', each, 'runs despite a flipped bit or lost files');
         }
       },
     };

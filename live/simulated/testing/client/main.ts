@@ -8,6 +8,7 @@ import { readBack, write } from './ledger.ts';
 
 export { write };
 export { expectService, expectStableLeader } from './availability.ts';
+export { expectNoAcknowledgement } from './lost-files.ts';
 export { useRegister } from './register.ts';
 export { crowd, duplicate } from './strangers.ts';
 export { visitApi, visitPeerPort } from './visitors.ts';

@@ -4,6 +4,7 @@ import { supervise } from './supervisor.ts';
 
 /* This program is `lockstep controller --config ctrl.yml`, without the launcher and the parsing of arguments. */
 
+export { changeFiles } from './file-changes.ts';
 export { loseData } from './supervisor.ts';
 
 /** The parts of the host that this command uses. */

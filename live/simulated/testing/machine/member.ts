@@ -17,6 +17,7 @@ import { DATA, supervise } from './supervisor.ts';
 
 /* This program is a user's service on `lockstep/raft`. It has the controller's routes, so that one client tests both. */
 
+export { changeFiles, damageSnapshots } from './file-changes.ts';
 export { loseData } from './supervisor.ts';
 
 const { compacts, streams } = ownDeployment();

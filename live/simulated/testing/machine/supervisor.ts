@@ -2,6 +2,7 @@ import {
   closeSync,
   existsSync,
   fsyncSync,
+  mkdirSync,
   openSync,
   readFileSync,
   renameSync,
@@ -63,6 +64,8 @@ async function replace(): Promise<void> {
       () => send(pick(others), `DELETE /members/${name}`),
       ({ status, text }) => status === 200 || text.includes('NOT_A_MEMBER'),
     );
+  // An empty folder stands for one that has been deleted.
+  mkdirSync(DATA, { recursive: true });
   renameSync(DATA, OLD_DATA);
   syncFolder('/');
   observe({ kind: 'emptied' });
@@ -100,7 +103,7 @@ export async function supervise(run: () => Promise<unknown>): Promise<void> {
     console.error(reason);
     observe({ kind: 'halted', reason });
     // The operator acts only on a message that names the cause.
-    if (/damaged|lacks writes/.test(reason)) await replace();
+    if (/damaged|lacks writes|deleted or replaced/.test(reason)) await replace();
   }
   restart();
 }
