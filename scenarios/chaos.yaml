@@ -94,6 +94,8 @@ exercise: [
   snapshot-installed, configuration-changed, learner-promoted, dynamic-threshold, active-sync, status-audit,
   endpoint-exact, membership-events, leadership-events, events-are-changes, listed-members, wish-answered,
   suspicion-refuted, world-fidelity,
+  writes-are-prompt, reads-are-prompt, catch-up-is-prompt, transfers-are-prompt, elections-are-prompt,
+  controllers-are-prompt, no-needless-messages, no-needless-saves, no-needless-timers, work-gets-done,
   not reads-by-lease, not truncation-discipline, not snapshot-sessions, not exactly-once,
   not departed-are-left, not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,
   not removed-members-are-silent, not transfers-when-caught-up, not obeys-timeout-now,

@@ -18,7 +18,12 @@ export function checkedOf(
   ids: readonly string[] | null,
 ): readonly PropertyInfo[] {
   const always = BUILT_IN.map(({ id }) => id);
-  return ids === null ? all : selectProperties(all, [...ids, ...always]);
+  return ids === null ? all.filter(isUsual) : selectProperties(all, [...ids, ...always]);
+}
+
+/** Returns whether a property is checked without being named by its id. */
+function isUsual({ onlyIfNamed }: PropertyInfo): boolean {
+  return onlyIfNamed !== true;
 }
 
 /** What the items of `--properties` mean for a scenario. */
@@ -41,13 +46,16 @@ export function propertyChoice(
 ): PropertyChoice {
   const all = form.propertiesOf(scenario);
   const ids = all.map(({ id }) => id);
+  const implied = all.filter(isUsual);
   const membersOf = (name: string): readonly string[] =>
-    ids.includes(name) ? [] : all.filter((info) => form.groupsOf?.(info).includes(name)).map(({ id }) => id);
+    ids.includes(name)
+      ? []
+      : implied.filter((info) => form.groupsOf?.(info).includes(name)).map(({ id }) => id);
   const isGroup = (name: string): boolean => membersOf(name).length > 0;
   const required = items.filter((item) => !isExclusion(item) && !isGroup(item));
   const isFilter = required.length < items.length;
   const { properties = 'all' } = scenario;
-  const usual = properties === 'all' ? ids : properties;
+  const usual = properties === 'all' ? implied.map(({ id }) => id) : properties;
   const kept = items.every(isExclusion) ? usual : all.filter(isObjective).map(({ id }) => id);
   return {
     names: items.map(nameIn).filter((name) => !isGroup(name)),

@@ -145,7 +145,7 @@ export const scenarioSchema: Schema<Scenario> = record(SCENARIO_DOCUMENT.expecte
   optional(
     'properties',
     wordOrList('all', propertyList),
-    'The ids of the properties that are checked. Default all.',
+    'The ids of the properties that are checked. Those about speed, waste and progress must be named here or in `exercise`. Default all.',
   ),
   optional(
     'exercise',

@@ -50,6 +50,8 @@ export interface GeneratedRun {
   readonly objectives?: Objectives;
   /** Ids of the properties to check; absent: all. */
   readonly properties?: readonly string[];
+  /** Ids of the properties that apply only if a scenario names them, and that this one names; absent: none. */
+  readonly named?: readonly string[];
   readonly features?: { readonly drawn: readonly string[]; readonly all: readonly string[] };
 }
 

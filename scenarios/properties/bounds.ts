@@ -42,6 +42,14 @@ export function leaderMissedWithin(options: Pick<RaftOptions, 'heartbeatTimeout'
   return 3 * options.heartbeatTimeout;
 }
 
+/** Returns the time after which a leader gives up a leadership transfer. */
+export function transferWithin(options: Pick<RaftOptions, 'electionTimeout'>): Micros {
+  return options.electionTimeout;
+}
+
+/** The documented time for which a follower waits for the response to a forwarded request, and again for its entry. */
+export const FORWARDED_WITHIN = 5_000_000;
+
 /** The number of attempts within which a connected majority must elect a leader, despite split votes. */
 const ELECTION_ATTEMPTS = 8;
 

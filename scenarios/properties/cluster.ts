@@ -91,6 +91,8 @@ export interface ClusterContext {
    * to dissolve it, so it may lose its majority like that.
    */
   readonly isLaterCluster?: true;
+  /** The properties that apply only if a scenario names them, and that this one names. Default: none. */
+  readonly named?: readonly string[];
   /** Set if the run ends with an acceptance phase. */
   readonly acceptance?: {
     /** The true time at which the phase begins. */

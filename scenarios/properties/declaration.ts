@@ -52,3 +52,10 @@ export function declared<const Id extends string>(
 ): readonly (PropertyInfo & Declaration & { readonly id: Id })[] {
   return properties.map((property) => ({ ...family, ...property }));
 }
+
+/** Returns a property as a scenario sees it: one that applies only if it is named is like any other once it is. */
+export function asNamedIn<P extends PropertyInfo>(named: readonly string[], property: P): P {
+  return property.onlyIfNamed === true && named.includes(property.id)
+    ? { ...property, onlyIfNamed: false }
+    : property;
+}

@@ -1,5 +1,6 @@
 import type { Headline } from '../../sim/index.ts';
 import type { DeclaredProperty, Subject } from './declaration.ts';
+import { PACE_PROPERTIES } from './guarantees/pace/properties.ts';
 import { ACCEPTS_WORK } from './guarantees/recovery/accepts-work.ts';
 
 /** A line of a summary. It also fails when another property with the same subject does. */
@@ -65,6 +66,15 @@ export const ACCEPTANCE_HEADLINE: Headline = {
   property: ACCEPTS_WORK,
   figure:
     '{acceptanceWriteMs.n} write(s), {acceptanceTransferMs.n} transfer(s), {acceptanceJoinMs.n} join(s), {acceptanceRemovalMs.n} removal(s), {acceptanceFailoverMs.n} failover(s)',
+};
+
+/** The line that shows how fast the cluster is. Only a run that names its property has it. */
+export const PACE_HEADLINE: Headline = {
+  title: 'speed',
+  property: 'writes-are-prompt',
+  compared: ['writeMs'],
+  figure: 'median write {writeMs.p50}, median failover {failoverWithMajorityMs.p50}',
+  related: PACE_PROPERTIES.map(({ id }) => id).filter((id) => id !== 'writes-are-prompt'),
 };
 
 /** Returns the {@link HEADLINES}, each with the other properties of its subject. */

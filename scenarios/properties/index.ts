@@ -20,6 +20,7 @@ import { membership } from './guarantees/membership/membership.ts';
 import { oneCluster } from './guarantees/one-cluster/one-cluster.ts';
 import { operating } from './guarantees/operating/operating.ts';
 import { operatorsView } from './conformance/operators-view/operators-view.ts';
+import { pace } from './guarantees/pace/pace.ts';
 import { perCluster } from './per-cluster/per-cluster.ts';
 import { preferredLeader } from './guarantees/preferred-leader/preferred-leader.ts';
 import { raftSafety } from './lemmas/raft-safety/raft-safety.ts';
@@ -99,6 +100,7 @@ export function raftFamilies(context: ClusterContext): readonly ClusterFamily[] 
     perCluster(context, clientOperations),
     perCluster(context, recovery),
     perCluster(context, serving),
+    pace(context),
     ...raftCoverage(context).map((family) => perCluster(context, () => family)),
     costs(context),
   ];

@@ -4,9 +4,9 @@ import type { Objectives, PropertyInfo, WorldProfile } from '../../sim/index.ts'
 import { DEFAULTS } from '../file/defaults.ts';
 import type { Vocabulary } from '../file/check-scenario.ts';
 import type { SystemKind } from '../file/scenario.ts';
-import { declared } from '../properties/declaration.ts';
+import { asNamedIn, declared } from '../properties/declaration.ts';
 import type { DeclaredProperty, Subject } from '../properties/declaration.ts';
-import { ACCEPTANCE_HEADLINE, headlinesOf } from '../properties/headlines.ts';
+import { ACCEPTANCE_HEADLINE, PACE_HEADLINE, headlinesOf } from '../properties/headlines.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
@@ -29,9 +29,16 @@ const DECLARED: readonly DeclaredProperty[] = [
  * All properties of the cluster, in the order of their families, starting with those that every run checks.
  * Their descriptions do not depend on any setting.
  */
-export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(DECLARED, headlinesOf(DECLARED));
+export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(DECLARED, [
+  ...headlinesOf(DECLARED),
+  PACE_HEADLINE,
+]);
 
-const WITH_ACCEPTANCE = withHeadlines(DECLARED, [...headlinesOf(DECLARED), ACCEPTANCE_HEADLINE]);
+const WITH_ACCEPTANCE = withHeadlines(DECLARED, [
+  ...headlinesOf(DECLARED),
+  PACE_HEADLINE,
+  ACCEPTANCE_HEADLINE,
+]);
 
 /** Returns the subject of a built-in property, or undefined for any other id. */
 export function subjectOf(id: string): Subject | undefined {
@@ -58,15 +65,17 @@ export const VOCABULARY: Vocabulary = {
 
 /**
  * Returns the properties that can be checked for a kind of system, in checking order, including those of the
- * given objectives.
+ * given objectives. `named` has the items of the scenario's `exercise`.
  */
 export function propertiesOf(
   system: SystemKind,
   objectives: Objectives = {},
   hasAcceptance = false,
+  named: readonly string[] = [],
 ): readonly PropertyInfo[] {
   const all = hasAcceptance ? WITH_ACCEPTANCE : ALL_PROPERTIES;
-  return [...all.filter(({ id }) => appliesTo(system, id)), ...objectiveProperties(objectives)];
+  const applicable = all.filter(({ id }) => appliesTo(system, id));
+  return [...applicable.map((info) => asNamedIn(named, info)), ...objectiveProperties(objectives)];
 }
 
 /**

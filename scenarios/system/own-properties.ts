@@ -120,8 +120,8 @@ function ownInfos(families: readonly ClusterProperty[]): readonly PropertyInfo[]
     if (taken.has(info.id))
       throw new TypeError(`controllerCluster: there already is a property '${info.id}'`);
     taken.add(info.id);
-    // The line of the acceptance phase follows the other built-in ones.
-    return { ...info, headline: { title: info.id, position: HEADLINES.length + 1 + index, kind: 'main' } };
+    // The lines of the speed and of the acceptance phase follow the other built-in ones.
+    return { ...info, headline: { title: info.id, position: HEADLINES.length + 2 + index, kind: 'main' } };
   });
 }
 

@@ -51,6 +51,7 @@ export function contextOf(generated: GeneratedRun): ClusterContext {
     ...above,
     ...before,
     ...clientTimeouts,
+    ...ifDefined('named', generated.named),
     ...ifDefined('acceptance', acceptanceOf(generated)),
   };
 }

@@ -76,16 +76,17 @@ export function clusterForm(
       return parsed.ok ? { value: parsed.scenario } : { mistakes: mistakesOf(parsed.problems) };
     },
     complaintAbout: (scenario, options) => validateOptions(scenario, options, userProperties),
-    propertiesOf: ({ system = 'raft', objectives, acceptance }) => [
-      ...propertiesOf(system, objectives, acceptance !== undefined),
+    propertiesOf: ({ system = 'raft', objectives, acceptance, exercise }) => [
+      ...propertiesOf(system, objectives, acceptance !== undefined, exercise),
       ...userProperties,
     ],
     groupsOf: ({ id, tier }) => [tier, subjectOf(id)],
-    propertiesIn: ({ controller, objectives, acceptance }) => [
+    propertiesIn: ({ controller, objectives, acceptance, named }) => [
       ...propertiesOf(
         controller === undefined ? 'raft' : 'controllers',
         objectives,
         acceptance !== undefined,
+        named,
       ),
       ...userProperties,
     ],
@@ -94,6 +95,9 @@ export function clusterForm(
       const checked = [...propertiesOf(system), ...userProperties]
         .filter(({ id }) => properties === 'all' || properties.includes(id))
         .filter(({ id }) => id !== ACCEPTS_WORK || acceptance !== undefined || exercise.includes(id))
+        .filter(
+          ({ id, onlyIfNamed }) => onlyIfNamed !== true || properties !== 'all' || exercise.includes(id),
+        )
         .map(({ id, tier }) => ({ id, groups: [tier, subjectOf(id)] }));
       const objectiveIds = objectiveProperties(objectives).map(({ id }) => id);
       return [...new Set([...requiredBy(exercise, checked), ...objectiveIds, ...userIds, ...(chosen ?? [])])];

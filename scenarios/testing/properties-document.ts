@@ -60,7 +60,7 @@ const HEAD = `<!-- Generated from the source; do not edit. To renew: npx vitest 
 
 # The properties
 
-A run checks all of them, those that its scenario lists, or those given with \`--properties\`. \`npm run sim -- list properties\` shows the same list. A property's _tier_ says what a violation means, and its kind says when it is checked:
+A run checks all of them, those that its scenario lists, or those given with \`--properties\`. Those about [speed, waste and progress](speed.md) apply only if one of the two names them. \`npm run sim -- list properties\` shows the same list. A property's _tier_ says what a violation means, and its kind says when it is checked:
 
 - **always**: holds after every event.
 - **eventually**: comes true within a bound of its trigger.

@@ -12,5 +12,6 @@ export function prepareWithoutConformance(generated: GeneratedRun): RunSpec<Clus
   const spec = prepare(generated);
   if (spec.properties !== undefined) return spec;
   const declared = [BUILT_IN, ...spec.families.map(({ properties }) => properties)].flat();
-  return { ...spec, properties: declared.filter(({ tier }) => tier !== 'conformance').map(({ id }) => id) };
+  const checked = declared.filter(({ tier, onlyIfNamed }) => tier !== 'conformance' && onlyIfNamed !== true);
+  return { ...spec, properties: checked.map(({ id }) => id) };
 }

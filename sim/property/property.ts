@@ -37,6 +37,11 @@ export interface PropertyInfo {
   readonly tier?: PropertyTier;
   /** The path of the file that states the rule. A violation in the tier `conformance` names it. */
   readonly ruleFile?: string;
+  /**
+   * Set if a run checks the property only when its id is selected. A system can thus gain a property without
+   * changing the verdicts of stored scenarios.
+   */
+  readonly onlyIfNamed?: boolean;
   /** Upper bounds that it guarantees, by name of the measure, in the measure's unit. */
   readonly bounds?: Readonly<Record<string, number>>;
   /** The measure that it limits, if it checks such an objective. Set by Lockstep. */

@@ -86,12 +86,12 @@ export class PropertyChecker<T extends ProcessTypes> {
         if (this.tallies.has(info.id) || this.unselected.has(info.id)) {
           throw new Error(`two properties have the same id: ${info.id}`);
         }
-        if (wanted === null || wanted.has(info.id)) {
+        if (wanted?.has(info.id) ?? info.onlyIfNamed !== true) {
           chosen.add(info.id);
           this.tallies.set(info.id, new PropertyTally(info));
         } else {
           this.unselected.set(info.id, new PropertyTally(info));
-          if (needsMeasures && info.objective === undefined) chosen.add(info.id);
+          if (needsMeasures && info.objective === undefined && info.onlyIfNamed !== true) chosen.add(info.id);
         }
       }
       const isMeasuring = family.measuresFor?.some((id) => wanted?.has(id) ?? true) === true;

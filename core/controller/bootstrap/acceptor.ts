@@ -44,6 +44,10 @@ export function onAccept(
 ): BootstrapState {
   const { ballot, charter: initialConfig } = message;
   if (!shouldRespond(state, from, message, context, out)) return state;
+  if (hasAccepted(state.durable, ballot)) {
+    out.send(from, { kind: 'founding-accepted', ballot, incarnation: context.self.incarnation });
+    return armBootstrapTimer(state, out);
+  }
   if (compareBallots(ballot, state.durable.promised) < 0) return rejectBallot(state, from, ballot, out);
   const durable: BootstrapDurable = {
     promised: ballot,
@@ -54,6 +58,15 @@ export function onAccept(
   out.saveBootstrap(durable);
   out.send(from, { kind: 'founding-accepted', ballot, incarnation: context.self.incarnation });
   return armBootstrapTimer(abandonAttempt(state, durable, ballot), out);
+}
+
+/** Returns whether the disk already holds the proposal of this ballot and no later promise, so that it needs no save. */
+function hasAccepted({ accepted, promised }: BootstrapDurable, ballot: Ballot): boolean {
+  return (
+    accepted !== null &&
+    compareBallots(accepted.ballot, ballot) === 0 &&
+    compareBallots(promised, ballot) === 0
+  );
 }
 
 /** Persists a promise for a new highest ballot, and abandons this node's own attempt in a lower one. */

@@ -1,5 +1,6 @@
 import type { Micros } from '../../../sim/index.ts';
 import { asMember } from '../../raft-cluster/types.ts';
+import { transferWithin } from '../bounds.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { sometimes } from './coverage.ts';
@@ -16,7 +17,7 @@ export function transferCoverage(context: ClusterContext): ClusterFamily {
   return {
     name: 'transfers-seen',
     properties: [INTERRUPTED],
-    monitor: (view, report) => new TransferCoverage(context.options.electionTimeout, view, report),
+    monitor: (view, report) => new TransferCoverage(transferWithin(context.options), view, report),
   };
 }
 

@@ -12,6 +12,7 @@ export const MEASURES: Readonly<Record<string, string>> = {
   leaderlessThresholdMs: 'The threshold of that warning',
   leaderlessWarningDelayMs: 'Delay of the warning after its threshold',
   electionsWithoutFault: 'Elections in a run that no fault or operator has caused',
+  writeMs: 'Time from the arrival of a write at a member until its result leaves that member',
   failoverMs: "Time from the old leader's last chance to commit until the next leader's first commit",
   loadBalancerFailoverMs: 'Time from the same moment until the balancer has marked the next leader up',
   balancerSwitchMs: 'Time from the same moment until the balancer has also marked all other servers down',

@@ -8,6 +8,7 @@ import { declared } from '../../declaration.ts';
 import { balancerNode } from '../../tracking/balancer-of.ts';
 import { isServerUp } from '../leader-endpoint/balancer-routing.ts';
 import { UndisturbedPeriod } from '../../availability/undisturbed.ts';
+import { transferWithin } from '../../bounds.ts';
 import { serviceBounds } from './service-bounds.ts';
 import type { ServiceBounds } from './service-bounds.ts';
 import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
@@ -172,7 +173,7 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
     const { change } = this;
     const { now } = this.view;
     if (change === null) return;
-    const hasFailed = change.cause === 'handover' && now > change.at + this.context.options.electionTimeout;
+    const hasFailed = change.cause === 'handover' && now > change.at + transferWithin(this.context.options);
     if (hasFailed || change.routedAt < Infinity) {
       this.onEnd();
       return;

@@ -1,0 +1,76 @@
+import type { ControllerMessage, ControllerState } from '../../../../../core/controller/index.ts';
+import type { Micros } from '../../../../../sim/index.ts';
+import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
+import type { MemberState, Payload } from '../../../cluster.ts';
+import type { Timer } from '../../../conformance/steps/step.ts';
+
+/** The input of a step: the kind of a message or request, or a timer. */
+export type Cause = Payload['kind'] | `${Timer} timer`;
+
+/** A message to another member or to a discovery service. */
+export interface Sent {
+  readonly to: number;
+  readonly message: ControllerMessage;
+  /** The number of saves in the step for which the message has waited. */
+  readonly afterSaves: number;
+}
+
+/** One step of a member, as its network and its disk saw it. The object is reused for the member's next step. */
+export interface Step {
+  readonly node: number;
+  cause: Cause;
+  /** The message or request, or null for a timer. */
+  input: Payload | null;
+  /** The sender of a message, or -1. */
+  from: number;
+  /** The id of a request, or -1. */
+  request: number;
+  /** The true time at which the step began. `now` is the same time by the member's clock. */
+  at: Micros;
+  now: Micros;
+  before: MemberState;
+  after: MemberState;
+  /** The controller's states before and after the step, or undefined for a plain Raft member. */
+  was: ControllerState | undefined;
+  is: ControllerState | undefined;
+  sent: Sent[];
+  /** The responses to requests, each with the true time at which it left. */
+  responses: { readonly id: number; readonly at: Micros; readonly body: ClusterTypes['Response'] }[];
+  /** Each save, with the image that it has replaced. */
+  saves: { readonly before: ClusterTypes['Durable'] | undefined; readonly after: ClusterTypes['Durable'] }[];
+  /** Whether the member has logged anything. */
+  hasNotes: boolean;
+}
+
+/** A message of one kind. */
+export type MessageOf<K extends ControllerMessage['kind']> = Extract<ControllerMessage, { readonly kind: K }>;
+
+/** Returns the first message of a kind that a step has sent to a node, or to any node if `to` is -1. */
+export function sentIn<K extends ControllerMessage['kind']>(
+  { sent }: Step,
+  kind: K,
+  to: number,
+): MessageOf<K> | undefined {
+  for (const each of sent)
+    if (each.message.kind === kind && (to < 0 || each.to === to)) return each.message as MessageOf<K>;
+  return undefined;
+}
+
+/** Returns whether a member campaigns for votes or pre-votes. */
+export function isCampaigning({ role }: MemberState): boolean {
+  return role.kind === 'candidate' || role.kind === 'pre-candidate';
+}
+
+/** Returns whether the member of a step takes part in Raft, and is the one to which a message is addressed. */
+export function isAddressee({ before, was }: Step, message: { readonly to: number }): boolean {
+  return message.to === before.durable.incarnation && !before.durable.removed && was?.cluster !== 0;
+}
+
+/** Returns whether a member leads, and nothing keeps it from starting a change of the membership. */
+export function isFreeToChange({ role, configuration, commit, fixed }: MemberState): boolean {
+  if (role.kind !== 'leader' || role.transfer !== null) return false;
+  return (
+    Math.max(configuration.index, role.firstIndex) <= commit &&
+    role.proposals.length < fixed.options.maxPending
+  );
+}

@@ -1,0 +1,186 @@
+// Property: no-needless-messages, apart from a leader's appends and snapshots.
+import type { ControllerMessage, ControllerState, LeaderView } from '../../../../../core/controller/index.ts';
+import type { Micros } from '../../../../../sim/index.ts';
+import { isVoterIn, memberOf } from '../../../tracking/log-reading.ts';
+import type { Cause, MessageOf, Sent, Step } from '../record/step.ts';
+import type { Verdicts } from '../verdicts.ts';
+import { PASSED_ON, REASONS } from './message-reasons.ts';
+
+/** Checks that each message of one member has a reason. Times are by the member's clock. */
+export class Messages {
+  private readonly verdicts: Verdicts;
+
+  /** The nodes whose status the member has reported to the leader since it last logged a change of anything. */
+  private reported: number[] = [];
+  /** The time at which each request that is retried was last sent. */
+  private readonly attempts = new Map<string, Micros>();
+  private probe = { at: -Infinity, sequence: -1, isAnswered: true };
+  /** Whether the member has denied a pre-vote since it last requested votes, which lets it repeat its request. */
+  private hasDenied = false;
+
+  constructor(verdicts: Verdicts) {
+    this.verdicts = verdicts;
+  }
+
+  /** Checks the messages of a step. */
+  check(step: Step): void {
+    const { input, sent } = step;
+    if (step.hasNotes && this.reported.length > 0) this.reported = [];
+    if (input?.kind === 'gossip-ack' && input.relay === null && input.sequence === this.probe.sequence)
+      this.probe.isAnswered = true;
+    if (sent.length === 0) return;
+    this.verdicts.checks['no-needless-messages'].add();
+    for (let i = 0; i < sent.length; i += 1) {
+      const each = sent[i];
+      if (each === undefined || (each.message.kind === 'append' && step.after.role.kind === 'leader'))
+        continue;
+      const flaw = isRepeated(sent, i, each) ? 'twice' : this.flawOf(step, each);
+      if (flaw === null) continue;
+      const what = `sends ${this.verdicts.name(each.to)} the message '${each.message.kind}' ${flaw}`;
+      this.verdicts.fail('no-needless-messages', step, what, each.to);
+    }
+    if (step.cause === 'heartbeat timer') this.hasDenied = false;
+  }
+
+  /** Returns why a message is needless, or null if it is not. */
+  private flawOf(step: Step, { to, message }: Sent): string | null {
+    if (message.kind === 'heartbeat') return this.flawOfHeartbeat(step, to, message);
+    const causes = REASONS[message.kind];
+    if (causes !== 'any' && !causes.includes(step.cause) && !restartsSearch(step, causes))
+      return 'without a reason';
+    if (causes !== 'any' && step.from >= 0 && to !== step.from && !PASSED_ON.has(message.kind))
+      return 'unasked';
+    if (message.kind === 'append-response') return null;
+    if (message.kind === 'forward') return to === step.before.leader ? null : 'although it does not lead';
+    if (message.kind === 'vote') return this.flawOfVoteRequest(step, to, message);
+    if (message.kind === 'vote-response') this.hasDenied ||= message.preVote && !message.granted;
+    return step.is === undefined ? null : this.flawAtController(step, step.is, to, message);
+  }
+
+  private flawAtController(
+    step: Step,
+    is: ControllerState,
+    to: number,
+    message: ControllerMessage,
+  ): string | null {
+    if (message.kind === 'sync-request') return this.flawOfSyncRequest(is, message);
+    if (message.kind === 'gossip-ping' || message.kind === 'gossip-ping-request')
+      return this.flawOfProbe(step, is, message);
+    if (message.kind === 'hello' || message.kind === 'lookup' || message.kind === 'join-standing')
+      if (step.before.leader >= 0 && step.after.leader >= 0) return 'although it knows a leader';
+    // A member that stays although it has missed its deadline gets a new one, and the message with it.
+    const unbound = step.was?.membership.joining.leading.unbound ?? [];
+    const isRenewed =
+      message.kind === 'join-bind' &&
+      unbound.some(({ node, deadline }) => node === to && deadline <= step.now);
+    const retry = retryOf(message, is);
+    if (retry === null) return null;
+    const key = `${message.kind} ${'ask' in message ? '' : to} ${is.raft.durable.term} ${retry.subject}`;
+    const last = this.attempts.get(key) ?? -Infinity;
+    this.attempts.set(key, step.now);
+    return step.now - last < retry.interval && !isRenewed
+      ? 'again before its retry interval has passed'
+      : null;
+  }
+
+  private flawOfHeartbeat(
+    step: Step,
+    to: number,
+    { view, to: incarnation }: MessageOf<'heartbeat'>,
+  ): string | null {
+    // A member responds at once to a leader whose join it has yet to find in its log.
+    const isUnlisted = step.cause === 'heartbeat' && step.was?.status.peers[to]?.incarnation !== incarnation;
+    if (isUnlisted && to === step.from && to === step.before.leader) return null;
+    if (step.cause !== 'beat timer')
+      return isSameView(step.was?.status.view ?? null, view) ? 'early, and without news' : null;
+    const { configuration, commit, durable } = step.before;
+    const isPeer = configuration.index > commit || memberOf(configuration, to) !== undefined;
+    return isPeer || memberOf(configuration, step.node)?.incarnation !== durable.incarnation
+      ? null
+      : 'although it is no member';
+  }
+
+  private flawOfVoteRequest(
+    { cause, before, after }: Step,
+    to: number,
+    request: MessageOf<'vote'>,
+  ): string | null {
+    if (!isVoterIn(after.configuration, to, request.to)) return 'although it has no vote';
+    const isRepeat = cause === 'heartbeat timer' ? !this.hasDenied : before.role.kind === after.role.kind;
+    return isRepeat && cause !== 'election timer' ? 'again without a reason' : null;
+  }
+
+  private flawOfSyncRequest(
+    { status, raft }: ControllerState,
+    request: MessageOf<'sync-request'>,
+  ): string | null {
+    const differing = request.nodes.filter((node) => {
+      const peer = status.peers[node];
+      const record = raft.replica.machine.status[node];
+      return peer?.online !== (record?.incarnation === peer?.incarnation && record?.online === true);
+    });
+    if (differing.length === 0) return 'although it agrees with the record';
+    const isRepeat = !request.periodic && differing.every((node) => this.reported.includes(node));
+    this.reported.push(...differing);
+    return isRepeat ? 'again, although nothing has changed' : null;
+  }
+
+  private flawOfProbe(
+    { cause, now, sent }: Step,
+    { fixed }: ControllerState,
+    { kind, sequence }: MessageOf<'gossip-ping' | 'gossip-ping-request'>,
+  ): string | null {
+    if (cause !== 'gossip timer') return null;
+    const { probeInterval, probeTimeout, indirectProbes } = fixed.settings.gossip;
+    const { at, isAnswered } = this.probe;
+    if (kind === 'gossip-ping') {
+      this.probe = { at: now, sequence, isAnswered: false };
+      return now - at < probeInterval ? 'before its probe interval has passed' : null;
+    }
+    if (sent.length > indirectProbes) return `as one of ${sent.length}`;
+    const isPremature = sequence === this.probe.sequence && (isAnswered || now - at < probeTimeout);
+    return isPremature ? 'although its direct probe has not timed out' : null;
+  }
+}
+
+/** Returns whether an earlier message of the same step to the same node says the same. */
+function isRepeated(sent: readonly Sent[], position: number, { to, message }: Sent): boolean {
+  for (let i = 0; i < position; i += 1) {
+    const earlier = sent[i];
+    if (earlier?.to !== to || earlier.message.kind !== message.kind) continue;
+    // The network can duplicate a forwarded request, and each copy gets a response.
+    if (message.kind === 'forward-response') return false;
+    if (REASONS[message.kind] !== 'any' || JSON.stringify(earlier.message) === JSON.stringify(message))
+      return true;
+  }
+  return false;
+}
+
+/** Returns whether a message belongs to a search, and the step has lost a leader, which can restart one. */
+function restartsSearch({ before, after }: Step, causes: readonly Cause[]): boolean {
+  return causes.includes('leaderless timer') && before.leader >= 0 && after.leader < 0;
+}
+
+function isSameView(a: LeaderView | null, b: LeaderView | null): boolean {
+  if (a === null || b === null) return a === b;
+  return (
+    a.term === b.term &&
+    a.online.length === b.online.length &&
+    a.online.every((each, id) => each === b.online[id])
+  );
+}
+
+/** For a request that is sent until it is answered: what makes two of them the same, and the time between them. */
+function retryOf(
+  message: ControllerMessage,
+  { fixed: { settings } }: ControllerState,
+): { readonly subject: string; readonly interval: Micros } | null {
+  const interval = settings.join.retryInterval;
+  if (message.kind === 'operate-ask')
+    return { subject: `${message.ask} ${message.term}`, interval: settings.operate.retryInterval };
+  if (message.kind === 'join-ask') return { subject: `${message.ask} ${message.term}`, interval };
+  if (message.kind === 'join-check') return { subject: `${message.join} ${message.layer}`, interval };
+  if (message.kind === 'join-reserve') return { subject: `${message.join}`, interval };
+  if (message.kind === 'join-bind') return { subject: `${message.ticket}`, interval };
+  return message.kind === 'join-standing' ? { subject: '', interval: settings.join.standingInterval } : null;
+}
