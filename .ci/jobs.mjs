@@ -76,6 +76,7 @@ const LONG_TESTS = {
   balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   deployment: ['scenarios/haproxy/sound-files.', 'dev/bench/deployments/'],
   live: ['live/'],
+  procedures: ['live/procedures/'],
   'live-bugs': ['live/simulated/known-bugs.'],
   'mixed-cluster': ['dev/released/mixed-cluster.'],
   check: ['check/check.', 'check/finding-kinds.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
@@ -311,6 +312,11 @@ export const LONG = [
     tasks: mysqlTasks,
   },
   longTests('live', 'controllers and replicated services, real and simulated', ['live', 'clusters']),
+  longTests(
+    'procedures',
+    "the manual's repairs, recoveries and changes of members, with real processes under load",
+    ['procedures'],
+  ),
   longTests('deployment', "operators' files mean the same to the simulation as to the real HAProxy", [
     'deployment',
   ]),

@@ -1,0 +1,79 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildSync } from 'esbuild';
+import { LongProcess } from '../../testing/long-process.ts';
+import type { Operation, Operator } from './operator.ts';
+import type { ServiceFile } from './service.ts';
+import type { Site } from './site.ts';
+
+/** Follows `docs/raft.md` and `docs/repair.md` with a service on `lockstep/raft`. */
+export class MemberOperator implements Operator {
+  readonly site: Site;
+  readonly stateFiles = ['member.state', 'machine'] as const;
+  private readonly initial: readonly string[];
+
+  /** `initial` names the members with which the cluster begins. */
+  constructor(site: Site, initial: readonly string[]) {
+    this.site = site;
+    this.initial = initial;
+    buildSync({
+      entryPoints: [join(import.meta.dirname, 'service.ts')],
+      outfile: site.path('service.mjs'),
+      bundle: true,
+      platform: 'node',
+      format: 'esm',
+    });
+  }
+
+  async bootstrap(): Promise<void> {
+    for (const name of this.initial) await this.run(name, {});
+  }
+
+  start(name: string): Promise<void> {
+    return this.run(name, { join: true });
+  }
+
+  join(name: string, _via: string, as?: 'learner'): Promise<void> {
+    return this.run(name, { join: true, learners: as === 'learner' ? [name] : [] });
+  }
+
+  /** Does nothing, because a member rejoins by itself. */
+  prepareReplacement(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  operate(via: string, operation: Operation, argument: string): Promise<void> {
+    const route = `POST /call/${operation === 'transfer-leadership' ? 'transferLeadership' : operation}`;
+    return this.site.until(
+      `${operation} ${argument}`,
+      async () => (await this.site.send(via, route, argument)) !== null,
+    );
+  }
+
+  async recover(name: string, ...words: readonly string[]): Promise<string> {
+    const command = new LongProcess(...this.commandOf(name), ...words);
+    await command.exited();
+    return command.output;
+  }
+
+  private commandOf(name: string): readonly [string, ...string[]] {
+    return [process.execPath, this.site.path('service.mjs'), this.site.path(`${name}.json`)];
+  }
+
+  /** Starts a member with the initial list plus its own name and address. */
+  private run(name: string, options: Pick<ServiceFile, 'join' | 'learners'>): Promise<void> {
+    const { site } = this;
+    const file: ServiceFile = {
+      folder: site.path(name),
+      identity: { cert: site.path(`${name}.pem`), key: site.path(`${name}.key`), ca: site.path('ca.pem') },
+      members: Object.fromEntries(
+        [...this.initial, name].map((each) => [each, `127.0.0.1:${site.peerPort(each)}`]),
+      ),
+      raft: { snapshotThreshold: 100, trailingLogs: 50 },
+      webPort: site.webPort(name),
+      ...options,
+    };
+    writeFileSync(site.path(`${name}.json`), JSON.stringify(file));
+    return site.run(name, this.commandOf(name));
+  }
+}
