@@ -32,6 +32,7 @@ import type { CheckedSettings } from './check-settings.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
 import { LogLimit } from './log-limit.ts';
+import { deploymentOf, mismatchLogger, removalText } from './member-deployment.ts';
 import { MemberNames } from './member-names.ts';
 import { changeMember, transferLeadership } from './member-operations.ts';
 import type { OperationPort } from './member-operations.ts';
@@ -71,12 +72,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly checked: CheckedSettings;
   private readonly identity: LoadedIdentity;
   private readonly names: MemberNames;
-  private readonly initialMembers: readonly NodeIndex[];
-  /**
-   * The names of the members whose bootstrap settings differ from this member's, and that have been logged as
-   * such.
-   */
-  private readonly mismatched = new Set<string>();
+  private readonly logMismatch: (other: string, expected: number) => void;
   private readonly health: DiskHealth<Batched<M>>;
   private readonly network: PeerNetwork;
   private readonly splits: SplitGuard;
@@ -194,14 +190,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         log(line);
       },
     });
-    const learners = (settings.learners ?? []).map(nodeNumber);
-    this.initialMembers = [...addresses.keys()].map(nodeNumber).filter((node) => !learners.includes(node));
-    const deployment = {
-      name: identity.trustDomain,
-      initialMembers: this.initialMembers,
-      learners,
-      mustJoin: settings.join ?? false,
-    };
+    const deployment = deploymentOf(settings, identity.trustDomain);
+    this.logMismatch = mismatchLogger(this.name, deployment, log);
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: (image) => this.save(image),
@@ -266,7 +256,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { image } = this.folder.state;
     if (image?.raft.removed === true) {
       await this.close();
-      throw cannotStart(this.removal());
+      throw cannotStart(removalText(this.name, this.settings.folder));
     }
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
@@ -478,7 +468,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   private observe(observation: MemberTypes<M>['Note']): void {
     if (observation.kind === 'removed') {
-      this.halt(this.removal());
+      this.halt(removalText(this.name, this.settings.folder));
       return;
     }
     if (observation.kind === 'founding-chosen') this.splits.check();
@@ -491,22 +481,6 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.leader = leader;
     this.requests.leaderChanged();
     this.settings.onLeader?.(leader);
-  }
-
-  /**
-   * Logs that another member has a different number of initial members. It is logged once per member,
-   * although bootstrap keeps retrying.
-   */
-  private logMismatch(other: string, expected: number): void {
-    if (this.mismatched.has(other)) return;
-    this.mismatched.add(other);
-    this.settings.log?.(
-      `${other} has ${expected} members in its settings, and ${this.name} has ${this.initialMembers.length}: they bootstrap a cluster only if both have the same`,
-    );
-  }
-
-  private removal(): string {
-    return `${this.name} was removed from its cluster: if it is to join again, give ${this.settings.folder} another name`;
   }
 
   private halt(reason: string): void {
