@@ -20,12 +20,12 @@ describe("the gate for the documented properties, with a user's configuration", 
   });
 
   it('says which limit the settings rule out, and checks the others', () => {
-    const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+    const log = vi.spyOn(console, 'log').mockReturnValue();
     const config = configOf(
       'raft: { warnWhenLeaderlessFor: 10s }\ncontroller: { heartbeat: { base_timeout: 10s } }',
     );
     const { exercised } = gate(documentedProperties({ config }));
-    expect(warn.mock.calls.join()).toContain(
+    expect(log.mock.calls.join().replaceAll(/\s+/g, ' ')).toContain(
       'converges-in-3s is not checked: its limit does not apply with base_timeout 10 s',
     );
     expect(exercised['join-rejects-initialised']).toBeGreaterThan(0);

@@ -4,35 +4,42 @@ import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
 import { createBackend } from '../runner/create-backend.ts';
-import { DEFAULT_SYSTEM, DOCUMENTED_SCENARIO, documentedRuns } from '../runner/built-in/default-system.ts';
+import { DEFAULT_SYSTEM, PLAIN_SCENARIO, documentedRuns } from '../runner/built-in/default-system.ts';
 import { scenarioIn } from '../runner/files/scenario-loader.ts';
-import { PEER } from '../sim/index.ts';
-import type { TimedFault } from '../sim/index.ts';
 import { documentedProperties } from './documented-properties.ts';
 import { replayByCommand } from './run/command-report.ts';
 
-it('every generated input can be written as a scenario file with the same seed, requests and faults that can hit', () => {
-  const { form } = DEFAULT_SYSTEM;
+it('every generated input can be written as a scenario file with the same seed, plan and span', () => {
+  const { form, catalogue } = DEFAULT_SYSTEM;
   const gate = documentedProperties();
-  const runs = documentedRuns(scenarioIn('documented', DOCUMENTED_SCENARIO, form), 3);
+  const [standard, plain] = [catalogue.textOf('chaos'), PLAIN_SCENARIO].map((text) =>
+    scenarioIn('file', text, form),
+  );
+  const runs = documentedRuns({ standard, plain });
   for (const input of fc.sample(gate.of, { seed: 1, numRuns: 12 })) {
-    const scenario = scenarioIn('input.yaml', runs.fileOf(input.seed, input.plan, 'no-crash'), form);
+    const scenario = scenarioIn('input.yaml', runs.fileOf(input, 'no-crash'), form);
     const { seed, plan, span } = form.inputOf(scenario, scenario.seed ?? 0, {
       nodes: null,
       durationMicros: null,
     });
     const direct = gate.spec(input);
-    const isSkipped = ({ after, fault }: TimedFault): boolean =>
-      'node' in fault &&
-      fault.node === PEER &&
-      ['elected', 'snapshot-installed'].includes(after?.state ?? '');
-    const faults = direct.plan.faults.filter((each) => !isSkipped(each));
-    expect({ seed, plan, span }).toEqual({
-      seed: direct.seed,
-      plan: { ...direct.plan, faults },
-      span: direct.span,
-    });
+    expect({ seed, plan, span }).toEqual({ seed: direct.seed, plan: direct.plan, span: direct.span });
   }
+});
+
+it("draws none of the features that are settings if it has a user's configuration", () => {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const config = join(sandbox.directory, 'ctrl.yaml');
+  writeFileSync(config, 'raft: { electionTimeout: 3s }');
+
+  const [usual, configured] = [{}, { config }].map((options) =>
+    fc.sample(documentedProperties(options).of, { seed: 1, numRuns: 30 }).flatMap(({ features }) => features),
+  );
+
+  expect(usual).toContain('eviction');
+  expect(configured).toContain('lateMessages');
+  expect(configured).not.toContain('eviction');
 });
 
 it('refuses the trace of another scenario, and has another name for each of its settings', async () => {

@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
-import { vocabularyOf } from '../reports/index.ts';
 import {
   DEFAULT_SYSTEM,
-  DOCUMENTED_SCENARIO,
-  clusterFormatters,
+  PLAIN_NODES,
+  PLAIN_SCENARIO,
   documentedRuns,
   withQuietEnd,
 } from '../runner/built-in/default-system.ts';
@@ -11,21 +10,30 @@ import { configuredScenario } from '../runner/files/configuration-loader.ts';
 import { scenarioIn } from '../runner/files/scenario-loader.ts';
 import type { FaultPlan, ProcessTypes } from '../sim/index.ts';
 import type { Gate } from './run/gate-options.ts';
-import { documentedPlans } from './documented-plans.ts';
 import { seeds } from './plan/world-profiles.ts';
 import { withScenarios } from './run/command-report.ts';
 import { testHost } from './system/test-host.ts';
 import * as fc from 'fast-check';
 import { doubt } from '../sim/property/obligations.ts';
 import { mustBeUsed } from './unused-gate.ts';
+import type {
+  DocumentedInput,
+  DocumentedRuns,
+  DocumentedScenarios,
+} from '../runner/built-in/default-system.ts';
+import type { ConfiguredScenario } from '../runner/files/configuration-loader.ts';
+import { faultPlans } from './plan/fault-plans.ts';
+import { shrunkBy } from './shrink/shrunk-by.ts';
+
+const NO_PLAN: FaultPlan = { faults: [], requests: [] };
 
 /** The options of {@link documentedProperties}. */
 export interface DocumentedPropertiesOptions {
   /** The path of your controller's configuration, from the current directory. Default: the documented settings. */
   readonly config?: string;
-  /** The number of voters at the start, from 3 to 9. Default: 3. */
+  /** The number of voters at the start, from 3 to 9. Default: each run draws it, as the default scenario does. */
   readonly nodes?: number;
-  /** The number of plans to try. Default: 16. */
+  /** The number of runs. Default: 16. */
   readonly runs?: number;
   /** Real-time limit for shrinking a failure, such as `30s`. Default: a fixed amount of work, about a minute. */
   readonly shrinkFor?: string;
@@ -37,8 +45,8 @@ export interface DocumentedPropertiesOptions {
 
 /**
  * Returns a gate for the four documented properties of the controller cluster: single leader, status convergence,
- * leaderless warning and join validation. fast-check generates and shrinks the faults and the joins. A
- * counterexample is then reported like a seed, with a scenario file and a trace for `replay`.
+ * leaderless warning and join validation, with the properties that support them. Its runs are those of the default
+ * scenario, whose features and further faults fast-check draws and shrinks. A counterexample is then reported like a seed, with a scenario file and a trace for `replay`.
  *
  * ```ts
  * test('our controllers', { timeout: 0 }, () => gate(documentedProperties({ config: './ctrl.yaml' })));
@@ -48,58 +56,78 @@ export interface DocumentedPropertiesOptions {
  */
 export function documentedProperties(
   options: DocumentedPropertiesOptions = {},
-): Gate<{ readonly seed: number; readonly plan: FaultPlan }, ProcessTypes> {
-  const {
-    config,
-    nodes = 3,
-    runs = 16,
-    conformance = false,
-    acceptance = true,
-    shrinkFor,
-    ...others
-  } = options;
+): Gate<DocumentedInput, ProcessTypes> {
+  const { config, nodes, runs = 16, conformance = false, acceptance = true, shrinkFor, ...others } = options;
   const [unknown] = Object.keys(others).sort();
   if (unknown !== undefined)
     throw new TypeError(
       `documentedProperties: there is no option '${unknown}'; available: acceptance, config, conformance, nodes, runs, shrinkFor`,
     );
-  if (!Number.isInteger(nodes) || nodes < 3 || nodes > 9)
+  if (nodes !== undefined && (!Number.isInteger(nodes) || nodes < 3 || nodes > 9))
     throw new TypeError('documentedProperties: nodes must be an integer from 3 to 9');
   if (typeof acceptance !== 'boolean')
     throw new TypeError('documentedProperties: acceptance must be true or false');
-  const { form } = DEFAULT_SYSTEM;
-  const complete = scenarioIn('documented', DOCUMENTED_SCENARIO, form);
-  const documented = acceptance ? complete : withQuietEnd(complete);
-  const { scenario, findingsIn } = configuredScenario(
-    documented,
-    config === undefined ? [] : [config],
-    form,
-    testHost(),
-  );
-  const settings = JSON.stringify([scenario, nodes, conformance]);
+  const { form, catalogue } = DEFAULT_SYSTEM;
+  const configured = (text = ''): ConfiguredScenario => {
+    const scenario = scenarioIn('documented', text, form) as DocumentedScenarios['standard'];
+    const files = config === undefined ? [] : [config];
+    return configuredScenario(acceptance ? scenario : withQuietEnd(scenario), files, form, testHost());
+  };
+  const { scenario, findingsIn } = configured(catalogue.textOf(catalogue.standard));
+  const plain = configured(PLAIN_SCENARIO).scenario;
+  // The name identifies the gate's traces, so it depends only on what a stored trace has to share with it.
+  const settings = JSON.stringify([plain, nodes ?? PLAIN_NODES, conformance]);
   const name = `documented-${createHash('sha256').update(settings).digest('hex').slice(0, 8)}`;
-  const cluster = documentedRuns({ ...scenario, name }, nodes, conformance);
-  const { notes, configurationDefect = [] } = findingsIn(scenario, {
+  const cluster = documentedRuns(
+    { standard: { ...scenario, name }, plain: { ...plain, name } },
     nodes,
-    durationMicros: null,
-    properties: null,
-  });
+    conformance,
+  );
+  const choices = { nodes: nodes ?? null, durationMicros: null, properties: null };
+  const { notes, configurationDefect = [] } = findingsIn(scenario, choices);
   if (notes.length > 0) console.warn(notes.join('\n'));
+  const doubts = cluster.exemptions
+    .concat(configurationDefect)
+    .map((sentence) => doubt('your configuration', `because ${sentence}`));
   const gate: ReturnType<typeof documentedProperties> = {
-    of: fc.record({ seed: seeds(), plan: documentedPlans(cluster) }),
-    spec: withScenarios(({ seed, plan }) => cluster.specOf(seed, plan), {
+    of: documentedInputs(cluster),
+    spec: withScenarios((input) => cluster.specOf(input), {
       name,
-      doubts: cluster.exemptions
-        .concat(configurationDefect)
-        .map((sentence) => doubt('your configuration', `because ${sentence}`)),
-      fileOf: ({ seed, plan }, property) => cluster.fileOf(seed, plan, property),
+      doubts,
+      fileOf: (...args) => cluster.fileOf(...args),
     }),
     runs,
     // The command continues, and can also remove nodes, clients and settings.
-    shrinkRuns: 30,
+    shrinkRuns: 12,
     ...(shrinkFor !== undefined && { shrinkFor }),
     exercise: cluster.exercise,
-    vocabulary: vocabularyOf(clusterFormatters([...cluster.voters, ...cluster.spares])),
   };
   return mustBeUsed(gate, 'documentedProperties(…)');
+}
+
+/** Draws each feature with its share in the default scenario, and adds further faults to one run in four. */
+function documentedInputs({ features, further }: DocumentedRuns): fc.Arbitrary<DocumentedInput> {
+  const percent = fc.noBias(fc.nat(99));
+  const faults = faultPlans({ ...further, favourites: ['@leader'], atMost: 3 });
+  const drawn = fc
+    .tuple(fc.noBias(seeds()), percent, faults, fc.tuple(...features.map(() => percent)))
+    .map(([seed, chance, plan, chances]): DocumentedInput => ({
+      seed,
+      plan: chance < 25 ? plan : NO_PLAN,
+      features: features
+        .filter(({ share }, index) => (chances[index] ?? 100) < 100 * share)
+        .map(({ name }) => name),
+      trials: true,
+    }));
+  return shrunkBy(drawn, (input) => simplerInputs(input).map((value) => ({ value })));
+}
+
+function simplerInputs(input: DocumentedInput): readonly DocumentedInput[] {
+  const { plan, features = [], trials = false } = input;
+  return [
+    ...(plan.faults.length + plan.requests.length > 0 ? [{ ...input, plan: NO_PLAN }] : []),
+    ...(features.length > 1 ? [{ ...input, features: [] }] : []),
+    ...(trials ? [{ ...input, trials: false }] : []),
+    ...features.map((name) => ({ ...input, features: features.filter((each) => each !== name) })),
+  ];
 }

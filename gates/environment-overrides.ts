@@ -18,7 +18,10 @@ export interface EnvironmentOverrides {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /** Reads the overrides from the environment. An empty variable counts as unset. */
-export function readOverrides(environment: Environment, chance: () => number): EnvironmentOverrides {
+export function readOverrides(
+  environment: Environment,
+  chance = (): number => Math.floor(Math.random() * 2 ** 31),
+): EnvironmentOverrides {
   const text = (name: string): string | null => {
     const value = (environment[name] ?? '').trim();
     return value === '' ? null : value;

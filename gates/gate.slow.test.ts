@@ -143,14 +143,14 @@ describe('a gate', () => {
   });
 
   it('warns if its plans have requests but none reaches a node', () => {
-    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    const log = vi.spyOn(console, 'log').mockReturnValue();
     const asking = { ...sound, spec: (input: GateInput) => ({ ...sound.spec(input), plan: inVain }) };
     gate(asking);
-    expect(warn.mock.calls).toEqual([[expect.stringContaining('no request of any plan reached a node')]]);
+    expect(log.mock.calls).toEqual([[expect.stringMatching(/no request of any plan reached a\s+node/)]]);
   });
 
   it('logs an undecided check, and fails for it only if completeness is required', () => {
-    const warn = vi.spyOn(console, 'warn').mockReturnValue();
+    const log = vi.spyOn(console, 'log').mockReturnValue();
     const open: RunSpec<Ring>['families'][number] = {
       name: 'open',
       properties: [{ id: 'open', sentence: '', requirements: [], kind: 'eventually' }],
@@ -158,8 +158,8 @@ describe('a gate', () => {
     };
     const undecided = { ...sound, spec: (input: GateInput) => ({ ...sound.spec(input), families: [open] }) };
     gate(undecided);
-    expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/INCOMPLETE[^]*open in 5 runs \(first: seed \d+\), time was short/)],
+    expect(log.mock.calls).toEqual([
+      [expect.stringMatching(/INCOMPLETE[^]*open in 5 runs \(first: seed \d+\),\s+time was short/)],
     ]);
     expect(failure({ ...undecided, requireComplete: true })).toContain('INCOMPLETE');
     expect(failure({ ...undecided, exercise: ['open'] })).toContain('VACUOUS');
@@ -174,8 +174,8 @@ describe('a gate', () => {
 
   it('does not pass if a required property was never exercised', () => {
     const message = failure({ ...sound, exercise: ['one-holder', 'no-such'] });
-    expect(message).toBe(
-      'Nothing was violated in 5 runs, but these properties were never exercised:\n  no-such: There is no such property.',
+    expect(message).toMatch(
+      /^VACUOUS .*: 5 runs, [^]* never exercised:\n +no-such: There is no such property\.$/,
     );
   });
 
@@ -266,7 +266,7 @@ describe('a gate that fails', () => {
 
   it('tries examples first, and shrinks them', () => {
     const report = failure({ ...broken, examples: [threeCrashes] });
-    expect(report).toContain('Run 1 of 200 was the first to fail, with 3 faults.');
+    expect(report).toContain('Run 1 of 201 was the first to fail, with 3 faults.');
     expect(planIn(report).faults).toHaveLength(1);
   });
 });

@@ -19,6 +19,7 @@ export { explore } from './system/explore.ts';
 export type { ExploreOptions, Explored } from './system/explore.ts';
 export { documentedProperties } from './documented-properties.ts';
 export type { DocumentedPropertiesOptions } from './documented-properties.ts';
+export type { DocumentedInput } from '../runner/built-in/default-system.ts';
 export { Counterexample } from './counterexample.ts';
 export type { Vocabulary } from '../reports/index.ts';
 

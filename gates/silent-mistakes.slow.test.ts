@@ -72,7 +72,7 @@ it.each<[string, DefinedSystem, object]>([
   expect(lenient).toBeNull();
   expect(logged).toContain(strict);
   expect(strict).toContain('INCOMPLETE');
-  expect(strict).toContain(text);
+  expect(strict?.replaceAll(/\s+/g, ' ')).toContain(text);
 });
 
 it('one run with a response decides an invariant about responses', async () => {

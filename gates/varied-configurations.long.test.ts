@@ -74,7 +74,7 @@ describe.each(CONFIGURATIONS.map(([name, text], index) => ({ name, text, index }
       expect(stdout).not.toContain('FAILED');
     });
 
-    it('the plans of documentedProperties pass theirs', () => {
+    it('the runs of documentedProperties pass theirs', () => {
       const documented = documentedProperties({ config, nodes: 3 + (index % 3) });
       for (const input of fc.sample(documented.of, { seed: index, numRuns: 2 })) {
         const { violation, properties } = run(documented.spec(input));

@@ -83,7 +83,7 @@ export {
   campaignVerdictLine,
   formatFailureKinds,
 } from './terminal/campaign-report.ts';
-export { campaignSummary, verboseCampaignSummary } from './terminal/campaign-summary.ts';
+export { campaignSummary, gateSummary, verboseCampaignSummary } from './terminal/campaign-summary.ts';
 export type { DecisiveEvent } from './terminal/decisive-event-report.ts';
 export { decisiveEventReport } from './terminal/decisive-event-report.ts';
 export type { ExplainedPart, ExplainedWait, Explanation, OpenWait } from './run/explanation.ts';

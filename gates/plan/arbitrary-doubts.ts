@@ -1,7 +1,7 @@
 import type * as fc from 'fast-check';
 import type { ObligationResult } from '../../sim/index.ts';
 import { unitDoubts } from '../../sim/property/obligations.ts';
-import { unknownOptions } from '../option-doubts.ts';
+import { unknownOptions } from '../loop/option-doubts.ts';
 import { drawnValues } from '../shrink/drawn-values.ts';
 
 /** The options of all arbitraries, because users pass one object to several of them. */

@@ -12,7 +12,7 @@ import type { TestLocation } from '../test-location.ts';
 import { directoryOf } from './counterexample-files.ts';
 import type { FoundCounterexample } from './counterexample-report.ts';
 import { gateInputOf } from './gate-trace.ts';
-import type { GateReplay } from './replay-counterexample.ts';
+import type { GateReplay } from '../loop/subject.ts';
 
 /** Writes the runs of a gate as scenario files. */
 interface ScenarioWriter<D> {
@@ -51,7 +51,7 @@ export function withScenarios<D, Spec>(
  */
 export function reportByCommand<D, T extends ProcessTypes>(
   gate: Gate<D, T>,
-  { best: { input, result }, run, runs }: FoundCounterexample<D>,
+  { best: { input, result }, position }: FoundCounterexample<D>,
   location: TestLocation,
   shrinkMs: number,
 ): string[] | null {
@@ -63,8 +63,7 @@ export function reportByCommand<D, T extends ProcessTypes>(
   const limit =
     shrinkMs === Infinity ? [] : ['--shrink-for', `${Math.ceil(Math.max(MIN_SHRINK_MS, shrinkMs))}ms`];
   const { code, lines } = runCommand('--scenario', file, '--out', out, '--jobs', '1', ...limit);
-  if (code === 1)
-    return [...lines, '', `Run ${run}${runs === null ? '' : ` of ${runs}`} was the first to fail.`];
+  if (code === 1) return [...lines, '', `${position}.`];
   printNow(`${location.test}: the command does not reproduce the violation with ${file}`);
   return null;
 }
@@ -97,9 +96,10 @@ export function replayByCommand<D, T extends ProcessTypes>(
     ...(gate.requireComplete === true ? ['--require-complete'] : []),
   );
   return {
-    passes: code === 0,
+    // The exit code has already taken `requireComplete` into account.
+    verdict: { outcome: code === 0 ? 'passed' : 'violated', isSample: true },
     hash: /\bhash\s+([0-9a-f]{16})\b/.exec(lines.join(' '))?.[1] ?? trace.footer.hash,
-    lines,
+    text: lines.join('\n'),
   };
 }
 

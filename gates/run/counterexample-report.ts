@@ -12,14 +12,13 @@ import { formatJson } from './format-json.ts';
 import { gateTrace, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions, ReportedRun } from './reported-run.ts';
-import { expectSameRun } from './same-run.ts';
-import type { ShrinkOutcome } from './trial.ts';
+import type { ShrinkOutcome } from './input-shrinker.ts';
+import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 
-/** A shrunk counterexample, with the number of the first run that failed. */
+/** A shrunk counterexample. */
 export interface FoundCounterexample<D> extends ShrinkOutcome<D> {
-  readonly run: number;
-  /** The planned number of runs, or null if only a time budget limits them. */
-  readonly runs: number | null;
+  /** The sentence that says which run was the first to fail, without its full stop. */
+  readonly position: string;
 }
 
 /** The directory that the tests were started in, from which the commands that are shown can be copied. */
@@ -47,7 +46,7 @@ export function reportCounterexample<D, T extends ProcessTypes>(
       trace.write(`${line}\n`);
     });
     reported = reportedRun(spec(input), { ...reportOptions, name: location.test, files, replay }, writer);
-    expectSameRun(() => spec(input), result, reported.result);
+    if (!isSameRun(result, reported.result)) throw new Error(differenceOf('a run', result, reported.result));
     writer.finish(reported.result);
     setAside(resolve(HERE, dirname(files.trace)), new ProtectedFiles([], HERE));
     trace.finish();
@@ -73,7 +72,7 @@ function shrunkInputLines<D, T extends ProcessTypes>(
   found: FoundCounterexample<D>,
   spec: (input: D) => RunSpec<T>,
 ): string[] {
-  const { run, runs, attempts, spent, first, best } = found;
+  const { position, attempts, spent, first, best } = found;
   const { faults, requests } = spec(first.input).plan;
   const amounts = [
     formatCount(faults.length, 'fault'),
@@ -81,7 +80,7 @@ function shrunkInputLines<D, T extends ProcessTypes>(
   ];
   const ending = spent ? ', the max allowed' : '';
   return [
-    `Run ${run}${runs === null ? '' : ` of ${runs}`} was the first to fail, with ${amounts.join(' and ')}.`,
+    `${position}, with ${amounts.join(' and ')}.`,
     `After ${formatCount(attempts, 'run')} of shrinking${ending}, this remains:`,
     '',
     ...formatJson(best.input),

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { Shard } from '../../runner/backend/shard.ts';
 import { shardLine, writeShard } from '../../runner/campaign/shards/shard-file.ts';
-import type { GateEvidence } from '../gate-evidence.ts';
+import type { GateOutcome } from '../loop/gate-loop.ts';
 import { codeDigest } from '../system/code-digest.ts';
 import { testHost } from '../system/test-host.ts';
 import { commandOf } from '../test-location.ts';
@@ -10,15 +10,12 @@ import type { TestLocation } from '../test-location.ts';
 import { directoryOf } from './counterexample-files.ts';
 
 /** One shard of a gate over generated specs. */
-interface GeneratedShard {
+interface GeneratedShard extends GateOutcome {
   readonly shard: Pick<Shard, 'number' | 'of'>;
-  readonly evidence: GateEvidence;
-  readonly hashes: readonly string[];
   /** The ids of the properties that all shards together must exercise. */
   readonly required: readonly string[];
   /** The environment variables that decide the inputs of all shards. */
   readonly variables: Readonly<Record<string, string>>;
-  readonly elapsedMs: number;
 }
 
 /** The number of gates so far, by shard and test. It tells apart the gates of one test, and tests with one name. */

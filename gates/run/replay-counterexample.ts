@@ -1,15 +1,16 @@
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
-import type { ProcessTypes, RunResult, RunSpec } from '../../sim/index.ts';
+import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
 import { printable } from '../../reports/index.ts';
-import { THE_FIX, formatUndecided, resultOf, runVerdict } from '../../reports/index.ts';
+import { THE_FIX, formatUndecided, runVerdict } from '../../reports/index.ts';
 import { doubt } from '../../sim/property/obligations.ts';
+import type { GateReplay } from '../loop/subject.ts';
 
 /** The gate's input is opaque, so no run near it can be generated. */
 const NO_NEARBY_RUNS = doubt(
@@ -17,13 +18,6 @@ const NO_NEARBY_RUNS = doubt(
   'because other timings can hide a bug',
   'Run the gate without LOCKSTEP_REPLAY.',
 );
-
-/** The verdict, hash and report of a replayed counterexample. */
-export interface GateReplay {
-  readonly passes: boolean;
-  readonly hash: string;
-  readonly lines: readonly string[];
-}
 
 /**
  * Replays a counterexample's trace, and reports either that it was reproduced or where it first differs.
@@ -34,10 +28,7 @@ export function replayOf<D, T extends ProcessTypes>(
   file: string,
   spec: (input: D) => RunSpec<T>,
   location: TestLocation,
-  {
-    requiresComplete,
-    ...reportOptions
-  }: Pick<ReportOptions, 'vocabulary'> & { readonly requiresComplete: boolean | undefined },
+  reportOptions: Pick<ReportOptions, 'vocabulary'>,
 ): GateReplay {
   const trace = readTrace(file, process.cwd());
   const found = gateInputOf(trace);
@@ -57,7 +48,8 @@ export function replayOf<D, T extends ProcessTypes>(
     replay,
     rerun: null,
   });
-  expectSame(result, again.result, file);
+  if (!isSameRun(result, again.result))
+    throw new Error(differenceOf(`the run of ${file}`, result, again.result));
   const preface =
     divergence === null
       ? ['Reproduced: every event matches the trace.', '']
@@ -72,10 +64,5 @@ export function replayOf<D, T extends ProcessTypes>(
   const verdict = runVerdict({ result, obligations: [NO_NEARBY_RUNS] });
   const heading = `${verdict.outcome.toUpperCase()}  ${scenario}, hash ${result.hash}`;
   const summary = again.summary.length > 0 ? again.summary : [heading, ...formatUndecided(verdict)];
-  const passes = resultOf(verdict, requiresComplete) === 'passed';
-  return { passes, hash: result.hash, lines: [...preface, ...summary.map(printable)] };
-}
-
-function expectSame(first: RunResult, second: RunResult, file: string): void {
-  if (!isSameRun(first, second)) throw new Error(differenceOf(`the run of ${file}`, first, second));
+  return { verdict, hash: result.hash, text: [...preface, ...summary.map(printable)].join('\n') };
 }

@@ -20,9 +20,8 @@ const IDLE = { of: fc.constant(0), spec, runs: 2 };
 const BUSY = { ...IDLE, of: fc.constant(1) };
 
 let log: MockInstance<(line: string) => void>;
-let warn: typeof log;
 beforeEach(() => {
-  [log, warn] = ['log', 'warn'].map((name) => vi.spyOn(console, name).mockReturnValue());
+  log = vi.spyOn(console, 'log').mockReturnValue();
 });
 afterEach(() => {
   vi.restoreAllMocks();
@@ -39,7 +38,7 @@ it.each([
   ['a misspelt option', { ...BUSY, exercize: [] }, 'Did you mean exercise?'],
 ])('a gate with %s warns, and fails only if completeness is required', (_name, options, text) => {
   gate(options);
-  expect(warn.mock.calls.join()).toContain(text);
+  expect(log.mock.calls.join()).toContain(text);
   expect(() => gate({ ...options, requireComplete: true })).toThrow(text);
 });
 

@@ -11,7 +11,7 @@ import { scenarioObligations } from '../../runner/system/scenario-obligations.ts
 import { formOf, observerOf } from '../../runner/system/system-run.ts';
 import { ImpureProcessError, withoutRestarts } from '../../sim/index.ts';
 import type { DefinedSystem, SystemInput } from '../../sim/index.ts';
-import type { DrawnInputs, GateSubject, GateTest } from './subject.ts';
+import type { DrawnInputs, SystemSubject, GateTest } from './system-subject.ts';
 import { resultOf, specOf, withinTest } from './test-system.ts';
 
 const UNCHANGED = { nodes: null, durationMicros: null, config: null, properties: null };
@@ -24,7 +24,7 @@ export async function definedSubject(
   system: DefinedSystem,
   test: GateTest,
   drawn?: DrawnInputs,
-): Promise<GateSubject> {
+): Promise<SystemSubject> {
   await loadPrograms(system);
   const loaded = withinTest(system, test.location, UNKNOWN_CODE);
   const form = formOf(loaded, { directory: process.cwd() });
@@ -49,6 +49,7 @@ export async function definedSubject(
   return {
     properties,
     required: obligations.required,
+    doubts: drawn?.doubts ?? [],
     async run(seed) {
       const input = inputOf(seed);
       showNextRun();
@@ -69,9 +70,9 @@ export async function definedSubject(
         throw error instanceof ImpureProcessError ? faultOf(error, stackInFiles) : error;
       }
     },
-    async report(seed, failed) {
+    async report(seed, failed, position) {
       const { reportOfDefined } = await import('./module-of.ts');
-      return reportOfDefined(system, seed, failed, test, drawn);
+      return `${await reportOfDefined(system, seed, failed, test, drawn)}\n\n${position}.`;
     },
     async campaign(seed) {
       const { campaignOfDefined } = await import('./module-of.ts');

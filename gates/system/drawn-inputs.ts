@@ -16,7 +16,7 @@ import { doubt } from '../../sim/property/obligations.ts';
 import { arbitraryDoubts } from '../plan/arbitrary-doubts.ts';
 import { drawnValues, smallerValues } from '../shrink/drawn-values.ts';
 import { sortByTime } from '../shrink/simpler-plan.ts';
-import type { DrawnInputs } from './subject.ts';
+import type { DrawnInputs } from './system-subject.ts';
 import { resultOf } from './test-system.ts';
 
 /** The parts of a run that fast-check draws in a gate over a system. The system generates all others. */

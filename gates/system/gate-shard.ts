@@ -1,4 +1,13 @@
-import { campaignSummary, campaignVerdict, formatUndecided, resultOf } from '../../reports/index.ts';
+import {
+  THE_FIX,
+  campaignSummary,
+  campaignVerdict,
+  fixDoubts,
+  gateSummary,
+  plainPaint,
+  printable,
+  resultOf,
+} from '../../reports/index.ts';
 import type { CampaignRequest } from '../../runner/backend/run-request.ts';
 import type { OpenScenario, ScenarioChanges } from '../../runner/backend/simulation-backend.ts';
 import { runCampaign } from '../../runner/campaign/campaign.ts';
@@ -7,42 +16,55 @@ import type { Shard } from '../../runner/backend/shard.ts';
 import { shardLine } from '../../runner/campaign/shards/shard-file.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Host } from '../../runner/host/host.ts';
-import { announceFailure } from '../announce-failure.ts';
+import { announceFailure, printNow } from '../announce-failure.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
-import { RunBudget } from '../run/run-budget.ts';
-import type { Bounds } from '../run/run-budget.ts';
+import { RunBudget } from '../loop/run-budget.ts';
 import { codeDigest } from './code-digest.ts';
 import { DEFAULT_OPTIONS } from './run-in-test.ts';
-import type { GateSeeds } from './seeds-of-gate.ts';
-import type { GateSubject, GateTest } from './subject.ts';
-import type { SystemGate } from './system-gate.ts';
+import type { SystemSubject } from './system-subject.ts';
 import { TestMessage, testHost } from './test-host.ts';
-
-/** The shard of a gate's runs that this process executes. */
-interface GateShard
-  extends
-    Pick<Shard, 'number' | 'of' | 'from'>,
-    Pick<GateSeeds, 'own'>,
-    Required<Pick<CampaignRequest, 'doubts'>> {
-  readonly bounds: Bounds;
-}
+import type { GateTerms } from '../loop/gate-loop.ts';
+import { doubt } from '../../sim/property/obligations.ts';
 
 /**
- * Runs one shard of a gate, as `--shard` does, and writes the file for `merge`. A shard continues after a
- * failure, and need not exercise every property. Returns the test's error message, or null if it passes.
+ * Runs one shard of a gate with the runner's campaign, as `--shard` does, and writes the file for `merge`. A shard
+ * continues after a failure, and need not exercise every property. The first one also checks a fix. Returns the test's
+ * error message, or null if it passes.
  */
 export async function runGateShard(
-  subject: GateSubject,
-  { exercise, requireComplete }: SystemGate,
-  { number, of, own, from, bounds, doubts }: GateShard,
-  { location, failure }: GateTest,
+  subject: SystemSubject,
+  terms: GateTerms,
+  part: Pick<Shard, 'number' | 'of'>,
+  shrinkMs: number | null,
 ): Promise<string | null> {
+  const checked = part.number === 1 ? await subject.recheck?.() : undefined;
+  const ofFix =
+    typeof checked === 'string' ? [doubt(THE_FIX, 'because its check fails in the first shard')] : [];
+  const doubts = [...subject.doubts, ...(typeof checked === 'object' ? fixDoubts(checked) : ofFix)];
+  // The check of a fix replaces the obligations of a regression test.
+  const replaced = terms.isSingleRun &&
+    subject.recheck !== undefined && {
+      exercise: terms.exercise ?? [],
+      ...(doubts.length === 0 && { requireComplete: false }),
+    };
+  const problem = await runCampaignShard({ ...subject, doubts }, { ...terms, ...replaced }, part, shrinkMs);
+  return typeof checked === 'string' ? checked : problem;
+}
+
+async function runCampaignShard(
+  subject: SystemSubject,
+  { location, own, from, bounds, exercise, requireComplete }: GateTerms,
+  { number, of }: Pick<Shard, 'number' | 'of'>,
+  shrinkMs: number | null,
+): Promise<string | null> {
+  const { doubts } = subject;
   if (bounds.runs === null)
     return 'LOCKSTEP_SHARD divides a number of runs, and this gate has only a budget: give it runs, or set LOCKSTEP_GATE_RUNS.';
   // A scenario's own seeds are outside the range that is merged, so they run separately.
   for (const seed of own.filter((_, index) => index % of === number - 1)) {
     const { result } = await subject.run(seed);
-    if (result.violation !== null) return subject.report(seed, result);
+    if (result.violation !== null)
+      return subject.report(seed, result, `The scenario's own seed ${seed} fails`);
   }
   const shard = { number, of, from, to: from + bounds.runs - 1 };
   const { scenario, open, gate } = await subject.campaign(from);
@@ -66,7 +88,7 @@ export async function runGateShard(
     resume: false,
     untilCovered: false,
     ...DEFAULT_OPTIONS,
-    shrinkMs: failure.shrinkMs,
+    shrinkMs,
     out: directoryOf(location),
   };
   const { from: first, to: last } = request;
@@ -84,7 +106,7 @@ export async function runGateShard(
       work: () => ({
         update({ done }) {
           const progress = runBudget.progressMessage(done);
-          if (progress !== null) console.log(progress);
+          if (progress !== null) printNow(`${test}: ${progress}`);
         },
         end: () => undefined,
       }),
@@ -97,7 +119,9 @@ export async function runGateShard(
     // There may be more shards than runs.
     const isIdle = summary.seeds.done === 0 && (requireComplete !== true || doubts.length === 0);
     if (isIdle || resultOf(verdict, requireComplete) === 'passed') {
-      console.log([...formatUndecided(verdict).map((line) => `undecided: ${line}`), lastLine].join('\n'));
+      console.log(
+        printable([...gateSummary({ ...summary, scenario: test }, verdict, plainPaint), lastLine].join('\n')),
+      );
       return null;
     }
     message.add([...campaignSummary(summary, rerun, message.paint), '', lastLine]);

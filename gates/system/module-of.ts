@@ -18,8 +18,9 @@ import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
 import { resultOf, withinTest } from './test-system.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
-import type { CampaignSubject, DrawnInputs, GateSubject, GateTest } from './subject.ts';
+import type { CampaignSubject, DrawnInputs, GateTest } from './system-subject.ts';
 import { testHost } from './test-host.ts';
+import type { GateReplay } from '../loop/subject.ts';
 
 /**
  * Reruns and shrinks a failing seed of a test's system, and returns the report, as {@link GateSubject.report}
@@ -53,7 +54,7 @@ export async function reportOfDefined(
 }
 
 /**
- * Prepares a test's system for the runner's campaigns, as {@link GateSubject.campaign} requires. `seed` is
+ * Prepares a test's system for the runner's campaigns, as {@link SystemSubject.campaign} requires. `seed` is
  * the first seed.
  */
 export async function campaignOfDefined(
@@ -94,7 +95,7 @@ export function replayOfDefined(
   system: DefinedSystem,
   file: string,
   { location, failure }: GateTest,
-): ReturnType<GateSubject['replay']> {
+): Promise<GateReplay> {
   const host = testHost();
   const backend = {
     mutants: () => [],

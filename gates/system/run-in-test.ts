@@ -8,8 +8,9 @@ import { failureMessage, runSeed } from '../../runner/seed/run-seed.ts';
 import type { SeedResult } from '../../runner/seed/run-seed.ts';
 import { announceFailure } from '../announce-failure.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
-import type { GateSubject, GateTest } from './subject.ts';
+import type { GateTest } from './system-subject.ts';
 import { TestMessage, testHost } from './test-host.ts';
+import type { GateReplay } from '../loop/subject.ts';
 
 /** The options of a run that a gate does not change. */
 export const DEFAULT_OPTIONS = {
@@ -59,7 +60,7 @@ export async function replayInTest(
   option: NearbyOption,
   backend: Pick<SimulationBackend, 'openTrace' | 'mutants'>,
   gate?: GateCommand,
-): ReturnType<GateSubject['replay']> {
+): Promise<GateReplay> {
   const message = new TestMessage();
   const replayed = await replayTrace(
     { file, mutant: null, out: DEFAULT_OUT, ...option },
@@ -67,7 +68,7 @@ export async function replayInTest(
     backend,
   );
   message.add([replayed.comparison, '', ...reportLines(replayed, message.paint)]);
-  return { verdict: runVerdict(replayed.report), text: message.text() };
+  return { verdict: runVerdict(replayed.report), hash: replayed.report.result.hash, text: message.text() };
 }
 
 function reportLines({ report, context }: SeedResult, paint: Paint): readonly string[] {

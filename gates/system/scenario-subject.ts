@@ -12,8 +12,8 @@ import type { Outcome, PreparedRun } from '../../runner/backend/simulation-backe
 import { checkFix } from '../../runner/fix/check-fix.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
-import { yieldNow } from './subject.ts';
-import type { GateSubject, GateTest } from './subject.ts';
+import { yieldNow } from './system-subject.ts';
+import type { SystemSubject, GateTest } from './system-subject.ts';
 import { testHost } from './test-host.ts';
 
 /**
@@ -22,7 +22,7 @@ import { testHost } from './test-host.ts';
  *
  * @throws {CommandError} if the scenario is missing or invalid
  */
-export async function scenarioSubject(named: string, test: GateTest): Promise<GateSubject> {
+export async function scenarioSubject(named: string, test: GateTest): Promise<SystemSubject> {
   const { location, failure } = test;
   const nameOrPath = besideTest(named, location) ?? named;
   const backend = await createBackend(testHost()).backendFor(nameOrPath, null);
@@ -32,6 +32,7 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
   return {
     properties: opened.properties,
     required: opened.required,
+    doubts: [],
     ...(opened.seeds === undefined ? {} : { seeds: opened.seeds }),
     run(seed) {
       showNextRun();
@@ -43,7 +44,8 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Ga
       const { result } = await outcomeOf(prepared);
       return { result, causes: isSameRun(first, result) ? [] : await causesOfNondeterminism(prepared) };
     },
-    report: (seed) => runInTest(nameOrPath, seed, test, backend),
+    report: async (seed, _failed, position) =>
+      `${await runInTest(nameOrPath, seed, test, backend)}\n\n${position}.`,
     ...(stored !== undefined && {
       async recheck() {
         const { report, failing } = await checkFix(stored, failure, yieldNow);

@@ -139,10 +139,7 @@ describe('a gate over a system', () => {
         sending(() => 0, false),
         { runs: 3 },
       ),
-    ).toBe(
-      'Nothing was violated in 3 runs, but these properties were never exercised:\n' +
-        '  requests-delivered: A workload request reaches the node that it names.',
-    );
+    ).toMatch(/^VACUOUS .*: 3 runs, [^]* never exercised:\n +requests-delivered: A workload request reaches/);
   });
 
   it('moves the files of an older failure aside', async () => {

@@ -1,20 +1,18 @@
 import { CommandError } from '../../runner/host/command-error.ts';
-import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
 import { withNeutralLocale } from '../../programs/node/globals/neutral-locale.ts';
-import { THE_FIX, fixDoubts, neverRuns, resultOf } from '../../reports/index.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';
-import { RunBudget, boundsOf, shrinkMsOf } from '../run/run-budget.ts';
+import { boundsOf, shrinkMsOf } from '../loop/run-budget.ts';
 import type { TestLocation } from '../test-location.ts';
 import { readOverrides } from '../environment-overrides.ts';
 import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import { definedSubject } from './defined-subject.ts';
-import { seedsOfGate } from './seeds-of-gate.ts';
-import type { GateTest } from './subject.ts';
-import { GateEvidence } from '../gate-evidence.ts';
-import { optionDoubts } from '../option-doubts.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { seedsOfGate } from '../loop/seeds-of-gate.ts';
+import type { GateTest } from './system-subject.ts';
+import { optionDoubts } from '../loop/option-doubts.ts';
+import { gateLoop } from '../loop/gate-loop.ts';
+import { runLater } from '../loop/task.ts';
 
 /** Options of a {@link gate} over a system or a scenario. */
 export interface SystemGate {
@@ -54,7 +52,7 @@ export function gateTest(
     throw new TypeError(`gate('${name}', …) takes what defineSystem returns, or the path of a scenario`);
   const declared = new Counterexample([], from);
   return async (location, onReport) => {
-    const overrides = readOverrides(process.env, () => Math.floor(Math.random() * 2 ** 31));
+    const overrides = readOverrides(process.env);
     const problem = await runGate(system, options, overrides, location);
     if (problem === null) return;
     const page = /^ {2}html +(\S.*)$/m.exec(problem)?.[1];
@@ -102,73 +100,24 @@ async function runGateSeeds(
   // Only a gate with this option needs fast-check.
   const { of } = options as { readonly of?: unknown };
   const drawn = of === undefined ? undefined : (await import('./drawn-inputs.ts')).drawnInputs(system, of);
-  const subject =
+  const opened =
     typeof system === 'string'
       ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test)
       : await definedSubject(system, test, drawn);
-  if (overrides.replay !== null) {
-    const { verdict, text } = await subject.replay(overrides.replay);
-    if (resultOf(verdict, options.requireComplete) !== 'passed') return text;
-    console.log(text);
-    return null;
-  }
+  const subject = { ...opened, doubts: [...optionDoubts(options, ['nearbyRuns', 'of']), ...opened.doubts] };
   // Once its bug is fixed, a shrunk scenario may no longer exercise the property.
-  const isRegression = typeof system === 'string' && options.runs === 1;
-  const { own, from } = seedsOfGate(subject, options, overrides, isRegression);
-  const bounds = boundsOf({ ...options, runs: overrides.runs ?? options.runs }, 100);
-  const doubts = [...optionDoubts(options, ['nearbyRuns', 'of']), ...(drawn?.doubts ?? [])];
-  if (overrides.shard !== null) {
-    const { runGateShard } = await import('./gate-shard.ts');
-    const checked = overrides.shard.number === 1 ? await subject.recheck?.() : undefined;
-    if (typeof checked === 'string')
-      doubts.push(doubt(THE_FIX, 'because its check fails in the first shard'));
-    else if (checked !== undefined) doubts.push(...fixDoubts(checked));
-    // The check of a fix replaces the obligations of a regression test.
-    const terms =
-      isRegression && subject.recheck !== undefined
-        ? { exercise: [], ...options, ...(doubts.length === 0 && { requireComplete: false }) }
-        : options;
-    const problem = await runGateShard(
-      subject,
-      terms,
-      { ...overrides.shard, own, from, bounds, doubts },
-      test,
-    );
-    return typeof checked === 'string' ? checked : problem;
-  }
-  const runBudget = new RunBudget(bounds);
-  const checks = new GateEvidence();
-  checks.tally.addDoubts(doubts);
-  let done = 0;
-  for (; done < own.length || runBudget.allows(done - own.length); done += 1) {
-    const seed = own[done] ?? from + done - own.length;
-    const observed = await subject.run(seed);
-    const { result } = observed;
-    const { violation } = result;
-    // One run that passes is repeated, and every run that fails.
-    if (done === 0 || violation !== null) {
-      const { result: second, causes } = await subject.repeat(seed, result);
-      if (!isSameRun(result, second))
-        return [differenceOf(`seed ${seed}`, result, second), ...causes].join('\n');
-    }
-    if (violation !== null) {
-      const total = bounds.runs === null ? '' : ` of ${own.length + bounds.runs}`;
-      return `${await subject.report(seed, result)}\n\nRun ${done + 1}${total} was the first to fail.`;
-    }
-    checks.add(observed, seed, subject.properties);
-    const progress = done < own.length ? null : runBudget.progressMessage(done + 1 - own.length);
-    if (progress !== null) console.log(progress);
-  }
-  const recheck = await subject.recheck?.();
-  if (typeof recheck === 'string') return recheck;
-  const { programs = [] } = checks.tally.state().evidence ?? {};
-  const { fails, lines } = checks.verdict({
-    required: options.exercise ?? subject.required,
-    requiresComplete: options.requireComplete,
-    isSingleRun: isRegression && (options.exercise ?? []).length === 0 && !programs.some(neverRuns),
-    recheck,
-  });
-  if (fails) return lines.join('\n');
-  if (lines.length > 0) console.log(lines.join('\n'));
-  return null;
+  const isSingleRun = typeof system === 'string' && options.runs === 1;
+  const terms = {
+    ...seedsOfGate(subject, options, overrides, isSingleRun),
+    location,
+    replay: overrides.replay,
+    bounds: boundsOf({ ...options, runs: overrides.runs ?? options.runs }),
+    exercise: options.exercise,
+    requireComplete: options.requireComplete,
+    isSingleRun,
+  };
+  if (overrides.shard === null || overrides.replay !== null)
+    return (await runLater(gateLoop(subject, terms))).problem;
+  const { runGateShard } = await import('./gate-shard.ts');
+  return runGateShard(subject, terms, overrides.shard, test.failure.shrinkMs);
 }

@@ -204,6 +204,6 @@ it('every output format names the reason why nothing was tested', async () => {
   const where = { file: 'gates/system/vacuous.slow.test.ts', test: 'a gate' };
   const options = { runs: 1, exercise: ['it-holds'] };
   const said = (await runGate(system, options, overrides, where)) ?? '';
-  const words = (text: string): string => text.replace(/[\d,]+/g, '#');
+  const words = (text: string): string => text.replace(/[\d,]+/g, '#').replace(/\s+/g, ' ');
   expect(words(said)).toContain(words(vacuous[0] ?? 'no reason'));
 });

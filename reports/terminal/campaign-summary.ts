@@ -1,4 +1,4 @@
-import { signatureOf } from '../../sim/index.ts';
+import { BUILT_IN, signatureOf } from '../../sim/index.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
 import { formatStates, statesSeenIn } from '../campaign/campaign-coverage.ts';
@@ -39,6 +39,8 @@ import { formatExpectedService, formatExpectedServiceBriefly } from '../text/exp
 import { formatActivity, formatDurations } from '../text/totals.ts';
 import { isUndecided } from '../checklist/checklist.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
+import { outcomeLabel } from '../verdict/verdict-texts.ts';
+import type { Verdict } from '../verdict/verdict.ts';
 
 /** The maximum number of failure kinds that are named, and of seeds for each. `--verbose` shows more. */
 const MAX_KINDS = 4;
@@ -87,6 +89,45 @@ export function verboseCampaignSummary(
   linesAbove = 0,
 ): string[] {
   return summaryWith(summary, rerun, paint, linesAbove, () => true);
+}
+
+/**
+ * Formats the summary of a gate without a violation: one line with its runs, faults and checks, and then everything
+ * that {@link campaignSummary} says against the result. `more` has warnings about the gate itself.
+ */
+export function gateSummary(
+  summary: CampaignSummary,
+  verdict: Verdict,
+  paint: Paint,
+  more: readonly string[] = [],
+): string[] {
+  const total = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);
+  const figures = [
+    formatCount(summary.seeds.done, 'run'),
+    formatCount(total(Object.values(summary.injected?.faults ?? {})), 'fault'),
+    formatCount(total(summary.properties.filter(isOwnCheck).map(({ exercised }) => exercised)), 'check'),
+  ];
+  const warnings = [
+    ...more.flatMap((text) => wrapHanging(text, SUMMARY_WIDTH)),
+    ...campaignAttentionLines(remainingWarnings(summary)),
+  ];
+  return [
+    `${paint.bold(outcomeLabel(verdict.outcome, paint))}  ${summary.scenario}: ${figures.join(', ')}`,
+    ...summaryFacts(
+      [
+        ['undecided', undecidedLines(verdict)],
+        ['coverage', missedGoalLines(summary)],
+        ['vacuous', vacuousLines(summary.vacuous)],
+        ['warnings', warnings],
+      ],
+      paint.dim,
+    ),
+  ];
+}
+
+/** The built-in properties are checked in every run, even one that tests nothing. */
+function isOwnCheck({ id }: { readonly id: string }): boolean {
+  return !BUILT_IN.some((each) => each.id === id);
 }
 
 function summaryWith(
@@ -189,8 +230,11 @@ function missedGoalLines(summary: CampaignSummary): string[] {
   return [
     `required, but never ${idle.some(isUndecided) ? 'decided' : 'exercised'}:`,
     ...idle.slice(0, REQUIRED_NAMED).flatMap(({ id, exemption }) => {
-      const text = exemption === undefined ? sentences.get(id) : `It does not apply with ${exemption}.`;
-      return wrapped(`${id}: ${text ?? ''}`, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);
+      const text =
+        exemption === undefined
+          ? (sentences.get(id) ?? 'There is no such property.')
+          : `It does not apply with ${exemption}.`;
+      return wrapped(`${id}: ${text}`, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);
     }),
     ...(more > 0 ? [`  and ${count(more)} more`] : []),
   ];

@@ -71,7 +71,10 @@ export function verdictOf({ claims, untested, isCutShort, isSample }: VerdictEvi
  * The outcome that scripts get, as the JSON field `verdict` and as the exit code. Unless completeness is required, an
  * incomplete result and a vacuous sample count as passed there.
  */
-export function resultOf({ outcome, isSample }: Verdict, requiresComplete = false): Outcome {
+export function resultOf(
+  { outcome, isSample }: Pick<Verdict, 'outcome' | 'isSample'>,
+  requiresComplete = false,
+): Outcome {
   const isTolerated = outcome === 'incomplete' || (outcome === 'vacuous' && isSample);
   return isTolerated && !requiresComplete ? 'passed' : outcome;
 }

@@ -53,6 +53,10 @@ export { readController } from '../../scenarios/configuration/read-controller.ts
 export type { ControllerFile } from '../../scenarios/configuration/read-controller.ts';
 
 // The runs of the gate for the documented properties.
-export { DOCUMENTED_SCENARIO, documentedRuns } from '../../scenarios/system/documented-runs.ts';
+export { PLAIN_NODES, PLAIN_SCENARIO, documentedRuns } from '../../scenarios/system/documented-runs.ts';
 export { withQuietEnd } from '../../scenarios/generate/ending.ts';
-export type { DocumentedRuns } from '../../scenarios/system/documented-runs.ts';
+export type {
+  DocumentedInput,
+  DocumentedRuns,
+  DocumentedScenarios,
+} from '../../scenarios/system/documented-runs.ts';

@@ -1,10 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { SECOND, run } from '../../sim/index.ts';
+import { SECOND, run, streams } from '../../sim/index.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
-import { DOCUMENTED_SCENARIO, documentedRuns } from './documented-runs.ts';
+import { PLAIN_SCENARIO, documentedRuns } from './documented-runs.ts';
 import { VOCABULARY } from './known-properties.ts';
 import { prepare } from './prepare.ts';
+import { drawFeatures } from '../generate/features/draw-features.ts';
 
 function parsed(text: string) {
   const result = parseScenario('documented.yaml', text, VOCABULARY);
@@ -12,17 +14,22 @@ function parsed(text: string) {
   return result.scenario;
 }
 
+const SCENARIOS = {
+  standard: parsed(readFileSync(new URL('../chaos.yaml', import.meta.url), 'utf8')),
+  plain: parsed(PLAIN_SCENARIO),
+};
+
 it('the scenario file of a plan has the run of that plan', () => {
-  const runs = documentedRuns(parsed(DOCUMENTED_SCENARIO), 4);
+  const runs = documentedRuns(SCENARIOS, 4);
   const plan = {
     faults: [{ at: 2 * SECOND, fault: { kind: 'crash', node: 'ctrl1', for: SECOND } as const }],
-    requests: [{ at: SECOND, node: runs.operator, body: { kind: 'join', node: 'ctrl5', via: 'ctrl2' } }],
+    requests: [{ at: SECOND, node: 'operator', body: { kind: 'join', node: 'ctrl5', via: 'ctrl2' } }],
   };
   const firstSeconds = { span: { chaos: 6 * SECOND, recovery: 0 }, families: [], properties: [] };
 
-  const scenario = parsed(runs.fileOf(7, plan, 'no-crash'));
+  const scenario = parsed(runs.fileOf({ seed: 7, plan }, 'no-crash'));
   const fromFile = prepare(generateRun(scenario, scenario.seed ?? 0));
-  const direct = runs.specOf(7, plan);
+  const direct = runs.specOf({ seed: 7, plan });
 
   expect({ plan: fromFile.plan, span: fromFile.span }).toEqual({ plan: direct.plan, span: direct.span });
   const early = {
@@ -33,4 +40,26 @@ it('the scenario file of a plan has the run of that plan', () => {
   expect(run({ ...fromFile, ...firstSeconds, plan: early }).hash).toBe(
     run({ ...direct, ...firstSeconds, plan: early }).hash,
   );
+});
+
+it.each([1, 2, 3, 4, 5])(
+  'an input with the features of seed %i has the plan of that default seed',
+  (seed) => {
+    const usual = generateRun(SCENARIOS.standard, seed);
+    const { names: features } = drawFeatures(SCENARIOS.standard, streams(seed), usual);
+    const input = { seed, features, trials: true, plan: { faults: [], requests: [] } };
+
+    const { plan, span } = documentedRuns(SCENARIOS).specOf(input);
+
+    expect({ plan, span }).toEqual({ plan: usual.plan, span: usual.span });
+  },
+);
+
+it('keeps to the given number of voters', () => {
+  const runs = documentedRuns(SCENARIOS, 4);
+  const voters = [1, 2, 3, 4, 5].map((seed) => {
+    const file = runs.fileOf({ seed, features: [], plan: { faults: [], requests: [] } }, 'no-crash');
+    return generateRun(parsed(file), seed).voters;
+  });
+  expect(voters).toEqual([4, 4, 4, 4, 4]);
 });

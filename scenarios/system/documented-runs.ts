@@ -1,22 +1,23 @@
-import { MILLISECOND, PEER, SECOND, nodesOfFault } from '../../sim/index.ts';
+import { MILLISECOND, PEER, SECOND, SpecError, nodesOfFault } from '../../sim/index.ts';
 import type { FaultPlan, Micros, ProcessTypes, RunSpec, TimedFault } from '../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { printScenario } from '../file/scenario-schema.ts';
 import { generateRun } from '../generate/generate-run.ts';
-import { PROTOCOLS } from '../generate/trials/protocols.ts';
 import { livenessExemptions } from '../properties/bounds.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { undocumentedSettings } from '../properties/observer/documented-conditions.ts';
-import { FOREIGN } from '../raft-cluster/outsiders.ts';
 import { hasPeer } from '../raft-cluster/states.ts';
-import { OPERATOR, memberName } from '../raft-cluster/system.ts';
-import { plannedScenario, withOwnProperties } from './own-properties.ts';
+import { memberName } from '../raft-cluster/system.ts';
+import { actionsOf, plannedScenario, withOwnProperties } from './own-properties.ts';
 import type { PlannedRun } from './own-properties.ts';
 import { propertiesOf } from './known-properties.ts';
+import { exactRange } from '../configuration/defaults.ts';
+import { FEATURE_NAMES } from '../file/scenario-keywords.ts';
+import { withSetting } from '../settings/paths.ts';
 
-/** The settings, the network and the clients under which the four properties are documented. It has no faults. */
-export const DOCUMENTED_SCENARIO = `
+/** The settings, the network and the clients of a run whose input has only a plan. Users' examples depend on them. */
+export const PLAIN_SCENARIO = `
 name: documented
 summary: controllers with the documented settings on a 50–200 ms network
 system: controllers
@@ -36,41 +37,59 @@ workload: { clients: 4, rate: 1.5/s, queue: 64, visits: 1/s }
 acceptance: drawn
 `;
 
-const SPARES = 2;
+/** The default number of voters in such a run. */
+export const PLAIN_NODES = 3;
+
+const PLAIN_SPARES = 2;
 
 /** The max threshold of the leaderless warning for which runs are made long enough to reach it. */
 const MAX_WARNING: Micros = 300 * SECOND;
 
-/** What a generator of plans needs in order to test the documented properties with one size of cluster. */
+/** The input of one run of the gate for the documented properties. */
+export interface DocumentedInput {
+  readonly seed: number;
+  /** The faults and the operator's requests that the run has besides those that its seed generates. */
+  readonly plan: FaultPlan;
+  /** The run's features of the default scenario, such as `eviction`. If absent, the seed generates no faults at all. */
+  readonly features?: readonly string[];
+  /** Whether a run with `features` has the trials of the default scenario. Default: false. */
+  readonly trials?: boolean;
+}
+
+/** The default scenario and {@link PLAIN_SCENARIO}, both possibly with other settings. */
+export interface DocumentedScenarios {
+  readonly standard: Scenario;
+  readonly plain: Scenario;
+}
+
+/** What a gate needs in order to test the documented properties. */
 export interface DocumentedRuns {
-  readonly voters: readonly string[];
-  /** The blank nodes, of which one starts before the first election, and the other among the faults. */
-  readonly spares: readonly string[];
-  /** The node that belongs to another cluster. */
-  readonly foreign: string;
-  /** The node that makes the plan's requests. */
-  readonly operator: string;
-  /** The steps of joins, transfers and snapshots, as states that a fault can wait for. */
-  readonly steps: readonly string[];
-  /** The time in which faults start. */
-  readonly span: Micros;
-  /** Faults that last six times this are long enough for the warning. */
-  readonly timeout: Micros;
+  /** The features that a run may have, each with its share of the default seeds. */
+  readonly features: readonly { readonly name: string; readonly share: number }[];
+  /** The nodes that every run has, and the times and kinds that suit further faults. */
+  readonly further: {
+    readonly nodes: readonly string[];
+    readonly span: Micros;
+    readonly timeout: Micros;
+    readonly kinds: readonly ('isolate' | 'cut' | 'clog' | 'crash' | 'pause')[];
+  };
   /** The main properties, apart from those that the settings rule out. */
   readonly exercise: readonly string[];
   /** Sentences about the main properties that the settings rule out. */
   readonly exemptions: readonly string[];
-  /** Builds the run of a plan, which checks the main properties and those that support them. */
-  specOf(seed: number, plan: FaultPlan): RunSpec<ProcessTypes>;
+  specOf(input: DocumentedInput): RunSpec<ProcessTypes>;
   /** Returns the text of a scenario file with the same run, which checks one property. */
-  fileOf(seed: number, plan: FaultPlan, property: string): string;
+  fileOf(input: DocumentedInput, property: string): string;
 }
 
-/** Describes the runs with `size` initial voters. `scenario` is {@link DOCUMENTED_SCENARIO}, possibly with other settings. */
-export function documentedRuns(scenario: Scenario, size: number, checksConformance = false): DocumentedRuns {
-  const names = Array.from({ length: size + SPARES }, (_, index) => memberName(index));
-  const spares = names.slice(size);
-  const { controller, acceptance, options, profile } = generateRun(scenario, 0, {
+/** Describes the gate's runs. `nodes` is the number of initial voters, unless the seeds draw it. */
+export function documentedRuns(
+  { standard, plain }: DocumentedScenarios,
+  nodes?: number,
+  checksConformance = false,
+): DocumentedRuns {
+  const size = nodes ?? PLAIN_NODES;
+  const { controller, acceptance, options, profile } = generateRun(plain, 0, {
     nodes: size,
     duration: SECOND,
   });
@@ -87,36 +106,73 @@ export function documentedRuns(scenario: Scenario, size: number, checksConforman
   if (hasAcceptance && unworkable.length > 0)
     exempt.set(ACCEPTS_WORK, `its bounds do not apply with ${unworkable.join(', ')}`);
   const timeout = isWarningReached ? Math.round(warnAfter / 2) : 5 * SECOND;
-  const span = 16 * timeout;
-  const starts = spares.map((node, index) => ({
-    at: MILLISECOND + (index * span) / 2,
-    fault: { kind: 'start', node } as const,
-  }));
-  const properties = propertiesOf('controllers', {}, hasAcceptance)
-    .filter(({ headline, tier }) => headline !== undefined && (checksConformance || tier !== 'conformance'))
-    .map(({ id }) => id);
-  const cluster = withOwnProperties(scenario, []);
-  const runOf = (seed: number, { faults, requests }: FaultPlan): PlannedRun => {
-    const plan = { faults: [...starts, ...faults], requests };
-    return { seed, nodes: size, spares: SPARES, duration: span, plan };
+  const checked = propertiesOf('controllers', {}, hasAcceptance).filter(
+    ({ tier }) => checksConformance || tier !== 'conformance',
+  );
+  const cluster = withOwnProperties(plain, []);
+  const base = withSetting(
+    nodes === undefined ? standard : withSetting(standard, ['cluster', 'nodes'], exactRange(nodes)),
+    ['chaos', 'episodes'],
+    // That episode lasts until the warning.
+    standard.chaos?.episodes?.filter((name) => isWarningReached || name !== 'isolateLeader'),
+  );
+  const plainRun = ({ seed, plan }: DocumentedInput): PlannedRun => {
+    const duration = 16 * timeout;
+    const starts = Array.from({ length: PLAIN_SPARES }, (_, index) => ({
+      at: MILLISECOND + (index * duration) / 2,
+      fault: { kind: 'start', node: memberName(size + index) } as const,
+    }));
+    const whole = { faults: [...starts, ...plan.faults], requests: plan.requests };
+    return { seed, nodes: size, spares: PLAIN_SPARES, duration, plan: whole };
   };
+  const shares = standard.chaos?.features ?? {};
   return {
-    voters: names.slice(0, size),
-    spares,
-    foreign: FOREIGN,
-    operator: OPERATOR,
-    steps: [...PROTOCOLS.join, ...PROTOCOLS.transfer, ...PROTOCOLS.snapshot].map(({ state }) => state),
-    span,
-    timeout,
+    features: FEATURE_NAMES.flatMap((name) => (shares[name] ? { name, share: shares[name] } : [])),
+    further: {
+      nodes: Array.from({ length: base.cluster?.nodes?.[0] ?? 1 }, (_, index) => memberName(index)),
+      span: standard.duration?.[0] ?? SECOND,
+      timeout: 2 * SECOND,
+      kinds: ['isolate', 'cut', 'clog', 'crash', 'pause'],
+    },
     exercise: [...HEADLINES.map(({ property }) => property), ...(hasAcceptance ? [ACCEPTS_WORK] : [])].filter(
       (id) => !exempt.has(id),
     ),
     exemptions: [...exempt].map(([id, why]) => `${id} is not checked: ${why}.`),
-    specOf: (seed, plan) => ({ ...cluster.specOf(runOf(seed, plan)), properties }),
-    fileOf(seed, plan, property) {
-      const run = runOf(seed, { ...plan, faults: plan.faults.filter(canHit) });
-      return printScenario({ ...plannedScenario(scenario, run), properties: [property] });
+    specOf(input) {
+      if (input.features !== undefined) {
+        const spec = cluster.build(generateRun(drawnScenario(base, input), input.seed), true);
+        return { ...spec, properties: checked.map(({ id }) => id) };
+      }
+      const properties = checked.filter(({ headline }) => headline !== undefined).map(({ id }) => id);
+      return { ...cluster.specOf(plainRun(input)), properties };
     },
+    fileOf({ plan, ...rest }, property) {
+      const input = { ...rest, plan: { ...plan, faults: plan.faults.filter(canHit) } };
+      const scenario =
+        input.features === undefined ? plannedScenario(plain, plainRun(input)) : drawnScenario(base, input);
+      return printScenario({ ...scenario, properties: [property] });
+    },
+  };
+}
+
+/**
+ * Returns the default scenario with the features, the trials and the further faults of an input.
+ *
+ * @throws {SpecError} if it names a feature that the scenario does not offer
+ */
+function drawnScenario(
+  { exercise: _exercise, ...base }: Scenario,
+  { seed, plan, features = [], trials = false }: DocumentedInput,
+): Scenario {
+  const { trialsFor, features: offered = {}, ...chaos } = base.chaos ?? {};
+  const unknown = features.find((name) => !Object.hasOwn(offered, name));
+  if (unknown !== undefined) throw new SpecError('features', `these runs have no feature '${unknown}'`);
+  const drawn = Object.fromEntries(features.map((name) => [name, 1]));
+  return {
+    ...base,
+    seed,
+    chaos: { ...chaos, features: drawn, ...(trials && trialsFor && { trialsFor }) },
+    faults: actionsOf(plan),
   };
 }
 

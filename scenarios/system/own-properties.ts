@@ -138,15 +138,24 @@ export function plannedScenario(
   base: Scenario,
   { seed, nodes, spares = 0, duration, plan }: PlannedRun,
 ): Scenario {
-  const wrong = validateRequests(plan.requests);
-  if (wrong !== null) throw new SpecError('plan', wrong);
   return {
     ...withSetting(base, ['chaos'], undefined),
     seed,
     cluster: { ...base.cluster, nodes: exactRange(nodes), spares: exactRange(spares) },
     duration: exactRange(duration),
-    faults: [...plan.faults, ...plan.requests.map(operatorAction)],
+    faults: actionsOf(plan),
   };
+}
+
+/**
+ * Returns the entries of a scenario's `faults` that have a plan.
+ *
+ * @throws {SpecError} if a request of the plan is invalid
+ */
+export function actionsOf({ faults, requests }: FaultPlan): readonly ScenarioAction[] {
+  const wrong = validateRequests(requests);
+  if (wrong !== null) throw new SpecError('plan', wrong);
+  return [...faults, ...requests.map(operatorAction)];
 }
 
 function plannedInput(base: Scenario, run: PlannedRun): GeneratedRun {

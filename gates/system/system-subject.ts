@@ -1,9 +1,9 @@
+import type { GateCommand, Seed } from '../../reports/index.ts';
 import type { RunRequest } from '../../runner/backend/run-request.ts';
-import type { RepeatedRun, SimulationBackend } from '../../runner/backend/simulation-backend.ts';
-import type { GateCommand, RecheckReport, Seed, Verdict } from '../../reports/index.ts';
-import type { ObligationResult, PropertyInfo, RunResult, SystemInput } from '../../sim/index.ts';
+import type { SimulationBackend } from '../../runner/backend/simulation-backend.ts';
+import type { ObligationResult, RunResult, SystemInput } from '../../sim/index.ts';
+import type { GateSubject } from '../loop/subject.ts';
 import type { TestLocation } from '../test-location.ts';
-import type { ObservedRun } from '../gate-evidence.ts';
 
 /** The test that a gate is in, and the gate's options for failures. */
 export interface GateTest {
@@ -11,24 +11,10 @@ export interface GateTest {
   readonly failure: Pick<RunRequest, 'shrinkMs' | 'nearbyRuns' | 'rerunCommand'>;
 }
 
-/** The system or scenario that a gate tests, with the operations that the gate needs. */
-export interface GateSubject {
-  readonly properties: readonly PropertyInfo[];
-  /** The ids of the properties that must be exercised, if the gate does not name them. */
-  readonly required: readonly string[];
-  /** The seeds that a scenario file asks for, if any. */
-  readonly seeds?: readonly Seed[];
-  run(seed: Seed): Promise<ObservedRun>;
-  /** Repeats the run of a seed to check determinism. `first` is its earlier result. */
-  repeat(seed: Seed, first: RunResult): Promise<RepeatedRun>;
-  /** Reruns a failing seed with the runner, which writes its files and shrinks it. Returns the report. */
-  report(seed: Seed, failed: RunResult): Promise<string>;
+/** A system or a scenario, which the runner can open. */
+export interface SystemSubject extends GateSubject {
   /** Prepares the subject for the runner's campaigns. `seed` is the first seed. */
   campaign(seed: number): Promise<CampaignSubject>;
-  /** Checks the fix of a shrunk scenario. Returns the test's message if a run fails. Absent if there is no check. */
-  recheck?(): Promise<string | RecheckReport>;
-  /** Replays a trace with the runner, and returns its verdict and report. */
-  replay(trace: string): Promise<{ readonly verdict: Verdict; readonly text: string }>;
 }
 
 /** The inputs of a gate in which fast-check draws a part of each run. */

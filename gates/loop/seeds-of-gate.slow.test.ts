@@ -2,7 +2,7 @@ import { rmSync } from 'node:fs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { directoryOf } from '../run/counterexample-files.ts';
 import { seedsOfGate } from './seeds-of-gate.ts';
-import { runGate } from './system-gate.ts';
+import { runGate } from '../system/system-gate.ts';
 
 const fresh = { seed: '1000' };
 const none = { seed: null };

@@ -1,6 +1,6 @@
-import { closestMatch } from '../sim/format/yaml/closest-match.ts';
-import type { ObligationResult } from '../sim/index.ts';
-import { doubt } from '../sim/property/obligations.ts';
+import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import type { ObligationResult } from '../../sim/index.ts';
+import { doubt } from '../../sim/property/obligations.ts';
 
 /** The subject of the doubts about a gate as a whole. */
 export const THE_GATE = 'the gate';

@@ -15,16 +15,16 @@ export interface Bounds {
 const FIRST_PROGRESS_MS = 5_000;
 const MAX_PROGRESS_INTERVAL_MS = 60_000;
 
-/**
- * Returns the limits that follow from a gate's options. `runs` is the default if they give neither a number
- * of runs nor a budget.
- */
-export function boundsOf(
-  given: { readonly runs?: number | undefined; readonly budget?: string | undefined },
-  runs: number,
-): Bounds {
+/** The number of runs of a gate whose options give neither that nor a budget. */
+const DEFAULT_RUNS = 100;
+
+/** Returns the limits that follow from a gate's options. */
+export function boundsOf(given: {
+  readonly runs?: number | undefined;
+  readonly budget?: string | undefined;
+}): Bounds {
   const budgetMs = given.budget === undefined ? null : durationValue('budget', given.budget) / 1000;
-  return { runs: given.runs ?? (budgetMs === null ? runs : null), budgetMs };
+  return { runs: given.runs ?? (budgetMs === null ? DEFAULT_RUNS : null), budgetMs };
 }
 
 /** Parses a gate's option `shrinkFor`. Returns milliseconds, or null for the default budget. */

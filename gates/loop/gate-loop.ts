@@ -1,0 +1,99 @@
+import { formatCount, neverRuns, resultOf } from '../../reports/index.ts';
+import type { Seed } from '../../reports/index.ts';
+import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
+import { doubt } from '../../sim/property/obligations.ts';
+import { printNow } from '../announce-failure.ts';
+import type { TestLocation } from '../test-location.ts';
+import { GateEvidence } from './gate-evidence.ts';
+import { THE_GATE } from './option-doubts.ts';
+import { RunBudget } from './run-budget.ts';
+import type { Bounds } from './run-budget.ts';
+import type { GateSeeds } from './seeds-of-gate.ts';
+import type { GateSubject } from './subject.ts';
+import { awaited } from './task.ts';
+import type { Task } from './task.ts';
+
+/** Which runs a gate makes, and what it demands of them. */
+export interface GateTerms extends GateSeeds {
+  readonly location: TestLocation;
+  /** The trace to replay instead of making runs. */
+  readonly replay: string | null;
+  /** The limits of the consecutive seeds. The subject's own seeds run in any case. */
+  readonly bounds: Bounds;
+  readonly exercise: readonly string[] | undefined;
+  readonly requireComplete: boolean | undefined;
+  /** Whether the gate has one run, which may test nothing by chance. */
+  readonly isSingleRun: boolean;
+  /** Set if this process takes every `of`-th seed. Taking turns keeps shards even if a budget ends them early. */
+  readonly shard?: { readonly number: number; readonly of: number } | undefined;
+}
+
+/** What a gate has found. */
+export interface GateOutcome {
+  /** The test's error message, or null if the gate passes. */
+  readonly problem: string | null;
+  readonly hashes: readonly string[];
+  readonly evidence: GateEvidence;
+  readonly elapsedMs: number;
+}
+
+/** The loop of every form of gate: it runs one seed after another up to the first failure, and prints the verdict. */
+export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutcome> {
+  const { location, own, from, bounds, shard, requireComplete } = terms;
+  const shareOf = (total: number): number => Math.ceil((total - (shard?.number ?? 1) + 1) / (shard?.of ?? 1));
+  const total = bounds.runs === null ? null : shareOf(own.length + bounds.runs);
+  const budget = new RunBudget({ ...bounds, runs: total });
+  const evidence = new GateEvidence(location.test);
+  const hashes: string[] = [];
+  const end = (problem: string | null, text?: string): GateOutcome => {
+    if (problem === null && text !== undefined) console.log(text);
+    return { problem, hashes, evidence, elapsedMs: budget.elapsedMs };
+  };
+  if (terms.replay !== null) {
+    const { verdict, hash, text } = yield* awaited(subject.replay(terms.replay));
+    hashes.push(hash);
+    return end(resultOf(verdict, requireComplete) === 'passed' ? null : text, text);
+  }
+  evidence.tally.addDoubts(subject.doubts);
+  for (let index = (shard?.number ?? 1) - 1; ; index += shard?.of ?? 1) {
+    // A shard may have no run at all.
+    const isBeyond = bounds.runs !== null && index >= Math.max(1, own.length + bounds.runs);
+    if (isBeyond || !(budget.allows(hashes.length) || index <= own.length)) break;
+    const seed: Seed = own[index] ?? from + index - own.length;
+    const observed = yield* awaited(subject.run(seed));
+    const { result } = observed;
+    hashes.push(result.hash);
+    evidence.add(observed, observed.seed ?? seed, observed.checked ?? subject.properties);
+    // One run that passes is repeated, and every run that fails.
+    if (hashes.length === 1 || result.violation !== null) {
+      const { result: second, causes } = yield* awaited(subject.repeat(seed, result));
+      if (!isSameRun(result, second))
+        return end([differenceOf(`seed ${observed.seed ?? seed}`, result, second), ...causes].join('\n'));
+    }
+    if (result.violation !== null) {
+      const position = `Run ${hashes.length}${total === null ? '' : ` of ${total}`} was the first to fail`;
+      return end(yield* awaited(subject.report(seed, result, position)));
+    }
+    const progress = budget.progressMessage(hashes.length);
+    if (progress !== null) printNow(`${location.test}: ${progress}`);
+  }
+  const made = `${formatCount(hashes.length, 'run')}${total === null ? '' : ` of ${total.toLocaleString('en')}`}`;
+  if (budget.wasCut) {
+    const cut = `the test's time limit left time for ${made}. Raise its timeout: test(name, { timeout: 0 }, …).`;
+    evidence.tally.addDoubts([doubt(THE_GATE, cut)]);
+  }
+  const isShort = !budget.wasCut && total !== null && hashes.length < total;
+  const recheck = yield* awaited(subject.recheck?.());
+  if (typeof recheck === 'string') return end(recheck);
+  const { programs = [] } = evidence.tally.state().evidence ?? {};
+  const { fails, text } = evidence.verdict({
+    // Other shards may have exercised what this one has not.
+    required: shard === undefined ? (terms.exercise ?? subject.required) : [],
+    isPart: shard !== undefined,
+    isSingleRun: terms.isSingleRun && (terms.exercise ?? []).length === 0 && !programs.some(neverRuns),
+    requiresComplete: requireComplete,
+    recheck,
+    warnings: isShort ? [`its budget has ended the gate after ${made}`] : [],
+  });
+  return end(fails ? text : null, text);
+}
