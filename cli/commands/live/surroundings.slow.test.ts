@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -45,6 +45,27 @@ describe.runIf(ON_LINUX)('a running controller', () => {
     child.kill('SIGTERM');
     await closed;
     expect(existsSync(join(dataDir, 'process'))).toBe(false);
+  });
+
+  it('stops with 0 although its data directory has become read-only', async () => {
+    // Modes do not bind root unless it gives up this capability.
+    const [command, ...options] =
+      process.getuid?.() === 0 ? ['setpriv', '--bounding-set=-dac_override'] : ['env'];
+    const { child, closed, dataDir } = await startedWith(
+      command,
+      ...options,
+      process.execPath,
+      BIN,
+      ...CONTROLLER,
+    );
+    chmodSync(dataDir, 0o500);
+    child.kill('SIGTERM');
+    const exit = await closed;
+    chmodSync(dataDir, 0o700);
+    expect({ exit, hasStaleLock: existsSync(join(dataDir, 'process')) }).toEqual({
+      exit: [0, null],
+      hasStaleLock: true,
+    });
   });
 
   it('exits with 2 and the cause when its data directory is deleted', async () => {
