@@ -24,6 +24,21 @@ const TIMER_CAUSES: readonly Cause[] = TIMERS.map((name) => `${name} timer` as c
  */
 const REPEATS_CHECKED = 3;
 
+/** Frequent inputs that other components handle. Unless Raft's state changes, its rules have nothing to check. */
+const BESIDE_RAFT: ReadonlySet<Cause> = new Set<Cause>([
+  'gossip timer',
+  'gossip-ping',
+  'gossip-ack',
+  'gossip-ping-request',
+  'discovery timer',
+  'hello',
+  'hello-answer',
+  'founding-chosen',
+  'founding-chosen-ack',
+  'expiry timer',
+  'repair timer',
+]);
+
 /** The step that a member is taking. Each member has one such object, which is reused for every step. */
 class CurrentStep implements ControllerStep {
   readonly node: number;
@@ -278,6 +293,8 @@ export class StepMonitor implements ClusterMonitor {
         raft = this.rulesFor(step).raft;
       } else if (step.was.cluster === 0 && step.from >= 0) {
         // A blank controller does not pass messages to its Raft.
+        raft = [];
+      } else if (step.before === step.after && BESIDE_RAFT.has(step.cause)) {
         raft = [];
       }
     }

@@ -86,8 +86,8 @@ export const CONTROLLER_TIMER_RULES: readonly Rule<ControllerStep>[] = [
     check(step) {
       const { joining, operating } = step.is.membership;
       return (
-        findLateTimer(step, BIT.joining, joining.wakeAt, joinDeadlines(joining)) ??
-        findLateTimer(step, BIT.operating, operating.wakeAt, operatorDeadlines(operating))
+        findLateTimer(step, BIT.joining, joining.wakeAt, joinDeadline(joining)) ??
+        findLateTimer(step, BIT.operating, operating.wakeAt, operatorDeadline(operating))
       );
     },
     expected: 'a timer for the earliest deadline',
@@ -171,42 +171,35 @@ function haveCorrectDeadlines<K extends string>(
 
 type Membership = ControllerState['membership'];
 
-function joinDeadlines({ forwarding, leading: { job, unbound }, target }: Membership['joining']): Micros[] {
-  return [
-    ...forwardingDeadlines(forwarding.pending),
-    ...(job === null ? [] : [job.deadline, job.retryAt]),
-    ...unbound.flatMap(({ deadline, retryAt, address, failure }) =>
-      address === null && failure === null ? [deadline, retryAt] : [retryAt],
-    ),
+function joinDeadline({ forwarding, leading: { job, unbound }, target }: Membership['joining']): Micros {
+  let earliest = Math.min(
+    forwardingDeadline(forwarding.pending),
     target.durable.reservation?.expiresAt ?? Infinity,
-  ];
-}
-
-function operatorDeadlines({ forwarding, serving }: Membership['operating']): Micros[] {
-  return [
-    ...forwardingDeadlines(forwarding.pending),
-    ...serving.operations.flatMap(({ deadline, retryAt, waiting }) =>
-      waiting ? [deadline] : [deadline, retryAt],
-    ),
-  ];
-}
-
-function forwardingDeadlines(
-  pending: readonly Readonly<Record<'deadline' | 'retryAt' | 'succeededAt', number>>[],
-): Micros[] {
-  return pending.flatMap(({ deadline, retryAt, succeededAt }) =>
-    succeededAt < 0 ? [deadline, retryAt] : [deadline],
   );
+  if (job !== null) earliest = Math.min(earliest, job.deadline, job.retryAt);
+  for (const { deadline, retryAt, address, failure } of unbound)
+    earliest = Math.min(earliest, retryAt, address === null && failure === null ? deadline : Infinity);
+  return earliest;
+}
+
+function operatorDeadline({ forwarding, serving }: Membership['operating']): Micros {
+  let earliest = forwardingDeadline(forwarding.pending);
+  for (const { deadline, retryAt, waiting } of serving.operations)
+    earliest = Math.min(earliest, deadline, waiting ? Infinity : retryAt);
+  return earliest;
+}
+
+function forwardingDeadline(
+  pending: readonly Readonly<Record<'deadline' | 'retryAt' | 'succeededAt', number>>[],
+): Micros {
+  let earliest = Infinity;
+  for (const { deadline, retryAt, succeededAt } of pending)
+    earliest = Math.min(earliest, deadline, succeededAt < 0 ? retryAt : Infinity);
+  return earliest;
 }
 
 /** `wakeAt` is the local time for which the component believes that it has set the timer. */
-function findLateTimer(
-  step: RaftStep,
-  timer: number,
-  wakeAt: Micros,
-  deadlines: readonly Micros[],
-): string | null {
-  const earliest = Math.min(...deadlines);
+function findLateTimer(step: RaftStep, timer: number, wakeAt: Micros, earliest: Micros): string | null {
   if (wakeAt > earliest) return `sets its ${nameOf(timer)} timer for later than a pending deadline`;
   if (earliest === Infinity) return null;
   return findMissingTimer(step, timer) ?? findWrongDelay(step, timer, Math.max(0, wakeAt - step.now));

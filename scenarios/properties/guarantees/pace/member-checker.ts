@@ -1,6 +1,7 @@
 import { Activity } from './record/activity.ts';
 import { Leadership } from './record/leadership.ts';
 import type { StepChecker } from './record/step-recorder.ts';
+import { replicationIn } from './record/step.ts';
 import type { Step } from './record/step.ts';
 import { ClientRequests } from './speed/client-requests.ts';
 import { checkControllerWork } from './speed/controller-work.ts';
@@ -35,7 +36,7 @@ export class MemberChecker implements StepChecker {
   }
 
   check(step: Step): void {
-    const { input, before, after, was, is } = step;
+    const { before, after, was, is } = step;
     // Four in ten steps only take note of a peer's status heartbeat.
     const isQuiet = step.sent.length === 0 && step.saves.length === 0 && step.responses.length === 0;
     if (isQuiet && step.cause === 'heartbeat' && before === after && !step.hasNotes) return;
@@ -49,7 +50,8 @@ export class MemberChecker implements StepChecker {
     }
     this.replication?.check(step);
     this.timers.check(step);
-    if (input?.kind === 'append' || input?.kind === 'snapshot') checkFollowing(step, input, verdicts);
+    const received = replicationIn(step);
+    if (received !== undefined) checkFollowing(step, received, verdicts);
     checkApplying(step, verdicts);
     this.elections.check(step, earlier);
     this.requests.check(step, this.leadership);

@@ -75,7 +75,8 @@ export class OwnWork {
   private checkRetries(activity: Activity, { fixed, raft, cluster, membership }: ControllerState): void {
     const { join, operate } = fixed.settings;
     const { joining, operating } = membership;
-    if (raft.leader >= 0 && raft.leader !== this.node) {
+    const isForwarding = joining.forwarding.pending.length + operating.forwarding.pending.length > 0;
+    if (isForwarding && raft.leader >= 0 && raft.leader !== this.node) {
       for (const [kind, { pending }, interval] of [
         ['join-ask', joining.forwarding, join.retryInterval],
         ['operate-ask', operating.forwarding, operate.retryInterval],

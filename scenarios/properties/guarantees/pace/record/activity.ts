@@ -1,6 +1,6 @@
 import type { ControllerMessage } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
-import { isAddressee, isFreeToChange } from './step.ts';
+import { isFreeToChange, isFromLeader } from './step.ts';
 import type { MessageOf, Step } from './step.ts';
 
 /** The true times at which one member last did, or learned, the things that restart its deadlines. */
@@ -42,7 +42,7 @@ export class Activity {
 
   /** Records a step. */
   add(step: Step): void {
-    const { at, input, before, after } = step;
+    const { at, before, after } = step;
     if (before !== after) {
       const { applied } = before.replica;
       if (applied >= before.commit || applied !== after.replica.applied) this.appliedAt = at;
@@ -54,13 +54,11 @@ export class Activity {
       if (!isSame) this.changedAt = at;
       if (after.role.kind === 'leader' && !isFreeToChange(after)) this.busyAt = at;
       if (before.role.kind !== after.role.kind) this.yieldedAt = at;
-      const isReplication = input?.kind === 'append' || input?.kind === 'snapshot';
-      if (isReplication && isAddressee(step, input) && input.term >= before.durable.term) this.heardAt = at;
+      if (isFromLeader(step)) this.heardAt = at;
     }
     if (step.cause === 'repair timer') this.repairedAt = at;
     else if (step.cause === 'hello' || step.cause === 'hello-answer') this.greetedAt = at;
-    for (const { to, message } of step.sent) {
-      const { kind } = message;
+    for (const { to, kind, message } of step.sent) {
       if (kind === 'heartbeat') this.beatAt[to] = at;
       else if (kind === 'append' || kind === 'snapshot') this.replicatedAt[to] = at;
       else if (kind === 'vote-response') this.addVote(step, message);

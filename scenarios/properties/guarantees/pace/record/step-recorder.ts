@@ -1,11 +1,10 @@
-import type { ControllerMessage } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
 import { asController, asMember } from '../../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
 import type { ClusterMonitor, Payload, View } from '../../../cluster.ts';
 import { TIMERS } from '../../../conformance/steps/step.ts';
 import { MESSAGE_KINDS } from '../waste/message-reasons.ts';
-import type { Cause, Step } from './step.ts';
+import type { Cause, Sent, Step } from './step.ts';
 
 /** Checks the steps of one member, from its start until it stops or becomes another member. */
 export interface StepChecker {
@@ -56,7 +55,7 @@ export class StepRecorder<C extends StepChecker> implements ClusterMonitor {
 
   onSend(from: number, to: number, payload: Payload): void {
     const step = this.recordings[from]?.step;
-    step?.sent.push({ to, message: payload as ControllerMessage, afterSaves: step.saves.length });
+    step?.sent.push({ to, kind: payload.kind, message: payload, afterSaves: step.saves.length } as Sent);
   }
 
   onRespond(node: number, id: number, body: ClusterTypes['Response']): void {

@@ -7,10 +7,16 @@ import type { Timer } from '../../../conformance/steps/step.ts';
 /** The input of a step: the kind of a message or request, or a timer. */
 export type Cause = Payload['kind'] | `${Timer} timer`;
 
-/** A message to another member or to a discovery service. */
-export interface Sent {
+/**
+ * A message to another member or to a discovery service. Messages have many hidden classes in V8, so reading their
+ * `kind` is slow. The checks read the copy here, and the `cause` of a step.
+ */
+export type Sent = { [K in ControllerMessage['kind']]: SentOf<K> }[ControllerMessage['kind']];
+
+interface SentOf<K extends ControllerMessage['kind']> {
   readonly to: number;
-  readonly message: ControllerMessage;
+  readonly kind: K;
+  readonly message: MessageOf<K>;
   /** The number of saves in the step for which the message has waited. */
   readonly afterSaves: number;
 }
@@ -45,6 +51,19 @@ export interface Step {
 /** A message of one kind. */
 export type MessageOf<K extends ControllerMessage['kind']> = Extract<ControllerMessage, { readonly kind: K }>;
 
+/** Returns the message that is the input of a step, if it is of this kind. */
+export function receivedIn<K extends ControllerMessage['kind']>(
+  { cause, input }: Step,
+  kind: K,
+): MessageOf<K> | undefined {
+  return cause === kind ? (input as MessageOf<K>) : undefined;
+}
+
+/** Returns the input of a step if it is a leader's append or snapshot. */
+export function replicationIn(step: Step): MessageOf<'append' | 'snapshot'> | undefined {
+  return receivedIn(step, 'append') ?? receivedIn(step, 'snapshot');
+}
+
 /** Returns the first message of a kind that a step has sent to a node, or to any node if `to` is -1. */
 export function sentIn<K extends ControllerMessage['kind']>(
   { sent }: Step,
@@ -52,7 +71,7 @@ export function sentIn<K extends ControllerMessage['kind']>(
   to: number,
 ): MessageOf<K> | undefined {
   for (const each of sent)
-    if (each.message.kind === kind && (to < 0 || each.to === to)) return each.message as MessageOf<K>;
+    if (each.kind === kind && (to < 0 || each.to === to)) return each.message as MessageOf<K>;
   return undefined;
 }
 
@@ -73,4 +92,10 @@ export function isFreeToChange({ role, configuration, commit, fixed }: MemberSta
     Math.max(configuration.index, role.firstIndex) <= commit &&
     role.proposals.length < fixed.options.maxPending
   );
+}
+
+/** Returns whether the input of a step is an append or a snapshot of a current leader. */
+export function isFromLeader(step: Step): boolean {
+  const received = replicationIn(step);
+  return received !== undefined && isAddressee(step, received) && received.term >= step.before.durable.term;
 }

@@ -2,11 +2,11 @@
 import type { ClientRequest } from '../../../../../core/controller/index.ts';
 import type { LogIndex } from '../../../../../core/raft/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
-import { unwrapped } from '../../../../raft-cluster/types.ts';
+
 import { FORWARDED_WITHIN } from '../../../bounds.ts';
 import type { Payload } from '../../../cluster.ts';
 import type { Leadership } from '../record/leadership.ts';
-import { sentIn } from '../record/step.ts';
+import { receivedIn, sentIn } from '../record/step.ts';
 import type { Step } from '../record/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 import { writtenIndexIn } from './replication.ts';
@@ -53,17 +53,18 @@ export class ClientRequests {
 
   /** Checks a step. `leadership` is null unless the member leads after it. */
   check(step: Step, leadership: Leadership | null): void {
-    const request = clientRequestIn(step.input);
+    const request = clientRequestIn(step);
     if (request === null && this.open.length === 0) return;
     const arrived = request === null ? null : this.add(step, request);
-    if (step.input?.kind === 'forward-response') this.onLeaderResponse(step, step.input.response);
+    const relayed = receivedIn(step, 'forward-response');
+    if (relayed !== undefined) this.onLeaderResponse(step, relayed.response);
     for (const { id, at, body } of step.responses) {
       const ended = this.onResponse(step, body, (each) => each.id === id);
       if (ended !== null && body.kind === 'result')
         this.verdicts.report.measure('writeMs', Math.round((at - ended.arrivedAt) / 1000));
     }
-    for (const { to, message } of step.sent) {
-      if (message.kind !== 'forward-response') continue;
+    for (const { to, kind, message } of step.sent) {
+      if (kind !== 'forward-response') continue;
       const { response } = message;
       const matches = ({ from, tag }: OpenRequest): boolean => from === to && tag === response.tag;
       // The network can duplicate a request, and the copy can be refused or served while the original waits.
@@ -178,11 +179,10 @@ export class ClientRequests {
   }
 }
 
-function clientRequestIn(input: Payload | null): ClientRequest | null {
-  if (input === null) return null;
-  const request = unwrapped(input);
-  const { kind } = request;
-  return kind === 'command' || kind === 'read' || kind === 'open-session' ? request : null;
+function clientRequestIn(step: Step): ClientRequest | null {
+  const { cause, input } = step;
+  if (cause === 'command' || cause === 'read' || cause === 'open-session') return input as ClientRequest;
+  return receivedIn(step, 'forward')?.request ?? null;
 }
 
 /** Returns whether a member has a reason to refuse a request, beside which `others` are open, and names its leader. */

@@ -5,7 +5,7 @@ import { transferWithin } from '../../../bounds.ts';
 import type { MemberState } from '../../../cluster.ts';
 import { isVoterIn, lastIndexOf, majorityOf, termOf } from '../../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
-import { isAddressee, isCampaigning, sentIn } from '../record/step.ts';
+import { isAddressee, isCampaigning, isFromLeader, sentIn } from '../record/step.ts';
 import type { MessageOf, Step } from '../record/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
@@ -26,12 +26,11 @@ export class Elections {
 
   /** Checks a step. `leadership` is null unless the member has led before it. */
   check(step: Step, leadership: Leadership | null): void {
-    const { input, before, after } = step;
-    if (input?.kind === 'append' || input?.kind === 'snapshot') {
-      if (isAddressee(step, input) && input.term >= before.durable.term) this.heardAt = step.now;
-    } else if (input?.kind === 'vote') this.checkVoter(step, input);
-    else if (input?.kind === 'vote-response') this.checkCandidate(step, input);
-    else if (input?.kind === 'timeout-now') this.checkTarget(step, input);
+    const { cause, input, before, after } = step;
+    if (isFromLeader(step)) this.heardAt = step.now;
+    else if (cause === 'vote') this.checkVoter(step, input as MessageOf<'vote'>);
+    else if (cause === 'vote-response') this.checkCandidate(step, input as MessageOf<'vote-response'>);
+    else if (cause === 'timeout-now') this.checkTarget(step, input as MessageOf<'timeout-now'>);
     if (before.role.kind === 'follower' && before !== after) this.checkFollower(step);
     if (before.role !== after.role) this.checkRole(step, leadership);
   }

@@ -4,7 +4,7 @@ import type { ClusterLog } from '../../../cluster.ts';
 import { hasMember, isVoterIn, lastIndexOf, termOf } from '../../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
 import type { PeerStream } from '../record/peer-stream.ts';
-import { sentIn } from '../record/step.ts';
+import { receivedIn, sentIn } from '../record/step.ts';
 import type { MessageOf, Sent, Step } from '../record/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
@@ -25,8 +25,9 @@ export class Replication {
 
   /** Checks a step after which the member leads, and adds its messages to the record of the leadership. */
   check(step: Step): void {
-    const { input, before, after } = step;
-    const hasResponse = input?.kind === 'append-response' && this.recordResponse(step, input);
+    const { before, after } = step;
+    const response = receivedIn(step, 'append-response');
+    const hasResponse = response !== undefined && this.recordResponse(step, response);
     if (step.sent.length > 0) {
       if (this.emptyAppends.length > 0) this.emptyAppends = [];
       for (const sent of step.sent) this.checkMessage(step, sent);
@@ -58,8 +59,8 @@ export class Replication {
   }
 
   private checkMessage(step: Step, sent: Sent): void {
-    const { to, message } = sent;
-    if (message.kind === 'append') {
+    const { to, kind, message } = sent;
+    if (kind === 'append') {
       const stream = this.leadership.streamTo(to, message.to);
       if (stream.phase === 'due') this.checkProbe(step, to, stream, message);
       else if (message.entries.length > 0) this.checkEntries(step, sent, stream, message);
@@ -67,7 +68,7 @@ export class Replication {
       if (message.commit < step.before.commit)
         this.verdicts.fail('writes-are-prompt', step, 'sends an outdated commit index', to);
       stream.onAppend(message);
-    } else if (message.kind === 'snapshot') {
+    } else if (kind === 'snapshot') {
       const stream = this.leadership.streamTo(to, message.to);
       if (!needsSnapshot(step, stream)) this.waste(step, to, 'a snapshot without need');
       stream.onSnapshot(message.snapshot.index, step.now);
@@ -234,9 +235,9 @@ function mayWithhold({ before, after }: Step, peer: number, incarnation: number)
 }
 
 /** Returns the index of the entry whose commit the receiver of a response waits for, or 0. */
-function awaitedIndexIn({ message }: Sent): LogIndex {
-  if (message.kind === 'operate-done' || message.kind === 'join-done') return message.index;
-  return message.kind === 'forward-response' ? writtenIndexIn(message.response) : 0;
+function awaitedIndexIn({ kind, message }: Sent): LogIndex {
+  if (kind === 'operate-done' || kind === 'join-done') return message.index;
+  return kind === 'forward-response' ? writtenIndexIn(message.response) : 0;
 }
 
 /** Returns the index of the entry that a response to a client acknowledges, or 0. */

@@ -1,7 +1,8 @@
 // Property: no-needless-messages, apart from a leader's appends and snapshots.
-import type { ControllerMessage, ControllerState, LeaderView } from '../../../../../core/controller/index.ts';
+import type { ControllerState, LeaderView } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
 import { isVoterIn, memberOf } from '../../../tracking/log-reading.ts';
+import { receivedIn, replicationIn } from '../record/step.ts';
 import type { Cause, MessageOf, Sent, Step } from '../record/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 import { PASSED_ON, REASONS } from './message-reasons.ts';
@@ -24,58 +25,53 @@ export class Messages {
 
   /** Checks the messages of a step. */
   check(step: Step): void {
-    const { input, sent } = step;
+    const { sent } = step;
     if (step.hasNotes && this.reported.length > 0) this.reported = [];
-    if (input?.kind === 'gossip-ack' && input.relay === null && input.sequence === this.probe.sequence)
-      this.probe.isAnswered = true;
+    const ack = receivedIn(step, 'gossip-ack');
+    if (ack?.relay === null && ack.sequence === this.probe.sequence) this.probe.isAnswered = true;
     if (sent.length === 0) return;
     this.verdicts.checks['no-needless-messages'].add();
     for (let i = 0; i < sent.length; i += 1) {
       const each = sent[i];
-      if (each === undefined || (each.message.kind === 'append' && step.after.role.kind === 'leader'))
-        continue;
+      if (each === undefined || (each.kind === 'append' && step.after.role.kind === 'leader')) continue;
       const flaw = isRepeated(sent, i, each) ? 'twice' : this.flawOf(step, each);
       if (flaw === null) continue;
-      const what = `sends ${this.verdicts.name(each.to)} the message '${each.message.kind}' ${flaw}`;
+      const what = `sends ${this.verdicts.name(each.to)} the message '${each.kind}' ${flaw}`;
       this.verdicts.fail('no-needless-messages', step, what, each.to);
     }
     if (step.cause === 'heartbeat timer') this.hasDenied = false;
   }
 
   /** Returns why a message is needless, or null if it is not. */
-  private flawOf(step: Step, { to, message }: Sent): string | null {
-    if (message.kind === 'heartbeat') return this.flawOfHeartbeat(step, to, message);
-    const causes = REASONS[message.kind];
+  private flawOf(step: Step, sent: Sent): string | null {
+    const { to, kind, message } = sent;
+    if (kind === 'append-response' && to === step.from && replicationIn(step) !== undefined) return null;
+    if (kind === 'heartbeat') return this.flawOfHeartbeat(step, to, message);
+    const causes = REASONS[kind];
     if (causes !== 'any' && !causes.includes(step.cause) && !restartsSearch(step, causes))
       return 'without a reason';
-    if (causes !== 'any' && step.from >= 0 && to !== step.from && !PASSED_ON.has(message.kind))
-      return 'unasked';
-    if (message.kind === 'append-response') return null;
-    if (message.kind === 'forward') return to === step.before.leader ? null : 'although it does not lead';
-    if (message.kind === 'vote') return this.flawOfVoteRequest(step, to, message);
-    if (message.kind === 'vote-response') this.hasDenied ||= message.preVote && !message.granted;
-    return step.is === undefined ? null : this.flawAtController(step, step.is, to, message);
+    if (causes !== 'any' && step.from >= 0 && to !== step.from && !PASSED_ON.has(kind)) return 'unasked';
+
+    if (kind === 'forward') return to === step.before.leader ? null : 'although it does not lead';
+    if (kind === 'vote') return this.flawOfVoteRequest(step, to, message);
+    if (kind === 'vote-response') this.hasDenied ||= message.preVote && !message.granted;
+    return step.is === undefined ? null : this.flawAtController(step, step.is, sent);
   }
 
-  private flawAtController(
-    step: Step,
-    is: ControllerState,
-    to: number,
-    message: ControllerMessage,
-  ): string | null {
-    if (message.kind === 'sync-request') return this.flawOfSyncRequest(is, message);
-    if (message.kind === 'gossip-ping' || message.kind === 'gossip-ping-request')
-      return this.flawOfProbe(step, is, message);
-    if (message.kind === 'hello' || message.kind === 'lookup' || message.kind === 'join-standing')
+  private flawAtController(step: Step, is: ControllerState, sent: Sent): string | null {
+    const { to, kind, message } = sent;
+    if (kind === 'sync-request') return this.flawOfSyncRequest(is, message);
+    if (kind === 'gossip-ping' || kind === 'gossip-ping-request') return this.flawOfProbe(step, is, message);
+    if (kind === 'hello' || kind === 'lookup' || kind === 'join-standing')
       if (step.before.leader >= 0 && step.after.leader >= 0) return 'although it knows a leader';
+    const retry = retryOf(sent, is);
+    if (retry === null) return null;
     // A member that stays although it has missed its deadline gets a new one, and the message with it.
     const unbound = step.was?.membership.joining.leading.unbound ?? [];
     const isRenewed =
-      message.kind === 'join-bind' &&
-      unbound.some(({ node, deadline }) => node === to && deadline <= step.now);
-    const retry = retryOf(message, is);
-    if (retry === null) return null;
-    const key = `${message.kind} ${'ask' in message ? '' : to} ${is.raft.durable.term} ${retry.subject}`;
+      kind === 'join-bind' && unbound.some(({ node, deadline }) => node === to && deadline <= step.now);
+
+    const key = `${kind} ${'ask' in message ? '' : to} ${is.raft.durable.term} ${retry.subject}`;
     const last = this.attempts.get(key) ?? -Infinity;
     this.attempts.set(key, step.now);
     return step.now - last < retry.interval && !isRenewed
@@ -144,14 +140,13 @@ export class Messages {
 }
 
 /** Returns whether an earlier message of the same step to the same node says the same. */
-function isRepeated(sent: readonly Sent[], position: number, { to, message }: Sent): boolean {
+function isRepeated(sent: readonly Sent[], position: number, { to, kind, message }: Sent): boolean {
   for (let i = 0; i < position; i += 1) {
     const earlier = sent[i];
-    if (earlier?.to !== to || earlier.message.kind !== message.kind) continue;
+    if (earlier?.to !== to || earlier.kind !== kind) continue;
     // The network can duplicate a forwarded request, and each copy gets a response.
-    if (message.kind === 'forward-response') return false;
-    if (REASONS[message.kind] !== 'any' || JSON.stringify(earlier.message) === JSON.stringify(message))
-      return true;
+    if (kind === 'forward-response') return false;
+    if (REASONS[kind] !== 'any' || JSON.stringify(earlier.message) === JSON.stringify(message)) return true;
   }
   return false;
 }
@@ -172,15 +167,15 @@ function isSameView(a: LeaderView | null, b: LeaderView | null): boolean {
 
 /** For a request that is sent until it is answered: what makes two of them the same, and the time between them. */
 function retryOf(
-  message: ControllerMessage,
+  { kind, message }: Sent,
   { fixed: { settings } }: ControllerState,
 ): { readonly subject: string; readonly interval: Micros } | null {
   const interval = settings.join.retryInterval;
-  if (message.kind === 'operate-ask')
+  if (kind === 'operate-ask')
     return { subject: `${message.ask} ${message.term}`, interval: settings.operate.retryInterval };
-  if (message.kind === 'join-ask') return { subject: `${message.ask} ${message.term}`, interval };
-  if (message.kind === 'join-check') return { subject: `${message.join} ${message.layer}`, interval };
-  if (message.kind === 'join-reserve') return { subject: `${message.join}`, interval };
-  if (message.kind === 'join-bind') return { subject: `${message.ticket}`, interval };
-  return message.kind === 'join-standing' ? { subject: '', interval: settings.join.standingInterval } : null;
+  if (kind === 'join-ask') return { subject: `${message.ask} ${message.term}`, interval };
+  if (kind === 'join-check') return { subject: `${message.join} ${message.layer}`, interval };
+  if (kind === 'join-reserve') return { subject: `${message.join}`, interval };
+  if (kind === 'join-bind') return { subject: `${message.ticket}`, interval };
+  return kind === 'join-standing' ? { subject: '', interval: settings.join.standingInterval } : null;
 }
