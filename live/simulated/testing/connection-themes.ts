@@ -43,9 +43,12 @@ function brokenConnections(plan: Plan): void {
 
 /** The first member loses its folder. If the cluster has grown from it, its own list names nobody else. */
 function firstMemberReplaced(plan: Plan): void {
-  const [first = ''] = plan.hosts;
+  const [first = '', ...others] = plan.hosts;
   const at = plan.time(FORMED, FORMED + 5 * SECOND);
   plan.call(at, first, 'loseData', 'lost-folder');
+  // Otherwise, the others often connect before it has had the time to start a cluster.
+  if (plan.random.chance(0.8))
+    plan.inject(at + SECOND / 2, { kind: 'partition', groups: [[first], others], for: 6 * SECOND });
   for (let second = 1; second <= 8; second += 1) plan.call(at + second * SECOND, CLIENT, 'write', first);
 }
 
