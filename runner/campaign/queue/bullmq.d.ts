@@ -71,6 +71,7 @@ declare module 'bullmq' {
 
   interface ConnectionSettings {
     readonly connection: object;
+    readonly skipVersionCheck?: boolean;
   }
 
   interface WorkerSettings extends ConnectionSettings {

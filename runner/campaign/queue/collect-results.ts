@@ -1,5 +1,4 @@
 import type { SlowSeed } from '../../../reports/index.ts';
-import { COMMAND } from '../../../reports/index.ts';
 import type { RunningCampaign } from '../run-source.ts';
 import { deserializeError } from '../../threads/serialized-error.ts';
 import type { QueueServer } from './queue-server.ts';
@@ -7,12 +6,10 @@ import type { SharedSeeds } from './shared-seeds.ts';
 import type { SharedShrinking } from './shared-shrinking.ts';
 import { pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
+import { QueueProgress } from './queue-progress.ts';
 
 /** The interval at which the queue is polled for results. */
 const POLL_MS = 500;
-
-/** How often workers are counted. */
-const COUNT_EVERY_MS = 5_000;
 
 /** How many of the slowest seeds are kept. */
 const SLOWEST = 10;
@@ -48,38 +45,25 @@ export async function collectResults(
   const withRetries = <T>(action: () => Promise<T>): Promise<T | null> =>
     untilInterrupt(() => server.withRetries(action));
   let slowest: readonly SlowSeed[] = [];
-  let workers: number | null = null;
-  let countedAt = elapsed();
-  await withRetries(() => shared.announce());
-  while (tally.runs < total && !interrupt.pressed()) {
-    const result = await withRetries(() => shared.take());
-    if (result !== null) {
-      inputs.add(result.inputs);
-      tally.append(result.state, result.hashes, (failure) => ({ ...failure, files: {} }));
-      slowest = [...slowest, ...result.slowest].sort((a, b) => b.realMs - a.realMs).slice(0, SLOWEST);
-      if (result.fault !== null) throw deserializeError(result.fault);
-      await withRetries(() => shrinking.offer(result.state.failures.kept));
-      if (saveIfDue()) await withRetries(() => shared.removeCounted());
-      continue;
+  const display = new QueueProgress({ tally, progress, elapsed }, shared, log);
+  try {
+    await withRetries(() => shared.announce());
+    while (tally.runs < total && !interrupt.pressed()) {
+      const result = await withRetries(() => shared.take());
+      if (result !== null) {
+        inputs.add(result.inputs);
+        tally.append(result.state, result.hashes, (failure) => ({ ...failure, files: {} }));
+        slowest = [...slowest, ...result.slowest].sort((a, b) => b.realMs - a.realMs).slice(0, SLOWEST);
+        if (result.fault !== null) throw deserializeError(result.fault);
+        await withRetries(() => shrinking.offer(result.state.failures.kept));
+        if (saveIfDue()) await withRetries(() => shared.removeCounted());
+        continue;
+      }
+      display.refresh();
+      await untilInterrupt(() => pause(POLL_MS));
     }
-    for (const refusal of (await withRetries(() => shared.refusals())) ?? [])
-      log(`a worker cannot join: ${refusal}`);
-    if (elapsed() - countedAt > COUNT_EVERY_MS) {
-      countedAt = elapsed();
-      const before = workers;
-      workers = await withRetries(() => shared.workers());
-      if (workers === 0 && before !== 0)
-        log(`no worker is connected: start ${COMMAND} worker with the same --queue, on any machine`);
-    }
-    const ahead = await withRetries(() => shared.runsAhead());
-    const done = tally.runs + (ahead ?? 0);
-    progress.update({
-      done,
-      elapsedMs: elapsed(),
-      ...tally.progress,
-      ...(workers === null ? {} : { workers }),
-    });
-    await untilInterrupt(() => pause(POLL_MS));
+  } finally {
+    display.end();
   }
   return slowest;
 }

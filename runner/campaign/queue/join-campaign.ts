@@ -1,4 +1,4 @@
-import type { Job, Queue } from 'bullmq';
+import type { Job } from 'bullmq';
 import { formatCount } from '../../../reports/index.ts';
 import { asCommandError } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
@@ -10,6 +10,7 @@ import type { QueuedCampaign } from './queued-campaign.ts';
 import { jobOf } from './shared-seeds.ts';
 import { withCleanupTimeout, pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
+import { QueueRefusal } from './server-errors.ts';
 
 /** The interval at which a worker checks whether the campaign is still running. */
 const POLL_MS = 1_000;
@@ -40,6 +41,8 @@ interface WorkerContext {
 export async function joinCampaign(campaign: QueuedCampaign, context: WorkerContext): Promise<void> {
   const { server, host, pool, interrupt, untilInterrupt, log, isWanted } = context;
   const queue = server.queue(queueOf(campaign));
+  const requeue = (rest: SeedRange): Promise<unknown> =>
+    server.withRetries(() => queue.addBulk([jobOf(rest, true)]));
   const completed = { runs: 0, shrunk: 0 };
   const state = { underWay: 0, busyAt: host.clock(), isOver: false, error: null as unknown };
   const end = (): void => {
@@ -50,12 +53,13 @@ export async function joinCampaign(campaign: QueuedCampaign, context: WorkerCont
   const process = async (job: Job, token?: string): Promise<string> => {
     state.underWay += 1;
     try {
-      const result = await resultOf(job, pool, queue, completed);
+      const result = await resultOf(job, pool, requeue, completed);
       if (!state.isOver) return result;
     } catch (error) {
       if (!state.isOver) {
         state.error = error;
-        throw error;
+        // What the server refuses is no fault of the job, which keeps its attempts.
+        if (!(error instanceof QueueRefusal)) throw error;
       }
     } finally {
       state.underWay -= 1;
@@ -70,8 +74,12 @@ export async function joinCampaign(campaign: QueuedCampaign, context: WorkerCont
   const worker = server.worker(queueOf(campaign), pool.size + 1, process);
   const shouldContinue = (): Promise<boolean> =>
     isWanted(state.underWay === 0 && host.clock() - state.busyAt > IDLE_MS);
-  while (state.error === null && (await untilInterrupt(() => server.withRetries(shouldContinue))) === true)
-    await untilInterrupt(() => pause(POLL_MS));
+  try {
+    while (state.error === null && (await untilInterrupt(() => server.withRetries(shouldContinue))) === true)
+      await untilInterrupt(() => pause(POLL_MS));
+  } catch (error) {
+    state.error = error;
+  }
   end();
   await withCleanupTimeout(() => worker.close());
   await Promise.all([server.release(worker), server.release(queue), pool.close()]);
@@ -84,7 +92,7 @@ export async function joinCampaign(campaign: QueuedCampaign, context: WorkerCont
 async function resultOf(
   { name, data }: Job,
   pool: CampaignThreads,
-  queue: Queue,
+  requeue: (rest: SeedRange) => Promise<unknown>,
   completed: { runs: number; shrunk: number },
 ): Promise<string> {
   if (name === 'shrink') {
@@ -94,7 +102,7 @@ async function resultOf(
   }
   const { from, to } = data as SeedRange;
   const { runs, hasFault, text } = await pool.part({ from, to });
-  if (from + runs <= to && !hasFault) await queue.addBulk([jobOf({ from: from + runs, to }, true)]);
+  if (from + runs <= to && !hasFault) await requeue({ from: from + runs, to });
   completed.runs += runs;
   return text;
 }

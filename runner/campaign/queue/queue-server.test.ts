@@ -67,7 +67,7 @@ it('lets BullMQ create its tables in PostgreSQL, and wait for Redis without a li
     ),
   ).toEqual([
     [{ connection: { connectionString: 'postgres://queue/db', migrate: true } }, 'the backend'],
-    [{ connection: { url: 'redis://queue', maxRetriesPerRequest: null } }],
+    [{ connection: { url: 'redis://queue', maxRetriesPerRequest: null }, skipVersionCheck: true }],
   ]);
 });
 

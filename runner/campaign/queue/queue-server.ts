@@ -1,13 +1,17 @@
 import type * as BullMq from 'bullmq';
 import type { Job, Queue, Worker } from 'bullmq';
 import { packageManagerFor } from '../../../reports/package-manager.ts';
-import { CommandError, messageOf } from '../../host/command-error.ts';
+import { CommandError } from '../../host/command-error.ts';
 import { PEERS, advisedVersion, checkPeer } from '../../host/peer-packages.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
-import { withoutPasswords } from '../../backend/queue-address.ts';
+import { QueueRefusal, reasonOf, serverErrorKind } from './server-errors.ts';
+import { pause } from './until-pressed.ts';
 
 /** The delay before a failed request to the server is retried. */
 const RETRY_MS = 1_000;
+
+/** The number of retries in a row after which a temporary reply counts as permanent. They take five minutes. */
+const MAX_TEMPORARY_REPLIES = 300;
 
 /**
  * A worker that does not renew its lock for this long counts as dead, and its ranges go to others. Runs
@@ -21,7 +25,7 @@ const STALLED_EVERY_MS = 5_000;
 /** The number of workers that may die while running one range of seeds, after which the range is given up. */
 const MAX_STALLED = 10;
 
-/** The connection to the server that keeps the queues. It reports when the connection is lost, and when it is back. */
+/** The connection to the server that keeps the queues. It reports when the server cannot be used, and when it is back. */
 export class QueueServer {
   readonly address: QueueAddress;
   /** The BullMQ error that a job throws after it has put itself back into the queue. */
@@ -29,6 +33,9 @@ export class QueueServer {
   private readonly bullmq: typeof BullMq;
   private readonly log: (line: string) => void;
   private readonly open = new Set<Queue | Worker>();
+  /** Ends each request that is being retried. A client whose login is refused would let them wait forever. */
+  private readonly pending = new Set<(refusal: QueueRefusal) => void>();
+  private refusal: QueueRefusal | null = null;
   private isLost = false;
   private isClosed = false;
 
@@ -55,9 +62,8 @@ export class QueueServer {
     try {
       await server.probe();
     } catch (error) {
-      const reason = withoutPasswords(reasonOf(error));
-      if (reason.includes("could not load the optional '")) throw missingPackagesError(address);
-      throw new CommandError('usage', `--queue: cannot use ${address.shown}: ${reason}`);
+      if (reasonOf(error).includes("could not load the optional '")) throw missingPackagesError(address);
+      throw new QueueRefusal(address, error);
     }
     return server;
   }
@@ -84,20 +90,27 @@ export class QueueServer {
   }
 
   /**
-   * Retries a request to the server until it succeeds. Returns null if the connection is closed first.
+   * Retries a request while the connection is lost, or the reply is temporary. Returns null if the connection is closed
+   * first.
    *
-   * @throws {CommandError} if the action throws one, which is not the server's fault
+   * @throws {QueueRefusal} if the server refuses this request, or an earlier one that no caller has waited for
    */
   async withRetries<T>(action: () => Promise<T>): Promise<T | null> {
+    let replies = 0;
     while (!this.isClosed) {
       try {
-        const result = await action();
+        const result = await this.unlessRefused(action);
         this.reportRestored();
         return result;
       } catch (error) {
-        if (error instanceof CommandError) throw error;
+        if (error instanceof CommandError || error instanceof TypeError || error instanceof SyntaxError)
+          throw error;
+        const kind = serverErrorKind(error);
+        replies = kind === 'lost' ? 0 : replies + 1;
+        if (kind === 'permanent' || replies > MAX_TEMPORARY_REPLIES)
+          throw new QueueRefusal(this.address, error);
         this.reportLost(error);
-        await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+        await pause(RETRY_MS);
       }
     }
     return null;
@@ -117,7 +130,7 @@ export class QueueServer {
 
   private async probe(): Promise<void> {
     const { Queue } = this.bullmq;
-    const probe = new Queue('lockstep', ...this.connection());
+    const probe = new Queue('lockstep', ...this.connection(true));
     try {
       await new Promise((resolve, reject) => {
         probe.on('error', reject);
@@ -128,9 +141,24 @@ export class QueueServer {
     }
   }
 
+  private unlessRefused<T>(action: () => Promise<T>): Promise<T> {
+    if (this.refusal !== null) return Promise.reject(this.refusal);
+    return new Promise((resolve, reject) => {
+      const request = action();
+      this.pending.add(reject);
+      request.then(resolve, reject).finally(() => this.pending.delete(reject));
+    });
+  }
+
+  private refuse(error: Error): void {
+    this.refusal ??= new QueueRefusal(this.address, error);
+    for (const reject of this.pending) reject(this.refusal);
+  }
+
   private track<T extends Queue | Worker>(end: T): T {
     end.on('error', (error) => {
-      if (isConnectionError(error)) this.reportLost(error);
+      if (serverErrorKind(error) === 'permanent') this.refuse(error);
+      else if (isConnectionError(error)) this.reportLost(error);
     });
     this.open.add(end);
     return end;
@@ -139,8 +167,8 @@ export class QueueServer {
   private reportLost(error: unknown): void {
     if (this.isLost || this.isClosed) return;
     this.isLost = true;
-    const reason = withoutPasswords(reasonOf(error));
-    this.log(`no response from ${this.address.shown} (${reason}): retrying`);
+    const what = serverErrorKind(error) === 'lost' ? 'no response' : 'a temporary refusal';
+    this.log(`${what} from ${this.address.shown} (${reasonOf(error)}): retrying`);
   }
 
   private reportRestored(): void {
@@ -149,12 +177,16 @@ export class QueueServer {
     this.log(`${this.address.shown} responds again`);
   }
 
-  private connection(): [
-    options: { connection: object },
+  /** Only the first connection checks the server's version and settings, because each check repeats its warnings. */
+  private connection(
+    isFirst = false,
+  ): [
+    options: { connection: object; skipVersionCheck?: boolean },
     backend?: (typeof BullMq)['createPostgresBackend'],
   ] {
     const { url, engine } = this.address;
-    if (engine === 'redis') return [{ connection: { url, maxRetriesPerRequest: null } }];
+    if (engine === 'redis')
+      return [{ connection: { url, maxRetriesPerRequest: null }, skipVersionCheck: !isFirst }];
     return [{ connection: { connectionString: url, migrate: true } }, this.bullmq.createPostgresBackend];
   }
 }
@@ -177,13 +209,6 @@ function missingPackagesError({ engine }: QueueAddress): CommandError {
       ],
     },
   );
-}
-
-/** Returns an error's message, or its code for a network error that has no message. */
-function reasonOf(error: unknown): string {
-  if (error instanceof AggregateError && error.errors.length > 0) return reasonOf(error.errors[0]);
-  const message = messageOf(error);
-  return message === '' && error instanceof Error && 'code' in error ? String(error.code) : message;
 }
 
 /**

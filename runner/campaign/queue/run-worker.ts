@@ -8,10 +8,12 @@ import { interruptible } from '../../host/interrupt.ts';
 import { campaignThreads } from '../workers/campaign-threads.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
-import { CAMPAIGNS, queueOf } from './queued-campaign.ts';
+import { CAMPAIGNS } from './queued-campaign.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';
 import { joinCampaign } from './join-campaign.ts';
-import { pause, untilPressed } from './until-pressed.ts';
+import { pause, untilPressed, withCleanupTimeout } from './until-pressed.ts';
+import { chooseCampaign } from './choose-campaign.ts';
+import { QueueRefusal } from './server-errors.ts';
 
 /** The options of the `worker` command, which executes the runs of queued campaigns. */
 export interface WorkerRequest {
@@ -51,14 +53,16 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
       return jobs.map(({ data }) => data as QueuedCampaign).filter(({ id }) => !refusedIds.has(id));
     };
     log(`waiting for campaigns at ${request.queue.shown}; Ctrl-C ends this worker`);
+    let lastId: string | undefined;
     while (!interrupt.pressed()) {
       const next = await untilInterrupt(() =>
-        server.withRetries(async () => firstWithWaitingJobs(await announced(), server)),
+        server.withRetries(async () => chooseCampaign(await announced(), server, lastId)),
       );
       if (next === null) {
         await untilInterrupt(() => pause(POLL_MS));
         continue;
       }
+      lastId = next.id;
       const isWanted = async (isIdle: boolean): Promise<boolean> => {
         const all = await announced();
         return all.some(({ id }) => id === next.id) && (!isIdle || all.length === 1);
@@ -69,33 +73,18 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
         await joinCampaign(next, { server, host, pool, interrupt, untilInterrupt, log, isWanted });
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
+        const line = `${hostname()}: ${error.line()}`;
+        const notify = (): Promise<number> => campaigns.addJobLog(next.id, line, MAX_REFUSALS);
+        if (error instanceof QueueRefusal) {
+          await withCleanupTimeout(notify);
+          throw error;
+        }
         refusedIds.add(next.id);
-        for (const line of [`not joining ${next.title}: ${error.line()}`, ...error.notes]) log(line);
-        await untilInterrupt(() =>
-          server.withRetries(() =>
-            campaigns.addJobLog(next.id, `${hostname()}: ${error.line()}`, MAX_REFUSALS),
-          ),
-        );
+        for (const each of [`not joining ${next.title}: ${error.line()}`, ...error.notes]) log(each);
+        await untilInterrupt(() => server.withRetries(notify));
       }
     }
   }).finally(() => opened?.close());
-}
-
-/** Returns the first campaign that has waiting jobs, or null if there is none. */
-async function firstWithWaitingJobs(
-  campaigns: readonly QueuedCampaign[],
-  server: QueueServer,
-): Promise<QueuedCampaign | null> {
-  for (const campaign of campaigns) {
-    const queue = server.queue(queueOf(campaign));
-    try {
-      const counts = await queue.getJobCounts('waiting', 'prioritized');
-      if (Object.values(counts).some((jobs) => jobs > 0)) return campaign;
-    } finally {
-      await server.release(queue);
-    }
-  }
-  return null;
 }
 
 /**

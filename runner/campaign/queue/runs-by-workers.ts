@@ -8,6 +8,7 @@ import { queuedCampaign } from './queued-campaign.ts';
 import { SharedSeeds } from './shared-seeds.ts';
 import { SharedShrinking } from './shared-shrinking.ts';
 import { withCleanupTimeout, untilPressed } from './until-pressed.ts';
+import { QueueRefusal } from './server-errors.ts';
 
 /**
  * Returns a run source that distributes the seeds to workers on other machines through a queue, and merges
@@ -34,17 +35,24 @@ export async function runsByWorkers(
   });
   const untilInterrupt = untilPressed(interrupt);
   const total = seeds.to - seeds.from + 1;
+  let isRefused = false;
   return {
-    count: () => collectResults(course, { server, shared, shrinking, untilInterrupt, log, total }),
+    count: () =>
+      collectResults(course, { server, shared, shrinking, untilInterrupt, log, total }).catch(
+        (error: unknown) => {
+          isRefused = error instanceof QueueRefusal;
+          throw error;
+        },
+      ),
     async explainFailures(counted) {
       if (tally.runs < total) return counted;
       const withFiles = await withFailureFiles(counted, setup, host, backend, interrupt);
       return shrinking.shrunk(withFiles, untilInterrupt);
     },
-    // The results of an interrupted campaign stay in the queue, so that the same command resumes from there.
+    // The results of an interrupted or refused campaign stay in the queue, so that the same command resumes from there.
     async close() {
       await withCleanupTimeout(() =>
-        tally.runs < total && interrupt.pressed() ? shared.withdraw() : shared.remove(),
+        isRefused || (tally.runs < total && interrupt.pressed()) ? shared.withdraw() : shared.remove(),
       );
       await server.close();
     },

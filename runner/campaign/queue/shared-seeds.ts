@@ -132,16 +132,15 @@ export class SharedSeeds {
     return logs;
   }
 
-  /** How many workers take part. */
-  workers(): Promise<number> {
-    return this.queue.getWorkersCount();
+  /** Returns how many workers take part, or null if the server does not say. Redis tells only administrators. */
+  workers(): Promise<number | null> {
+    return this.queue.getWorkersCount().catch(() => null);
   }
 
   /** Removes the counted jobs from the queue. Call it once their results are saved. */
   async removeCounted(): Promise<void> {
-    const { counted } = this;
+    await Promise.all(this.counted.map((id) => this.queue.remove(id)));
     this.counted = [];
-    await Promise.all(counted.map((id) => this.queue.remove(id)));
   }
 
   /** Withdraws the campaign, so that the workers stop. Their results stay in the queue. */

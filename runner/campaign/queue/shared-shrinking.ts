@@ -124,7 +124,8 @@ export class SharedShrinking {
         return typeof job.returnvalue === 'string'
           ? (JSON.parse(job.returnvalue) as SmallestRun | NotShrunk)
           : undefined;
-      if ((await this.server.withRetries(() => this.queue.getWorkersCount())) === 0) return undefined;
+      // If the server does not say how many workers there are, there may be none.
+      if ((await this.queue.getWorkersCount().catch(() => 0)) === 0) return undefined;
       await pause(POLL_MS);
     }
   }

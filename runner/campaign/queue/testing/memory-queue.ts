@@ -18,6 +18,9 @@ interface Stored extends Omit<NewJob, 'opts'> {
 
 type Process = (job: Stored) => Promise<unknown>;
 
+/** Returns the error with which the server rejects a method of a queue at present, or null. */
+export type RefusalOf = (method: string) => Error | null;
+
 class WaitingError extends Error {}
 
 /** The jobs of one queue. */
@@ -28,6 +31,8 @@ class Jobs {
   /** The log lines of each job, by its id. */
   readonly logs = new Map<string, readonly string[]>();
   readonly counts = { active: 0, completed: 0, workers: 0 };
+  /** The jobs of lost workers whose locks have expired. They count as active until a running worker finds them. */
+  readonly stalled: Stored[] = [];
   /** Workers that have room for a job. */
   private readonly takers: ((job: Stored) => boolean)[] = [];
 
@@ -61,9 +66,10 @@ export class MemoryQueues {
 
   /**
    * Returns a fake BullMQ module for one machine. Once `isLost` is true, its writes are dropped, and its jobs
-   * go to others when their locks expire.
+   * go to other workers when their locks expire. `refusalOf` returns the error with which the server rejects a method
+   * of a queue at present, if any.
    */
-  client(isLost: () => boolean = () => false): typeof BullMq {
+  client(isLost: () => boolean = () => false, refusalOf: RefusalOf = () => null): typeof BullMq {
     const jobsOf = (name: string): Jobs => {
       const jobs = this.queues.get(name) ?? new Jobs();
       this.queues.set(name, jobs);
@@ -71,7 +77,7 @@ export class MemoryQueues {
     };
     const connection = { on: () => undefined, disconnect: () => Promise.resolve() };
     function Queue(name: string): object {
-      return { ...connection, ...queueEnd(jobsOf(name), isLost) };
+      return { ...connection, ...withRefusals(queueEnd(jobsOf(name), isLost), refusalOf) };
     }
     function Worker(name: string, process: Process, settings: WorkerSettings): object {
       return { ...connection, ...workerEnd(jobsOf(name), process, settings, isLost) };
@@ -79,6 +85,20 @@ export class MemoryQueues {
     const part: Partial<Record<keyof typeof BullMq, unknown>> = { Queue, Worker, WaitingError };
     return part as typeof BullMq;
   }
+}
+
+function withRefusals(methods: object, refusalOf: RefusalOf): object {
+  const guarded = Object.entries(methods as Record<string, (...values: unknown[]) => Promise<unknown>>).map(
+    ([name, method]) =>
+      [
+        name,
+        (...values: unknown[]) => {
+          const refusal = refusalOf(name);
+          return refusal === null ? method(...values) : afterRoundTrip(() => Promise.reject(refusal));
+        },
+      ] as const,
+  );
+  return Object.fromEntries(guarded);
 }
 
 function queueEnd(jobs: Jobs, isLost: () => boolean): object {
@@ -138,10 +158,13 @@ function workerEnd(
     const returnvalue = await process(job).catch((error: unknown) => {
       if (!(error instanceof WaitingError)) throw error;
     });
-    // Wait as long as BullMQ can take to notice a lost worker.
-    if (isLost()) await pause(lockDuration + 2 * stalledInterval);
+    if (isLost()) {
+      await pause(lockDuration);
+      jobs.stalled.push(job);
+      return;
+    }
     jobs.counts.active -= 1;
-    if (isLost() || returnvalue === undefined) jobs.add(job, true);
+    if (returnvalue === undefined) jobs.add(job, true);
     else {
       Object.assign(job, { returnvalue, finishedOn: 1 });
       jobs.counts.completed += 1;
@@ -154,11 +177,20 @@ function workerEnd(
     void work(job);
     return true;
   };
+  // BullMQ needs two checks to be sure that a job has stalled.
+  const recoverStalled = (): void => {
+    if (isClosed || isLost()) return;
+    jobs.counts.active -= jobs.stalled.length;
+    for (const job of jobs.stalled.splice(0)) jobs.add(job, true);
+    timer = setTimeout(recoverStalled, 2 * stalledInterval);
+  };
+  let timer = setTimeout(recoverStalled, 2 * stalledInterval);
   jobs.counts.workers += 1;
   for (let slot = 0; slot < concurrency; slot += 1) jobs.requestJob(take);
   return {
     close() {
       isClosed = true;
+      clearTimeout(timer);
       jobs.counts.workers -= 1;
       return Promise.resolve();
     },

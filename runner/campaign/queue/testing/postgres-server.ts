@@ -15,10 +15,12 @@ const NOBODY = 65_534;
 /** A PostgreSQL server for one test, on a free local port. */
 export class PostgresServer {
   readonly url: string;
+  private readonly programs: string;
   private readonly directory: string;
   private readonly process: ChildProcess;
 
-  private constructor(port: number, directory: string, started: ChildProcess) {
+  private constructor(port: number, directory: string, started: ChildProcess, programs: string) {
+    this.programs = programs;
     this.url = `postgres://lockstep@127.0.0.1:${port}/postgres`;
     this.directory = directory;
     this.process = started;
@@ -41,7 +43,12 @@ export class PostgresServer {
     const place = ['-D', data, '-k', directory, '-h', '127.0.0.1', '-p', String(port)];
     const started = spawn(join(programs, 'postgres'), [...place, '-c', 'fsync=off'], options);
     await waitUntilListening(port, started);
-    return new PostgresServer(port, directory, started);
+    return new PostgresServer(port, directory, started, programs);
+  }
+
+  /** Executes SQL as the superuser. */
+  execute(sql: string): void {
+    execFileSync(join(this.programs, 'psql'), ['--quiet', '--command', sql, this.url], { stdio: 'ignore' });
   }
 
   /** Stops the server and deletes its data. */

@@ -14,14 +14,17 @@ export const PASSWORD = 'pa55word';
 export class RedisServer {
   readonly port: number;
   private readonly directory = mkdtempSync(join(tmpdir(), 'lockstep-redis-'));
+  private readonly settings: readonly string[];
   private process: ChildProcess | null = null;
 
-  private constructor(port: number) {
+  private constructor(port: number, settings: readonly string[]) {
     this.port = port;
+    this.settings = settings;
   }
 
-  static async start(): Promise<RedisServer> {
-    const server = new RedisServer(await freePort());
+  /** `settings` are further arguments of `redis-server`. */
+  static async start(...settings: readonly string[]): Promise<RedisServer> {
+    const server = new RedisServer(await freePort(), settings);
     await server.resume();
     return server;
   }
@@ -45,7 +48,7 @@ export class RedisServer {
     const options = ['--port', String(this.port), '--bind', '127.0.0.1', '--requirepass', PASSWORD];
     const started = spawn(
       'redis-server',
-      [...options, '--dir', this.directory, '--appendonly', 'yes', '--save', ''],
+      [...options, '--dir', this.directory, '--appendonly', 'yes', '--save', '', ...this.settings],
       {
         stdio: 'ignore',
       },
@@ -71,7 +74,8 @@ export class RedisServer {
     rmSync(this.directory, { recursive: true, force: true });
   }
 
-  private async execute(...command: string[]): Promise<string> {
+  /** Executes a command as the default user, and returns the reply. */
+  async execute(...command: string[]): Promise<string> {
     const connection = ['-p', String(this.port), '-a', PASSWORD, '--no-auth-warning', '--raw'];
     return (await promisify(execFile)('redis-cli', [...connection, ...command])).stdout;
   }

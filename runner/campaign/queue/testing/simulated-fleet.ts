@@ -13,6 +13,7 @@ import { joinCampaign } from '../join-campaign.ts';
 import { pause, untilPressed } from '../until-pressed.ts';
 import { MemoryQueues } from './memory-queue.ts';
 import { onVirtualClock } from './virtual-timers.ts';
+import { chooseCampaign } from '../choose-campaign.ts';
 
 /** The parameters of a simulated fleet: its single-threaded workers, and their campaign. */
 export interface Fleet {
@@ -20,6 +21,10 @@ export interface Fleet {
   readonly seeds: number;
   /** The number of workers that are lost, and the time range in milliseconds in which that happens. */
   readonly lost: { readonly workers: number; readonly from: number; readonly to: number };
+  /** The time at which one more worker starts, which is never lost. Default: there is none. */
+  readonly replacementAt?: number;
+  /** Returns the error with which the server rejects a method of a queue at a time, if any. Default: it rejects none. */
+  readonly refusalOf?: (method: string, at: number) => Error | null;
   /** Decides how long each run takes, and when workers come and go. */
   readonly seed: number;
 }
@@ -47,6 +52,9 @@ const ADDING_MS = 1;
 /** The interval at which an idle worker polls for campaigns. */
 const POLL_MS = 1_000;
 
+/** The virtual time after which a campaign counts as stuck. */
+const GIVE_UP_MS = 1_000_000;
+
 const NO_INTERRUPT = { pressed: () => false, onPress: () => undefined };
 const CAMPAIGN = { id: 'fleet', title: 'fleet' } as QueuedCampaign;
 const log = (): void => undefined;
@@ -55,7 +63,14 @@ const log = (): void => undefined;
  * Simulates a campaign on many machines, in this process and on a virtual clock. The coordinator and the
  * workers are the real code. The queue server is in memory, and a run only consumes time.
  */
-export function simulatedFleet({ workers, seeds, lost, seed }: Fleet): Promise<FleetOutcome> {
+export function simulatedFleet({
+  workers,
+  seeds,
+  lost,
+  replacementAt,
+  refusalOf,
+  seed,
+}: Fleet): Promise<FleetOutcome> {
   const random = streams(seed).stream('fleet');
   // Exponentially distributed.
   const runMs = Float64Array.from(
@@ -68,14 +83,24 @@ export function simulatedFleet({ workers, seeds, lost, seed }: Fleet): Promise<F
   return onVirtualClock(async (clock) => {
     const queues = new MemoryQueues();
     const serverFor = (isLost?: () => boolean): QueueServer =>
-      new QueueServer(queueAddress('redis://queue'), queues.client(isLost), log);
+      new QueueServer(
+        queueAddress('redis://queue'),
+        queues.client(isLost, (method) => refusalOf?.(method, clock()) ?? null),
+        log,
+      );
     let isOver = false;
-    const working = lostAt.map(async (end) => {
+    const work = async (start: number, end: number): Promise<void> => {
       const isLost = (): boolean => clock() >= end;
-      await pause(random.int(0, POLL_MS) + THREAD_START_MS);
+      const server = serverFor(isLost);
+      await pause(start + random.int(0, POLL_MS));
+      while ((await server.withRetries(() => chooseCampaign([CAMPAIGN], server))) === null) {
+        if (isOver) return;
+        await pause(POLL_MS);
+      }
+      await pause(THREAD_START_MS);
       const pool = threadOf(runMs, (ms) => pause(Math.min(ms, end - clock())));
       await joinCampaign(CAMPAIGN, {
-        server: serverFor(isLost),
+        server,
         log,
         interrupt: NO_INTERRUPT,
         untilInterrupt: untilPressed(NO_INTERRUPT),
@@ -83,11 +108,15 @@ export function simulatedFleet({ workers, seeds, lost, seed }: Fleet): Promise<F
         pool: { ...pool, size: 1 } as CampaignThreads,
         isWanted: () => Promise.resolve(!isOver),
       });
-    });
+    };
+    const working = Promise.allSettled([
+      ...lostAt.map((end) => work(0, end)),
+      ...(replacementAt === undefined ? [] : [work(replacementAt, Infinity)]),
+    ]);
     const counted = await coordinate(serverFor(), seeds, clock);
     const elapsedMs = clock();
     isOver = true;
-    await Promise.all(working);
+    await working;
     const threadsMs = lostAt.reduce((sum, end) => sum + Math.min(end, elapsedMs), 0);
     return { ...counted, elapsedMs, busyShare: runMs.reduce((sum, ms) => sum + ms) / threadsMs };
   });
@@ -144,7 +173,7 @@ async function coordinate(
   const course = {
     tally,
     elapsed,
-    interrupt: NO_INTERRUPT,
+    interrupt: { pressed: () => elapsed() > GIVE_UP_MS },
     inputs: new InputCollector('fleet', undefined),
     progress: { update: log },
     saveIfDue: everyTwoSeconds(elapsed),
@@ -157,7 +186,7 @@ async function coordinate(
     shared: new SharedSeeds(server, CAMPAIGN, { from: 1, to: total }, 1),
     shrinking: { offer: () => pause(ADDING_MS).then(() => []) },
   });
-  return found;
+  return { ...found, isComplete: found.isComplete && tally.runs === total };
 }
 
 /** Returns a function that says when the campaign's record is due to be saved. */

@@ -1,0 +1,38 @@
+import { once } from 'node:events';
+import { connect, createServer } from 'node:net';
+import type { AddressInfo, Socket } from 'node:net';
+
+/** A way to a local server, for one machine. */
+export interface CuttableProxy {
+  /** The server's URL with the port of the proxy. */
+  readonly url: string;
+  /** Closes all connections, and accepts no more. To the server, the machine has been killed. */
+  cut(): void;
+}
+
+/** Starts a proxy on loopback in front of the server with this URL. */
+export async function cuttableProxy(target: string): Promise<CuttableProxy> {
+  const url = new URL(target);
+  const port = Number(url.port);
+  const sockets = new Set<Socket>();
+  const listener = createServer((near) => {
+    const far = connect(port, '127.0.0.1');
+    for (const [from, to] of [
+      [near, far],
+      [far, near],
+    ] as const) {
+      sockets.add(from);
+      from.pipe(to);
+      from.on('error', () => undefined).on('close', () => to.destroy());
+    }
+  }).listen(0, '127.0.0.1');
+  await once(listener, 'listening');
+  url.port = String((listener.address() as AddressInfo).port);
+  return {
+    url: url.href,
+    cut() {
+      listener.close();
+      for (const socket of sockets) socket.destroy();
+    },
+  };
+}
