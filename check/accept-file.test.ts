@@ -45,6 +45,7 @@ it.each([
   ['ignore: [a, 1]', 'ignore must be a list of strings'],
   ['- a', 'it must be a map'],
   ['accept: [', 'Flow sequence'],
+  ['ignore:\n  - *_log', 'needs quotation marks'],
   ['prefix:\u00a0/api\nrequireComplete: true', '1:8 is a no-break space'],
 ])('refuses %j', (text, message) => {
   expect(() => readAcceptFile('check.yaml', temporaryProject({ 'check.yaml': text }))).toThrow(message);

@@ -1,11 +1,11 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { isMap, isSeq, parseDocument } from 'yaml';
+import { isMap, isSeq } from 'yaml';
 import type { Document } from 'yaml';
 import { CommandError } from '../runner/host/command-error.ts';
 import { writeFileWhole } from '../runner/files/output-file.ts';
 import { invalidFileError, readInputText } from '../runner/files/scenario-loader.ts';
-import { syntaxMistakeOf } from '../sim/format/yaml/yaml-source.ts';
+import { loadYaml } from '../sim/format/yaml/load-yaml.ts';
 
 const KEYS = ['accept', 'ignore', 'prefix', 'requireComplete'] as const;
 
@@ -63,10 +63,10 @@ export function addToAcceptFile(file: string, directory: string, ids: readonly s
 function documentOf(file: string, directory: string): Document {
   const path = resolve(directory, file);
   const text = existsSync(path) ? readInputText('configuration', file, path) : '';
-  const document: Document = parseDocument(text, { prettyErrors: false });
-  const mistakes = document.errors.map((error) => syntaxMistakeOf(text, error, 'configuration'));
-  if (mistakes.length > 0) throw invalidFileError('configuration', file, mistakes);
-  if (document.toJS() === null) document.contents = document.createNode({});
+  const loaded = loadYaml(text, 'configuration');
+  if ('mistakes' in loaded) throw invalidFileError('configuration', file, loaded.mistakes);
+  const { document, value } = loaded;
+  if (value === null) document.contents = document.createNode({});
   if (isMap(document.contents)) return document;
   throw new CommandError('configuration', `it must be a map with the keys ${KEYS.join(', ')}`, {
     position: { file },

@@ -1,5 +1,5 @@
-import { parseDocument } from 'yaml';
 import { readProjectFile } from './text-file.ts';
+import { loadYaml } from '../../sim/format/yaml/load-yaml.ts';
 
 /** The fields of a map, or none for any other value. */
 export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
@@ -13,10 +13,6 @@ export function listOf(value: unknown): readonly unknown[] {
 
 /** The top-level fields of a YAML file of the project; none if it is missing. Returns null if it is not valid YAML. */
 export function readYamlFile(path: string): Readonly<Record<string, unknown>> | null {
-  const document = parseDocument(readProjectFile(path) ?? '', { merge: true, uniqueKeys: false });
-  try {
-    return document.errors.length > 0 ? null : fieldsOf(document.toJS());
-  } catch {
-    return null; // An alias has no anchor.
-  }
+  const loaded = loadYaml(readProjectFile(path) ?? '', 'document', { allowsDuplicates: true });
+  return 'value' in loaded ? fieldsOf(loaded.value) : null;
 }

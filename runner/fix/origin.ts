@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { deflateSync, inflateSync } from 'node:zlib';
-import { isMap, parseDocument, stringify } from 'yaml';
+import { isMap, stringify } from 'yaml';
 import { TRACE_SCHEMA, streams, traceLine } from '../../sim/index.ts';
 import type {
   AnyForm,
@@ -13,6 +13,7 @@ import type {
 } from '../../sim/index.ts';
 import { canBeAdded } from '../../sim/shrink/added-fault.ts';
 import { fromPortable, toPortable } from '../../sim/values/portable-json.ts';
+import { parseYaml } from '../../sim/format/yaml/load-yaml.ts';
 
 /**
  * The run that a failure was shrunk from, and what else the check of a fix must know of that time. It has the plan itself,
@@ -95,7 +96,7 @@ export function decodeOrigin(text: string, form: Pick<AnyForm, 'inputIn'>): Deco
 
 /** Adds an origin to a shrunk scenario. The text stays if it would get too long, or if its format has no such key. */
 export function withOrigin(text: string, origin: string, form: Pick<AnyForm, 'read'>): string {
-  const record = parseDocument(text).get('shrunkWith');
+  const record = parseYaml(text).get('shrunkWith');
   if (!isMap(record)) return text;
   const block = stringify({ shrunkWith: { ...(record.toJSON() as object), origin } }, { lineWidth: 0 });
   const longer = text.replace(SHRUNK_WITH_LINES, () => block.trimEnd());

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isScalar, parseDocument } from 'yaml';
+import { isScalar } from 'yaml';
 import { packageManagerFor } from '../../reports/package-manager.ts';
 import { joinPath, relativePath } from '../../reports/paths.ts';
 import { seedsToConfirm, shellQuote } from '../../reports/index.ts';
@@ -19,6 +19,7 @@ import { NEARBY_RUNS } from '../fix/check-fix.ts';
 import { SHRUNK_WITH_LINES } from '../fix/origin.ts';
 import { testConventionOf } from './project-tests.ts';
 import type { TestConvention, TestRunner } from './project-tests.ts';
+import { parseYaml } from '../../sim/format/yaml/load-yaml.ts';
 
 /** A shrunk scenario that is to become a regression test. */
 export interface KeptFailure {
@@ -94,7 +95,7 @@ export function keepFixed(
 ): KeptTest | null {
   const isFile = isScenarioPath(scenario) && !isSystemPath(scenario);
   const text = isFile ? readInputText('scenario', scenario, resolve(directory, scenario)) : '';
-  const property = parseDocument(text).getIn(['shrunkWith', 'property']);
+  const property = parseYaml(text).getIn(['shrunkWith', 'property']);
   if (typeof property === 'string') return keepScenario({ scenario, text, property }, directory);
   progress.notes(['the run passes, so --keep has nothing to store']);
   return null;
@@ -102,7 +103,7 @@ export function keepFixed(
 
 /** The module that a scenario names, as a path from the current directory, and where its text names it. Null for a built-in system. */
 function systemOf(text: string, file: string): { path: string; start: number; end: number } | null {
-  const node = parseDocument(text).get('system', true);
+  const node = parseYaml(text).get('system', true);
   if (!isScalar(node) || typeof node.value !== 'string') return null;
   if (!isSystemPath(node.value) || node.value.startsWith(SHIPPED)) return null;
   const [start = 0, end = 0] = node.range ?? [];
@@ -121,7 +122,7 @@ function digestOf(text: string): string {
 
 /** Returns the options of a scenario's test. With an origin, it makes the runs of `replay`, and fails if they decide nothing. */
 function optionsFor(text: string): string {
-  const document = parseDocument(text);
+  const document = parseYaml(text);
   if (!document.hasIn(['shrunkWith', 'origin'])) return `runs: 1, nearbyRuns: ${nearbyRunsFor(text)}`;
   // If no nearby run has ever failed, no fix can be confirmed, and the test would never pass.
   const isFragile = String(document.getIn(['shrunkWith', 'nearby'])).startsWith('0/');
@@ -130,7 +131,7 @@ function optionsFor(text: string): string {
 
 /** Returns the number of nearby runs with which the test of a scenario would probably notice that its bug is back. */
 function nearbyRunsFor(text: string): number {
-  const rate = parseDocument(text).getIn(['shrunkWith', 'nearby']);
+  const rate = parseYaml(text).getIn(['shrunkWith', 'nearby']);
   if (typeof rate !== 'string') return FEW_NEARBY_RUNS;
   const [failures = 0, runs = 1] = rate.split('/').map(Number);
   // If no nearby run has ever failed, more of them are no better evidence.

@@ -1,8 +1,9 @@
-import { isMap, isScalar, parseDocument } from 'yaml';
+import { isMap, isScalar } from 'yaml';
 import type { AnyForm } from '../../sim/index.ts';
 import { pathFrom } from '../files/system-path.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { MODULE, isSystemConfiguration } from './plain-form.ts';
+import { parseYaml } from '../../sim/format/yaml/load-yaml.ts';
 
 /**
  * Returns the scenario format for a user's module that extends a built-in system. Scenario files and traces
@@ -55,7 +56,7 @@ export function extendingForm(
 
 /** Replaces the value of `system:` in a scenario's text. The other lines stay, so mistakes are reported where they are. */
 function withSystem(text: string, value: string): string {
-  const { contents } = parseDocument(text, { uniqueKeys: false });
+  const { contents } = parseYaml(text, { allowsDuplicates: true });
   const system = isMap(contents) ? contents.get('system', true) : undefined;
   if (!isScalar(system) || system.range === null || system.range === undefined) return text;
   const [start, end] = system.range;

@@ -1,11 +1,12 @@
-import { isMap, parseDocument } from 'yaml';
-import type { Document, ParsedNode } from 'yaml';
+import { isMap } from 'yaml';
+import type { Document, Node } from 'yaml';
 import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
 import type { AdjustedSetting, AnyForm, CommonScenario, ScenarioChoices } from '../../sim/index.ts';
 import type { KeyAdvice } from '../../reports/index.ts';
-import { CommandError, messageOf } from '../host/command-error.ts';
+import { CommandError } from '../host/command-error.ts';
 import { formatKeyValue } from '../backend/key-value.ts';
 import type { KeyValue } from '../backend/key-value.ts';
+import { loadYaml, parseYaml } from '../../sim/format/yaml/load-yaml.ts';
 
 /** The keys that identify a scenario or its code, and are read before it can be changed. */
 const FIXED = ['name', 'system', 'upgradeFrom', 'shrunkWith'];
@@ -29,7 +30,7 @@ export function withKeysSet(
   if (editing === undefined)
     throw new CommandError('usage', 'the scenarios of this system cannot be changed by key');
   const known = pathsIn(editing.schema());
-  const document = parseDocument(editing.print(scenario));
+  const document = parseYaml(editing.print(scenario));
   // By path: the key or the option that has set it.
   const keys = new Map<string, string>();
   if (choices.durationMicros !== null) keys.set('duration', '--duration');
@@ -106,20 +107,14 @@ function setIn(document: Document, path: readonly string[], { key, value }: KeyV
 }
 
 /** Parses a value as YAML. */
-function nodeOf(given: KeyValue): ParsedNode {
+function nodeOf(given: KeyValue): Node {
   const invalid = (why: string): CommandError =>
     new CommandError('usage', `${formatKeyValue(given)}: the value is ${why}`);
-  const parsed = parseDocument(given.value, { prettyErrors: false });
-  const [error] = parsed.errors;
-  if (error !== undefined) throw invalid(`not valid YAML (${error.message})`);
-  if (parsed.contents === null) throw invalid('only a YAML comment: put it in quotes');
-  try {
-    // The parser accepts an alias without an anchor, but the printer does not.
-    parsed.toString();
-  } catch (cause) {
-    throw invalid(`not valid YAML (${messageOf(cause)})`);
-  }
-  return parsed.contents;
+  const loaded = loadYaml(given.value, 'value');
+  if ('mistakes' in loaded) throw invalid(`not valid YAML (${loaded.mistakes[0].message})`);
+  const { contents } = loaded.document;
+  if (contents === null) throw invalid('only a YAML comment: put it in quotes');
+  return contents;
 }
 
 /** Returns the paths of all keys that a JSON schema names, apart from those inside lists. */

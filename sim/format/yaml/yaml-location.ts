@@ -1,8 +1,8 @@
 import { isMap, isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
 import type { Problem } from './problem.ts';
-import { lookAlikeBetween } from './yaml-source.ts';
 import type { YamlValue, YamlSource } from './yaml-source.ts';
+import { lookAlikeBetween } from './syntax-problem.ts';
 
 /**
  * A reference to a node or property in a file. It can be resolved only after the whole file has been parsed.
