@@ -32,6 +32,8 @@ export interface ConfigurationFindings {
   readonly notes: readonly string[];
   /** Why the runs are incomplete, as a clause, if they are. */
   readonly configurationDefect?: string;
+  /** The `rulesOut` of the first finding that has one. */
+  readonly ruledOut?: readonly string[];
 }
 
 /** A scenario to which configuration files have been applied. */
@@ -93,7 +95,12 @@ export function configuredScenario(
         findings.filter(({ incomplete }) => incomplete),
       );
       const more = others.length === 0 ? '' : ` (and ${formatCount(others.length, 'further finding')})`;
-      return { notes, ...(first && { configurationDefect: first.message + more }) };
+      const ruledOut = [first, ...others].find((each) => each?.rulesOut !== undefined)?.rulesOut;
+      return {
+        notes,
+        ...(first && { configurationDefect: first.message + more }),
+        ...(ruledOut && { ruledOut }),
+      };
     },
   };
 }

@@ -42,6 +42,7 @@ import { attributeError, withUserErrors } from './user-errors.ts';
 import { locateLoop } from '../run/endless-steps.ts';
 import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
+import { withRuledOut } from './ruled-out.ts';
 
 /** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
@@ -53,6 +54,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly isHandWritten?: boolean;
   /** Why the user's configuration files make the run incomplete, if they do. */
   readonly configurationDefect?: string;
+  /** The properties that the run cannot decide, because it has something that those files rule out. */
+  readonly ruledOut?: readonly string[];
   /** See {@link ScenarioChanges.measuresToEnd}. */
   readonly measuresToEnd?: true;
   /** How often nearby runs failed when this run was shrunk, for the header of its trace. */
@@ -236,10 +239,15 @@ function skippedIn({ skippedSteps }: RunResult): readonly Finding[] {
  */
 export function specOf(
   { system, stackOf, isShipped, probes }: LoadedSystem,
-  { input, selected, measuresToEnd }: ChosenInput<SystemInput> & Pick<RunRecipe, 'measuresToEnd'>,
+  {
+    input,
+    selected,
+    measuresToEnd,
+    ruledOut,
+  }: ChosenInput<SystemInput> & Pick<RunRecipe, 'measuresToEnd' | 'ruledOut'>,
   quick = true,
 ): RunSpec<ProcessTypes> {
-  const plain = system.build(input, true);
+  const plain = withRuledOut(system.build(input, true), ruledOut);
   const built = measuresToEnd ? { ...plain, families: plain.families.map(withMeasuresCheckedAtEnd) } : plain;
   const spec = probes === undefined ? built : withMeasuredSteps(built, probes);
   const own =

@@ -2,14 +2,59 @@ import { expect, it } from 'vitest';
 import { fileFindings } from './file-findings.ts';
 import { parseConfiguration } from './parse-configuration.ts';
 
+const COMMON = `v: 3
+identity: { cert: ctrl1.pem, key: ctrl1.key }
+ctrl: { listener: 'tls:0.0.0.0:6262', options: { advertiseAddress: 'tls:ctrl1.example:6262' } }
+`;
+const MEMBER = `${COMMON}cluster: { dataDir: data }\n`;
+const WEB = `web: [{ name: all, apis: [{ binding: health-checks }], bindPoints: [{ interface: '0.0.0.0:1', address: 'a:1' }] }]`;
+
+function findingsOf(text: string, use: 'check' | 'run' = 'check') {
+  const parsed = parseConfiguration('ctrl.yaml', text);
+  return parsed.ok ? fileFindings(parsed, use) : expect.unreachable(JSON.stringify(parsed.problems));
+}
+
+const withEvents = (keys: string) => `${MEMBER}events: { log: { ${keys} } }`;
+const SUBSCRIBED = 'subscriptions: [{ type: cluster }]';
+
 it.each([
-  ['0.0.0.0', [expect.stringContaining('stands for all interfaces')]],
-  ['[::]', [expect.stringContaining('stands for all interfaces')]],
-  ['10.0.0.0', []],
-])('an advertised host is a defect only if it stands for all interfaces: %s', (host, expected) => {
-  const text = `cluster: { reads: lease }\nctrl: { options: { advertiseAddress: "tls:${host}:6262" } }`;
-  const defects = fileFindings(parseConfiguration('ctrl.yaml', text), 'run').filter(
-    ({ incomplete }) => incomplete,
-  );
-  expect(defects.map(({ message }) => message)).toEqual(expected);
+  `${SUBSCRIBED}, handler: { type: file, format: json, path: events.log }`,
+  `${SUBSCRIBED}, handler: { type: stdout, format: JSON }`,
+  'subscriptions: [], handler: { type: stdout, format: json }',
+])('accepts the events { %s }', (keys) => {
+  expect(findingsOf(withEvents(keys))).toEqual([]);
+});
+
+it.each([
+  [SUBSCRIBED, 'events.log.handler is missing'],
+  [`${SUBSCRIBED}, handler: { type: file, format: json }`, 'events.log.handler.path is missing'],
+  [`${SUBSCRIBED}, handler: { type: stdout }`, 'events.log.handler.format is missing'],
+  [`${SUBSCRIBED}, handler: { type: stdout, format: text }`, 'expected json'],
+  [`${SUBSCRIBED}, handler: { type: files }`, 'file, stdout, amqp or servicebus'],
+  ['handler: { type: stdout, format: json }', 'events.log.subscriptions is missing'],
+  ['subscriptions: [cluster], handler: { type: stdout, format: json }', 'expected a section'],
+])('finds that OpenZiti does not start with the events { %s }', (keys, message) => {
+  expect(findingsOf(withEvents(keys))).toMatchObject([
+    { message: expect.stringContaining(message), incomplete: true },
+  ]);
+});
+
+it('names the sections that it has not checked', () => {
+  const text = `${withEvents(`${SUBSCRIBED}, handler: { type: amqp }`)}\nmetrics: {}\nnetwork: {}`;
+  expect(findingsOf(text)).toEqual([
+    { line: 1, column: 1, message: 'these sections were not checked: metrics, events.log.handler' },
+  ]);
+});
+
+it.each([
+  ['a member with a leader endpoint', MEMBER + WEB, []],
+  ['an excerpt', 'raft: { electionTimeout: 3s }', []],
+  ['a member without a leader endpoint', MEMBER, ['endpoint-exact']],
+  [
+    'a single controller',
+    `${COMMON}db: ctrl.db\n${WEB}`,
+    expect.arrayContaining(['one-leader-per-term', 'accepts-work']),
+  ],
+])('says what the runs have although the file of %s rules it out', (_name, text, expected) => {
+  expect(findingsOf(text, 'run').flatMap(({ rulesOut = [] }) => rulesOut)).toEqual(expected);
 });

@@ -45,6 +45,8 @@ export type ValueRule =
       readonly orNothing?: true;
       readonly elseIgnored?: true;
     }
+  /** A mapping whose keys the user chooses. Any other kind of value is ignored. */
+  | { readonly is: 'entries'; readonly of: ValueRule }
   | { readonly is: 'list'; readonly of: ValueRule; readonly atLeastOne?: true; readonly elseIgnored?: true };
 
 /**
@@ -55,6 +57,8 @@ export type KeyRule = ValueRule & {
   readonly needed?: string;
   readonly unless?: string;
   readonly overriddenBy?: string;
+  /** The key is read only if this sibling has one of these values. */
+  readonly onlyIf?: { readonly sibling: string; readonly values: readonly string[] };
   /** The sibling that this integer must not exceed, and the defaults of both. */
   readonly atMost?: { readonly sibling: string; readonly defaults: readonly [own: number, sibling: number] };
 };
@@ -90,6 +94,10 @@ export function validateValue(
       const names = rule.keys.map(([name]) => name).join(', ');
       reportProblem(node, location, { expected: `a section${names === '' ? '' : `: { ${names} }`}` });
     }
+  } else if (rule.is === 'entries') {
+    for (const { key, value } of isMap(node) ? node.items : [])
+      if (isScalar(key) && isNode(value))
+        validateValue(rule.of, value, location.key(String(key.value)), context);
   } else if (rule.is === 'list') {
     if (isSeq(node) && (node.items.length > 0 || rule.atLeastOne !== true))
       node.items.forEach((item, index) => {
@@ -112,6 +120,7 @@ function validateKeys(
   for (const [name, key] of keys) {
     if (key.overriddenBy !== undefined && valueIn(node, ...key.overriddenBy.split('.')) !== undefined)
       continue;
+    if (key.onlyIf?.values.includes(goValueOf(valueIn(node, key.onlyIf.sibling)).text) === false) continue;
     const found = keyIn(node, name);
     const at = location.key(name);
     if (found !== undefined) validateValue(key, found.value, at, context);
@@ -152,7 +161,7 @@ function reportProblem(node: Node | undefined, location: YamlLocation, { expecte
 }
 
 /** A rule for a scalar value. */
-type ScalarRule = Exclude<ValueRule, { is: 'section' | 'list' }>;
+type ScalarRule = Exclude<ValueRule, { is: 'section' | 'entries' | 'list' }>;
 
 /**
  * Returns a specific problem for a valid word that YAML 1.1 parses as a boolean because it lacks quotation
@@ -223,7 +232,7 @@ function validateScalar(rule: ScalarRule, { type, text }: GoValue): Problem | nu
         choices.find(
           (choice) => written.startsWith(choice) || (written.length > 1 && choice.startsWith(written)),
         );
-      const expected = `${choices.slice(0, -1).join(', ')} or ${choices.at(-1) ?? ''}`;
+      const expected = [choices.slice(0, -1).join(', '), choices.at(-1)].filter(Boolean).join(' or ');
       return { expected, ...(nearest === undefined ? {} : { nearest }) };
     }
     case 'address': {

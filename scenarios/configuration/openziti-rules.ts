@@ -254,6 +254,36 @@ const listener = section(
   ],
 );
 
+/** Limits a key of an event handler to some types of handler. */
+const ofHandlers = (values: readonly string[], [name, rule]: NamedKey): NamedKey => [
+  name,
+  { ...rule, onlyIf: { sibling: 'type', values } },
+];
+
+const eventHandler = section(
+  requiredKey('type', { is: 'word', choices: ['file', 'stdout', 'amqp', 'servicebus'] }, 'such as file'),
+  ofHandlers(['file'], requiredKey('path', text, 'the file to which the events are written')),
+  ofHandlers(
+    ['file', 'stdout'],
+    requiredKey('format', { is: 'word', choices: ['json'], anyCase: true }, 'write format: json'),
+  ),
+);
+
+/** An unknown type of subscription only gets a warning in OpenZiti's log. */
+const subscription = section(requiredKey('type', { is: 'anything' }, 'such as cluster'));
+
+const events: ValueRule = {
+  is: 'entries',
+  of: optional(
+    requiredKey('handler', eventHandler, 'write handler: { type: stdout, format: json }'),
+    requiredKey(
+      'subscriptions',
+      { is: 'list', of: subscription },
+      'write subscriptions: [{ type: cluster }]',
+    ),
+  ),
+};
+
 /** OpenZiti's rules for a whole controller file. `serverStart` reports missing top-level keys. */
 export const OPENZITI: ValueRule = section(
   ['v', numberFrom(3, 3)],
@@ -293,4 +323,5 @@ export const OPENZITI: ValueRule = section(
   ['routerDataModel', section(['logSize', numberFrom(0)], ['listenerBufferSize', numberFrom(0)])],
   ['edge', { is: 'section', keys: edge, orNothing: true }],
   ['web', { is: 'list', of: listener }],
+  ['events', events],
 );

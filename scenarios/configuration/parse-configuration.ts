@@ -23,6 +23,7 @@ import { serverKeys } from './server-keys.ts';
 import type { ServerKeys } from './server-keys.ts';
 import { controllerStart, serverStart } from './server-start.ts';
 import { templateProblem } from './template.ts';
+import { uncheckedSections } from './unchecked-sections.ts';
 
 /**
  * The result of parsing a controller's configuration file: its settings, or the errors that make the file
@@ -54,6 +55,8 @@ export type ParsedConfiguration =
       readonly start: ServerStart;
       /** Whether the file has neither `v` nor `identity`, with which a controller's whole file begins. */
       readonly isExcerpt: boolean;
+      /** The paths of the sections that OpenZiti reads, and that were not checked. */
+      readonly unchecked: readonly string[];
       readonly server: ServerKeys;
       /**
        * Whether Lockstep's own live controller would start with this file, and if not, which required keys
@@ -141,6 +144,7 @@ export function parseConfiguration(
       differences: sortByPosition(differences),
       noEffect: whyNoKeyApplies(configuration, root, notes),
       isExcerpt: keyIn(root, 'v') === undefined && keyIn(root, 'identity') === undefined,
+      unchecked: uncheckedSections(root),
       server,
       ...starts,
       // A value that breaks several rules is reported once.

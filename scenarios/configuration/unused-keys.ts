@@ -38,7 +38,11 @@ export const UNUSED_RAFT_KEYS: readonly AnyField[] = [
     'How often OpenZiti checks whether a snapshot is due. No effect: here that is checked whenever entries are applied. Default 2m.',
   ),
   optional('restartSelfOnSnapshot', booleanSchema, 'No effect: nothing has to restart for a snapshot here.'),
-  optional('restartSelf', booleanSchema, 'The older name of restartSelfOnSnapshot. No effect.'),
+  optional(
+    'restartSelf',
+    booleanSchema,
+    'No effect, and OpenZiti does not read it: see restartSelfOnSnapshot.',
+  ),
   optional(
     'nonMemberGrace',
     unusedDuration,
@@ -55,7 +59,7 @@ export const UNUSED_RAFT_KEYS: readonly AnyField[] = [
   ),
   optional('rateLimiter', anything, "OpenZiti's limit on commands. No effect."),
   optional('dialer', anything, 'How OpenZiti dials peers. No effect: messages need no connection here.'),
-  optional('peerDialer', anything, 'An alias of dialer. No effect.'),
+  optional('peerDialer', anything, 'No effect, and OpenZiti does not read it: see dialer.'),
   optional(
     'advertiseAddress',
     address,

@@ -1,7 +1,7 @@
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import type { FileDiagnostic, NodeConfiguration } from '../../sim/index.ts';
 import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
-import { fileFindings, findingsBehindBalancer } from '../configuration/file-findings.ts';
+import { fileFindings } from '../configuration/file-findings.ts';
 import { settingsOf } from '../configuration/node-settings.ts';
 import { parseConfiguration } from '../configuration/parse-configuration.ts';
 import { SETTING_FEATURE_NAMES } from '../file/scenario-keywords.ts';
@@ -14,6 +14,7 @@ import { haproxyFiles, isHaproxyFile } from '../haproxy/haproxy-files.ts';
 import { withSetting } from '../settings/paths.ts';
 import { FILE_SEPARATOR } from '../haproxy/sections.ts';
 import { assumedDefaults } from '../settings/assumed-defaults.ts';
+import { fileInManifest } from '../configuration/kubernetes-manifest.ts';
 
 const BALANCER_TARGET = 'the load balancer';
 
@@ -22,9 +23,12 @@ const BALANCER_TARGET = 'the load balancer';
  * parser's `faults` fail the former, and make the latter incomplete, which can simulate the file anyway.
  */
 export const configurationFiles: NodeConfiguration<Scenario> = {
-  targetOf: (file, text) => (isHaproxyFile(file, text) ? BALANCER_TARGET : 'the controllers'),
+  targetOf: (file, text) =>
+    isHaproxyFile(file, controllerFileIn(text).text) ? BALANCER_TARGET : 'the controllers',
   separatorOf: (target) => (target === BALANCER_TARGET ? FILE_SEPARATOR : undefined),
-  settingsOf(file, text, environment) {
+  settingsOf(file, content, environment) {
+    const { text, mistakes } = controllerFileIn(content);
+    if (mistakes !== undefined) return { mistakes };
     if (isHaproxyFile(file, text)) return haproxyFiles.settingsOf(file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
@@ -35,7 +39,9 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
     const start = { ...parsed.start, reasons };
     return { value: { ...settingsOf(parsed.configuration), start }, ignored: fileFindings(parsed, 'check') };
   },
-  applied(scenario, file, text, environment) {
+  applied(scenario, file, content, environment) {
+    const { text, mistakes } = controllerFileIn(content);
+    if (mistakes !== undefined) return { mistakes };
     if (isHaproxyFile(file, text)) return haproxyFiles.applied(scenario, file, text, environment);
     const parsed = parseConfiguration(file, text, environment);
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
@@ -44,9 +50,6 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
       value: configured,
       ignored: fileFindings(parsed, 'run'),
       findingsIn: (final) => [
-        ...(final.balancer === undefined || final.balancer.check === 'tcp'
-          ? []
-          : findingsBehindBalancer(parsed)),
         ...assumedDefaults(parsed.configuration, final.cluster?.config ?? {}).map((message) => ({
           message,
           line: 1,
@@ -57,6 +60,14 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
     };
   },
 };
+
+/** Returns the text to judge: the controller's file if the content is a Kubernetes manifest, and otherwise all of it. */
+function controllerFileIn(content: string): {
+  readonly text: string;
+  readonly mistakes?: readonly FileDiagnostic[];
+} {
+  return { text: content, ...fileInManifest(content) };
+}
 
 /**
  * Reports that the runs shorten the file's heartbeat interval. `final` is the scenario after all options: what only

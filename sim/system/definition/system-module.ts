@@ -142,6 +142,8 @@ export interface FileDiagnostic {
   readonly column: number;
   /** Set for a finding that makes the verdict on the file, and on runs with it, incomplete. */
   readonly incomplete?: true;
+  /** The properties that runs with the file cannot decide, because they have something that the file rules out. */
+  readonly rulesOut?: readonly string[];
 }
 
 /** The user's overrides for a scenario. Null keeps the scenario's own value. */
