@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { resultOf } from '../../../cli/testing/fake-backend.ts';
 import { cuttableProxy } from './testing/cuttable-proxy.ts';
 import { QueueMachine } from './testing/machine.ts';
@@ -134,22 +134,34 @@ async function campaignWith(server: TroubledServer, sequence: (typeof sequences)
   return ended;
 }
 
-it.concurrent.each(
-  sequences.map((sequence, index) => [index % 5 === 4 ? 'PostgreSQL' : 'Redis', sequence] as const),
-)(
-  'a campaign on %s ends with the local result, or with the cause, after %j',
-  { timeout: 240_000 },
-  async (engine, sequence) => {
-    const server = await (engine === 'Redis' ? troubledRedis() : troubledPostgres());
-    const alone = new QueueMachine('');
-    await alone.run(alone.backend, ...CAMPAIGN);
+/** A campaign mostly waits, so several run at once, each with a server of its own. */
+const AT_ONCE = 5;
 
-    const { code, output, document } = await campaignWith(server, sequence).finally(() => server.remove());
+describe.each(sequences.map((_, index) => index).filter((index) => index % AT_ONCE === 0))(
+  'from sequence %i',
+  (first) => {
+    it.concurrent.each(
+      sequences
+        .slice(first, first + AT_ONCE)
+        .map((sequence, index) => [index === 0 ? 'PostgreSQL' : 'Redis', sequence] as const),
+    )(
+      'a campaign on %s ends with the local result, or with the cause, after %j',
+      { timeout: 240_000 },
+      async (engine, sequence) => {
+        const server = await (engine === 'Redis' ? troubledRedis() : troubledPostgres());
+        const alone = new QueueMachine('');
+        await alone.run(alone.backend, ...CAMPAIGN);
 
-    const causes = sequence.flatMap(({ trouble }) => CAUSES[trouble] ?? []);
-    const isExplained = code === 2 && causes.some((cause) => cause.test(output));
-    expect(isExplained ? alone.document : document, output).toEqual(alone.document);
-    alone.remove();
+        const { code, output, document } = await campaignWith(server, sequence).finally(() =>
+          server.remove(),
+        );
+
+        const causes = sequence.flatMap(({ trouble }) => CAUSES[trouble] ?? []);
+        const isExplained = code === 2 && causes.some((cause) => cause.test(output));
+        expect(isExplained ? alone.document : document, output).toEqual(alone.document);
+        alone.remove();
+      },
+    );
   },
 );
 
