@@ -35,7 +35,7 @@ it.each([
   ['subscriptions: [cluster], handler: { type: stdout, format: json }', 'expected a section'],
 ])('finds that OpenZiti does not start with the events { %s }', (keys, message) => {
   expect(findingsOf(withEvents(keys))).toMatchObject([
-    { message: expect.stringContaining(message), incomplete: true },
+    { message: expect.stringContaining(message) as unknown, incomplete: true },
   ]);
 });
 

@@ -48,7 +48,9 @@ it.each([
   [SERVICE, "none of its ConfigMaps has a controller's file"],
   [`${configMap(FILE)}---\n${configMap(FILE)}`, "a second controller's file"],
 ])('refuses a manifest that has not exactly one file', (manifest, message) => {
-  expect(read(manifest)).toMatchObject({ mistakes: [{ message: expect.stringContaining(message) }] });
+  expect(read(manifest)).toMatchObject({
+    mistakes: [{ message: expect.stringContaining(message) as unknown }],
+  });
 });
 
 it('never throws for a damaged manifest', () => {

@@ -95,7 +95,7 @@ const sequences = fc.sample(
     }),
     { minLength: 1, maxLength: 4, selector: ({ seed }) => seed },
   ),
-  { seed: 1, numRuns: 50, unbiased: true },
+  { seed: 1, numRuns: 50 },
 );
 
 /** Runs a campaign with one worker at a time, which is replaced whenever it is killed or has ended. */
@@ -179,7 +179,7 @@ it('a Redis server in cluster mode is refused with the cause', async () => {
 
   expect({ code, output: starter.stdout + starter.stderr }).toEqual({
     code: 2,
-    output: expect.stringContaining('CROSSSLOT'),
+    output: expect.stringContaining('CROSSSLOT') as unknown,
   });
   starter.remove();
 });

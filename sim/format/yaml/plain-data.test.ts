@@ -9,7 +9,14 @@ it.each([
     'a: 1\na: 2',
     { mistake: 'found invalid YAML (Map keys must be unique), expected valid YAML 1.2', line: 2, column: 1 },
   ],
-  ['a: *b', { mistake: '*b has no anchor before it; a text that begins with * needs quotation marks', line: 1, column: 4 }],
+  [
+    'a: *b',
+    {
+      mistake: '*b has no anchor before it; a text that begins with * needs quotation marks',
+      line: 1,
+      column: 4,
+    },
+  ],
   ['&b [*b]', { mistake: '*b is a part of its own value', line: 1, column: 5 }],
 ])('reads %j', (text, result) => {
   expect(readPlainData(text)).toEqual(result);
