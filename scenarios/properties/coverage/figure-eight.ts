@@ -1,7 +1,7 @@
 import { asImage, asMember } from '../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../raft-cluster/types.ts';
 import type { ClusterFamily, ClusterLog, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
-import { lastIndexOf, termOf, votersIn } from '../tracking/log-reading.ts';
+import { lastIndexOf, termOf, majorityOf } from '../tracking/log-reading.ts';
 import { sometimes } from './coverage.ts';
 
 const FIGURE_EIGHT = sometimes(
@@ -90,7 +90,7 @@ class FigureEightCoverage implements ClusterMonitor {
   private isFigureEight(leader: MemberState, last: number): boolean {
     const { members } = leader.configuration;
     const { log } = leader.durable;
-    const majority = Math.floor(votersIn(members) / 2) + 1;
+    const majority = majorityOf(members);
     const { agreed } = this;
     let hasDivergence = false;
     for (const { id, suffrage } of members) {

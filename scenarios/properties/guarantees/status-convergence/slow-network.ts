@@ -5,6 +5,7 @@ import { asController } from '../../../raft-cluster/types.ts';
 import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { memberNodes } from '../../../facts/members.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
+import { isAwake } from '../../availability/conditions.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import { DOCUMENTED_LATENCY } from '../../bounds.ts';
 import { formatStatus } from '../../documented/true-statuses.ts';
@@ -227,10 +228,7 @@ export class SlowNetwork {
 
   private isHealthy(): boolean {
     const { view, connectivity, members } = this;
-    const runs = (a: number): boolean =>
-      view.isUp(a) && !view.isPaused(a) && connectivity.hasAccurateClock(a);
-    const isClear = (a: number, b: number): boolean =>
-      connectivity.linkWorks(a, b) && view.link(a, b).loss === 0;
-    return members.every((a) => runs(a) && members.every((b) => a === b || isClear(a, b)));
+    const runs = (a: number): boolean => isAwake(view, a) && connectivity.hasAccurateClock(a);
+    return members.every((a) => runs(a) && members.every((b) => a === b || connectivity.linkIsSteady(a, b)));
   }
 }
