@@ -7,6 +7,7 @@ export const FAILURE_CAUSES = {
   operator: { cause: "behind an operator's request" },
   election: { cause: 'in changes of leader', setting: 'electionTimeout' },
   search: { cause: 'in search of the leader', setting: 'attemptTimeout' },
+  cutOff: { cause: 'cut off from the leader' },
   degraded: { cause: 'on degraded links or nodes' },
   backPressure: { cause: 'refused by a busy leader', setting: 'maxPending' },
   balancer: { cause: 'with the leader marked down', setting: "the balancer's checks" },

@@ -1,7 +1,7 @@
 import type { ExpectedService, Micros, ServedCount } from '../../../sim/index.ts';
 import type { ExclusionCause } from '../../../sim/results/activity.ts';
 import { addServed } from '../../../sim/results/served-counts.ts';
-import { Availability } from '../../properties/availability/availability.ts';
+import { Availability, clipped, isInjectedOutage } from '../../properties/availability/availability.ts';
 import { leaderReturnsWithin } from '../../properties/bounds.ts';
 import type { ClusterContext, ClusterMonitor, View } from '../../properties/cluster.ts';
 import { markingTimes, requestTimes } from '../../properties/guarantees/leader-change/service-bounds.ts';
@@ -42,7 +42,6 @@ export class MajorityService implements ClusterMonitor, RequestListener {
   private readonly requests: OpenRequests;
   private readonly delays: ClientDelays;
   private readonly known = new Map<ClientRequest, RequestFate | Rejection>();
-  private hasHadFault = false;
 
   constructor(context: ClusterContext, view: View) {
     this.context = context;
@@ -62,10 +61,6 @@ export class MajorityService implements ClusterMonitor, RequestListener {
         fate.kind === 'rejected' ? this.fateBehind(fate) : fate,
       ]),
     );
-  }
-
-  onFault(): void {
-    this.hasHadFault = true;
   }
 
   onClose(request: ClientRequest, outcome: ClientOutcome | null): void {
@@ -98,13 +93,13 @@ export class MajorityService implements ClusterMonitor, RequestListener {
 
   /** Decides a request that ends now. Only clients give the reasons `OVERLOADED` and `TIMEOUT`. */
   private fateOf(request: ClientRequest, reason: string | null): RequestFate | Rejection {
-    const { context, hasHadFault } = this;
+    const { context } = this;
     // A rejection takes no time, and is judged by the service at that instant.
     const wait = { from: request.at, until: Math.max(this.view.now, request.at + 1) };
-    const periods = this.availability.reachedBy(request.client, wait);
-    const outages = periods.filter(({ majority }) => majority === 'broken');
-    if (reason === null) return { kind: 'served', hasMetOutage: hasHadFault && outages.length > 0 };
-    const isInOutage = hasHadFault && outages.length === periods.length;
+    const periods = this.availability.reachedBy(request.client);
+    const met = clipped(periods, wait);
+    if (reason === null) return { kind: 'served', hasMetOutage: met.some(isInjectedOutage) };
+    const isInOutage = met.every(isInjectedOutage);
     if (reason === 'OVERLOADED') {
       const blocker = this.requests.find(({ client }) => client === request.client);
       return { kind: 'rejected', blocker, isInOutage };
@@ -112,11 +107,9 @@ export class MajorityService implements ClusterMonitor, RequestListener {
     if (isInOutage) return { kind: 'outage' };
     const refusal = this.delays.lastRefusal(request);
     if (reason !== 'TIMEOUT') return { kind: 'failed', reason, cause: refusal?.cause };
-    const times = breakDown(periods, this.delays.during(request), leaderReturnsWithin(context));
-    const lastReason = refusal?.reason ?? 'NO_RESPONSE';
-    if (!leftTooLittleTime(times, timeToServe(context)))
-      return { kind: 'failed', reason: lastReason, cause: mainCause(times) };
-    return hasHadFault ? { kind: 'outage' } : { kind: 'failed', reason: lastReason, cause: 'noCluster' };
+    const times = breakDown(wait, periods, this.delays.during(request), leaderReturnsWithin(context));
+    if (leftTooLittleTime(times, timeToServe(context))) return { kind: 'outage' };
+    return { kind: 'failed', reason: refusal?.reason ?? 'NO_RESPONSE', cause: mainCause(times) };
   }
 
   /** A rejected request shares the failure of the one in progress, but only its own outage excuses it. */

@@ -78,3 +78,64 @@ requests: [{ at: 30.01s, client: client1, put: { key: 0, value: 1 } }]`;
   const fates = [...(service?.fates ?? [])].filter(([{ at }]) => at < 31 * SECOND);
   expect(fates.map(([, { kind }]) => kind)).toEqual(['outage']);
 });
+
+/** Returns the causes of the unserved requests that were made from 20 s on. An excused one has the cause `outage`. */
+function causesWith(keys: string): ReadonlySet<string | undefined> {
+  let service: MajorityService | undefined;
+  watchScenario(`${keys}\nnetwork: { latency: 50ms..200ms }\nduration: 45s\nrecovery: 0s`, 1, (generated) => [
+    (view) => (service = new MajorityService(contextOf(generated), view)),
+  ]);
+  return new Set(
+    [...(service?.fates ?? [])].flatMap(([{ at }, fate]) => {
+      if (at < 20 * SECOND || fate.kind === 'served' || fate.kind === 'excluded') return [];
+      return [fate.kind === 'failed' ? fate.cause : fate.kind];
+    }),
+  );
+}
+
+const LED_BY_CTRL1 = '{ at: 12s, transfer: { to: ctrl1 } }';
+const controllers = (config: string) => `system: controllers\ncluster: { nodes: 3, config: { ${config} } }`;
+const cutFrom = (node: string) => `{ at: 19s, cut: { from: client1, to: ${node} } }`;
+
+it('does not excuse the election after a crash because the others are cut off for a millisecond', () => {
+  const cuts = Array.from({ length: 10 }, (_, index) => `{ at: ${20.1 + index}s, isolate: ctrl2, for: 1ms }`);
+  const causes = causesWith(`cluster: { nodes: 3 }
+workload: { clients: 2, rate: 2/s, patience: 2s }
+faults: [${LED_BY_CTRL1}, { at: 20s, crash: ctrl1 }, ${cuts.join()}]`);
+  expect(causes).toContain('election');
+  expect(causes).not.toContain('outage');
+});
+
+it.each([
+  ['noCluster', 5, 'for: 1ms'],
+  ['outage', 3, 'for: 44.9s'],
+])(
+  'finds the cause %s if a bootstrap needs %i of three nodes, and one is isolated %s',
+  (cause, nodes, length) => {
+    const causes = causesWith(`${controllers(`discovery: { bootstrapExpect: ${nodes} }`)}
+workload: { clients: 1, rate: 1/s, patience: 5s }
+faults: [{ at: 1ms, isolate: ctrl3, ${length} }]`);
+    expect([...causes]).toEqual([cause]);
+  },
+);
+
+it.each([
+  ['reaches only the leader', false, ['ctrl2', 'ctrl3']],
+  ['reaches only a follower that forwards', true, ['ctrl1', 'ctrl2']],
+])('excuses nothing for an overloaded client that %s', (_name, forwarding, lost) => {
+  const causes = causesWith(`${controllers(`controller: { forwarding: ${forwarding} }`)}
+workload: { clients: 1, rate: 10/s, patience: 5s, mix: { put: 1 } }
+faults: [${LED_BY_CTRL1}, ${lost.map(cutFrom).join()}]`);
+  expect(causes).toContain('backlog');
+  expect(causes).not.toContain('outage');
+});
+
+it.each([
+  ['cutOff', ['ctrl1']],
+  ['outage', ['ctrl1', 'ctrl2']],
+])('finds the cause %s without forwarding if a client is cut off from %j', (cause, lost) => {
+  const causes = causesWith(`${controllers('controller: { forwarding: false }')}
+workload: { clients: 1, rate: 1/s, patience: 5s }
+faults: [${LED_BY_CTRL1}, ${lost.map(cutFrom).join()}]`);
+  expect([...causes]).toEqual([cause]);
+});

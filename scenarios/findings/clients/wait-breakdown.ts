@@ -1,6 +1,7 @@
 import type { Micros } from '../../../sim/index.ts';
 import { lengthOf, overlapOf } from '../../../sim/service/client-waits.ts';
 import type { Span } from '../../../sim/service/client-waits.ts';
+import { clipped, isInjectedOutage } from '../../properties/availability/availability.ts';
 import type { Period } from '../../properties/availability/availability.ts';
 import type { FailureCause } from './failure-causes.ts';
 
@@ -14,10 +15,12 @@ export type Breakdown = ReadonlyMap<FailureCause | 'outage' | 'unknown', Micros>
 
 /**
  * Divides a wait among its causes. The periods of the service come first, and the client's delays explain only the
- * time in which it could reach a leader with a working majority. `periods` are clipped to the wait, so an outage that
- * ended before it counts for nothing. The election after an outage counts for at most `maxElection`.
+ * time in which it could reach a leader with a working majority. An outage that ended before the wait counts for
+ * nothing. The election after an outage counts for at most `maxElection`. If the leader was lost before the outage, the
+ * election is needed anyway, and counts for no longer than the outage itself.
  */
 export function breakDown(
+  wait: Span,
   periods: readonly Period[],
   delays: readonly Delay[],
   maxElection: Micros,
@@ -27,13 +30,19 @@ export function breakDown(
     if (time > 0) times.set(cause, (times.get(cause) ?? 0) + time);
   };
   let electedBy = 0;
-  for (const period of periods) {
-    if (period.majority === 'broken') electedBy = period.until + maxElection;
-    else if (period.hasLeader) electedBy = 0;
+  for (const [index, whole] of periods.entries()) {
+    const [period] = clipped([whole], wait);
+    if (period === undefined) continue;
+    if (isInjectedOutage(period)) {
+      const election =
+        periods[index - 1]?.hasLeader === true ? maxElection : Math.min(lengthOf(whole), maxElection);
+      electedBy = Math.max(electedBy, period.until + election);
+    } else if (period.hasLeader || period.cause === 'cutOff') electedBy = 0;
     const lost = overlapOf(period, { from: 0, until: electedBy });
     let rest = lengthOf(period) - lost;
     add('outage', lost);
-    if (period.majority === 'degraded') add('degraded', rest);
+    if (period.cause !== undefined) add(period.cause, rest);
+    else if (period.majority === 'degraded') add('degraded', rest);
     else if (!period.hasLeader) add('election', rest);
     else {
       for (const delay of delays) {

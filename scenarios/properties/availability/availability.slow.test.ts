@@ -29,7 +29,7 @@ it('agrees with independent samples on when a client reaches that majority', () 
   let cutOff = 0;
   for (const { plan, samples, record, client } of runs) {
     const wrong = samples.filter(({ at, hasMajority, isReached }) => {
-      const [period] = record.reachedBy(client, { from: at, until: at + 1 });
+      const period = record.reachedBy(client).find(({ from, until }) => from <= at && at < until);
       if (hasMajority && !isReached) cutOff += 1;
       return (period?.majority !== 'broken') !== isReached;
     });

@@ -1,4 +1,4 @@
-import type { Micros, NodeIndex } from '../../../sim/index.ts';
+import type { Fault, Micros, NodeIndex } from '../../../sim/index.ts';
 import { overlapOf } from '../../../sim/service/client-waits.ts';
 import type { Span } from '../../../sim/service/client-waits.ts';
 import { memberNodes } from '../../facts/members.ts';
@@ -17,12 +17,24 @@ interface Service {
   readonly majority: Condition;
   /** Whether that majority has a leader that has committed an entry of its own term. */
   readonly hasLeader: boolean;
+  /**
+   * Why a client has no leader, if neither an injected outage nor an election explains that:
+   *
+   * - `noCluster`: there is no connected majority, although nothing is broken.
+   * - `cutOff`: the client reaches a connected majority, but not its leader.
+   */
+  readonly cause?: 'noCluster' | 'cutOff' | undefined;
 }
 
 /** A period with constant service. The last one of a run lasts until Infinity. */
 export interface Period extends Service {
   readonly from: Micros;
   until: Micros;
+}
+
+/** A service, with the member that has the connected majority. */
+interface Survey extends Service {
+  readonly head?: MemberState;
 }
 
 const OUTAGE: Service = { majority: 'broken', hasLeader: false };
@@ -48,6 +60,7 @@ export class Availability implements ClusterMonitor {
   private cluster: number | undefined;
   /** Whether the cluster and all clients have a leader. Until they do, any change of a log can matter. */
   private isLed = false;
+  private hasLostDisk = false;
 
   private constructor(context: ClusterContext, view: View) {
     this.view = view;
@@ -63,9 +76,9 @@ export class Availability implements ClusterMonitor {
     return known;
   }
 
-  /** Returns the periods of the service that a client has reached, clipped to a span. */
-  reachedBy(client: NodeIndex, span: Span): readonly Period[] {
-    return clipped(this.clients.get(client)?.periods ?? [], span);
+  /** Returns the periods of the service that a client has reached. */
+  reachedBy(client: NodeIndex): readonly Period[] {
+    return this.clients.get(client)?.periods ?? [];
   }
 
   /** Calls `listener` whenever a new one of {@link periods} has begun. */
@@ -89,20 +102,21 @@ export class Availability implements ClusterMonitor {
     if (hasChanged) this.onConditions();
   }
 
+  onFault({ kind }: Fault): void {
+    if (kind === 'diskWipe' || kind === 'diskCorrupt') this.hasLostDisk = true;
+  }
+
   onStop(): void {
     this.onConditions();
   }
 
   onConditions(): void {
-    const { view, connectivity } = this;
+    const { view } = this;
     const whole = this.serviceAmong(() => 'working');
     const hasBegun = extend(this.periods, whole, view.now);
     this.isLed = whole.hasLeader;
     for (const [client, { entry, periods }] of this.clients) {
-      const reach = (member: NodeIndex): Condition =>
-        worse(connectivity.condition(client, entry), connectivity.condition(entry, member));
-      const reachesAll = this.members.every((each) => reach(each) === connectivity.condition(each, each));
-      const service = reachesAll ? whole : this.serviceAmong(reach);
+      const service = this.serviceOf(client, entry, whole);
       extend(periods, service, view.now);
       this.isLed &&= service.hasLeader;
     }
@@ -116,8 +130,45 @@ export class Availability implements ClusterMonitor {
     this.onConditions();
   }
 
+  /** Returns the service that a client reaches. It needs only the leader, or else a whole connected majority. */
+  private serviceOf(client: NodeIndex, entry: NodeIndex, whole: Survey): Service {
+    const { connectivity, members } = this;
+    const reach = (member: NodeIndex): Condition =>
+      worse(connectivity.condition(client, entry), connectivity.condition(entry, member));
+    if (whole.head?.role.kind === 'leader') {
+      const leader = whole.head.fixed.self;
+      // A balancer is meant to find the leader itself, so a follower is no route for its clients.
+      const route = members
+        .filter((node) => entry === client && this.forwards(node))
+        .map((node) => worse(reach(node), connectivity.condition(node, leader)))
+        .reduce(better, reach(leader));
+      if (route !== 'broken') return { majority: worse(whole.majority, route), hasLeader: whole.hasLeader };
+    }
+    const reachesAll = members.every((each) => reach(each) === connectivity.condition(each, each));
+    const service = reachesAll ? whole : this.serviceAmong(reach);
+    if (service.majority === 'broken')
+      return this.isIntact(client, entry) ? { ...OUTAGE, cause: 'noCluster' } : OUTAGE;
+    return whole.hasLeader && !service.hasLeader ? { ...service, cause: 'cutOff' } : service;
+  }
+
+  private forwards(node: NodeIndex): boolean {
+    const state = asController(this.view.state(node));
+    return state?.fixed.settings.forwarding === true && !state.raft.durable.removed && this.isInCluster(node);
+  }
+
+  /** Returns whether no disk was lost, and no connection between a client and the started members is broken. */
+  private isIntact(client: NodeIndex, entry: NodeIndex): boolean {
+    const { view } = this;
+    const started = [entry, ...this.members.filter((node) => view.starts(node) > 0)];
+    return (
+      !this.hasLostDisk &&
+      canExchange(view, client, entry) &&
+      started.every((a) => started.every((b) => canExchange(view, a, b)))
+    );
+  }
+
   /** Returns the service among the members to which `reach` gives a connection. */
-  private serviceAmong(reach: (member: NodeIndex) => Condition): Service {
+  private serviceAmong(reach: (member: NodeIndex) => Condition): Survey {
     const { view, connectivity } = this;
     const reached = this.members.map((node) => (this.isInCluster(node) ? reach(node) : 'broken'));
     const exchange: AreConnected = (a, b) =>
@@ -134,13 +185,18 @@ export class Availability implements ClusterMonitor {
     const works = hasLeader
       ? isMajority(view, configuration.members, (node) => work(fixed.self, node))
       : findMajority(view, work) !== undefined;
-    return { majority: works ? 'working' : 'degraded', hasLeader };
+    return { majority: works ? 'working' : 'degraded', hasLeader, head: found };
   }
 
   private isInCluster(node: NodeIndex): boolean {
     const state = this.view.state(node);
     return state !== undefined && !isBlank(state) && (asController(state)?.cluster ?? 0) === this.cluster;
   }
+}
+
+/** Returns whether faults have kept a client from every connected majority in a period. */
+export function isInjectedOutage({ majority, cause }: Period): boolean {
+  return majority === 'broken' && cause === undefined;
 }
 
 /** Returns the parts of the periods that lie within a span. */
@@ -155,15 +211,15 @@ export function clipped(periods: readonly Period[], span: Span): readonly Period
 }
 
 /** Records the present service, and returns whether it has changed. A period without a length is dropped. */
-function extend(periods: Period[], service: Service, now: Micros): boolean {
+function extend(periods: Period[], { majority, hasLeader, cause }: Service, now: Micros): boolean {
   const isSame = (period: Period | undefined): period is Period =>
-    period?.majority === service.majority && period.hasLeader === service.hasLeader;
+    period?.majority === majority && period.hasLeader === hasLeader && period.cause === cause;
   if (isSame(periods.at(-1))) return false;
   if (periods.at(-1)?.from === now) periods.pop();
   const last = periods.at(-1);
   if (last !== undefined) last.until = now;
   if (isSame(last)) last.until = Infinity;
-  else periods.push({ majority: service.majority, hasLeader: service.hasLeader, from: now, until: Infinity });
+  else periods.push({ majority, hasLeader, cause, from: now, until: Infinity });
   return true;
 }
 
@@ -181,6 +237,10 @@ function hasChangedStanding(before: MemberState, after: MemberState): boolean {
 
 function isEstablished({ role, commit }: MemberState): boolean {
   return role.kind === 'leader' && commit >= role.firstIndex;
+}
+
+function better(a: Condition, b: Condition): Condition {
+  return worse(a, b) === a ? b : a;
 }
 
 function worse(a: Condition, b: Condition): Condition {

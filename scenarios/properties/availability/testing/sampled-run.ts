@@ -11,7 +11,7 @@ import type { ClusterContext, ClusterMonitor, MemberState, View } from '../../cl
 export interface Sample {
   readonly at: Micros;
   readonly hasMajority: boolean;
-  /** Whether the client can exchange messages with every member of such a majority. */
+  /** Whether the client can exchange messages with the leader of such a majority, or with all its members. */
   readonly isReached: boolean;
   /** Whether any link loses or delays messages. */
   readonly isImpaired: boolean;
@@ -37,7 +37,7 @@ const lengths = fc.oneof(
 function faultsOf(nodes: number): fc.Arbitrary<string> {
   const names = Array.from({ length: nodes + 1 }, (_, node) => `ctrl${node + 1}`);
   const node = fc.constantFrom(...names.slice(0, nodes));
-  const link = fc.shuffledSubarray(names, { minLength: 2, maxLength: 2 });
+  const link = fc.shuffledSubarray([...names, 'client1'], { minLength: 2, maxLength: 2 });
   const sides = fc.shuffledSubarray([...names, 'client1'], { minLength: 1, maxLength: nodes }).map((side) => {
     const others = [...names, 'client1'].filter((name) => !side.includes(name));
     return `[[${side.join()}], [${others.join()}]]`;
@@ -118,16 +118,14 @@ function sampleOf(view: View, client: NodeIndex): Sample {
   };
   const talk = (a: NodeIndex, b: NodeIndex): boolean =>
     [a, b].every((node) => view.isUp(node) && !view.isPaused(node)) && delivers(a, b) && delivers(b, a);
-  const hasMajorityAmong = (among: readonly NodeIndex[]): boolean => {
-    const states = among
-      .flatMap((node) => asMember(view.state(node)) ?? [])
-      .filter(({ durable }) => !durable.removed);
-    return states.some((head) => canLead(head, states, talk));
-  };
+  const all = nodes
+    .flatMap((node) => asMember(view.state(node)) ?? [])
+    .filter(({ durable }) => !durable.removed);
+  const reached = all.filter(({ fixed }) => talk(client, fixed.self));
   return {
     at: view.now,
-    hasMajority: hasMajorityAmong(nodes),
-    isReached: hasMajorityAmong(nodes.filter((node) => talk(client, node))),
+    hasMajority: all.some((head) => canLead(head, all, talk)),
+    isReached: reached.some((head) => canLead(head, head.role.kind === 'leader' ? all : reached, talk)),
     isImpaired: nodes.some((a) =>
       nodes.some((b) => view.link(a, b).loss > 0 || view.link(a, b).latency[1] > 200_000),
     ),
