@@ -70,8 +70,8 @@ export interface Observation {
   inTimeFrom(a: number, b: number): Micros;
   /** Returns the true time at which the last append, snapshot or response to one has arrived from a peer, or 0. */
   heardAt(peer: number, node: number): Micros;
-  /** Returns the true time one round trip after a link of the node that had stayed slow has broken, or 0. */
-  extendedUntil(node: number): Micros;
+  /** Returns the true time one round trip after a node's link to a peer broke that had stayed slow, or 0. */
+  extendedUntil(node: number, peer: number): Micros;
   /** Returns whether the node is paused or waits for its disk, and so may be in the middle of a step. */
   isBusy(node: number): boolean;
   /** Calls `check` after all events at this true time. */

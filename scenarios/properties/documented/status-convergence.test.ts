@@ -160,6 +160,18 @@ describe('the property converges-in-3s', () => {
     );
   });
 
+  it("does not exempt another peer's crash because a follower's link has stayed slow", () => {
+    const fixture = deliverHeartbeats(listingControllers().pass(4 * SECOND), [2, 0], 8);
+    fixture.world.setLink(0, 2, { latency: [SECOND, SECOND] });
+    fixture.conditions().pass(13 * SECOND);
+    fixture
+      .stop(2)
+      .stop(1)
+      .setOnline(0, 2, false)
+      .pass(3 * SECOND);
+    expect(outcomeOf(fixture)).toEqual({ causes: [], violation: 'converges-in-3s' });
+  });
+
   it('measures a change behind a link that stayed slow apart from the others', () => {
     const fixture = stopsBehindSlowLink(3_500 * MS);
     expect(Math.max(...(fixture.measured.get('checkedConvergenceMs') ?? []))).toBe(0);

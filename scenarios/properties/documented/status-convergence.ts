@@ -41,7 +41,8 @@ export const CONVERGES_IN_3S: DeclaredProperty = {
  * EXEMPTIONS
  * a. A row without a true status is not checked, because both statuses are acceptable.
  * b. A link that stays slow is outside the documented network, and must get a longer timeout (requirement S1.3). If it
- *    breaks, the 3 s begin one of its round trips later. Heartbeats that are merely late extend nothing.
+ *    breaks, the 3 s begin one of its round trips later, for the row of that peer, or for all rows if the peer has led.
+ *    Heartbeats that are merely late extend nothing.
  * c. The 3 s are documented only for certain settings and networks. Other runs do not start this specification.
  */
 export function statusConverges(world: Observation, verdict: Verdict): void {

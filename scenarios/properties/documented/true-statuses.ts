@@ -48,6 +48,8 @@ export class TrueStatuses {
    * lease that may have been too brief to be observed.
    */
   private readonly elected = new Set<number>();
+  /** The nodes that have ever led, and whose view of the statuses may thus be in use. */
+  private readonly pastLeaders = new Set<number>();
 
   private constructor(world: Observation) {
     this.world = world;
@@ -115,6 +117,7 @@ export class TrueStatuses {
       return holdsLease(node) ? 'works' : 'broken';
     });
     const leaders = world.controllers.filter((node) => majorities[node] !== 'broken');
+    for (const node of leaders) this.pastLeaders.add(node);
     let hasChanged = false;
     for (const observer of world.controllers) {
       const own = leaders.filter((node) => world.disk(node)?.cluster === world.disk(observer)?.cluster);
@@ -177,7 +180,9 @@ export class TrueStatuses {
       : Math.max(world.inTimeFrom(observer, reference), world.inTimeFrom(reference, subject));
     const changedAt = Math.max(from, next.since, world.connection(reference, subject).since);
     if (isSame && changedAt === from) return false;
-    const since = Math.max(changedAt, world.extendedUntil(observer), world.extendedUntil(reference));
+    let since = changedAt;
+    for (const peer of [subject, ...this.pastLeaders])
+      since = Math.max(since, world.extendedUntil(observer, peer), world.extendedUntil(reference, peer));
     const truth = { observer, subject, online, reference, since, postponedBy: since - changedAt };
     (this.truths[observer] ?? [])[subject] = truth;
     for (const listener of this.listeners) listener.onTruth?.(truth, previous);

@@ -118,8 +118,8 @@ export class Observer implements Observation, ClusterMonitor {
     return this.heard[peer * this.view.nodeCount + node] ?? 0;
   }
 
-  extendedUntil(node: number): Micros {
-    return this.slowLinks.extendedUntil(node);
+  extendedUntil(node: number, peer: number): Micros {
+    return this.slowLinks.extendedUntil(node, peer);
   }
 
   isBusy(node: number): boolean {

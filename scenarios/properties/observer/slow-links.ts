@@ -24,6 +24,8 @@ interface SlowLink {
   roundTrip: Micros;
   /** The number of heartbeats that have arrived while it worked, since it was last slow. */
   heartbeats: number;
+  /** The true time one round trip after it last broke while it stayed slow, or 0. */
+  extendedUntil: Micros;
 }
 
 /**
@@ -40,7 +42,6 @@ export class SlowLinks {
   private readonly links: SlowLink[][] = [];
   /** By controller: whether it has had a working link since its start. */
   private readonly hasWorked: boolean[] = [];
-  private readonly endsAt: Micros[] = [];
   private refreshedAt: Micros = 0;
 
   constructor(context: ClusterContext, view: View, connections: Connections, nodes: readonly number[]) {
@@ -50,17 +51,24 @@ export class SlowLinks {
     this.usual = 2 * Math.max(DOCUMENTED_LATENCY, longestTransit(context));
   }
 
-  /** Returns the true time one round trip after the last such link of a controller has broken, or 0. */
-  extendedUntil(node: number): Micros {
-    return this.endsAt[node] ?? 0;
+  /** Returns the true time one round trip after a controller's link to a peer broke that had stayed slow, or 0. */
+  extendedUntil(node: number, peer: number): Micros {
+    return this.links[node]?.[peer]?.extendedUntil ?? 0;
   }
 
   onStart(node: number): void {
     this.links[node] = this.nodes.map(() => {
-      return { isConnected: false, isSlow: false, isUsed: false, slowFor: 0, roundTrip: 0, heartbeats: 0 };
+      return {
+        isConnected: false,
+        isSlow: false,
+        isUsed: false,
+        slowFor: 0,
+        roundTrip: 0,
+        heartbeats: 0,
+        extendedUntil: 0,
+      };
     });
     this.hasWorked[node] = false;
-    this.endsAt[node] = 0;
   }
 
   onHeartbeat(from: number, to: number): void {
@@ -91,7 +99,7 @@ export class SlowLinks {
     const { condition } = this.connections.between(node, peer);
     const staysSlow = link.slowFor >= (this.hasWorked[node] === true ? STAYS_SLOW : STAYS_SLOW_FROM_START);
     if (staysSlow && link.isConnected && condition === 'broken')
-      this.endsAt[node] = Math.max(this.extendedUntil(node), view.now + link.roundTrip);
+      link.extendedUntil = Math.max(link.extendedUntil, view.now + link.roundTrip);
     link.isConnected = condition !== 'broken';
     const roundTrip =
       condition === 'degraded' ? view.link(node, peer).latency[1] + view.link(peer, node).latency[1] : 0;
