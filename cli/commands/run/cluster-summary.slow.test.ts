@@ -72,7 +72,7 @@ faults: [{ at: 20s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 1m }]`;
 
   it('separates deliberate outages', async () => {
     const keys = `cluster: { nodes: 3 }
-workload: { clients: 1, rate: 1/s }
+workload: { clients: 1, rate: 1/s, patience: 3s }
 duration: 30s
 faults: [{ at: 20s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 9s }]`;
     expect(await summaryOf(keys, seeds)).toMatch(
