@@ -77,10 +77,7 @@ export class Conditions {
     const assumed = OF_BUILD.get(name);
     if (assumed === undefined) return '?';
     const text = quoted(`${name}(${list})`);
-    this.diagnostics.defect(
-      keyword,
-      `${text} depends on your HAProxy, and counts as ${String(assumed)} here`,
-    );
+    this.diagnostics.doubt(keyword, `${text} depends on your HAProxy, and counts as ${String(assumed)} here`);
     return assumed ? '1' : '0';
   }
 }

@@ -9,10 +9,24 @@ export interface Position {
 /** The number of characters of the user's text that a message repeats. */
 const MAX_QUOTED = 60;
 
+/** The comment with which a user says that a doubtful line works. */
+const ACCEPTANCE = '# lockstep: accept';
+
+/** Matches a comment that contains {@link ACCEPTANCE}, in any letter case, with or without further text. */
+const ACCEPTING_COMMENT = /\blockstep:[ \t]*accept\b/i;
+
 /** Collects the errors and the warnings of a file. A repeated message is kept once, at its first position. */
 export class Diagnostics {
   private readonly errorsByMessage = new Map<string, FileDiagnostic>();
   private readonly warningsByMessage = new Map<string, FileDiagnostic>();
+  /** By line: the position of its accepting comment. */
+  private readonly acceptances = new Map<number, Position>();
+  private readonly acceptedLines = new Set<number>();
+
+  /** Takes note of a comment. This must precede the doubts about its line. */
+  comment(position: Position, text: string): void {
+    if (ACCEPTING_COMMENT.test(text)) this.acceptances.set(position.line, position);
+  }
 
   error({ line, column }: Position, message: string): void {
     if (!this.errorsByMessage.has(message)) this.errorsByMessage.set(message, { message, line, column });
@@ -28,17 +42,44 @@ export class Diagnostics {
       this.warningsByMessage.set(message, { message, line, column, incomplete: true });
   }
 
+  /**
+   * Records something that may work, although the file alone cannot show it. It counts as a defect unless the user
+   * accepts it. Each line needs a comment of its own, so a repeated message is kept once for each line.
+   */
+  doubt({ line, column }: Position, message: string): void {
+    const key = `${line}: ${message}`;
+    if (this.warningsByMessage.has(key)) return;
+    if (this.acceptances.has(line)) {
+      this.acceptedLines.add(line);
+      this.warningsByMessage.set(key, { message: `accepted: ${message}`, line, column });
+    } else {
+      const advice = `. If it works, add \`${ACCEPTANCE}\` to the line`;
+      this.warningsByMessage.set(key, { message: message + advice, line, column, incomplete: true });
+    }
+  }
+
+  /** The number of lines whose doubts the user has accepted. */
+  get accepted(): number {
+    return this.acceptedLines.size;
+  }
+
   get errors(): readonly FileDiagnostic[] {
-    return inOrder(this.errorsByMessage);
+    return inOrder([...this.errorsByMessage.values()]);
   }
 
   get warnings(): readonly FileDiagnostic[] {
-    return inOrder(this.warningsByMessage);
+    const message =
+      'this comment accepts nothing: Lockstep has no doubt about the line, and a defect cannot be accepted';
+    const unused = [...this.acceptances.values()].filter(({ line }) => !this.acceptedLines.has(line));
+    return inOrder([
+      ...this.warningsByMessage.values(),
+      ...unused.map((position) => ({ message, ...position })),
+    ]);
   }
 }
 
-function inOrder(diagnostics: ReadonlyMap<string, FileDiagnostic>): readonly FileDiagnostic[] {
-  return [...diagnostics.values()].sort((a, b) => a.line - b.line || a.column - b.column);
+function inOrder(diagnostics: FileDiagnostic[]): readonly FileDiagnostic[] {
+  return diagnostics.sort((a, b) => a.line - b.line || a.column - b.column);
 }
 
 /** Quotes the user's text for a message, with escapes for the characters that a terminal would hide or obey. */

@@ -1,6 +1,13 @@
 import { formatCount } from '../../sim/format/text/number-format.ts';
 import { HOUR, formatDuration } from '../../sim/index.ts';
-import type { FileDiagnostic, NodeConfiguration, NodeSettings, SettingLine } from '../../sim/index.ts';
+import type {
+  FileDiagnostic,
+  NodeConfiguration,
+  NodeSettings,
+  Reading,
+  SettingLine,
+  Variables,
+} from '../../sim/index.ts';
 import { BALANCER_PROFILES, DEFAULT_RETRIES } from '../balancer/balancer-settings.ts';
 import { optionalRange, omitUndefined } from '../shrink/settings.ts';
 import type { BalancerKeys } from '../file/balancer-schema.ts';
@@ -9,7 +16,7 @@ import { sizeFindings, withSizeOf } from './cluster-size.ts';
 import { quoted } from './diagnostics.ts';
 import { CHECK_OUTCOMES, readHaproxy } from './read-haproxy.ts';
 import type { HaproxyBackend } from './read-haproxy.ts';
-import { SECTION_KEYWORDS } from './sections.ts';
+import { FILE_SEPARATOR, SECTION_KEYWORDS } from './sections.ts';
 
 /** Matches a line that starts a section. A YAML key has a colon instead. */
 const HEADER = new RegExp(
@@ -26,13 +33,13 @@ export function isHaproxyFile(file: string, text: string): boolean {
 /** Reads an HAProxy configuration. A scenario gets it as its `balancer`, through which all clients go. */
 export const haproxyFiles: NodeConfiguration<Scenario> = {
   settingsOf(_file, text, environment) {
-    const reading = readHaproxy(text, environment);
+    const reading = readFiles(text, environment);
     return 'value' in reading
       ? { ...reading, value: settingsOf(reading.value, reading.ignored ?? []) }
       : reading;
   },
   applied(scenario, _file, text, environment) {
-    const reading = readHaproxy(text, environment);
+    const reading = readFiles(text, environment);
     if (!('value' in reading)) return reading;
     if (scenario.system !== 'controllers') {
       const message = `HAProxy needs controllers, and the scenario ${scenario.name} has plain Raft members: try --scenario leader-failover`;
@@ -48,6 +55,21 @@ export const haproxyFiles: NodeConfiguration<Scenario> = {
     };
   },
 };
+
+/** Reads one file, or several with a separator after each. HAProxy refuses a file whose last line has no line feed. */
+function readFiles(text: string, environment: Variables | undefined): Reading<HaproxyBackend> {
+  const reading = readHaproxy(text, environment);
+  if (!('value' in reading)) return reading;
+  const message = 'HAProxy does not start, because the last line of the file has no line feed';
+  const lines = text.split(/\r?\n|\r/);
+  const unfinished = lines.flatMap((line, at) => {
+    const isLast = (lines[at + 1] ?? FILE_SEPARATOR) === FILE_SEPARATOR && line !== FILE_SEPARATOR;
+    return isLast && line !== ''
+      ? [{ message, line: at + 1, column: line.length + 1, incomplete: true }]
+      : [];
+  });
+  return { ...reading, ignored: [...(reading.ignored ?? []), ...unfinished] };
+}
 
 /** HAProxy's defaults. */
 const DEFAULTS = {
@@ -83,7 +105,7 @@ const OTHERS = ['fall', 'rise', 'balance', 'mode', 'shutdownSessions', 'retries'
 
 /** Returns the effective settings of a backend for `check-config`, with the names of a scenario's keys. */
 function settingsOf(
-  { name, passes, check, stated, controllers }: HaproxyBackend,
+  { name, passes, check, stated, controllers, accepted }: HaproxyBackend,
   findings: readonly FileDiagnostic[],
 ): NodeSettings {
   const inter = stated.inter ?? DEFAULTS.inter;
@@ -103,9 +125,9 @@ function settingsOf(
   const isMet = !findings.some(({ incomplete }) => incomplete);
   const failure =
     passes === 'leader' ? 'clients may not reach the leader' : `HAProxy ${CHECK_OUTCOMES[passes]}`;
-  const outcome = isMet
-    ? `clients reach the leader of ${formatCount(controllers ?? 0, 'controller')}`
-    : failure;
+  const size = controllers === null ? '' : ` of ${formatCount(controllers, 'controller')}`;
+  const proviso = accepted === 0 ? '' : `, given ${formatCount(accepted, 'accepted line')}`;
+  const outcome = isMet ? `clients reach the leader${size}${proviso}` : failure;
   return {
     settings: { backend: name, passes, controllers, balancer: Object.fromEntries<unknown>(values) },
     lines,

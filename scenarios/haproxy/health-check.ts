@@ -36,7 +36,7 @@ export const CHECK_OPTIONS: readonly string[] = [
 export const LEADER_CHECK = `\`option httpchk GET ${CHECK_TARGET}\``;
 
 /** Matches an `http-check connect` that reaches the server as its clients do. */
-const PLAIN_CONNECT = /^http-check connect(?: (?:default|ssl|linger|alpn http\/1\.1))*$/;
+const PLAIN_CONNECT = /^http-check connect(?: (?:default|ssl|linger|alpn (?:h2,)?http\/1\.1))*$/;
 
 /** Evaluates the check of a backend's server. */
 export function healthCheckOf(backend: Section, server: Server): HealthCheck {
@@ -49,6 +49,8 @@ export function healthCheckOf(backend: Section, server: Server): HealthCheck {
   const common = { position, usesTls: usesTls([], server) };
   const plain = (cause: string): HealthCheck => ({ passes: 'all', cause, isSelective: false, ...common });
   const opaque = (cause: string): HealthCheck => ({ passes: 'unknown', cause, isSelective: true, ...common });
+  if (server.options.has('track') && !server.options.has('check'))
+    return { ...opaque('the check of a tracked server is not evaluated'), position: server.keyword };
   if (!server.options.has('check'))
     return { ...plain('no server has the option `check`'), position: server.keyword };
   if (kind === undefined || kind === 'ssl-hello-chk') return plain('the check only connects');

@@ -7,6 +7,7 @@ import { directivesOf, isProxy } from './directives.ts';
 import { LEADER_CHECK, healthCheckOf } from './health-check.ts';
 import type { HealthCheck } from './health-check.ts';
 import { checkGlobals } from './path/check-keywords.ts';
+import { checkResolvers } from './path/check-resolvers.ts';
 import { checkServerOptions, countControllers } from './path/check-servers.ts';
 import { checkStructure } from './path/check-structure.ts';
 import { followClients } from './path/follow-clients.ts';
@@ -25,8 +26,10 @@ export interface HaproxyBackend {
   /** The simulated check: `http` finds the leader, and `tcp` passes for every controller. */
   readonly check: 'http' | 'tcp';
   readonly position: Position;
-  /** The number of controllers that it has servers for, or null if a defect leaves that open. */
+  /** The number of controllers that it has servers for, or null if the file leaves that open. */
   readonly controllers: number | null;
+  /** The number of lines whose doubts the user has accepted. */
+  readonly accepted: number;
   /** Whether HAProxy opens TLS for checks, and for clients. */
   readonly tls: { readonly checkSsl: boolean; readonly ssl: boolean };
   /** The settings that the file states. */
@@ -81,9 +84,11 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
     checkServerOptions(each, context, diagnostics);
     compareServer(each, chosen, diagnostics);
   }
+  checkResolvers(servers, sections, diagnostics);
   const controllers = countControllers(servers, diagnostics);
   const simulated = check.isSelective && check.passes !== 'all' ? 'http' : 'tcp';
-  if (check.passes !== 'leader') diagnostics.defect(check.position, checkWarning(check, simulated));
+  if (check.passes === 'unknown') diagnostics.doubt(check.position, checkWarning(check, simulated));
+  else if (check.passes !== 'leader') diagnostics.defect(check.position, checkWarning(check, simulated));
   if (diagnostics.errors.length > 0) return { mistakes: diagnostics.errors };
   return {
     value: {
@@ -93,6 +98,7 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
       stated,
       position: { line: section.keyword.line, column: section.keyword.column },
       controllers,
+      accepted: diagnostics.accepted,
       tls: { checkSsl: simulated === 'http' || check.usesTls, ssl: server.options.has('ssl') },
     },
     ignored: diagnostics.warnings,
@@ -101,7 +107,7 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
 
 /**
  * Returns the first backend whose check finds the leader, or else the first that tests a response, or else the first.
- * Those that clients reach come before the others.
+ * Those that clients reach come before the others, and so does one whose servers track those of another.
  */
 function chooseBackend(
   sections: readonly Section[],
@@ -112,6 +118,8 @@ function chooseBackend(
   const reached = all.filter(({ section }) => frontends.some((frontend) => leadsTo(frontend, section)));
   const candidates = [...new Set([...reached, ...all])];
   const chosen =
+    reached.find(({ check }) => check.passes === 'leader') ??
+    reached.find(({ server }) => server.options.has('track')) ??
     candidates.find(({ check }) => check.passes === 'leader') ??
     candidates.find(({ check }) => check.isSelective) ??
     candidates[0];
@@ -147,7 +155,9 @@ function compareServer(
   const { passes, cause } = healthCheckOf(section, server);
   if (passes !== 'leader' && cause !== check.cause) {
     const reason = server.options.has('check') ? cause : 'it has no option `check`';
-    diagnostics.defect(server.keyword, `HAProxy cannot tell whether ${name} leads: ${reason}`);
+    if (passes === 'unknown')
+      diagnostics.doubt(server.keyword, `HAProxy may not know whether ${name} leads: ${cause}`);
+    else diagnostics.defect(server.keyword, `HAProxy cannot tell whether ${name} leads: ${reason}`);
   }
   if (settingsOf(server) !== settingsOf(model))
     diagnostics.warn(

@@ -38,7 +38,7 @@ export function serversOf(backend: Section, diagnostics: Diagnostics): readonly 
     for (const word of statement) {
       const cause = whyUnreadable(word);
       if (cause !== null) diagnostics.error(word, cause);
-      if (word.unset !== undefined) diagnostics.defect(word, unknown(word, []));
+      if (word.unset !== undefined) reportUnknown(word, [], diagnostics);
     }
     const isDefault = keyword.text === 'default-server';
     const options = isDefault ? defaults : new Map(defaults);
@@ -66,8 +66,7 @@ function readOptions(words: readonly Word[], options: Map<string, Argument>, dia
       at += 1;
     } else if (negated !== name && (FLAGS.has(negated) || name === 'no-verifyhost')) options.delete(negated);
     else if (isKnown) options.set(name, { name, keyword, value: undefined });
-    else if (!followsUnknown)
-      diagnostics.defect(keyword, unknown(keyword, [...OPTIONS_WITH_VALUE, ...FLAGS]));
+    else if (!followsUnknown) reportUnknown(keyword, [...OPTIONS_WITH_VALUE, ...FLAGS], diagnostics);
     // This one also overrides `ssl`, so it is more than the absence of `check-ssl`.
     if (name === 'no-check-ssl') options.set(name, { name, keyword, value: undefined });
     followsUnknown = !isKnown;
@@ -77,9 +76,14 @@ function readOptions(words: readonly Word[], options: Map<string, Argument>, dia
 /** The length beyond which a word resembles no keyword. */
 const MAX_KEYWORD = 40;
 
-/** Returns the warning about a keyword that is none of the `known` ones. */
-export function unknown({ text, unset }: Pick<Word, 'text' | 'unset'>, known: readonly string[]): string {
-  if (unset !== undefined) return `the environment variable ${unset} is not set, so its settings are missing`;
+/** Reports a word that is none of the `known` keywords, or that lacks the value of a variable. */
+export function reportUnknown(word: Word, known: readonly string[], diagnostics: Diagnostics): void {
+  const { text, unset } = word;
+  if (unset !== undefined) {
+    diagnostics.defect(word, `the environment variable ${unset} is not set, so its settings are missing`);
+    return;
+  }
   const nearest = text.length > MAX_KEYWORD ? null : closestMatch(text, known);
-  return `${quoted(text)} is unknown to Lockstep, and may affect clients${nearest === null ? '' : `; did you mean ${nearest}?`}`;
+  const guess = nearest === null ? '' : ` (did you mean ${nearest}?)`;
+  diagnostics.doubt(word, `${quoted(text)} is unknown to Lockstep${guess}, and may affect clients`);
 }

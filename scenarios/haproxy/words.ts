@@ -44,7 +44,10 @@ export function wordsOf(
       );
       return [];
     }
-    if (comment !== undefined) break;
+    if (comment !== undefined) {
+      diagnostics.comment({ line, column: at + 1 }, comment);
+      break;
+    }
     if (spaces === undefined) {
       const start = (isInWord ? words.pop() : undefined) ?? { text: '', line, column: at + 1 };
       const more = weak === undefined ? { text: literal ?? unescaped(plain) } : expanded(weak, environment);

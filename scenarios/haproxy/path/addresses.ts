@@ -24,6 +24,11 @@ export function parseAddress(text: string): Address | null {
   return { host: SYNONYMS.get(host) ?? host, ports: [first, last] };
 }
 
+/** Whether a host, as it is written, is an IP address and not a name. */
+export function isIpAddress(host: string): boolean {
+  return /^(?:ipv[46]@)?(?:[\d.]+|\[?[\da-f.]*:[\da-f.:]*\]?)$/i.test(host);
+}
+
 /** Whether an address stands for all interfaces of a machine. */
 export function isWildcard({ host }: Address): boolean {
   return host === '' || host === '::';

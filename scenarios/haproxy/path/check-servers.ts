@@ -3,7 +3,7 @@ import type { Diagnostics } from '../diagnostics.ts';
 import { list } from '../keywords.ts';
 import type { Server } from '../servers.ts';
 import type { Argument } from '../values.ts';
-import { isWildcard, parseAddress } from './addresses.ts';
+import { isIpAddress, isWildcard, parseAddress } from './addresses.ts';
 import { checkKeyword } from './check-keywords.ts';
 import { HARMLESS_SERVER_OPTIONS } from './harmless.ts';
 
@@ -17,7 +17,7 @@ export interface ServerContext {
 
 /** The options that other parts of the reader evaluate. */
 const EVALUATED = list(
-  'check check-ssl no-check-ssl disabled downinter fall fastinter inter on-marked-down rise ssl verify',
+  'check check-ssl no-check-ssl disabled downinter fall fastinter init-addr inter on-marked-down rise ssl verify',
 );
 
 /** Reports each server that is not one controller of its own, and returns the number of controllers, or null if unknown. */
@@ -29,9 +29,12 @@ export function countControllers(servers: readonly Server[], diagnostics: Diagno
     const key = JSON.stringify(target);
     const first = names.get(key);
     const report = (text: string): void => diagnostics.defect(keyword, `the server ${quoted(name)} ${text}`);
-    if (keyword.text === 'server-template')
-      report('is a template, so DNS decides which controllers get a server');
-    else if (options.has('disabled')) report('is disabled, so nobody is served while its controller leads');
+    if (options.has('disabled')) report('is disabled, so nobody is served while its controller leads');
+    else if (keyword.text === 'server-template')
+      diagnostics.doubt(
+        keyword,
+        `the server ${quoted(name)} is a template, so DNS decides which controllers get a server`,
+      );
     else if (target === null || isWildcard(target) || target.ports[0] !== target.ports[1])
       report(`has the address ${quoted(address)}, which is not a host and a port`);
     else if (first !== undefined)
@@ -62,18 +65,20 @@ export function checkServerOptions(server: Server, context: ServerContext, diagn
     );
   for (const option of options.values()) {
     if (EVALUATED.includes(option.name)) continue;
-    const problem = problemOf(option, server, context.parsesHttp, verifies);
-    if (problem === undefined) checkKeyword(option, HARMLESS_SERVER_OPTIONS, diagnostics);
-    else if (problem !== null)
+    const doubt = doubtAbout(option, server, context.parsesHttp, verifies);
+    const setting = quoted(`${option.name} ${option.value?.text ?? ''}`.trim());
+    if (option.name.includes('send-proxy'))
       diagnostics.defect(
         option.keyword,
-        `${quoted(`${option.name} ${option.value?.text ?? ''}`.trim())} ${problem}`,
+        `${setting} sends the PROXY protocol, which controllers do not speak`,
       );
+    else if (doubt === undefined) checkKeyword(option, HARMLESS_SERVER_OPTIONS, diagnostics);
+    else if (doubt !== null) diagnostics.doubt(option.keyword, `${setting} ${doubt}`);
   }
 }
 
-/** Returns what is wrong with an option that depends on others, null if nothing is, or undefined for any other option. */
-function problemOf(
+/** Returns the doubt about an option that depends on others, null if there is none, or undefined for any other option. */
+function doubtAbout(
   { name, value }: Argument,
   { address, options }: Server,
   parsesHttp: boolean,
@@ -82,7 +87,6 @@ function problemOf(
   const text = value?.text ?? '';
   // A certificate has the host as it is written.
   const [, host = '', port] = /^(?:ipv[46]@)?(.*):(\d+)$/.exec(address) ?? [];
-  if (name.includes('send-proxy')) return 'sends the PROXY protocol, which controllers do not speak';
   switch (name) {
     case 'addr':
     case 'port':
@@ -101,9 +105,12 @@ function problemOf(
     case 'sni':
     case 'check-sni':
     case 'verifyhost':
-      return !verifies || text === host || text === `str(${host})`
-        ? null
-        : "requires a name that the controller's certificate may lack, because it is not the server's host";
+      if (!verifies) return null;
+      if (text !== host && text !== `str(${host})`)
+        return "requires a name that the controller's certificate may lack, because it is not the server's host";
+      return isIpAddress(host)
+        ? "is compared only with the names in the controller's certificate, and not with its IP addresses"
+        : null;
     default:
       return undefined;
   }

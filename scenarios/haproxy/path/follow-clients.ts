@@ -2,7 +2,7 @@ import { quoted } from '../diagnostics.ts';
 import type { Diagnostics } from '../diagnostics.ts';
 import { directivesOf, isHttp } from '../directives.ts';
 import type { Section } from '../sections.ts';
-import { unknown } from '../servers.ts';
+import { reportUnknown } from '../servers.ts';
 import type { Server } from '../servers.ts';
 import { parseAddress } from './addresses.ts';
 import { checkDirectives, checkKeyword, redirectsPlainHttp } from './check-keywords.ts';
@@ -53,19 +53,16 @@ export function followClients(
   for (const frontend of entrances) {
     checkDirectives(frontend.section, traffic, diagnostics);
     checkRoute(frontend, backend, diagnostics);
-    for (const bind of bindsForTls(frontend)) {
+    for (const bind of frontend.binds) {
+      if (!isPassthrough && isHttp(frontend.section) && !bind.options.has('ssl')) {
+        if (!directivesOf(frontend.section).some(redirectsPlainHttp))
+          diagnostics.warn(bind.keyword, 'this `bind` serves plain HTTP, and is not judged');
+        continue;
+      }
       checkBind(bind, isHttp(frontend.section), diagnostics);
       checkProtocols(bind, destination, diagnostics);
     }
   }
-}
-
-/** Returns the binds of a frontend, without those that only redirect plain HTTP to the others. */
-function bindsForTls({ section, binds }: Frontend): readonly Bind[] {
-  const secure = binds.filter(({ options }) => options.has('ssl'));
-  return secure.length > 0 && isHttp(section) && directivesOf(section).some(redirectsPlainHttp)
-    ? secure
-    : binds;
 }
 
 function checkRoute(
@@ -75,7 +72,7 @@ function checkRoute(
 ): void {
   for (const { keyword, value, values } of rules)
     if (value?.text !== backend.name || fallback !== backend.name)
-      diagnostics.defect(
+      diagnostics.doubt(
         keyword,
         `Lockstep cannot tell which clients meet the condition of ${quoted(`use_backend ${values}`)}`,
       );
@@ -88,9 +85,9 @@ function checkRoute(
 
 function checkBind({ keyword, address, options }: Bind, parsesHttp: boolean, diagnostics: Diagnostics): void {
   const isKnown = (text: string): boolean => parseAddress(text) !== null || /^(?:unix@|\/)/.test(text);
-  if (address?.unset !== undefined) diagnostics.defect(address, unknown(address, []));
+  if (address?.unset !== undefined) reportUnknown(address, [], diagnostics);
   else if (!(address?.text ?? '').split(',').every(isKnown))
-    diagnostics.defect(
+    diagnostics.doubt(
       keyword,
       `Lockstep cannot tell whether clients can connect to ${quoted(address?.text ?? '')}`,
     );
@@ -103,7 +100,7 @@ function checkBind({ keyword, address, options }: Bind, parsesHttp: boolean, dia
     if (!options.has('ssl') && TLS_BIND_OPTIONS.includes(option.name))
       diagnostics.warn(option.keyword, `\`${option.name}\` has no effect on a \`bind\` without \`ssl\``);
     else if (option.name === 'accept-proxy')
-      diagnostics.defect(
+      diagnostics.doubt(
         option.keyword,
         '`accept-proxy` refuses clients, unless another proxy in front sends the PROXY protocol',
       );
@@ -119,7 +116,7 @@ function checkProtocols(bind: Bind, { section, servers }: Destination, diagnosti
   if (endsTls)
     diagnostics.warn(
       bind.keyword,
-      'TLS ends at HAProxy, so controllers do not see the certificates of clients',
+      'TLS ends at HAProxy, so controllers do not see the certificates of clients: one that requires a certificate responds with 401, unless the `server` has a `crt`',
     );
   else if (needsPlainText)
     diagnostics.defect(
