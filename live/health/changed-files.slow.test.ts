@@ -85,6 +85,19 @@ describe.runIf(ON_LINUX)('a running member', () => {
     },
   );
 
+  it('refuses to start from an older copy that was put in place while it ran, until its own files are back', async () => {
+    const { local, folder, member, start } = await streamingMember();
+    const count = await member.propose('last');
+    renameSync(state(folder), local.path('own.state'));
+    renameSync(state(local.path('older')), state(folder));
+    await member.stop();
+    await expect(start()).rejects.toThrow(/lacks writes that it has acknowledged.*join: true/);
+
+    renameSync(local.path('own.state'), state(folder));
+    expect(await (await start()).propose('next')).toBe(count + 1);
+    expect(pathsIn(folder, /^last-save-/)).toEqual([]);
+  });
+
   it('starts again with every acknowledged write once its moved folder is back', async () => {
     const { folder, member, start } = await streamingMember();
     const count = await member.propose('last');

@@ -70,7 +70,7 @@ export class DiskHealth<M extends MachineTypes> {
     this.logged.set(from, incarnation);
     this.port.log(
       'WARNING',
-      `${this.port.nameOf(from)} lacks writes that it has acknowledged, as with an older copy of its folder, and gets no further ones: stop it, give its folder another name, and start it again (a controller after \`ctl remove\`)`,
+      `${this.port.nameOf(from)} lacks writes that it has acknowledged, as with an older copy of its folder, and gets no further ones: stop it, give its folder another name, and start it as a new member (docs/repair.md)`,
     );
   }
 

@@ -9,9 +9,10 @@ import type { PeerIdentity } from '../identity/peer-identity.ts';
 import { preserveMachineFiles } from '../machines/streaming/copy-backup.ts';
 import { keptName, writeNewFile } from '../storage/durable-folder.ts';
 import { lockFolder } from '../storage/lock/folder-lock.ts';
+import { hasLostEntries } from '../storage/lost-entries.ts';
 import { DamagedStateFile, StateFileError } from '../storage/state-file-error.ts';
 import { StateFile } from '../storage/state-file.ts';
-import { INCARNATIONS, hasLostEntries, successorIn } from '../storage/state-folder.ts';
+import { INCARNATIONS, successorIn } from '../storage/state-folder.ts';
 import type { StateKind } from '../storage/state-folder.ts';
 import { readIntactPart } from '../storage/state-format.ts';
 import type { FoundState } from '../storage/state-format.ts';
@@ -108,7 +109,7 @@ async function ownSource<M extends MachineTypes>(
       `Its state is damaged at byte ${found.size} of ${size}: every write from there on is lost, even if it was acknowledged.`,
     );
   if (await hasLostEntries(dirname(path), found.image))
-    losses.push('A leader has found that it lacks writes that it has acknowledged.');
+    losses.push('It lacks writes that it has acknowledged.');
   if (raft.removed) losses.push('It was removed from its cluster: it lacks every write since then.');
   if (successor !== null && successor.at > (found.generation?.at ?? 0))
     losses.push(`Its cluster was replaced by ${generationText(successor)}: every write since then is lost.`);

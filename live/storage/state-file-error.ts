@@ -12,8 +12,10 @@ export class StateFileError extends Error {
 /** The error thrown when a node's state has lost some of its content. */
 export class DamagedStateFile extends StateFileError {}
 
-const ADVICE =
-  "check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again: this node joins as a new member (a controller after `ctl remove`) and gets all data from them. If they cannot elect one, or there are none, recover the member whose last entry has the highest term, and then the highest index (`ctl recover` or recoverMember), which also reads the intact part of a damaged file, or restore a backup (docs/repair.md)";
+/** How a node with an empty folder is started so that it cannot bootstrap a second cluster. */
+export const AS_JOINING = '(a member with the option join: true, a controller without bootstrapExpect: 1)';
+
+const ADVICE = `check the disk, and keep the files. If the other members have a leader, give the node's folder another name and start again ${AS_JOINING}: this node joins as a new member (a controller after \`ctl remove\`) and gets all data from them. If they cannot elect one, or there are none, recover the member whose last entry has the highest term, and then the highest index (\`ctl recover\` or recoverMember), which also reads the intact part of a damaged file, or restore a backup (docs/repair.md)`;
 
 /** Creates the error for a state file that is damaged at a byte position. */
 export function damagedFile(path: string, position: number, cause?: unknown): DamagedStateFile {

@@ -131,9 +131,14 @@ export class StateFile<Image> {
     );
   }
 
+  /** Resolves when no save is in progress. */
+  async idle(): Promise<void> {
+    await this.saving.catch(() => undefined);
+  }
+
   /** Closes the file, after waiting for any save in progress. */
   async close(): Promise<void> {
-    await this.saving.catch(() => undefined);
+    await this.idle();
     await this.file?.close();
     this.file = null;
   }

@@ -8,7 +8,9 @@ import { StartError } from '../start-error.ts';
 import { replaceFile } from './durable-folder.ts';
 import { lockFolder } from './lock/folder-lock.ts';
 import type { FolderLock } from './lock/folder-lock.ts';
-import { damagedFile, haltReason, lostEntries, lostLock } from './state-file-error.ts';
+import { hasLostEntries, lastSaveMarker, lostEntriesFile, removeLastSaveMarker } from './lost-entries.ts';
+import type { MemberImage } from './lost-entries.ts';
+import { AS_JOINING, damagedFile, haltReason, lostEntries, lostLock } from './state-file-error.ts';
 import { StateFile } from './state-file.ts';
 import type { ImageChanges } from './state-format.ts';
 
@@ -21,19 +23,8 @@ export const INCARNATIONS = 2 ** 40;
  */
 const SUCCESSOR_FILE = 'replaced';
 
-/**
- * The prefix of the marker file that says that a node has lost entries. The node's incarnation follows it, so the
- * marker does not concern the state of a recovery or of a new member.
- */
-const LOST_ENTRIES_FILE = 'lost-entries-';
-
 /** The interval at which a running node checks that its files are in place, even without saves, in milliseconds. */
 const CHECK_MS = 1_000;
-
-/** The part of a persistent state that the data directory itself reads. */
-interface MemberImage {
-  readonly raft: { readonly incarnation: number };
-}
 
 /** Describes how one kind of node, a controller or a member, stores its persistent state. */
 export interface StateKind<Image> {
@@ -96,7 +87,10 @@ export class StateFolder<Image extends MemberImage> {
         warn(
           `dropped the last ${state.tornBytes} bytes of ${join(path, kind.file)}: a record that was not written completely, as after a power loss`,
         );
-      if (state.image !== null && (await hasLostEntries(path, state.image))) throw lostEntries(path);
+      if (state.image !== null) {
+        if (await hasLostEntries(path, state.image)) throw lostEntries(path);
+        await removeLastSaveMarker(path, state.image);
+      }
       // Without a state file, any marker refers to a state that has been moved away.
       if (state.image === null) await rm(join(path, SUCCESSOR_FILE), { force: true });
       const successor = await successorIn(path);
@@ -181,27 +175,32 @@ export class StateFolder<Image extends MemberImage> {
     clearInterval(this.checks);
     // A save that waits for the addresses begins first, and the state file then waits for it.
     await this.addresses.written;
+    await this.state.idle();
+    this.markIfDisplaced();
     await Promise.all([this.state.close(), this.clock.close(), this.marking]);
     await this.lock.release();
+  }
+
+  /** Keeps a service manager from restarting the node with an older copy that somebody has put in place while it ran. */
+  private markIfDisplaced(): void {
+    const { image } = this.state;
+    try {
+      this.state.checkInPlace();
+    } catch {
+      if (image === null) return;
+      const { name, text } = lastSaveMarker(image);
+      this.mark(name, text);
+    }
   }
 
   private checkLock(): void {
     if (!this.lock.isHeld()) throw lostLock(this.path);
   }
 
-  /** Writes a marker file. A failure is ignored, because the node then halts again when it next meets that peer. */
+  /** Writes a marker file. A failure is ignored, because the node stops anyway, and its folder may be gone. */
   private mark(name: string, text: string): void {
     this.marking = this.marking.then(() => replaceFile(join(this.path, name), text)).catch(() => undefined);
   }
-}
-
-/** Returns whether a leader has found that a folder's state lacks entries that were acknowledged. */
-export async function hasLostEntries(folder: string, image: MemberImage): Promise<boolean> {
-  return (await StateFile.contentOf(join(folder, lostEntriesFile(image)))) !== null;
-}
-
-function lostEntriesFile({ raft }: MemberImage): string {
-  return `${LOST_ENTRIES_FILE}${raft.incarnation}`;
 }
 
 /**
@@ -220,5 +219,5 @@ export async function successorIn(folder: string): Promise<Generation | null> {
 }
 
 function replacedText(folder: string, successor: Generation): string {
-  return `${folder} belongs to a cluster that ${generationText(successor)} has replaced. Keep the folder: it may hold writes that the new cluster lacks. To join the new cluster, give it another name and start again (docs/live.md)`;
+  return `${folder} belongs to a cluster that ${generationText(successor)} has replaced. Keep the folder: it may hold writes that the new cluster lacks. To join the new cluster, give it another name and start again ${AS_JOINING} (docs/live.md)`;
 }

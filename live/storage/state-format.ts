@@ -128,7 +128,7 @@ function validateHeader(path: string, owner: string, header: FileHeader): void {
   if (header.owner !== owner) {
     throw new StateFileError(
       `${path} holds the state of ${header.owner}, not of ${owner}`,
-      'give each controller a folder of its own',
+      'give each member a folder of its own',
     );
   }
 }
