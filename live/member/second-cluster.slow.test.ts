@@ -52,6 +52,18 @@ it('a recovered member wins over the cluster that lists its earlier incarnation'
   expect(await recovered.read('all')).toEqual(['old']);
 });
 
+it('members that have each started a cluster of their own warn when they meet', async () => {
+  const local = await LocalMembers.named('a', 'b');
+  for (const name of ['a', 'b']) {
+    const alone = await local.start(name, { members: { [name]: local.settings(name).members[name] } });
+    await alone.propose(name);
+    await alone.stop();
+  }
+  await Promise.all([local.start('a'), local.start('b')]);
+  for (const name of ['a', 'b'])
+    await eventually(() => expect(local.lines.join('\n')).toContain(`${name} belongs to a second cluster`));
+});
+
 it('refuses a value of join that is not a boolean, such as the text of an environment variable', async () => {
   const local = await LocalMembers.named('a');
   await expect(local.start('a', { join: 'false' })).rejects.toThrow('join has to be true or false');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clusterIdentityFor, yieldsTo } from './cluster-identity.ts';
+import { areInDifferentClusters, clusterIdentityFor, yieldsTo } from './cluster-identity.ts';
 import type { Membership } from './cluster-identity.ts';
 
 /** Parses a member such as `a1`: the letter is its node, and the digit its incarnation. */
@@ -54,6 +54,28 @@ it.each([
   ['clusters that list each other', node('a1', grown), node('b2', { initial: 'a2', members: 'a2 b2' })],
 ])('nobody stops among %s', (_, first, second) => {
   expect(stopping(first, second)).toEqual({ first: false, second: false });
+});
+
+it.each([
+  ['clusters without a common name', again, node('b1', { initial: 'b1', members: 'b1' }), true],
+  ['clusters that list each other', node('a1', grown), node('b2', { initial: 'a2', members: 'a2 b2' }), true],
+  [
+    'members that have joined two clusters',
+    node('c1', grown),
+    node('d2', { initial: 'a2', members: 'a2 d2' }),
+    true,
+  ],
+  ['a new member and one that lags', node('d1', { ...grown, members: 'a1 d1' }), node('b1', grown), false],
+  [
+    'a member that was told the id of another cluster',
+    node('b1', { ...grown, initial: 'a2' }),
+    node('c1', grown),
+    false,
+  ],
+])('different clusters are recognized as such: %s', (_, first, second, expected) => {
+  const ofFirst = clusterIdentityFor(second.raft.fixed.self, first);
+  const ofSecond = clusterIdentityFor(first.raft.fixed.self, second);
+  expect(areInDifferentClusters(ofFirst, ofSecond)).toBe(expected);
 });
 
 it('a node that belongs to no cluster has no cluster identity', () => {

@@ -10,7 +10,7 @@ export interface Membership {
   readonly decided: InitialConfiguration | null;
 }
 
-/** What a node tells one peer about its cluster, at the start of each connection. */
+/** What a node tells one peer about its cluster, at the start of each connection and whenever it changes. */
 export interface ClusterIdentity {
   /** The id that the cluster got at its bootstrap, or null if the sender does not know it. */
   readonly id: number | null;
@@ -53,9 +53,22 @@ export function clusterIdentityFor(peer: NodeIndex, { raft, decided }: Membershi
  * A cluster never forgets an incarnation of a member, and has no incarnation of an initial member before that one. So a
  * peer that knows only other incarnations of an initial member is in another cluster.
  */
-export function hasBootstrappedAgain(node: ClusterIdentity, peer: ClusterIdentity): boolean {
+function hasBootstrappedAgain(node: ClusterIdentity, peer: ClusterIdentity): boolean {
   const known = peer.knowsReceiverAs;
   return node.isInitialMember && node.id !== peer.id && known.length > 0 && !known.includes(node.incarnation);
+}
+
+/** Returns whether two nodes belong to different clusters. The arguments are what they tell each other. */
+export function areInDifferentClusters(first: ClusterIdentity, second: ClusterIdentity): boolean {
+  if (hasBootstrappedAgain(first, second) || hasBootstrappedAgain(second, first)) return true;
+  // The ids alone prove nothing, because a node keeps the first id that it was told, even if another cluster adds it.
+  return (
+    first.id !== null &&
+    second.id !== null &&
+    first.id !== second.id &&
+    !first.knowsReceiverAs.includes(second.incarnation) &&
+    !second.knowsReceiverAs.includes(first.incarnation)
+  );
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { TLSSocket } from 'node:tls';
+import { isDeepStrictEqual } from 'node:util';
 import type { HealthNotice } from '../health/health-notice.ts';
 import type { Caller } from '../identity/authenticator.ts';
 import { identityIn } from '../identity/peer-identity.ts';
@@ -46,6 +47,8 @@ interface Frame {
   /** The sender's address book, which also has the nodes to which it is not connected. */
   readonly book?: readonly PeerAddress[];
   readonly notice?: HealthNotice;
+  /** The identity of the sender's cluster, if it has changed since the hello or the last such frame. */
+  readonly cluster?: ClusterIdentity | null;
   /** Says that the sender ignores this connection, because another process has connected with the same certificate. */
   readonly isDuplicate?: true;
   readonly message?: unknown;
@@ -82,6 +85,10 @@ export interface AuthenticatedPeer extends PeerIdentity {
 export interface LinkEvents {
   /** Called when the peer's hello arrives. Returns whether the peer's messages should be accepted. */
   opened(link: PeerLink, hello: Hello): boolean;
+  /** Returns what this node now tells the peer about its cluster. */
+  ownCluster(link: PeerLink): ClusterIdentity | null;
+  /** Called when the identity of the peer's cluster has changed, as after a bootstrap or a join. */
+  clusterChanged(link: PeerLink, cluster: ClusterIdentity | null): void;
   peers(addresses: readonly string[]): void;
   book(peers: readonly PeerAddress[]): void;
   notice(link: PeerLink, notice: HealthNotice): void;
@@ -104,8 +111,8 @@ export class PeerLink {
   address = '';
   /** Identifies the peer's process. For a peer that sends no such id, its address stands in. */
   instance = '';
-  /** The peer's incarnation when it connected, or null if it has sent no cluster identity. */
-  incarnation: number | null = null;
+  /** The peer's incarnation. It is null if the peer belongs to no cluster, and undefined if its release does not say. */
+  incarnation: number | null | undefined;
   /** The release of Lockstep that the peer runs, or null if it does not say. */
   release: string | null = null;
   /** Whether the peer runs a version that fetches large snapshots in parts. */
@@ -115,6 +122,8 @@ export class PeerLink {
   private readonly socket: TLSSocket;
   private readonly events: LinkEvents;
   private readonly beat: NodeJS.Timeout;
+  /** The cluster identity that the peer was last sent. */
+  private sentCluster: ClusterIdentity | null;
   private heardAt = performance.now();
   /** Whether `opened` has accepted the peer's hello. Until then, its addresses and messages are dropped. */
   private isAdmitted = false;
@@ -125,6 +134,7 @@ export class PeerLink {
     this.socket = socket;
     this.peer = peer;
     this.events = events;
+    this.sentCluster = own.cluster ?? null;
     const reader = new FrameReader();
     socket.setNoDelay(true);
     socket.on('data', (piece: Buffer) => {
@@ -150,7 +160,7 @@ export class PeerLink {
         events.expired(this);
       }
       if (performance.now() - this.heardAt > SILENCE_MS) this.close(`${peer.id} has stopped sending`);
-      else this.write({});
+      else this.keepAlive();
     }, BEAT_MS);
     this.write({ hello: { protocol: PROTOCOL, fetches: true, servesForwarded: true, ...own } });
   }
@@ -190,13 +200,19 @@ export class PeerLink {
     this.socket.destroy();
   }
 
+  private keepAlive(): void {
+    const cluster = this.events.ownCluster(this);
+    this.write(isDeepStrictEqual(cluster, this.sentCluster) ? {} : { cluster });
+    this.sentCluster = cluster;
+  }
+
   private write(frame: Frame): void {
     if (this.socket.destroyed) return;
     this.socket.write(frameOf(frame));
     if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} has stopped reading`);
   }
 
-  private take({ hello, peers, book, notice, isDuplicate, message }: Frame): void {
+  private take({ hello, peers, book, notice, cluster, isDuplicate, message }: Frame): void {
     if (this.socket.destroyed) return;
     if (hello !== undefined) {
       if (hello.protocol !== PROTOCOL) {
@@ -205,7 +221,7 @@ export class PeerLink {
       }
       this.address = hello.address;
       this.instance = hello.instance ?? hello.address;
-      this.incarnation = hello.cluster?.incarnation ?? null;
+      this.incarnation = hello.cluster && hello.cluster.incarnation;
       this.release = typeof hello.release === 'string' ? hello.release : null;
       this.fetches = hello.fetches === true;
       this.servesForwarded = hello.servesForwarded === true;
@@ -215,6 +231,10 @@ export class PeerLink {
     if (peers !== undefined) this.events.peers(peers);
     if (book !== undefined) this.events.book(book);
     if (notice !== undefined) this.events.notice(this, notice);
+    if (cluster !== undefined) {
+      this.incarnation = cluster && cluster.incarnation;
+      this.events.clusterChanged(this, cluster);
+    }
     if (isDuplicate === true) this.events.ignored(this);
     if (message !== undefined) this.events.message(this, message);
   }

@@ -19,8 +19,8 @@ interface Special {
   readonly trustDomain?: string;
   readonly authority?: Authority;
   readonly to?: Date;
-  /** The incarnation that it reports. Only incarnation 1 of each controller is a member. */
-  readonly incarnation?: number;
+  /** Returns the incarnation that it reports, or null outside a cluster. Only incarnation 1 of each controller is a member. */
+  readonly incarnation?: () => number | null;
 }
 
 /** The connections, messages and log lines that a test controller has observed. */
@@ -30,6 +30,8 @@ interface Seen {
   readonly connected: string[];
   readonly messages: unknown[];
   readonly lines: string[];
+  /** The incarnations that its peers have reported. */
+  readonly incarnations: (number | null)[];
 }
 
 const running: PeerNetwork[] = [];
@@ -40,7 +42,7 @@ afterEach(async () => {
 /** Starts a controller's peer network on loopback. */
 async function listening(
   id: string,
-  { trustDomain = 'ours', authority = ours, to = dates.to, incarnation = 1 }: Special = {},
+  { trustDomain = 'ours', authority = ours, to = dates.to, incarnation = () => 1 }: Special = {},
 ): Promise<Seen> {
   const uri = `spiffe://${trustDomain}/controller/${id}`;
   const issued = issueCertificate({ name: id, subjects: [uri], from: dates.from, to }, authority);
@@ -58,12 +60,16 @@ async function listening(
   const connected: string[] = [];
   const messages: unknown[] = [];
   const lines: string[] = [];
+  const incarnations: (number | null)[] = [];
   const network = new PeerNetwork(identity, address, {
     origin: () => ({ generation: null, isBlank: false }),
-    clusterIdentity: () => ({ id: 1, incarnation, isInitialMember: false, knowsReceiverAs: [] }),
+    clusterIdentity: () => {
+      const own = incarnation();
+      return own === null ? null : { id: 1, incarnation: own, isInitialMember: false, knowsReceiverAs: [] };
+    },
     isMember: (_peer, each) => each === 1,
     refused: () => undefined,
-    greeted: () => undefined,
+    greeted: (_peer, cluster) => incarnations.push(cluster?.incarnation ?? null),
     onLaterGeneration: () => undefined,
     connected: (peer) => connected.push(peer.id),
     message: (from, message) => messages.push([from, message]),
@@ -71,7 +77,7 @@ async function listening(
   });
   running.push(network);
   await network.listen({ host: 'localhost', port });
-  return { network, address, connected, messages, lines };
+  return { network, address, connected, messages, lines, incarnations };
 }
 
 const soon = (check: () => void): Promise<void> => vi.waitFor(check, { timeout: 20_000, interval: 10 });
@@ -158,11 +164,28 @@ it('a second process with the same certificate is ignored and reported, until th
 
 it('a member takes its place from a process that has its certificate, but is not the member', async () => {
   const [own, member] = [await listening('ctrl1'), await listening('ctrl2')];
-  const other = await listening('ctrl2', { incarnation: 2 });
+  const other = await listening('ctrl2', { incarnation: () => 2 });
   other.network.reach(own.address);
   await soon(() => expect(own.connected).toEqual(['ctrl2']));
   member.network.reach(own.address);
   await soon(() => expect(own.network.peers()).toMatchObject([{ address: member.address }]));
+});
+
+it('a member that has joined since it connected keeps its place against a copy of its folder', async () => {
+  let incarnation: number | null = null;
+  const [own, copy] = [await listening('ctrl1'), await listening('ctrl2')];
+  const member = await listening('ctrl2', { incarnation: () => incarnation });
+  member.network.reach(own.address);
+  await soon(() => expect(own.incarnations).toEqual([null]));
+  incarnation = 1;
+  await soon(() => expect(own.incarnations).toContain(1));
+  copy.network.reach(own.address);
+  await soon(() => expect(copy.connected).toEqual(['ctrl1']));
+  copy.network.send(nodeNumber('ctrl1'), 'of the copy');
+  own.network.send(nodeNumber('ctrl2'), 'to the member');
+  await soon(() => expect(member.messages).toHaveLength(1));
+  expect(own.network.peers()).toMatchObject([{ address: member.address }]);
+  expect(own.messages).toEqual([]);
 });
 
 it("closes at once, even while a connection's TLS handshake is incomplete", async () => {

@@ -49,7 +49,7 @@ export interface PeerEvents extends RefusalEvents {
   onLaterGeneration(generation: Generation): void;
   /** Returns whether this node's configuration has this incarnation of a peer. */
   isMember(peer: NodeIndex, incarnation: number): boolean;
-  /** Called for each accepted connection, with the identity of the peer's cluster if it has sent one. */
+  /** Called for each accepted connection, with the identity of the peer's cluster, and again when that changes. */
   greeted(peer: ConnectedPeer, cluster: ClusterIdentity | null): void;
   /** Called when a peer that had no connection gets one. */
   connected(peer: ConnectedPeer): void;
@@ -340,12 +340,16 @@ export class PeerNetwork {
       this.book?.set({ id, address: link.address });
       link.sendBook(this.book?.all() ?? []);
       const peer = peerOf(node, link);
-      this.events.greeted(peer, hello.cluster ?? null);
+      this.linkEvents.clusterChanged(link, hello.cluster ?? null);
       if (position === 'further') return true;
       this.logRelease(peer);
       this.exchangePeerAddresses(link);
       this.events.connected(peer);
       return true;
+    },
+    ownCluster: ({ peer }) => this.events.clusterIdentity(nodeNumber(peer.id)),
+    clusterChanged: (link, cluster) => {
+      this.events.greeted(peerOf(nodeNumber(link.peer.id), link), cluster);
     },
     peers: (addresses) => {
       for (const address of addresses) this.reach(address);

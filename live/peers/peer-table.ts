@@ -59,7 +59,10 @@ export class PeerTable {
       return 'further';
     }
     // A member that restarts gets its place back from a process that is not the member.
-    if (current === undefined || (this.isMember(node, link) && !this.isMember(node, current))) {
+    if (
+      current === undefined ||
+      (this.isMember(node, link) === true && this.isMember(node, current) === false)
+    ) {
       for (const each of links) each.close(null);
       this.accepted.set(node, [link]);
       return 'first';
@@ -85,7 +88,9 @@ export class PeerTable {
     for (const [each, waiting] of this.waiting) if (waiting.node === node) each.close(null);
   }
 
-  private isMember(node: NodeIndex, { incarnation }: PeerLink): boolean {
+  /** Returns whether a connection leads to the member, or null if the peer's release does not say. */
+  private isMember(node: NodeIndex, { incarnation }: PeerLink): boolean | null {
+    if (incarnation === undefined) return null;
     return incarnation !== null && this.events.isMember(node, incarnation);
   }
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { NodeIndex } from '../../sim/index.ts';
 import { StartError } from '../start-error.ts';
 import { replaceFile } from '../storage/durable-folder.ts';
-import { clusterIdentityFor, hasBootstrappedAgain, yieldsTo } from './cluster-identity.ts';
+import { areInDifferentClusters, clusterIdentityFor, yieldsTo } from './cluster-identity.ts';
 import type { ClusterIdentity, Membership } from './cluster-identity.ts';
 import type { ConnectedPeer } from './peer-network.ts';
 
@@ -75,8 +75,7 @@ export class SplitGuard {
       const own = this.identityFor(node);
       if (own === null || this.hasHalted) return;
       if (yieldsTo(own, cluster)) this.halt(own.incarnation, id);
-      else if (hasBootstrappedAgain(cluster, own) || hasBootstrappedAgain(own, cluster))
-        this.report(id, cluster, yieldsTo(cluster, own));
+      else if (areInDifferentClusters(own, cluster)) this.report(id, cluster, yieldsTo(cluster, own));
     }
   }
 
@@ -94,7 +93,7 @@ export class SplitGuard {
     this.node.warn(
       isYielding
         ? `${peer} has started a second cluster from an empty folder, and stops: replace it (docs/repair.md)`
-        : `${peer} belongs to a second cluster with the same names: stop one of the clusters, and replace its members (docs/repair.md)`,
+        : `${peer} belongs to a second cluster, which shares no writes with this one: stop one of the clusters, and replace its members (docs/repair.md)`,
     );
   }
 
