@@ -3,6 +3,14 @@ import { nodeNumber } from '../identity/node-number.ts';
 import type { Deployment } from './member-process.ts';
 import type { MemberSettings } from './raft-member.ts';
 
+/** Returns the names of the members that bootstrap a cluster together. */
+export function initialVoters({
+  members,
+  learners = [],
+}: Pick<MemberSettings<MachineTypes>, 'members' | 'learners'>): readonly string[] {
+  return Object.keys(members).filter((name) => !learners.includes(name));
+}
+
 /** Returns how a member with these settings bootstraps or joins the cluster of a trust domain. */
 export function deploymentOf(
   {
@@ -14,30 +22,9 @@ export function deploymentOf(
 ): Deployment {
   return {
     name: trustDomain,
-    initialMembers: Object.keys(members)
-      .filter((name) => !learners.includes(name))
-      .map(nodeNumber),
+    initialMembers: initialVoters({ members, learners }).map(nodeNumber),
     learners: learners.map(nodeNumber),
     mustJoin: join,
-  };
-}
-
-/**
- * Returns a function that logs that another member expects a different number of initial members than `own`. It logs
- * once per member, although bootstrap keeps retrying.
- */
-export function mismatchLogger(
-  own: string,
-  { initialMembers }: Deployment,
-  log: (line: string) => void,
-): (other: string, expected: number) => void {
-  const logged = new Set<string>();
-  return (other, expected) => {
-    if (logged.has(other)) return;
-    logged.add(other);
-    log(
-      `${other} has ${expected} members in its settings, and ${own} has ${initialMembers.length}: they bootstrap a cluster only if both have the same`,
-    );
   };
 }
 

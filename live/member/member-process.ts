@@ -197,6 +197,14 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
   }
 }
 
+/** Returns whether a member waits for a bootstrap or to be added to a cluster, or null if it belongs to one. */
+export function waitsFor<M extends MachineTypes>(
+  state: MemberState<M> | undefined,
+): 'bootstrap' | 'join' | null {
+  if (state === undefined || !isBlank(state)) return null;
+  return state.mustJoin || state.bootstrap.durable.decided !== null ? 'join' : 'bootstrap';
+}
+
 /** Returns whether a member belongs to no cluster yet. */
 function isBlank<M extends MachineTypes>({ raft: { configuration, durable } }: MemberState<M>): boolean {
   return configuration.members.length === 0 && !durable.removed;

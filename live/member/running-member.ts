@@ -26,30 +26,25 @@ import { RELEASE } from '../release.ts';
 import { writeNewFile } from '../storage/durable-folder.ts';
 import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
 import { toWireValue } from './wire-value.ts';
-import { Batcher } from './batcher.ts';
+import { BootstrapLog } from './bootstrap-log.ts';
 import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
 import { LeaderRequests } from './leader-requests.ts';
 import type { ClientMessage } from './leader-requests.ts';
 import { LogLimit } from './log-limit.ts';
-import { deploymentOf, mismatchLogger, removalText } from './member-deployment.ts';
+import { deploymentOf, initialVoters, removalText } from './member-deployment.ts';
 import { MemberNames } from './member-names.ts';
 import { changeMember, transferLeadership } from './member-operations.ts';
 import type { OperationPort } from './member-operations.ts';
-import { MemberProcess } from './member-process.ts';
+import { MemberProcess, waitsFor } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
 import { PacedAppends } from './paced-appends.ts';
-import {
-  noLeaderError,
-  proposalExecutor,
-  readIndexExecutor,
-  readExecutor,
-  unknownOutcomeError,
-} from './proposals.ts';
+import { noLeaderError } from './proposals.ts';
 import { quorumGrace } from './quorum-grace.ts';
 import { RaftError } from './raft-error.ts';
 import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member.ts';
+import { RequestQueues } from './request-queues.ts';
 import { watch } from './watch.ts';
 
 const TIMEOUT_MS = 10_000;
@@ -72,7 +67,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly checked: CheckedSettings;
   private readonly identity: LoadedIdentity;
   private readonly names: MemberNames;
-  private readonly logMismatch: (other: string, expected: number) => void;
+  private readonly bootstrapLog: BootstrapLog;
   private readonly health: DiskHealth<Batched<M>>;
   private readonly network: PeerNetwork;
   private readonly splits: SplitGuard;
@@ -82,9 +77,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly certificates: IdentityWatcher;
   private readonly runtime: ProcessRuntime<MemberTypes<Batched<M>>>;
   private readonly requests: LeaderRequests<Batched<M>>;
-  private readonly commands: Batcher<M['Command'], M['Result']>;
-  private readonly queries: Batcher<M['Query'], M['Answer']>;
-  private readonly readIndexes: Batcher<null, number>;
+  private readonly queues: RequestQueues<M>;
   private readonly timeout: number;
   private readonly counts = { saves: 0, saveSeconds: 0, refusedConnections: 0 };
   /** The open data directory, or null until the member has started. */
@@ -191,7 +184,13 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       },
     });
     const deployment = deploymentOf(settings, identity.trustDomain);
-    this.logMismatch = mismatchLogger(this.name, deployment, log);
+    this.bootstrapLog = new BootstrapLog({
+      name: this.name,
+      voters: initialVoters(settings),
+      waitsFor: () => waitsFor(this.runtime.state),
+      connected: () => this.network.peers().map(({ id }) => id),
+      log,
+    });
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: (image) => this.save(image),
@@ -218,13 +217,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.network.send(to, message);
       },
     });
-    const requestLeader: LeaderRequests<Batched<M>>['request'] = (body, progress) =>
-      this.requests.request(body, progress);
-    this.commands = new Batcher(proposalExecutor<M>(requestLeader), timeout, (isSent) =>
-      isSent ? unknownOutcomeError() : noLeaderError(),
-    );
-    this.queries = new Batcher(readExecutor<M>(requestLeader), timeout, noLeaderError);
-    this.readIndexes = new Batcher(readIndexExecutor<M>(requestLeader), timeout, noLeaderError);
+    this.queues = new RequestQueues(this.requests, timeout);
   }
 
   get voters(): readonly string[] {
@@ -261,8 +254,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(this.name), disk, randomInt(1, INCARNATIONS));
-    if (this.settings.join === true && this.raft.configuration.members.length === 0)
-      this.settings.log?.(`${this.name} waits to join a cluster: with the option join, it starts no new one`);
+    this.bootstrapLog.start();
     const limit = new LogLimit(this.host.logBytes);
     this.runtime.observe((state) => {
       const base = state === null ? null : limit.exceeded(state.raft);
@@ -325,12 +317,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   async propose(command: M['Command']): Promise<M['Result']> {
     if (this.end !== null) throw this.end;
-    return this.commands.add(...toWireValue(command, 'command', this.settings));
+    return this.queues.commands.add(...toWireValue(command, 'command', this.settings));
   }
 
   async read(query: M['Query']): Promise<M['Answer']> {
     if (this.end !== null) throw this.end;
-    return this.queries.add(...toWireValue(query, 'query', this.settings));
+    return this.queues.queries.add(...toWireValue(query, 'query', this.settings));
   }
 
   watch(query: M['Query'], onChange: (response: M['Answer']) => void): () => void {
@@ -339,13 +331,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { log = () => {} } = this.settings;
     return watch<M>(
       {
-        readIndex: async (isOver) => {
-          while (this.end === null && !isOver()) {
-            const index = await this.readIndexes.add(null).catch(() => null);
-            if (index !== null) return index;
-          }
-          return null;
-        },
+        readIndex: (isOver) => this.queues.awaitReadIndex(() => this.end !== null || isOver()),
         observe: (observer) =>
           this.runtime.observe((state) => {
             observer(state?.raft.replica ?? null);
@@ -382,14 +368,14 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       isLate: () => this.end !== null || performance.now() > late,
       raft: () => this.raft,
       voters: () => this.voters,
-      confirmLeader: () => this.readIndexes.add(null),
+      confirmLeader: () => this.queues.readIndex(),
       when: (holds) => this.runtime.when(({ raft }) => holds(raft), this.timeout),
     };
   }
 
   async backup(file: string): Promise<void> {
     if (this.end !== null) throw this.end;
-    const index = await this.readIndexes.add(null);
+    const index = await this.queues.readIndex();
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
     if (state === null) throw noLeaderError();
     const head = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
@@ -413,7 +399,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.end = new RaftError('STOPPED', `${this.name} has been stopped`);
     const late = new Promise((over) => setTimeout(over, HANDOVER_MS).unref());
     await Promise.race([this.handOver(), late]);
-    await Promise.race([Promise.all([this.commands.idle(), this.queries.idle()]), late]);
+    await Promise.race([this.queues.idle(), late]);
     await this.close();
     this.settle.resolve();
   }
@@ -437,9 +423,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.host.abandon();
     this.fetches.abandon();
     this.certificates.stop();
-    this.commands.close((isSent) => (isSent ? unknownOutcomeError() : noLeaderError()));
-    this.queries.close(noLeaderError);
-    this.readIndexes.close(noLeaderError);
+    this.bootstrapLog.stop();
+    this.queues.close();
     await this.splits.marked;
     await this.network.close();
     await this.saving.catch(() => undefined);
@@ -474,7 +459,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (observation.kind === 'founding-chosen') this.splits.check();
     if (observation.kind === 'founding-mismatch') {
       const { from, expect } = observation;
-      this.logMismatch(this.names.of(from), expect);
+      this.bootstrapLog.onMismatch(this.names.of(from), expect);
     }
     const leader = this.names.find(this.runtime.state?.raft.leader ?? -1);
     if (leader === this.leader) return;
