@@ -59,7 +59,7 @@ describe('lockstep controller', () => {
     expect(await second.end('SIGTERM')).toBe(0);
     // It bootstrapped only once: the second start found the cluster on its disk.
     expect(first.output.match(/"members.changed".*"index":1,/g)).toHaveLength(1);
-    expect(second.output).toMatch(/^\{.*"members.changed".*"index":1,/);
+    expect(second.output).toMatch(/^.* runs Lockstep .*\n\{.*"members.changed".*"index":1,/);
   });
 });
 
