@@ -62,7 +62,7 @@ function readFiles(text: string, environment: Variables | undefined): Reading<Ha
   if (!('value' in reading)) return reading;
   const message = 'HAProxy does not start, because the last line of the file has no line feed';
   const lines = text.split(/\r?\n|\r/);
-  const unfinished = lines.flatMap((line, at) => {
+  const unfinished = lines.flatMap((line, at): FileDiagnostic[] => {
     const isLast = (lines[at + 1] ?? FILE_SEPARATOR) === FILE_SEPARATOR && line !== FILE_SEPARATOR;
     return isLast && line !== ''
       ? [{ message, line: at + 1, column: line.length + 1, incomplete: true }]
