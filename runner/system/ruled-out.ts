@@ -1,6 +1,12 @@
+import { defineExcuse } from '../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily, RunSpec } from '../../sim/index.ts';
 
-const REASON = 'because your configuration rules it out';
+/** The run has a part, such as a cluster or a leader endpoint, that the user's real system lacks. */
+export const NOT_CONFIGURED = defineExcuse({
+  effect: 'undecided',
+  cause: 'because your configuration rules it out',
+  remedy: 'To decide it, add to your configuration what the findings about it name.',
+});
 
 /**
  * Leaves properties undecided, because the run has something that the user's files rule out. They are still checked, so
@@ -15,7 +21,7 @@ export function withRuledOut(
     ...family,
     monitor(view, report, selected) {
       for (const { id } of family.properties)
-        if (ids.includes(id) && selected.has(id)) report.undecided?.(id, REASON);
+        if (ids.includes(id) && selected.has(id)) report.excuse?.(id, NOT_CONFIGURED);
       return family.monitor(view, report, selected);
     },
   }));
