@@ -46,7 +46,8 @@ export interface DocumentedPropertiesOptions {
 /**
  * Returns a gate for the four documented properties of the controller cluster: single leader, status convergence,
  * leaderless warning and join validation, with the properties that support them. Its runs are those of the default
- * scenario, whose features and further faults fast-check draws and shrinks. A counterexample is then reported like a seed, with a scenario file and a trace for `replay`.
+ * scenario, whose features and further faults fast-check draws and shrinks. A counterexample is then reported like a
+ * seed, with a scenario file and a trace for `replay`.
  *
  * ```ts
  * test('our controllers', { timeout: 0 }, () => gate(documentedProperties({ config: './ctrl.yaml' })));

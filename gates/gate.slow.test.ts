@@ -172,6 +172,25 @@ describe('a gate', () => {
     );
   });
 
+  it('does not take a run that is not deterministic for a counterexample', () => {
+    const spec = (input: GateInput): RunSpec<Ring> => ({ ...sound.spec(input), seed: Math.random() });
+    expect(() => gate({ ...sound, spec })).toThrow(expect.not.objectContaining({ name: 'Counterexample' }));
+  });
+
+  it('makes no run if it is asked for none', () => {
+    const spec = vi.fn((input: GateInput) => broken.spec(input));
+    expect(() => gate({ ...broken, spec, runs: 0, requireComplete: true })).toThrow(/its option runs is 0/);
+    expect(spec).not.toHaveBeenCalled();
+  });
+
+  it('applies its budget to its examples too', () => {
+    const examples = Array.from({ length: 1000 }, (_, seed) => ({
+      seed,
+      plan: { faults: [], requests: [] },
+    }));
+    expect(gate({ ...sound, examples, budget: '1ms' }).runs).toBeLessThan(1000);
+  });
+
   it('does not pass if a required property was never exercised', () => {
     const message = failure({ ...sound, exercise: ['one-holder', 'no-such'] });
     expect(message).toMatch(

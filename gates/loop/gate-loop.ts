@@ -18,8 +18,10 @@ export interface GateTerms extends GateSeeds {
   readonly location: TestLocation;
   /** The trace to replay instead of making runs. */
   readonly replay: string | null;
-  /** The limits of the consecutive seeds. The subject's own seeds run in any case. */
+  /** The limits of the runs. Their number does not include the subject's own seeds. */
   readonly bounds: Bounds;
+  /** The number of runs that are made whatever the limits. */
+  readonly minRuns: number;
   readonly exercise: readonly string[] | undefined;
   readonly requireComplete: boolean | undefined;
   /** Whether the gate has one run, which may test nothing by chance. */
@@ -32,6 +34,8 @@ export interface GateTerms extends GateSeeds {
 export interface GateOutcome {
   /** The test's error message, or null if the gate passes. */
   readonly problem: string | null;
+  /** False if a repeated run has differed. The evidence then proves nothing. */
+  readonly isDeterministic: boolean;
   readonly hashes: readonly string[];
   readonly evidence: GateEvidence;
   readonly elapsedMs: number;
@@ -39,15 +43,16 @@ export interface GateOutcome {
 
 /** The loop of every form of gate: it runs one seed after another up to the first failure, and prints the verdict. */
 export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutcome> {
-  const { location, own, from, bounds, shard, requireComplete } = terms;
+  const { location, own, from, bounds, minRuns, shard, requireComplete } = terms;
   const shareOf = (total: number): number => Math.ceil((total - (shard?.number ?? 1) + 1) / (shard?.of ?? 1));
-  const total = bounds.runs === null ? null : shareOf(own.length + bounds.runs);
+  const planned = own.length + (bounds.runs ?? Infinity);
+  const total = bounds.runs === null ? null : shareOf(planned);
   const budget = new RunBudget({ ...bounds, runs: total });
   const evidence = new GateEvidence(location.test);
   const hashes: string[] = [];
   const end = (problem: string | null, text?: string): GateOutcome => {
     if (problem === null && text !== undefined) console.log(text);
-    return { problem, hashes, evidence, elapsedMs: budget.elapsedMs };
+    return { problem, isDeterministic: true, hashes, evidence, elapsedMs: budget.elapsedMs };
   };
   if (terms.replay !== null) {
     const { verdict, hash, text } = yield* awaited(subject.replay(terms.replay));
@@ -56,9 +61,8 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   }
   evidence.tally.addDoubts(subject.doubts);
   for (let index = (shard?.number ?? 1) - 1; ; index += shard?.of ?? 1) {
-    // A shard may have no run at all.
-    const isBeyond = bounds.runs !== null && index >= Math.max(1, own.length + bounds.runs);
-    if (isBeyond || !(budget.allows(hashes.length) || index <= own.length)) break;
+    const isDue = index < minRuns || (index < planned && budget.allows(hashes.length));
+    if (!isDue) break;
     const seed: Seed = own[index] ?? from + index - own.length;
     const observed = yield* awaited(subject.run(seed));
     const { result } = observed;
@@ -67,8 +71,10 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
     // One run that passes is repeated, and every run that fails.
     if (hashes.length === 1 || result.violation !== null) {
       const { result: second, causes } = yield* awaited(subject.repeat(seed, result));
-      if (!isSameRun(result, second))
-        return end([differenceOf(`seed ${observed.seed ?? seed}`, result, second), ...causes].join('\n'));
+      if (!isSameRun(result, second)) {
+        const difference = differenceOf(`seed ${observed.seed ?? seed}`, result, second);
+        return { ...end([difference, ...causes].join('\n')), isDeterministic: false };
+      }
     }
     if (result.violation !== null) {
       const position = `Run ${hashes.length}${total === null ? '' : ` of ${total}`} was the first to fail`;

@@ -17,11 +17,11 @@ function paced(bounds: Bounds, runMs: number): { runs: number; news: string[]; w
 
 describe("a gate's budget", () => {
   it('allows runs up to their number and time limit, and always at least one', () => {
-    expect(paced(boundsOf({}, 100), 1).runs).toBe(100);
-    expect(paced(boundsOf({ budget: '1s' }, 100), 5).runs).toBe(200);
-    expect(paced(boundsOf({ budget: '1s', runs: 50 }, 100), 5).runs).toBe(50);
-    expect(paced(boundsOf({ budget: '1s' }, 100), 5_000).runs).toBe(1);
-    expect(() => boundsOf({ budget: '1 second' }, 100)).toThrow(/^budget takes a duration with its unit/);
+    expect(paced(boundsOf({}), 1).runs).toBe(100);
+    expect(paced(boundsOf({ budget: '1s' }), 5).runs).toBe(200);
+    expect(paced(boundsOf({ budget: '1s', runs: 50 }), 5).runs).toBe(50);
+    expect(paced(boundsOf({ budget: '1s' }), 5_000).runs).toBe(1);
+    expect(() => boundsOf({ budget: '1 second' })).toThrow(/^budget takes a duration with its unit/);
   });
 
   it('stops before the test would time out', () => {

@@ -60,11 +60,7 @@ export class RunBudget {
     this.slowestMs = Math.max(this.slowestMs, elapsedMs - this.lastMs);
     this.lastMs = elapsedMs;
     if (done === 0) return true;
-    if (
-      (runs !== null && (done >= runs || Number.isNaN(runs))) ||
-      (budgetMs !== null && elapsedMs >= budgetMs)
-    )
-      return false;
+    if ((runs !== null && done >= runs) || (budgetMs !== null && elapsedMs >= budgetMs)) return false;
     // The next run may take longer than any before.
     this.isCut = limitMs !== null && elapsedMs + 2 * this.slowestMs >= limitMs;
     return !this.isCut;

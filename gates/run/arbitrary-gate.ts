@@ -17,6 +17,7 @@ import { exampleSeeds, generatedSubject } from './generated-subject.ts';
  *
  * @param from the function that the user called
  * @throws {Counterexample} if a property was violated
+ * @throws {Error} if a run is not deterministic
  */
 export function arbitraryGate<D, T extends ProcessTypes>(
   given: Gate<D, T>,
@@ -39,7 +40,9 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   const subject = generatedSubject(given, seed ?? String(given.seed ?? 0), location, rerun);
   const isSingleRun = own.length + (bounds.runs ?? Infinity) === 1;
   const terms = { location, replay, own, from: 1, bounds, exercise, requireComplete, isSingleRun };
-  const outcome = runNow(gateLoop(subject, { ...terms, shard: shard ?? undefined }));
+  const outcome = runNow(gateLoop(subject, { ...terms, minRuns: 0, shard: shard ?? undefined }));
+  // This is no counterexample, and `merge` must not get a file that looks like a pass.
+  if (!outcome.isDeterministic) throw new Error(outcome.problem ?? '');
   if (shard !== null && replay === null)
     console.log(writeGeneratedShard({ ...outcome, shard, required: exercise ?? [], variables }, location));
   if (outcome.problem !== null) throw new Counterexample([outcome.problem], from);

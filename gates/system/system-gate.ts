@@ -107,8 +107,10 @@ async function runGateSeeds(
   const subject = { ...opened, doubts: [...optionDoubts(options, ['nearbyRuns', 'of']), ...opened.doubts] };
   // Once its bug is fixed, a shrunk scenario may no longer exercise the property.
   const isSingleRun = typeof system === 'string' && options.runs === 1;
+  const seeds = seedsOfGate(subject, options, overrides, isSingleRun);
   const terms = {
-    ...seedsOfGate(subject, options, overrides, isSingleRun),
+    ...seeds,
+    minRuns: seeds.own.length + 1,
     location,
     replay: overrides.replay,
     bounds: boundsOf({ ...options, runs: overrides.runs ?? options.runs }),
