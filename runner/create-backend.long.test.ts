@@ -43,7 +43,7 @@ describe('a run of the Raft cluster', () => {
   it('makes a campaign vacuous if a requested property is never exercised', async () => {
     const campaign = ['--scenario', 'calm', '--seeds', '1..2', ...short, '--properties'];
     expect(await run(...campaign, 'log-matching')).toBe(0);
-    expect(await run(...campaign, 'log-matching,truncation-discipline')).toBe(4);
+    expect(await run(...campaign, 'log-matching,log-truncated')).toBe(4);
   });
 
   it('is the same alone and within a campaign', async () => {

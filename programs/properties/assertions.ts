@@ -19,6 +19,7 @@ export const assertionsHold: PropertyFamily<ProcessTypes> = {
     {
       id: ASSERTIONS_HOLD,
       sentence: 'Every assertion in a program holds.',
+      precondition: 'an assertion that a program reaches',
       requirements: [],
       kind: 'always',
     },

@@ -28,6 +28,7 @@ export function linearizable<State, Input, Output>(
         id: LINEARIZABLE,
         sentence:
           'Some order of the operations explains all responses, each taking effect between its start and end.',
+        precondition: 'an operation that a program reports as completed',
         requirements: [],
         kind: 'always',
       },

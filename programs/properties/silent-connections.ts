@@ -29,6 +29,7 @@ export const SURVIVES_BLACKHOLE = 'survives-blackhole';
 const PROPERTY: PropertyInfo = {
   id: SURVIVES_BLACKHOLE,
   sentence: 'A program gives up a connection that has gone silent.',
+  precondition: 'a blackhole fault that hits an open connection',
   requirements: [],
   kind: 'eventually',
 };

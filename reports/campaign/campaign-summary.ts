@@ -52,6 +52,8 @@ export interface CampaignSummary {
   /** Empty if some runs come from an older release. */
   readonly totals: RunTotals;
   readonly sentences: ReadonlyMap<string, string>;
+  /** By id: the sentence of each property, with what a run needs in order to exercise it. */
+  readonly preconditions: ReadonlyMap<string, string>;
   /** The first 10,000 failures, in seed order. */
   readonly failures: readonly CampaignFailure[];
   /** The total number of failed runs. */

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { formatPrecondition } from '../verdict/precondition.ts';
 import { isShare, shareOf } from '../../sim/index.ts';
 import type {
   Finding,
@@ -318,6 +319,7 @@ export class CampaignTally {
       injected: this.injected,
       totals: this.totals ?? NO_TOTALS,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
+      preconditions: new Map(this.frame.properties.map((info) => [info.id, formatPrecondition(info)])),
       failures,
       failed: this.failed.count,
       measures,

@@ -87,7 +87,7 @@ function outcomeOf(
       const what = kind === 'sometimes' ? 'was never seen' : 'was never exercised';
       const why = `${what} in ${formatCount(summary.seeds.done, 'run')}`;
       return required && summary.end === 'ended'
-        ? notExercisedOutcome(`${why}, and is required`, summary.sentences.get(id))
+        ? notExercisedOutcome(`${why}, and is required`, summary.preconditions.get(id))
         : { kind: 'skipped', why };
     }
   }

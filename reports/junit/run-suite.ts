@@ -37,7 +37,7 @@ export function runSuite(
   const verdict = runVerdict(report);
   const texts = {
     message: verdictLine(report, plainPaint),
-    text: [...formatUnexercised(verdict), ...formatUndecided(verdict)].join('\n'),
+    text: [...formatUnexercised(verdict, report.properties), ...formatUndecided(verdict)].join('\n'),
   };
   const known = result.properties.some(({ id }) => id === violation?.property);
   return {

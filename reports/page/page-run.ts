@@ -71,7 +71,7 @@ export function pageRunOf(
   const verdict = runVerdict(report);
   const findings: readonly NonNullable<PageRun['findings']>[number][] = [
     ...formatUndecided(verdict).map((text, at) => ({ text: at === 0 ? `undecided: ${text}` : text })),
-    ...formatUnexercised(verdict).map((text) => ({ text })),
+    ...formatUnexercised(verdict, report.properties).map((text) => ({ text })),
     ...withoutClaimed([...summary, ...mostUsefulFirst(others)], verdict),
   ];
   return {

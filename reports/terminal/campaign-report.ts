@@ -58,14 +58,14 @@ function featureLines({ totals }: CampaignSummary): string[] {
 
 /** Explains why a campaign without violations is vacuous. */
 function vacuousTables(summary: CampaignSummary): string[] {
-  const { vacuous, sentences } = summary;
+  const { vacuous, preconditions } = summary;
   const { outcome, unproven } = campaignVerdict(summary);
   if (outcome !== 'vacuous') return [];
   const idle = unproven.filter(({ undecided }) => undecided === 0);
   return [
     ...untestedLines(vacuous),
     ...(idle.length === 0 ? [] : ['', 'Required, but never exercised:']),
-    ...idle.map(({ id }) => `  ${id}: ${inlineText(sentences.get(id) ?? '')}`),
+    ...idle.map(({ id }) => `  ${id}: ${inlineText(preconditions.get(id) ?? '')}`),
   ];
 }
 

@@ -219,7 +219,7 @@ const MIN_RUNS_FOR_RATES = 20;
  * Lists the coverage goals that were missed or rarely exercised. It lists nothing for an unfinished campaign.
  */
 function missedGoalLines(summary: CampaignSummary): string[] {
-  const { end, untilCovered, coverage, properties, sentences } = summary;
+  const { end, untilCovered, coverage, properties, preconditions } = summary;
   if (end !== 'ended') return [];
   if (untilCovered) return missedLines('not seen', coverage.missing);
   // A violation ends its run before much else can be exercised.
@@ -232,7 +232,7 @@ function missedGoalLines(summary: CampaignSummary): string[] {
     ...idle.slice(0, REQUIRED_NAMED).flatMap(({ id, exemption }) => {
       const text =
         exemption === undefined
-          ? (sentences.get(id) ?? 'There is no such property.')
+          ? (preconditions.get(id) ?? 'There is no such property.')
           : `It does not apply with ${exemption}.`;
       return wrapped(`${id}: ${text}`, SUMMARY_WIDTH - 2).map((line) => `  ${line}`);
     }),

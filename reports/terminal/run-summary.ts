@@ -77,7 +77,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
   ];
   const before = summaryFacts(
     [
-      ['vacuous', vacuousLines(vacuous.length > 0 ? vacuous : formatUnexercised(verdict))],
+      ['vacuous', vacuousLines(vacuous.length > 0 ? vacuous : formatUnexercised(verdict, report.properties))],
       ['time', has('time') ? timeLines(injected) : []],
       ['injected', injectedLines(injected)],
       ['happened', has('activity') ? listLines(happened) : []],

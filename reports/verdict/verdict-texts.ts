@@ -3,7 +3,8 @@ import { seedText } from '../seed.ts';
 import type { Paint } from '../terminal/paint.ts';
 import type { Claim, Outcome, Verdict } from './verdict.ts';
 import { violationTexts } from '../text/violation-texts.ts';
-import type { Finding } from '../../sim/index.ts';
+import { formatPrecondition } from './precondition.ts';
+import type { Finding, PropertyInfo } from '../../sim/index.ts';
 import {
   FAULTS_WITHOUT_EFFECT,
   SKIPPED_STEPS,
@@ -41,12 +42,21 @@ function formatExample({ undecided, example }: Claim): string {
   return `${runs} (${undecided === 1 ? '' : 'first: '}seed ${seedText(seed)}), ${reason}`;
 }
 
-/** Names the required properties that no run has exercised, if they make the verdict vacuous. */
-export function formatUnexercised({ outcome, unproven }: Verdict): readonly string[] {
+/** Names the required properties that no run has exercised, with what they need, if they make the verdict vacuous. */
+export function formatUnexercised(
+  { outcome, unproven }: Verdict,
+  properties: readonly PropertyInfo[],
+): readonly string[] {
   const ids = unproven.filter(({ undecided }) => undecided === 0).map(({ id }) => id);
   if (outcome !== 'vacuous' || ids.length === 0) return [];
   const more = ids.length > MAX_DESCRIBED ? ` and ${count(ids.length - MAX_DESCRIBED)} more` : '';
-  return [`required, but never exercised: ${ids.slice(0, MAX_DESCRIBED).join(', ')}${more}`];
+  const named = ids.slice(0, MAX_DESCRIBED);
+  return [
+    `required, but never exercised: ${named.join(', ')}${more}`,
+    ...properties
+      .filter(({ id }) => named.includes(id))
+      .map((info) => `${info.id}: ${formatPrecondition(info)}`),
+  ];
 }
 
 /** Removes the findings that would repeat a claim of the verdict. `--json` keeps them. */

@@ -16,6 +16,7 @@ it('a single run that does not exercise a required property is vacuous, and says
   write('brief.yaml', `${BRIEF}exercise: [warns-when-leaderless]`);
   expect(await run('--scenario', './brief.yaml', '--seed', '1')).toBe(0);
   expect(sandbox.stdout).toMatch(/^VACUOUS[^]*never exercised: warns-when-leaderless/);
+  expect(sandbox.stdout).toContain('warns-when-leaderless: A controller without a leader');
 });
 
 it('a stated fault of the cluster that has no target is undecided, without a second warning', async () => {

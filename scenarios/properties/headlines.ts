@@ -72,6 +72,8 @@ export const ACCEPTANCE_HEADLINE: Headline = {
 export const PACE_HEADLINE: Headline = {
   title: 'speed',
   property: 'writes-are-prompt',
+  // A refusal and a leader's own entries are checks too, but show no speed.
+  measure: 'writeMs',
   compared: ['writeMs'],
   figure: 'median write {writeMs.p50}, median failover {failoverWithMajorityMs.p50}',
   related: PACE_PROPERTIES.map(({ id }) => id).filter((id) => id !== 'writes-are-prompt'),

@@ -31,6 +31,8 @@ export interface PropertyInfo {
   readonly id: string;
   /** One sentence that is true of a correct system. */
   readonly sentence: string;
+  /** What a run needs in order to exercise it, such as `a read after a write`, unless its sentence says that. */
+  readonly precondition?: string;
   /** Ids of the requirements that it covers. */
   readonly requirements: readonly string[];
   readonly kind: PropertyKind;

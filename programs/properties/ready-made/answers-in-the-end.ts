@@ -58,6 +58,7 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
       {
         id: ID,
         sentence: 'Each call returns, and a request that succeeded once succeeds again after recovery.',
+        precondition: 'a request that succeeds, and a run that lasts until its quiet period is over',
         requirements: [],
         kind: 'eventually',
       },

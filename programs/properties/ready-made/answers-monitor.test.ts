@@ -20,6 +20,15 @@ it.each([
   expect(world.end()).toMatchObject({ exercised, violation });
 });
 
+it('counts a call that returns, as it counts one that hangs, if no request follows the quiet period', () => {
+  const hanging = worldWith();
+  hanging.request(ANN, WORK);
+  expect({ returns: worldWith().exchange(ANN, WORK).end(), hangs: hanging.end() }).toMatchObject({
+    returns: { exercised: 1, violation: null },
+    hangs: { exercised: 1, violation: { at: 60 } },
+  });
+});
+
 it.each<[string, (world: MockWorld) => unknown, number | undefined]>([
   ['nothing else happens', (world) => world.note(ANN, null), 60],
   ['another node stops', (world) => world.emit('onStop', BOB), 60],

@@ -284,7 +284,11 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     if (!this.wait.isWaiting) {
       this.isOverdue =
         failure !== null && this.wasCatchingUp === false && view.now - this.progressAt >= PROGRESS_WINDOW;
-      this.report.exercise(ANSWERS_IN_THE_END, this.open.size + this.comparable().length);
+      // A scenario that lists its requests may have no final ones. Each kind that was served could still have hung.
+      this.report.exercise(
+        ANSWERS_IN_THE_END,
+        Math.max(this.open.size + this.comparable().length, this.final.size === 0 ? this.served.size : 0),
+      );
     }
     if (failure !== null) return { ...failure, isOverdue: this.isOverdue };
     this.isOverdue = false;

@@ -100,6 +100,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
       {
         id: CONFIRMED_IS_KEPT,
         sentence: 'An acknowledged write is still there at the end, unless a later one has replaced it.',
+        precondition: 'an acknowledged write, and a read of its key after the quiet period',
         requirements: [],
         kind: 'eventually',
       },

@@ -87,7 +87,18 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
       : 'All nodes return the same response in the end.';
   return {
     name: ID,
-    properties: [{ id: ID, sentence: description, requirements: [], kind: 'eventually' }],
+    properties: [
+      {
+        id: ID,
+        sentence: description,
+        precondition:
+          read === null
+            ? 'two running nodes with a visible state after the quiet period'
+            : 'an acknowledged write, and reads of its key at two nodes after the quiet period',
+        requirements: [],
+        kind: 'eventually',
+      },
+    ],
     ...(read !== null && { workload: storeWorkload({ write, read, at, quiet }) }),
     recovery: quiet.recovery,
     monitor: (view, report) =>

@@ -63,7 +63,13 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
   return {
     name: id,
     properties: [
-      { id, sentence: 'A job that was accepted is done in the end.', requirements: [], kind: 'eventually' },
+      {
+        id,
+        sentence: 'A job that was accepted is done in the end.',
+        precondition: 'an accepted job, and a run that lasts until its quiet period is over',
+        requirements: [],
+        kind: 'eventually',
+      },
     ],
     workload: jobWorkload(submit, options.at),
     recovery: quiet.recovery,
@@ -161,6 +167,7 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
       {
         id,
         sentence: 'No job is done twice, as programs report with done() of lockstep/assert.',
+        precondition: 'a call of done() in a program',
         requirements: [],
         kind: 'always',
       },

@@ -94,6 +94,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
       {
         id: ID,
         sentence: 'Every read returns the latest write, as if there were a single copy of the data.',
+        precondition: 'a read that returns the value of a write',
         requirements: [],
         kind: 'always',
       },

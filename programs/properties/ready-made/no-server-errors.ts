@@ -43,6 +43,7 @@ export function noServerErrors(): PropertyWithWorkload {
       {
         id: ID,
         sentence: 'No request gets a server error while there has been no fault.',
+        precondition: 'an HTTP response before the first fault',
         requirements: [],
         kind: 'always',
       },

@@ -43,6 +43,7 @@ export function oneOwner(options: OneOwnerOptions = {}): PropertyWithWorkload {
       {
         id: ID,
         sentence: `Nothing has more than ${allowed} at a time, as programs report with owning() of lockstep/assert.`,
+        precondition: 'a call of owning() in a program',
         requirements: [],
         kind: 'always',
       },

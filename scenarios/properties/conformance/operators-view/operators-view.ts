@@ -118,6 +118,7 @@ class OperatorsViewMonitor implements ClusterMonitor {
     if (body.kind !== 'controllers') return;
     const state = asController(this.view.state(node));
     if (state === undefined) return;
+    this.report.exercise('listed-fields');
     const wrong = this.fields.findWrongController(state, body.controllers);
     if (wrong !== undefined) this.violate('listed-fields', node, wrong.expected, wrong.seen, 'lists');
   }

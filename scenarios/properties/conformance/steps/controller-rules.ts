@@ -425,6 +425,7 @@ export const CONTROLLER_RULES: readonly Rule<ControllerStep>[] = [
     when: ({ was, is }) =>
       is.membership.eviction.requested !== null &&
       is.membership.eviction.requested !== was.membership.eviction.requested,
+    opportunity: { on: ['eviction timer'], when: ({ before }) => before.role.kind === 'leader' },
     check({ before, is }) {
       const voters = before.configuration.members.filter(({ suffrage }) => suffrage === 'voter').length;
       const counted = is.membership.eviction.requested?.voters;

@@ -74,6 +74,11 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
       'A node starts an election only if it is a voter in its own active configuration and does not know that it was removed.',
     only: 'new role',
     when: ({ after }) => after.role.kind !== 'follower',
+    opportunity: {
+      on: ['election timer'],
+      when: ({ node, after: { configuration, durable } }) =>
+        durable.removed || !isVoterIn(configuration, node, durable.incarnation),
+    },
     check({ node, after: { role, configuration, durable } }) {
       if (durable.removed) return `becomes a ${role.kind}, although it knows that it was removed`;
       return isVoterIn(configuration, node, durable.incarnation)

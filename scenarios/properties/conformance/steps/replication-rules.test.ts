@@ -298,9 +298,10 @@ testRule(
     sent: [to(5, 'refused', { reason: 'NOT_LEADER', leader: 2 })],
   },
   [
-    [SKIPPED, { 'message.kind': 'join' }, { sent: [to(5, 'result')] }],
+    [SKIPPED, { 'message.kind': 'join' }],
     [
       HOLDS,
+      { sent: [to(5, 'result')] },
       { 'message.kind': 'open-session' },
       { 'before.durable.removed': true, 'sent.0.message.leader': null },
     ],

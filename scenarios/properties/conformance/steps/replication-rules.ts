@@ -296,6 +296,11 @@ export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
       after.role.kind === 'leader' &&
       after.configuration !== before.configuration &&
       votersIn(after.configuration.members) < votersIn(before.configuration.members),
+    opportunity: {
+      on: ['request', 'operate-ask'],
+      when: ({ message, before }) =>
+        before.role.kind === 'leader' && ['change', 'operate', 'operate-ask'].includes(message?.kind ?? ''),
+    },
     check({ node, now, after }) {
       const { members } = after.configuration;
       const since = now - after.fixed.options.leaderLeaseTimeout;
@@ -316,9 +321,7 @@ export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
       'A member refuses a client with NOT_LEADER if and only if it does not lead, and names the leader that it knows; it is BUSY only during a transfer or at its limit; such a refusal changes nothing.',
     requirements: ['S3.3'],
     on: ['request'],
-    when: ({ message: { kind }, sent }) =>
-      (kind === 'command' || kind === 'read' || kind === 'open-session') &&
-      sent[0]?.message.kind === 'refused',
+    when: ({ message: { kind } }) => kind === 'command' || kind === 'read' || kind === 'open-session',
     check({ message, before, after, sent }) {
       const refusal = sent[0]?.message;
       if (refusal?.kind !== 'refused') return null;

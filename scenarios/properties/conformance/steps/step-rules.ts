@@ -9,7 +9,7 @@ import { REPLICATION_RULES } from './replication-rules.ts';
 import { StepMonitor } from './step-monitor.ts';
 import { TERM_RULES } from './term-rules.ts';
 import { CONTROLLER_TIMER_RULES, RAFT_TIMER_RULES } from './timer-rules.ts';
-import type { Rule } from './step.ts';
+import type { RaftStep, Rule } from './step.ts';
 
 /** All rules about single steps. If a step violates two rules, the earlier one is reported. */
 export const STEP_RULES = {
@@ -36,6 +36,13 @@ function inFile<S>(name: string, rules: readonly Rule<S>[]): readonly Rule<S>[] 
   return rules.map((rule) => ({ ...rule, info: { ...rule.info, ruleFile } }));
 }
 
+/** Returns a rule, and for its opportunity a second one that only counts. */
+function withOpportunity<S extends RaftStep>(rule: Rule<S>): readonly Rule<S>[] {
+  return rule.opportunity === null
+    ? [rule]
+    : [rule, { ...rule, ...rule.opportunity, only: null, check: () => null }];
+}
+
 /**
  * Returns the family of properties that constrain a single step of a member, regardless of what happens
  * later.
@@ -50,7 +57,10 @@ export function stepRules(context: Pick<ClusterContext, 'controller'>): ClusterF
       const isSelected = ({ info }: { readonly info: { readonly id: string } }): boolean =>
         selected.has(info.id);
       return new StepMonitor(
-        { raft: raft.filter(isSelected), controller: controller.filter(isSelected) },
+        {
+          raft: raft.filter(isSelected).flatMap(withOpportunity),
+          controller: controller.filter(isSelected).flatMap(withOpportunity),
+        },
         view,
         report,
       );

@@ -112,6 +112,12 @@ export function traitsOf(step: RaftStep): number {
   return before.durable.removed ? traits | TRAITS.removed : traits;
 }
 
+/** The steps with one of some causes that meet a condition. */
+interface Opportunity {
+  readonly on: readonly Cause[];
+  readonly when: (step: RaftStep) => boolean;
+}
+
 /** The definition of a rule that every single step must obey. */
 interface RuleDefinition<C extends Cause, S> {
   readonly id: string;
@@ -127,6 +133,11 @@ interface RuleDefinition<C extends Cause, S> {
   readonly only?: keyof typeof TRAITS;
   /** Returns whether the rule applies to a step, which then counts as a check. Default: it always applies. */
   readonly when?: (step: S) => boolean;
+  /**
+   * For a rule that forbids something: the steps in which a member could do it. They count as checks too, because a
+   * correct member may never take a step to which the rule applies.
+   */
+  readonly opportunity?: Opportunity;
   /**
    * Returns a description of the violation, as the words that follow the member's name, or null if the step
    * is correct.
@@ -147,6 +158,7 @@ export interface Rule<S> {
   readonly on: readonly Cause[] | null;
   readonly only: keyof typeof TRAITS | null;
   readonly when: ((step: S) => boolean) | null;
+  readonly opportunity: Opportunity | null;
   readonly check: (step: S) => string | null;
   readonly protects: ((step: S) => string | undefined) | null;
   readonly expected: string;
@@ -180,12 +192,44 @@ function ruleOf(definition: RuleDefinition<Cause, never>): Rule<never> {
     on = null,
     only = null,
     when = null,
+    opportunity = null,
     protects = null,
     check,
     expected,
   } = definition;
-  const info = { id, tier, subject, sentence, requirements, kind: 'always' } as const;
-  return { info, on, only, when, check, protects, expected };
+  const info = {
+    id,
+    tier,
+    subject,
+    sentence,
+    requirements,
+    kind: 'always',
+    ...preconditionOf(definition),
+  } as const;
+  return { info, on, only, when, opportunity, check, protects, expected };
+}
+
+const TRAIT_DESCRIPTIONS: Readonly<Record<keyof typeof TRAITS, string>> = {
+  leader: 'after which the member leads',
+  'new role': "that changes the member's role or term",
+  'new log': "that changes the member's log",
+  'sets a timer': 'that sets a timer',
+  removed: 'of a member that knows of its removal',
+  transfer: 'of a leader that transfers leadership',
+};
+
+/** Describes the steps that a rule selects. Its sentence states the condition `when`. */
+function preconditionOf({
+  on,
+  only,
+  when,
+}: RuleDefinition<Cause, never>): Pick<PropertyInfo, 'precondition'> {
+  const parts = [
+    ...(only === undefined ? [] : [TRAIT_DESCRIPTIONS[only]]),
+    ...(on === undefined ? [] : [`on ${on.map((cause) => `'${cause}'`).join(' or ')}`]),
+  ];
+  const condition = when === undefined ? '' : ', in the situation that the rule describes';
+  return parts.length === 0 ? {} : { precondition: `a step ${parts.join(', ')}${condition}` };
 }
 
 type OfKind<K> = Extract<Payload, { readonly kind: K }>;

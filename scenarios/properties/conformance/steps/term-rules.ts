@@ -58,6 +58,10 @@ export const TERM_RULES: readonly Rule<RaftStep>[] = [
       'A follower enters a term only on a message that names this term; the term of a pre-vote does not exist yet.',
     only: 'new role',
     when: ({ before, after }) => after.durable.term !== before.durable.term && after.role.kind === 'follower',
+    opportunity: {
+      on: ['vote'],
+      when: ({ message, after }) => message?.kind === 'vote' && message.term > after.durable.term,
+    },
     check({ message, after }) {
       const { term } = after.durable;
       if (message === undefined || !('term' in message) || message.term !== term)
@@ -163,6 +167,12 @@ export const TERM_RULES: readonly Rule<RaftStep>[] = [
       'A leader steps down within its term only after a lease timeout without quorum contact, or when a transfer fails for which it has sent TimeoutNow.',
     only: 'new role',
     when: ({ before, after }) => before.role.kind === 'leader' && after.durable.term === before.durable.term,
+    opportunity: {
+      on: ['heartbeat timer'],
+      when: ({ now, after: { role, fixed } }) =>
+        role.kind === 'leader' &&
+        now - Math.max(role.quorumSentAt, role.electedAt) > fixed.options.heartbeatInterval,
+    },
     check({ cause, now, before: { role, fixed } }) {
       if (role.kind !== 'leader' || (cause === 'transfer timer' && role.transfer?.announced === true))
         return null;

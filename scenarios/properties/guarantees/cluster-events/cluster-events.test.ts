@@ -105,7 +105,7 @@ describe('the property membership-remembered (S0.6, OpenZiti #2906, #3501)', () 
   it('passes if a restarted controller reports the same members as before the restart', () => {
     const b = back(2, 2, 0, 1);
     expect(b.violated).toEqual([]);
-    expect(b.exercised.get('membership-remembered')).toBe(1);
+    expect(b.exercised.get('membership-remembered')).toBe(4);
   });
 
   it('fails if a report has older members than an earlier one', () => {
@@ -130,7 +130,7 @@ describe('the property membership-remembered (S0.6, OpenZiti #2906, #3501)', () 
     const b = fixture().ignoring('membership-events');
     b.raft(0, { durable: { ...b.controller(0).raft.durable, removed: true } });
     expect(moved(b).end().violated).toEqual([]);
-    expect(b.exercised.get('membership-remembered')).toBe(1);
+    expect(b.exercised.get('membership-remembered')).toBe(2);
   });
 });
 

@@ -8,7 +8,6 @@ import { idsOf } from './expected-events.ts';
 interface MembersReport {
   readonly incarnation: number;
   /** The number of times that the node had started at the time of the report. */
-  readonly starts: number;
   readonly index: number;
   /** The ids of the members, in ascending order. */
   readonly ids: readonly number[];
@@ -36,17 +35,15 @@ export class MembershipMemory {
   /** Checks that a `members.changed` event is not older than the previous one from the same disk. */
   onMembersChanged(node: number, { index, peers }: ClusterEvent): void {
     const incarnation = asController(this.view.state(node))?.raft.durable.incarnation ?? -1;
-    const starts = this.view.starts(node);
     const before = this.lastReportOf(node, incarnation);
     const now = {
       incarnation,
-      starts,
       index: index ?? -1,
       ids: (peers ?? []).map(({ id }) => id).sort((a, b) => a - b),
     };
     this.lastReports[node] = now;
     if (before === undefined) return;
-    if (before.starts !== starts) this.report.exercise('membership-remembered');
+    this.report.exercise('membership-remembered');
     if (now.index >= before.index) return;
     const format = ({ index: at, ids }: MembersReport): string =>
       `members.changed at ${at}: ${ids.join(' ')}`;
@@ -72,6 +69,7 @@ export class MembershipMemory {
       return;
     }
     const expected = this.lastReportOf(node, incarnation)?.ids ?? [];
+    if (expected.length > 0) this.report.exercise('membership-remembered');
     if (listed.length === expected.length && expected.every((id) => listed.some((line) => line.id === id)))
       return;
     this.violate(node, 'lists different members than it has reported', expected.join(' '), idsOf(listed));

@@ -20,6 +20,7 @@ import { ContactTimes } from './contact-times.ts';
 import { EvictionDeadline } from './eviction-deadline.ts';
 import { Replacement } from './replacement.ts';
 import { LeaseTimes } from './lease-times.ts';
+import { TIMERS } from '../../conformance/steps/step.ts';
 import { declared } from '../../declaration.ts';
 
 /** The properties that {@link eviction} checks. */
@@ -126,7 +127,9 @@ class EvictionMonitor implements ClusterMonitor {
       this.contacts.onDeliver(from, to, sentAt);
       this.onStepStart(to);
     };
-    this.onTimer = (node) => {
+    this.onTimer = (node, timer) => {
+      // The leader decides in this step whether to evict a member.
+      if (TIMERS[timer] === 'eviction') report.exercise('eviction-keeps-quorum');
       this.onStepStart(node);
     };
   }
@@ -217,15 +220,13 @@ class EvictionMonitor implements ClusterMonitor {
     const leads =
       was.role.kind === 'leader' && state.role.kind === 'leader' && was.durable.term === state.durable.term;
     if (!leads) return;
+    this.report.exercise('removed-for-a-reason');
     const before = was.configuration.members;
     for (const member of before) {
       // A leader replaces a configuration only once it is committed, so only now do its promotions count.
       this.membershipTimes.recordCommitted(member, state.durable.term);
       const kept = members.find(({ id }) => id === member.id);
-      if (kept?.incarnation === member.incarnation) {
-        if (kept.suffrage !== member.suffrage) this.report.exercise('removed-for-a-reason');
-        continue;
-      }
+      if (kept?.incarnation === member.incarnation) continue;
       const local = this.local[node] ?? this.view.localClock(node);
       this.checkRemoval({ leader: node, member, voters: votersIn(before), at: now, local }, state);
     }
@@ -235,7 +236,6 @@ class EvictionMonitor implements ClusterMonitor {
 
   private checkRemoval(departure: Departure, state: MemberState): void {
     const { leader, member, at } = departure;
-    this.report.exercise('removed-for-a-reason');
     // An eviction uses up the quota, even if the member could have been removed for another reason.
     const evicted = this.evicted[leader];
     const isEviction = evicted?.id === member.id && evicted.at === at;

@@ -265,6 +265,7 @@ class JoinsMonitor implements ClusterMonitor {
 
   /** Checks that a leader has a reason for each member that its new configuration removes. */
   private checkRemovals(leader: number, was: MemberState, now: MemberState): void {
+    this.atomicity.exercise();
     for (const { id, incarnation } of was.configuration.members) {
       if (hasMember(now.configuration, id, incarnation) || this.explainedRemovals.has(`${id}/${incarnation}`))
         continue;

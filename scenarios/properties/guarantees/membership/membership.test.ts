@@ -54,7 +54,7 @@ describe('the property promoted-when-caught-up', () => {
   it('allows a promoted member to lack entries that were committed since then', () => {
     const b = promotes(4, electionTimeout / 2).end();
     expect(b.violated).toEqual([]);
-    expect(b.exercised.get('promoted-when-caught-up')).toBe(1);
+    expect(b.exercised.get('promoted-when-caught-up')).toBe(2);
     expect(promotes(5, 2 * electionTimeout).violated).toEqual([]);
   });
 
@@ -65,7 +65,7 @@ describe('the property promoted-when-caught-up', () => {
   it('does not apply to learners', () => {
     const b = promotes(0, 2 * electionTimeout, 'learner').end();
     expect(b.violated).toEqual([]);
-    expect(b.exercised.has('promoted-when-caught-up')).toBe(false);
+    expect(b.exercised.get('promoted-when-caught-up'), 'only the time as a staging member counts').toBe(1);
   });
 
   it('fails if a node becomes a voter without having been a member', () => {

@@ -59,6 +59,9 @@ export class Promotions {
     const role = now.role;
     if (role.kind !== 'leader' || was.role.kind !== 'leader' || was.durable.term !== now.durable.term) return;
     for (const member of now.configuration.members) {
+      // A leader has the chance to promote it too early.
+      if (member.suffrage === 'staging' && this.trust.isTrusted)
+        this.report.exercise('promoted-when-caught-up');
       if (member.suffrage !== 'voter') continue;
       const before = memberOf(was.configuration, member.id);
       if (before?.incarnation === member.incarnation && before.suffrage === 'voter') continue;

@@ -71,8 +71,11 @@ export class Removals {
     const state = asMember(this.view.state(node));
     if (state === undefined || state.durable.removed || request.to !== state.durable.incarnation) return;
     const index = this.removedAt.get(from)?.get(request.incarnation) ?? Infinity;
-    if (!request.preVote || state.commit < index) return;
-    this.report.exercise('removal-is-final');
+    const isNoticeDue = request.preVote && state.commit >= index;
+    // A sender that is only unknown to this member must not be told that it was removed.
+    if (isNoticeDue || !hasMember(state.configuration, from, request.incarnation))
+      this.report.exercise('removal-is-final');
+    if (!isNoticeDue) return;
     this.dueNotices.set(node, { to: from, request });
   }
 

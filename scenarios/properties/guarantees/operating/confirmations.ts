@@ -43,6 +43,13 @@ export class ConfirmationCheck {
     else this.checkChange(operation, index);
   }
 
+  /** Counts a refusal, because a wrong node would have confirmed the request. */
+  onRefused({ verb }: PendingOperation): void {
+    this.report.exercise(
+      verb.verb === 'transfer-leadership' ? 'transfer-moves-leadership' : 'wish-is-committed',
+    );
+  }
+
   private checkChange(operation: PendingOperation, index: number): void {
     const { node, verb, indexAtRequest } = operation;
     const { view, configurations } = this;

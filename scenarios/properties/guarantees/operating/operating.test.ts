@@ -146,7 +146,7 @@ describe('the property suffrage-is-asked-for', () => {
     b.asks(promote);
     b.appends(8, 'staging').appends(9, 'voter');
     expect(b.end().violated).toEqual([]);
-    expect(b.exercised.get('suffrage-is-asked-for')).toBe(2);
+    expect(b.exercised.get('suffrage-is-asked-for')).toBe(3);
   });
 
   it('fails on a demotion when a promotion was requested, or when the request was completed long ago', () => {

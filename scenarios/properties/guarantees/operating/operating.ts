@@ -153,6 +153,7 @@ class OperatingMonitor implements ClusterMonitor {
     const { outcome } = body;
     this.report.exercise('wish-answered');
     if (outcome.kind === 'done') this.confirmations.onConfirmed(operation, outcome);
+    else this.confirmations.onRefused(operation);
     this.changes.onResponse(id, outcome);
   }
 

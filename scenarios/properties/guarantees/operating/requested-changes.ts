@@ -43,6 +43,9 @@ export class RequestedChanges {
   /** Matches the changes in a configuration that a leader has appended with the pending requests. */
   onAppend(leader: number, was: MemberState, now: MemberState): void {
     const { configuration } = now;
+    // From now on, a leader could promote the learner without a request.
+    if (configuration.members.some(({ suffrage }) => suffrage === 'learner'))
+      this.report.exercise('suffrage-is-asked-for');
     for (const member of was.configuration.members) {
       const change = changeOf(member, configuration.members);
       if (change === undefined) continue;
@@ -84,8 +87,10 @@ export class RequestedChanges {
 
   /** Checks the changes that a request has justified, if its outcome is a definite refusal. */
   onResponse(request: number, outcome: OperatorOutcome): void {
-    if (!isDefiniteRefusal(outcome)) return;
-    this.report.exercise('refused-wish-changes-nothing');
+    const isRefused = isDefiniteRefusal(outcome);
+    if (isRefused || this.changes.some(({ explainedBy }) => explainedBy.has(request)))
+      this.report.exercise('refused-wish-changes-nothing');
+    if (!isRefused) return;
     for (const each of this.changes) {
       // Another request may justify the change, whatever its outcome.
       if (!each.explainedBy.delete(request) || each.explainedBy.size > 0) continue;

@@ -169,6 +169,8 @@ class PreferredLeaderMonitor implements ClusterMonitor {
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
+    if (note.kind === 'leadership-gained' && this.preferred.includes(true))
+      this.report.exercise('hands-over-to-preferred');
     if (note.kind !== 'preferred-handover') return;
     const { view } = this;
     this.report.exercise('hands-over-to-preferred');

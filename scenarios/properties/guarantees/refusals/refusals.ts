@@ -85,6 +85,8 @@ class RefusalMonitor implements ClusterMonitor {
   onNote(node: number, note: ClusterTypes['Note']): void {
     if (note.kind === 'leadership-gained') this.joins.delete(node);
     else if (note.kind === 'join-ended') this.onJoinEnd(node, note);
+    else if (note.kind === 'operator-wish' && note.outcome.kind === 'done')
+      this.report.exercise('refusals-are-true');
     else if (note.kind === 'operator-wish' && note.outcome.kind === 'refused') {
       const { code } = note.outcome.refusal;
       if (!UNKNOWN_OUTCOMES.includes(code))
@@ -131,7 +133,9 @@ class RefusalMonitor implements ClusterMonitor {
     const { join, node, outcome, found } = note;
     const running = this.joins.get(leader);
     if (running?.join === join) this.joins.delete(leader);
-    if (outcome === 'joined' || outcome === 'repeated' || UNKNOWN_OUTCOMES.includes(outcome)) return;
+    const hasJoined = outcome === 'joined' || outcome === 'repeated';
+    if (hasJoined) this.report.exercise('join-refusals-are-true');
+    if (hasJoined || UNKNOWN_OUTCOMES.includes(outcome)) return;
     const reasons: Reasons =
       join < 0 && outcome === 'JOIN_IN_PROGRESS'
         ? [

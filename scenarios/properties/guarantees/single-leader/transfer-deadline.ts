@@ -107,7 +107,9 @@ export class TransferDeadline {
   /** Reports a violation if a leader has dropped a transfer after sending TimeoutNow, and still leads. */
   private checkAbandonment(node: number, was: MemberState, now: MemberState): void {
     const before = transferOf(was);
-    if (before?.announced !== true || now.role.kind !== 'leader') return;
+    if (before?.announced !== true) return;
+    this.report.exercise('transfer-ends');
+    if (now.role.kind !== 'leader') return;
     this.report.violate('transfer-ends', {
       node,
       others: [before.target],

@@ -37,7 +37,7 @@ describe('the property dynamic-threshold', () => {
       .setOnline(0, 1, false)
       .end();
     expect(fixture.violated).toEqual([]);
-    expect(fixture.exercised.get('dynamic-threshold')).toBe(1);
+    expect(fixture.exercised.get('dynamic-threshold')).toBe(2);
   });
 
   it('fails if a peer goes offline one microsecond early, or more than two late', () => {

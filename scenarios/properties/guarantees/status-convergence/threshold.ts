@@ -167,6 +167,7 @@ export class DynamicThreshold {
     }
     const estimate = this.estimates[this.indexOf(node, from)];
     if (estimate === undefined || peer?.incarnation !== estimate.incarnation) return;
+    this.report.exercise('dynamic-threshold');
     if (peer.delay === estimate.average) return;
     this.violate(node, from, `an average of ${estimate.average} µs`, `${peer.delay} µs`);
   }

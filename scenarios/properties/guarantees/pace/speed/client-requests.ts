@@ -133,8 +133,8 @@ export class ClientRequests {
     const request = this.open.find(matches);
     if (request === undefined) return null;
     this.open = this.open.filter((each) => each !== request);
-    if (response.kind !== 'refused') this.verdicts.checks[request.property].add();
-    else if (!mayRefuse(step, request, response, this.open.length))
+    this.verdicts.checks[request.property].add();
+    if (response.kind === 'refused' && !mayRefuse(step, request, response, this.open.length))
       this.verdicts.fail(
         request.property,
         step,

@@ -46,6 +46,7 @@ export class Elections {
   private checkVoter(step: Step, request: MessageOf<'vote'>): void {
     if (!isAddressee(step, request) || this.mayIgnore(step, request)) return;
     const property = request.transfer ? 'transfers-are-prompt' : 'elections-are-prompt';
+    this.verdicts.checks[property].add();
     const response = sentIn(step, 'vote-response', step.from);
     if (response === undefined) this.verdicts.fail(property, step, 'does not respond to a candidate');
     else if (!response.granted && response.removedAt === 0 && isEligible(step, request))

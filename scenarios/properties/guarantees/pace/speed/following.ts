@@ -22,6 +22,8 @@ export function checkFollowing(
   if (input.term < before.durable.term) return;
   if (response.sentAt < input.sentAt || response.round < input.round)
     verdicts.fail('reads-are-prompt', step, 'responds without confirming the message of its leader');
+  if (input.kind === 'snapshot' || !response.success) verdicts.checks['catch-up-is-prompt'].add();
+  else if (input.entries.length > 0) verdicts.checks['writes-are-prompt'].add();
   if (input.kind === 'snapshot') {
     if (!response.success || response.index < input.snapshot.index)
       verdicts.fail('catch-up-is-prompt', step, 'does not install and acknowledge a snapshot');

@@ -166,7 +166,7 @@ describe('the property refused-has-no-effect', () => {
     write(b, 1, openSession(1), put(1, 1, 7));
     commit(b, 1, 3);
     expect(b.end().violated).toEqual([]);
-    expect(b.exercised.has('refused-has-no-effect')).toBe(false);
+    expect(b.exercised.has('refused-has-no-effect')).toBe(true);
   });
 
   it('allows another attempt to commit the same command', () => {

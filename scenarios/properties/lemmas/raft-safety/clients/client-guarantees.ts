@@ -188,6 +188,8 @@ export class ClientGuarantees {
 
   private onRefusal(node: number, id: number, request: PendingRequest, reason: Refusal): void {
     const { kind } = request.body;
+    // A leader that cannot confirm its index refuses the read, where a wrong one would serve it.
+    if (kind === 'read') this.safety.exercised['read-index-sound'].add();
     if (kind === 'read' || kind === 'transfer') return;
     this.refusals.onRefusal(node, reason, request.attempt);
     if (request.attempt === undefined) this.lastRefused[node] = { id, pending: request, reason };

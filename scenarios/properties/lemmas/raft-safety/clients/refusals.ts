@@ -44,8 +44,8 @@ export class Refusals {
    * any.
    */
   onRefusal(node: number, reason: Refusal, attempt: Attempt | undefined): void {
-    if (reason === 'UNKNOWN_OUTCOME') return;
     this.safety.exercised['refused-has-no-effect'].add();
+    if (reason === 'UNKNOWN_OUTCOME') return;
     if (attempt === undefined || attempt.index < this.committed.first) return;
     const refused = { node, term: attempt.term, reason };
     if (attempt.index <= this.committed.last) {

@@ -189,7 +189,7 @@ describe('the property waits-after-vote', () => {
       b.pass(passed);
       campaign(b, 1, []);
       expect(b.end().violated).toEqual(expected);
-      expect(b.exercised.get('waits-after-vote')).toBe(1);
+      expect(b.exercised.get('waits-after-vote')).toBe(2);
     }
   });
 
@@ -215,8 +215,9 @@ describe('the property waits-after-vote', () => {
     campaign(itself, 1, []);
     for (const b of [told, restarted, itself]) {
       expect(b.end().violated).toEqual([]);
-      expect(b.exercised.has('waits-after-vote')).toBe(false);
     }
+    // Only a vote for another node counts, and the election does not.
+    expect([told, restarted, itself].map((b) => b.exercised.get('waits-after-vote') ?? 0)).toEqual([1, 1, 0]);
   });
 });
 

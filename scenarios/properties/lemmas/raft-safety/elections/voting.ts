@@ -63,6 +63,8 @@ export class Voting {
   /** Checks a vote that a node has granted for this request. `state` is the node's state before the step. */
   onVoteGranted(node: number, to: number, request: VoteRequest, state: MemberState): void {
     this.grantedAt[node] = this.safety.view.localClock(node);
+    // The wait counts even if a leader ends it, so that no election follows.
+    this.safety.exercised['waits-after-vote'].add();
     this.checkUpToDate(node, to, 'votes for', request.lastIndex, request.lastTerm, state);
   }
 

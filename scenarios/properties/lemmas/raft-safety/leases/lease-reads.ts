@@ -39,6 +39,9 @@ export class LeaseReads {
       unwrapped(input.kind === 'request' ? input.body : input.message).kind === 'read';
     const waited = before.commit < firstIndex && before.role.reads.length > 0;
     if (!arrived && !waited) return;
+    // A single voter needs no confirmation.
+    if (votersIn(after.configuration.members) === 1) return;
+    this.safety.exercised['reads-by-lease'].add();
     const was = before.role;
     const unconfirmed = reads.some((read) => read.round === 0 && !hasRead(was, read));
     if (after.role.round === before.role.round || unconfirmed) this.checkLease(node, before, after, input);
@@ -55,14 +58,7 @@ export class LeaseReads {
     input: Input<ClusterTypes> | null,
   ): void {
     const { role } = after;
-    // A single voter needs no confirmation.
-    if (
-      before.role.kind !== 'leader' ||
-      role.kind !== 'leader' ||
-      votersIn(after.configuration.members) === 1
-    )
-      return;
-    this.safety.exercised['reads-by-lease'].add();
+    if (before.role.kind !== 'leader' || role.kind !== 'leader') return;
     const now = this.clock.of(node);
     // The same step can start a transfer or a configuration change after it has served the reads.
     const sentAt =

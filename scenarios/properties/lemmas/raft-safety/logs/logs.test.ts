@@ -132,7 +132,7 @@ describe('the property truncation-discipline', () => {
     write(b, 0, noop(2), noop(2));
     write(b, 0, noop(2), noop(3));
     expect(b.end().violated).toEqual([]);
-    expect(b.exercised.get('truncation-discipline')).toBe(1);
+    expect(b.exercised.get('truncation-discipline')).toBe(2);
   });
 });
 

@@ -59,6 +59,7 @@ export class LogRules {
     const state = this.safety.stateOf(node);
     if (state?.role.kind === 'leader' && image.term === state.durable.term)
       this.safety.exercised['leader-append-only'].add();
+    else this.safety.exercised['truncation-discipline'].add();
   }
 
   /** Checks that a step that truncated the log leaves the member a follower. */

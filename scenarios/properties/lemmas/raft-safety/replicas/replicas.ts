@@ -40,7 +40,7 @@ export class Replicas {
     this.safety.exercised['state-digest'].add();
     const from = before === undefined ? undefined : this.reference.at(before.replica.applied);
     const retried = from !== undefined && checkpoint.suppressed > from.suppressed;
-    if (retried) this.safety.exercised['exactly-once'].add();
+    if (retried || checkpoint.sessions !== EMPTY_SESSIONS) this.safety.exercised['exactly-once'].add();
     if (digestOfMachine(machine) !== checkpoint.machine) {
       this.reportDifference(node, applied, retried ? 'exactly-once' : 'state-digest', machine);
     } else if (digestOfSessions(sessions) !== checkpoint.sessions) {
