@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
 import { runDocumentSchema } from '../reports/testing/document-schemas.ts';
 import { createBackend } from '../runner/create-backend.ts';
@@ -130,6 +130,51 @@ it('new plans refute a fix of only the original request, and accept a right one'
 
   expect(wrong).toMatchObject({ verdict: 'violated', recheck: { failedIn: 'newPlans' } });
   expect(right).toMatchObject({ verdict: 'passed', recheck: { origin: { newPlans: 100 } } });
+});
+
+/** Returns a system in which a node breaks after a pause, under a condition on that pause's `length` and on `size`. */
+const pausedIf = (condition: string): string => `import { always, defineSystem } from 'lockstep';
+const node = (size) => ({
+  timers: ['tick'],
+  start: (_self, _disk, _incarnation, now, out) => (out.setTimer('tick', 100000, 100000), { last: now, isBroken: false }),
+  step({ last, isBroken }, _input, now, out) {
+    out.setTimer('tick', 100000, 100000);
+    const length = now - last;
+    return { last: now, isBroken: isBroken || (length > 200000 && (${condition})) };
+  },
+});
+export default defineSystem({
+  settings: { size: { kind: 'count', default: [1, 4], from: 1, summary: 'The number of nodes.' } },
+  nodes: ({ size }) => Object.fromEntries(['a', 'b', 'c', 'd'].slice(0, size).map((name) => [name, node(size)])),
+  chaos: 2000000,
+  recovery: 1000000,
+  faults: [],
+  generate: (random) => ({ faults: [{ at: 1000, fault: { kind: 'pause', node: 'a', for: random.int(300000, 1900000) } }] }),
+  properties: [always('whole', (world) => world.state('a')?.isBroken !== true)],
+});`;
+
+describe('a fix of a failure after a short pause in a small cluster', () => {
+  const replay = ['replay', 'reports/out/serials-2/shrunk/trace.jsonl'];
+  beforeAll(() => run(pausedIf('true'), '--system', './serials.ts', '--seed', '2'));
+
+  it.each([
+    ['largerClusters', 'size === 4', '60'],
+    // With so few runs, no added fault happens to be long enough.
+    ['otherLengths', 'length > 1500000 && size === 1', '1'],
+  ])('fails in the series %s if the bug remains with %s', async (failedIn, condition, runs) => {
+    expect(await run(pausedIf(condition), ...replay, '--nearby', runs)).toMatchObject({
+      recheck: { failedIn },
+    });
+  });
+
+  it('passes if it is right, with no more runs than the added faults alone may take', async () => {
+    const { verdict, recheck } = await run(pausedIf('false'), ...replay);
+    expect({ verdict, ...recheck }).toMatchObject({
+      verdict: 'passed',
+      origin: { addedFault: 100, largerClusters: 50, maxNodes: 4, otherLengths: 50 },
+    });
+    expect(recheck?.newSeeds?.command).toContain('--seeds 101..400 --system ./serials.ts');
+  });
 });
 
 it('a scenario that states its faults gets no new plans', async () => {

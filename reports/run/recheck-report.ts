@@ -25,7 +25,14 @@ export interface RecheckReport extends RecordedFailure {
   /** The property that the last run violated instead, such as `no-crash`. */
   readonly otherProperty?: string;
   /** The series of the run that has failed, if one has. `variants` are the original run with other seeds. */
-  readonly failedIn?: 'nearby' | 'original' | 'addedFault' | 'variants' | 'newPlans';
+  readonly failedIn?:
+    | 'nearby'
+    | 'original'
+    | 'addedFault'
+    | 'largerClusters'
+    | 'otherLengths'
+    | 'variants'
+    | 'newPlans';
   /** The number of nearby runs in which the stored faults took effect. */
   readonly withFaults: number;
   /** Present if the run that the failure was shrunk from was made too. */
@@ -34,6 +41,12 @@ export interface RecheckReport extends RecordedFailure {
     readonly variants: number;
     /** The number of nearby runs with one more fault. */
     readonly addedFault: number;
+    /** The number of nearby runs in a larger cluster, if the scenario generates one. */
+    readonly largerClusters?: number;
+    /** The number of nodes in the largest of them. */
+    readonly maxNodes?: number;
+    /** The number of nearby runs in which a fault has another length, if the scenario allows one. */
+    readonly otherLengths?: number;
     /** How many of all these runs decided the property. */
     readonly decided: number;
     /** The number of runs with newly generated plans, if any. They can refute a fix, but do not count towards it. */
@@ -41,6 +54,8 @@ export interface RecheckReport extends RecordedFailure {
     /** Whether the original requests still get responses, and not only failures. */
     readonly isServing: boolean;
   };
+  /** After a pass: the command for enough new seeds to find a failure that one in `oneIn` seeds has, if it is known. */
+  readonly newSeeds?: { readonly command: string; readonly oneIn: number };
   /** Why the run that the failure was shrunk from cannot be made, if the file records one. */
   readonly obstacle?: string;
 }

@@ -2,6 +2,7 @@ import { formatCount } from '../../sim/format/text/number-format.ts';
 import { isStale } from '../run/recheck-report.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import { wrapped } from './columns.ts';
+import { printable } from './printable.ts';
 
 /** The maximum width of a line. */
 const WIDTH = 80;
@@ -21,7 +22,7 @@ export function otherGoNote({ recorded, current }: NonNullable<RecheckReport['go
 
 /** Gives the result of the search in nearby runs. */
 export function recheckResult(report: RecheckReport): string[] {
-  return wrapped(resultOf(report), WIDTH);
+  return [...wrapped(resultOf(report), WIDTH), ...newSeedsLines(report)];
 }
 
 /** Explains why nearby runs of a shrunk scenario were made, and gives the result. Ends with an empty line. */
@@ -31,18 +32,20 @@ export function recheckLines(report: RecheckReport): string[] {
   const advice = reproduced ? ' --keep stores a newly shrunk scenario.' : '';
   return [
     ...wrapped(`${go === undefined ? change : otherGoNote(go)} ${resultOf(report)}${advice}`, WIDTH),
+    ...newSeedsLines(report),
     '',
   ];
 }
 
 function resultOf(report: RecheckReport): string {
-  const { property, runs, failedIn, otherProperty, origin } = report;
-  if (failedIn === undefined)
-    return nearbyResult(report) + (origin === undefined ? '' : originResult(origin));
+  const { property, runs, failedIn, otherProperty } = report;
+  if (failedIn === undefined) return passedResult(report);
   const run = {
     nearby: `nearby run ${runs}`,
     original: 'the run that it was shrunk from',
     addedFault: 'a nearby run with one more fault',
+    largerClusters: 'a nearby run in a larger cluster',
+    otherLengths: 'a nearby run with another length of a fault',
     variants: 'a variant of the run that it was shrunk from',
     newPlans: 'a run with a new plan',
   }[failedIn];
@@ -51,24 +54,44 @@ function resultOf(report: RecheckReport): string {
     : `The run passes, but ${run} violates ${otherProperty}.`;
 }
 
-function originResult({ variants, addedFault, newPlans = 0 }: NonNullable<RecheckReport['origin']>): string {
-  const others = [
-    ...(variants === 0 ? [] : [`${formatCount(variants, 'variant')} of it`]),
-    ...(addedFault === 0 ? [] : [`${formatCount(addedFault, 'nearby run')} with one more fault`]),
-    ...(newPlans === 0 ? [] : [formatCount(newPlans, 'new plan')]),
-  ];
-  const more = others.length === 0 ? '' : ` The failure does not return in ${others.join(', or in ')}.`;
-  return ` The run that it was shrunk from passes too.${more}`;
+/** Says which runs were made, and claims nothing about others. */
+function passedResult({ property, runs, decided, before, origin }: RecheckReport): string {
+  if (runs === 0) return 'The run passes, but no nearby run was made.';
+  const {
+    addedFault = 0,
+    largerClusters = 0,
+    maxNodes = 0,
+    otherLengths = 0,
+    variants = 0,
+    newPlans = 0,
+  } = origin ?? {};
+  const series = (
+    [
+      [runs, `${formatCount(runs, 'nearby run')} with other seeds and timings`],
+      [addedFault, `${addedFault} with one more fault`],
+      [largerClusters, `${largerClusters} with up to ${formatCount(maxNodes, 'node')}`],
+      [otherLengths, `${otherLengths} with another length of a fault`],
+      [origin === undefined ? 0 : 1, 'the run that it was shrunk from'],
+      [variants, `${formatCount(variants, 'variant')} of that run`],
+      [newPlans, formatCount(newPlans, 'new plan')],
+    ] as const
+  ).filter(([made]) => made > 0);
+  const total = series.reduce((sum, [made]) => sum + made, 0);
+  const tried = series.map(([, text]) => text).join(', ');
+  return [
+    `The run passes, and the failure was not reproduced in ${series.length === 1 ? '' : `${formatCount(total, 'more run')}: `}${tried}.`,
+    ...(decided === runs ? [] : [`Of the nearby runs, ${runs - decided} did not decide ${property}.`]),
+    before === undefined
+      ? 'It is not known how often nearby runs failed before.'
+      : `Before, ${before.failures} of ${before.runs} nearby runs failed.`,
+  ].join(' ');
 }
 
-function nearbyResult({ property, runs, decided, before }: RecheckReport): string {
-  if (runs === 0) return 'The run passes, but no nearby run was made.';
-  if (decided === 0)
-    return `The run passes, but ${formatCount(runs, 'nearby run')} did not decide ${property}.`;
-  const others = decided === runs ? '' : ` Another ${runs - decided} did not decide it.`;
-  const rate =
-    before === undefined
-      ? 'It is not known how often they failed before.'
-      : `Before, ${before.failures} of ${before.runs} failed.`;
-  return `The run passes, and ${property} also holds in ${formatCount(decided, 'nearby run')}, which have other seeds and timings.${others} ${rate}`;
+/** A command is never wrapped, so that it can be copied. */
+function newSeedsLines({ failedIn, runs, newSeeds }: RecheckReport): string[] {
+  if (failedIn !== undefined || runs === 0) return [];
+  const caution = 'That does not prove a fix.';
+  if (newSeeds === undefined) return [`${caution} Run new seeds of the campaign that found the bug.`];
+  const advice = `With a probability of 95 %, these new seeds would find a bug that fails 1 in ${formatCount(newSeeds.oneIn, 'seed')}:`;
+  return [...wrapped(`${caution} ${advice}`, WIDTH), `  ${printable(newSeeds.command)}`];
 }

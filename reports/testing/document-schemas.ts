@@ -244,17 +244,23 @@ export const runDocumentSchema = z.strictObject({
       runs: count,
       decided: count,
       reproduced: z.boolean(),
-      failedIn: z.enum(['nearby', 'original', 'addedFault', 'variants', 'newPlans']).optional(),
+      failedIn: z
+        .enum(['nearby', 'original', 'addedFault', 'largerClusters', 'otherLengths', 'variants', 'newPlans'])
+        .optional(),
       withFaults: count,
       origin: z
         .strictObject({
           variants: count,
           addedFault: count,
           newPlans: count.optional(),
+          largerClusters: count.optional(),
+          maxNodes: count.optional(),
+          otherLengths: count.optional(),
           decided: count,
           isServing: z.boolean(),
         })
         .optional(),
+      newSeeds: z.strictObject({ command: z.string(), oneIn: count }).optional(),
       obstacle: z.string().optional(),
       otherProperty: z.string().optional(),
       before: z.strictObject({ failures: count, runs: count }).optional(),

@@ -150,9 +150,16 @@ export interface OpenScenario {
   prepare(seed: Seed, quick?: boolean): PreparedRun;
   /**
    * Starts shrinking the failure of this seed. `directory` is the absolute path of the folder that will hold
-   * the shrunk scenario. `omitted` is given if the seed fails only without those restarts.
+   * the shrunk scenario. `omitted` is given if the seed fails only without those restarts. `rerun` has the options
+   * with which the command runs other seeds of this scenario.
    */
-  shrink(seed: Seed, violation: Violation, directory: string, omitted?: LaterRestarts): ShrinkSearch;
+  shrink(
+    seed: Seed,
+    violation: Violation,
+    directory: string,
+    omitted?: LaterRestarts,
+    rerun?: readonly string[],
+  ): ShrinkSearch;
   /**
    * Returns the system for a search of every order, with the settings of this seed.
    *
@@ -383,6 +390,12 @@ export interface OriginRuns<Runs> {
   readonly variants?: Runs;
   /** Nearby runs with one more fault. */
   readonly addedFault?: Runs;
+  /** Nearby runs in a larger cluster. */
+  readonly largerClusters?: Runs;
+  /** Nearby runs in which one fault has another length. */
+  readonly otherLengths?: Runs;
+  /** The seed of the original run, and the options with which the command runs others. Absent if they are not known. */
+  readonly foundBy?: { readonly seed: Seed; readonly rerun: readonly string[] };
   /** Runs that the system generates, if the original run was one of those. */
   readonly newPlans?: Runs;
   /** The number of faults that took effect in the shrunk run, if it is known. */

@@ -80,8 +80,11 @@ describe('the replay of a shrunk failure', () => {
       code: 0,
       recheck: { runs: 60, reproduced: false, before: { runs: 20 } },
     });
-    expect(notes).toContain(`Before, ${recheck?.before?.failures} of 20 failed.`);
-    expect(notes).toContain('The run that it was shrunk from passes too.');
+    expect(notes).toContain(`Before, ${recheck?.before?.failures} of 20 nearby runs failed.`);
+    expect(notes).toMatch(
+      /not reproduced in \d+ more runs: 60 nearby runs .*the run that it was shrunk from/,
+    );
+    expect(notes).toContain('--seeds 101..400 --scenario ./stored.yaml');
     expect(notes).not.toContain('warning');
   });
 
@@ -123,6 +126,6 @@ describe('the replay of a shrunk failure', () => {
 it('the replay of a run that was not shrunk says that its rate of failures is unknown', async () => {
   const { code, notes } = await replayed(FIXED, UNSHRUNK, '--nearby', '3');
   expect(code).toBe(0);
-  expect(notes).toContain('holds in 3 nearby runs');
+  expect(notes).toContain('not reproduced in 3 nearby runs');
   expect(notes).toContain('It is not known');
 });

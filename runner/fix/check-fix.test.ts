@@ -32,11 +32,11 @@ it.each(Object.entries({ rejected, notExercised, neverStarted }))(
   async (_kind, resultOf) => {
     const text = await textOf(resultOf);
     expect(text).toContain('no nearby run decided p');
-    expect(text).not.toContain('holds');
+    expect(text).toContain('6 did not decide p');
   },
 );
 
 it('only the nearby runs that decide the property count towards the number that confirms a fix', async () => {
   const text = await textOf((number) => (number <= 2 ? held() : notExercised()), { failures: 20, runs: 20 });
-  expect(text).toMatch(/holds in 2 nearby runs.*Another 4 did not decide it.*--nearby 9,/);
+  expect(text).toMatch(/not reproduced in 6 nearby runs.* 4 did not decide p.*--nearby 9,/);
 });

@@ -1,5 +1,6 @@
 import { evidenceOf } from '../../reports/campaign/evidence.ts';
 import { nothingTested, seedsToConfirm } from '../../reports/index.ts';
+import { campaignCommand } from '../../reports/rerun.ts';
 import type { RecheckReport } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import type { WorldCounts } from '../../sim/index.ts';
@@ -17,6 +18,20 @@ import { injectedIn, responseShareIn } from './origin.ts';
 type AnyRuns = Pick<OpenScenario, 'prepare'>;
 type SeriesName = NonNullable<RecheckReport['failedIn']>;
 
+/** The series that share the limit of `addedFault`, each with its weight. */
+const SHARING = { addedFault: 2, largerClusters: 1, otherLengths: 1 } as const;
+
+/** The series in the order in which they run. */
+const SERIES = [
+  'nearby',
+  'original',
+  'addedFault',
+  'largerClusters',
+  'otherLengths',
+  'variants',
+  'newPlans',
+] as const;
+
 /** No further run of a series starts after this many runs or events. A time limit would make the verdict depend on the machine. */
 interface Limit {
   readonly runs: number;
@@ -30,7 +45,7 @@ export const NEARBY_RUNS = 60;
 const MAX_NEARBY_EVENTS = 500_000;
 
 /** The default limits if there is an origin. Together, they take a few seconds. Nearby runs exceed theirs for a rare failure. */
-const OF_PROCESSES: Readonly<Record<SeriesName, Limit>> = {
+const OF_PROCESSES: Readonly<Record<Exclude<SeriesName, 'largerClusters' | 'otherLengths'>, Limit>> = {
   nearby: { runs: NEARBY_RUNS, events: 100_000 },
   original: { runs: 1, events: Infinity },
   addedFault: { runs: 200, events: 120_000 },
@@ -58,6 +73,12 @@ const LIMITS = { processes: OF_PROCESSES, 'built-in': OF_BUILT_IN, programs: OF_
 /** A right fix may refuse some requests. With less than this fraction of its earlier responses, a system has stopped serving. */
 const MIN_RESPONSES = 0.25;
 
+/** A stored failure does not know how many seeds fail, so new seeds assume a share of 1 in this many, or fewer. */
+const MIN_SEEDS_PER_FAILURE = 100;
+
+/** A higher seed was probably chosen at random, and is not the first of a campaign to fail. */
+const MAX_SEEDS_PER_FAILURE = 10_000;
+
 /** What the runs of one series have shown. */
 interface SeriesResult {
   runs: number;
@@ -66,6 +87,8 @@ interface SeriesResult {
   /** The counts of each run that the system has accepted. */
   readonly counts: WorldCounts[];
   last?: PreparedRun;
+  /** The max number of nodes in those runs. */
+  nodes: number;
   /** Why the system has rejected a plan, if it has. */
   rejection?: string;
   /** Whether some run was not vacuous, as one is in which every request fails. */
@@ -94,7 +117,7 @@ export async function checkFix<Runs extends AnyRuns>(
   const isMeasured = usable?.variants !== undefined && before !== undefined;
   const needed = isMeasured ? Math.max(before.runs, seedsToConfirm(before.failures, before.runs)) : Infinity;
   const results: Partial<Record<SeriesName, SeriesResult>> = {};
-  for (const name of ['nearby', 'original', 'addedFault', 'variants', 'newPlans'] as const) {
+  for (const name of SERIES) {
     const series = name === 'nearby' ? nearby : usable?.[name];
     if (series === undefined) continue;
     const result: SeriesResult = (results[name] = {
@@ -102,12 +125,13 @@ export async function checkFix<Runs extends AnyRuns>(
       events: 0,
       decided: 0,
       counts: [],
+      nodes: 0,
       hasTested: false,
     });
-    while (isWithin(result, limitOf(name, result, option, needed))) {
+    while (mayContinue(name, results, usable, option, needed)) {
       const violated = await addRun(result, series, property, yieldNow);
       // Nobody has shown that the system holds its other properties under other faults.
-      const hasOtherFaults = name === 'addedFault' || name === 'newPlans';
+      const hasOtherFaults = isSharing(name) || name === 'newPlans';
       if (violated === undefined || (hasOtherFaults && violated !== property)) continue;
       const failure =
         violated === property ? { reproduced: true } : { reproduced: false, otherProperty: violated };
@@ -115,19 +139,58 @@ export async function checkFix<Runs extends AnyRuns>(
       return { report, failing: { series, number: result.runs } };
     }
   }
-  return { report: { ...recorded, ...countsOf(results, origin), reproduced: false }, failing: null };
+  const newSeeds = usable?.foundBy && { newSeeds: newSeedsAfter(usable.foundBy) };
+  return {
+    report: { ...recorded, ...countsOf(results, origin), ...newSeeds, reproduced: false },
+    failing: null,
+  };
 }
 
-function isWithin({ runs, events }: SeriesResult, limit: Limit): boolean {
-  return runs < limit.runs && events < limit.events;
+/** Returns a campaign of seeds that follow the one that has failed. The later that came, the rarer is the failure. */
+function newSeedsAfter({
+  seed,
+  rerun,
+}: NonNullable<OriginRuns<unknown>['foundBy']>): NonNullable<RecheckReport['newSeeds']> {
+  const last = typeof seed === 'number' && seed <= MAX_SEEDS_PER_FAILURE ? seed : 0;
+  const oneIn = Math.max(MIN_SEEDS_PER_FAILURE, last);
+  return { oneIn, command: campaignCommand(oneIn + 1, oneIn + seedsToConfirm(1, oneIn), rerun) };
 }
 
-/** `needed` is the number of nearby runs below which the others must not take their budget. The option scales all series. */
-function limitOf(name: SeriesName, soFar: SeriesResult, { nearbyRuns }: NearbyOption, needed: number): Limit {
-  const limit = LIMITS[soFar.last?.system.kind ?? 'processes'][name];
+function isSharing(name: SeriesName): name is keyof typeof SHARING {
+  return name in SHARING;
+}
+
+/** Whether a series makes another run. A series that shares a limit leaves their parts of it to the later ones. */
+function mayContinue(
+  name: SeriesName,
+  results: Partial<Record<SeriesName, SeriesResult>>,
+  origin: OriginRuns<unknown> | undefined,
+  option: NearbyOption,
+  needed: number,
+): boolean {
+  const sharing = SERIES.filter(isSharing).filter((each) => origin?.[each] !== undefined);
+  const begun = sharing.filter((each) => results[each] !== undefined);
+  const weightOf = (names: typeof sharing): number => names.reduce((sum, each) => sum + SHARING[each], 0);
+  const share = isSharing(name) ? weightOf(begun) / weightOf(sharing) : 1;
+  const counted = (isSharing(name) ? begun : [name]).flatMap((each) => results[each] ?? []);
+  const runs = counted.reduce((sum, each) => sum + each.runs, 0);
+  const events = counted.reduce((sum, each) => sum + each.events, 0);
+  const kind = counted[0]?.last?.system.kind ?? 'processes';
+  const limit = limitOf(isSharing(name) ? 'addedFault' : name, kind, option, runs < needed);
+  return runs < share * limit.runs && events < share * limit.events;
+}
+
+/** `needsMore` says that the nearby runs are still too few to confirm a fix. The option scales all series. */
+function limitOf(
+  name: keyof typeof OF_PROCESSES,
+  kind: keyof typeof LIMITS,
+  { nearbyRuns }: NearbyOption,
+  needsMore: boolean,
+): Limit {
+  const limit = LIMITS[kind][name];
   if (name === 'original') return limit;
   if (nearbyRuns === undefined)
-    return name === 'nearby' && soFar.runs < needed ? { ...limit, events: MAX_NEARBY_EVENTS } : limit;
+    return name === 'nearby' && needsMore ? { ...limit, events: MAX_NEARBY_EVENTS } : limit;
   if (name === 'nearby') return { runs: nearbyRuns, events: Infinity };
   const factor = nearbyRuns / NEARBY_RUNS;
   return { runs: factor * limit.runs, events: factor * limit.events };
@@ -148,6 +211,7 @@ async function addRun(
     const { events, counts, violation } = outcome.result;
     soFar.events += events;
     soFar.counts.push(counts);
+    soFar.nodes = Math.max(soFar.nodes, soFar.last.nodes);
     if (decides(outcome, property)) soFar.decided += 1;
     soFar.hasTested ||= nothingTested(evidenceOf(outcome)).length === 0;
     return violation?.property;
@@ -167,7 +231,15 @@ function decides({ result: { properties, neverStarted } }: Outcome, property: st
 }
 
 function countsOf(
-  { nearby, original, addedFault, variants, newPlans }: Partial<Record<SeriesName, SeriesResult>>,
+  {
+    nearby,
+    original,
+    addedFault,
+    largerClusters,
+    otherLengths,
+    variants,
+    newPlans,
+  }: Partial<Record<SeriesName, SeriesResult>>,
   origin: StoredFailure<unknown>['origin'],
 ): Pick<RecheckReport, 'runs' | 'decided' | 'withFaults' | 'origin' | 'obstacle'> {
   const {
@@ -189,7 +261,12 @@ function countsOf(
       variants: variants?.runs ?? 0,
       addedFault: addedFault?.runs ?? 0,
       ...(newPlans && { newPlans: newPlans.runs }),
-      decided: original.decided + (variants?.decided ?? 0) + (addedFault?.decided ?? 0),
+      ...(largerClusters && { largerClusters: largerClusters.counts.length, maxNodes: largerClusters.nodes }),
+      ...(otherLengths && { otherLengths: otherLengths.counts.length }),
+      decided: [original, variants, addedFault, largerClusters, otherLengths].reduce(
+        (sum, each) => sum + (each?.decided ?? 0),
+        0,
+      ),
       isServing: responds && (original.hasTested || variants?.hasTested === true),
     },
   };

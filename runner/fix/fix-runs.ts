@@ -2,6 +2,7 @@ import type { Seed } from '../../reports/index.ts';
 import { isObjective, mapNodes, nearbyInput } from '../../sim/index.ts';
 import type { AnyForm, DefinedSystem, PropertyInfo, SystemInput, TimedFault } from '../../sim/index.ts';
 import { withAddedFault } from '../../sim/shrink/added-fault.ts';
+import { hasOtherLengths, lengthRangesOf, withOtherLength } from '../../sim/shrink/fault-lengths.ts';
 import { retimed } from '../../sim/shrink/retime.ts';
 import type { StoredFailure } from '../backend/simulation-backend.ts';
 import { decodeOrigin } from './origin.ts';
@@ -41,7 +42,7 @@ export function fixRuns<Runs>(
   const decoded = decodeOrigin(encoded, form);
   if (typeof decoded === 'string') return { nearby, origin: { obstacle: decoded } };
 
-  const { input, origin } = decoded;
+  const { input, origin, larger } = decoded;
   const lost = system.form === undefined ? missingReceiver(input, system) : undefined;
   if (lost !== undefined) return { nearby, origin: { obstacle: `there is no node '${lost}'` } };
   const scenario = `${origin.run.scenario}-original`;
@@ -55,13 +56,27 @@ export function fixRuns<Runs>(
   const variantOf = (seed: Seed): SystemInput =>
     keepsTimes ? { ...input, seed } : retimed(input, seed, ORIGINAL_SPREAD);
   const allowed = isObjective(property) ? [] : onNodesOf(inputOf(1), system, origin.allowed);
-  function withOneMore(seed: Seed): SystemInput {
-    const faulty = withAddedFault(nearbyOf(seed), allowed);
+  function withRecovery(faulty: SystemInput): SystemInput {
     const { chaos, recovery } = faulty.span;
     if (property.kind !== 'eventually' && recovery === 0) return faulty;
     // Shrinking has cut the recovery to what the stored faults need.
     return { ...faulty, span: { ...input.span, chaos, recovery: Math.max(recovery, input.span.recovery) } };
   }
+  const { lengths = lengthRangesOf([...origin.allowed, ...input.plan.faults]), rerun } = origin;
+  const varied = (vary: (seed: Seed, number: number) => SystemInput): Runs =>
+    open({ inputOf: (seed) => withRecovery(vary(seed, Number(seed))), selected });
+  // The other two series take their runs from the budget of the first.
+  const nearbySeries = allowed.length > 0 && {
+    addedFault: varied((seed) => withAddedFault(nearbyOf(seed), allowed)),
+    ...(larger.length > 0 && {
+      largerClusters: varied((_, number) =>
+        nearbyInput(larger[(number - 1) % larger.length] ?? input, number),
+      ),
+    }),
+    ...(hasOtherLengths(inputOf(1), lengths) && {
+      otherLengths: varied((seed, number) => withOtherLength(nearbyOf(seed), lengths, number)),
+    }),
+  };
   function generatedOf(seed: Seed): SystemInput {
     const generated = system.generate(seed);
     // With other settings, the system may not have the property.
@@ -73,8 +88,9 @@ export function fixRuns<Runs>(
     origin: {
       original: open({ inputOf: () => input, selected: [...new Set([...selected, ...promises])], scenario }),
       variants: open({ inputOf: variantOf, selected, scenario }),
-      ...(allowed.length > 0 && { addedFault: open({ inputOf: withOneMore, selected }) }),
+      ...nearbySeries,
       ...(hasNewPlans && { newPlans: open({ inputOf: generatedOf, selected, scenario }) }),
+      ...(rerun && { foundBy: { seed: origin.run.seed, rerun } }),
       injected: origin.injected,
       responseShare: origin.responseShare,
     },

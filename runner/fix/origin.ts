@@ -12,18 +12,28 @@ import type {
   WorldCounts,
 } from '../../sim/index.ts';
 import { canBeAdded } from '../../sim/shrink/added-fault.ts';
+import type { LengthRange } from '../../sim/shrink/fault-lengths.ts';
 import { fromPortable, toPortable } from '../../sim/values/portable-json.ts';
 import { parseYaml } from '../../sim/format/yaml/load-yaml.ts';
+
+/** A run, as the header of its trace describes it. */
+export type RecordedRun = Pick<TraceHeader, 'scenario' | 'seed' | 'plan' | 'configuration'>;
 
 /**
  * The run that a failure was shrunk from, and what else the check of a fix must know of that time. It has the plan itself,
  * because a seed gives another one with other code.
  */
 export interface Origin {
-  /** The original run, as the header of its trace describes it. */
-  readonly run: Pick<TraceHeader, 'scenario' | 'seed' | 'plan' | 'configuration'>;
+  /** The original run. */
+  readonly run: RecordedRun;
+  /** The options with which the command runs other seeds of its scenario, if they are known. */
+  readonly rerun?: readonly string[];
   /** A sample of the faults that its scenario generates or states. */
   readonly allowed: readonly TimedFault[];
+  /** The lengths that those faults have. Default: those in `allowed`. */
+  readonly lengths?: readonly LengthRange[];
+  /** The shrunk run with other sizes of the cluster that its scenario generates. Default: none. */
+  readonly larger?: readonly RecordedRun[];
   /** Whether its scenario leaves the whole run to the system's generator. Default: false. */
   readonly isGenerated?: boolean;
   /** The share of the original run's requests that got a response before it failed. */
@@ -36,13 +46,21 @@ export interface Origin {
 const SAMPLED_SEEDS = 10;
 const MAX_ALLOWED = 40;
 
+/** The number of other seeds that show the lengths of faults and the sizes of the cluster, whose extremes are rare. */
+const SURVEYED_SEEDS = 50;
+
 /** The max size of a decoded origin, in bytes. */
 const MAX_BYTES = 1 << 26;
 
-/** Samples the faults of a failed run, and of other seeds of its scenario. */
-export function allowedFaults(failed: SystemInput, inputOf: (seed: number) => SystemInput): TimedFault[] {
-  const others = Array.from({ length: SAMPLED_SEEDS }, (_, index) => inputOf(index + 1));
-  const all = [failed, ...others]
+/** Returns the input of a failed run, and those of other seeds of its scenario. */
+export function sampledInputs(failed: SystemInput, inputOf: (seed: number) => SystemInput): SystemInput[] {
+  return [failed, ...Array.from({ length: SURVEYED_SEEDS }, (_, index) => inputOf(index + 1))];
+}
+
+/** Samples the faults of the first {@link sampledInputs}. */
+export function allowedFaults(samples: readonly SystemInput[]): TimedFault[] {
+  const all = samples
+    .slice(0, 1 + SAMPLED_SEEDS)
     .flatMap(({ plan }) => plan.faults.filter(canBeAdded))
     .map((timed) => ({ ...timed, at: 0 }));
   const distinct = new Map(all.map((timed) => [traceLine(timed), timed]));
@@ -80,6 +98,8 @@ export function encodeOrigin(origin: Origin): string {
 /** An origin, with the input of its run. */
 export interface DecodedOrigin extends ChosenInput<SystemInput> {
   readonly origin: Origin;
+  /** The inputs of {@link Origin.larger} that the system still accepts. */
+  readonly larger: readonly SystemInput[];
 }
 
 /** Decodes an origin from a user's file. Returns the reason if it describes no run of the system. */
@@ -87,8 +107,13 @@ export function decodeOrigin(text: string, form: Pick<AnyForm, 'inputIn'>): Deco
   try {
     const json = inflateSync(Buffer.from(text, 'base64'), { maxOutputLength: MAX_BYTES }).toString();
     const origin = fromPortable(JSON.parse(json) as ReturnType<typeof toPortable>) as Origin;
-    const chosen = form.inputIn({ ...origin.run, schema: TRACE_SCHEMA, lockstep: '', codeDigest: '' });
-    return typeof chosen === 'string' ? chosen : { ...chosen, origin };
+    const read = (run: RecordedRun): ChosenInput<SystemInput> | string =>
+      form.inputIn({ ...run, schema: TRACE_SCHEMA, lockstep: '', codeDigest: '' });
+    const chosen = read(origin.run);
+    const larger = (origin.larger ?? [])
+      .map(read)
+      .flatMap((each) => (typeof each === 'string' ? [] : each.input));
+    return typeof chosen === 'string' ? chosen : { ...chosen, origin, larger };
   } catch {
     return 'its record is damaged';
   }

@@ -97,7 +97,7 @@ it('an old shrunk scenario passes once its bug is fixed, after runs with other t
     seed: 3,
     recheck: { runs: 60, reproduced: false },
   });
-  expect(sandbox.stderr.replaceAll('\n', ' ')).toContain('holds in 60 nearby runs');
+  expect(sandbox.stderr.replaceAll('\n', ' ')).toContain('not reproduced in 60 nearby runs');
   expect(sandbox.stderr).not.toContain('shrunkWith');
 });
 

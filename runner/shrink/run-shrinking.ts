@@ -42,6 +42,7 @@ interface Candidates<C, T extends ProcessTypes> {
   runOf(candidate: C, nearby?: FailureRate, origin?: string): PreparedRun;
   /** Returns the encoded origin of a result, and its file with that origin. The counts are those of both runs. */
   withOrigin?(
+    candidate: C,
     file: string,
     original: WorldCounts,
     shrunk: WorldCounts,
@@ -121,7 +122,8 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
       const { candidates, nearby, originalCounts } = this;
       const measured = (nearby && candidates.fileOf(best.candidate, nearby)) ?? file;
       const counts = this.counts.get(best.failure);
-      const stored = originalCounts && counts && candidates.withOrigin?.(measured, originalCounts, counts);
+      const stored =
+        originalCounts && counts && candidates.withOrigin?.(best.candidate, measured, originalCounts, counts);
       const run = {
         file: stored?.file ?? measured,
         violation: best.failure,

@@ -17,6 +17,7 @@ import type { NotShrunk, SmallestRun } from './shrink-result.ts';
 import { ShrinkThreads } from './shrink-threads.ts';
 import { smallestRun } from './smallest-run.ts';
 import type { FailedRun } from './smallest-run.ts';
+import { rerunOptions } from '../run/rerun-options.ts';
 import { withoutOrigin } from '../fix/origin.ts';
 
 /**
@@ -49,7 +50,13 @@ export async function shrinkFailure(
   const directory = resolve(host.directory, shrunkDirectory(name, seed, options));
   const threads = shared ?? new ShrinkThreads(options, scenario, host);
   try {
-    const found = await smallestRun(failed, { scenario, directory, threads }, options, host, interrupt);
+    const found = await smallestRun(
+      failed,
+      { scenario, rerun: rerunOptions(options), directory, threads },
+      options,
+      host,
+      interrupt,
+    );
     if ('obstacle' in found) {
       warnNotShrunk(seed, found, options, host);
       return null;

@@ -1,4 +1,4 @@
-import type { RunSize, ShrunkReport } from '../../reports/index.ts';
+import type { Rerun, RunSize, ShrunkReport } from '../../reports/index.ts';
 import type { FaultPlan, Violation } from '../../sim/index.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
@@ -31,6 +31,7 @@ const COMPARISON_END = 0.9;
 /** The context in which a failure is shrunk. */
 interface ShrunkFrom {
   readonly scenario: OpenScenario;
+  readonly rerun: Rerun;
   /** The absolute path of the directory that will hold the shrunk scenario. */
   readonly directory: string;
   /** If absent, all candidates run in this thread. */
@@ -40,14 +41,14 @@ interface ShrunkFrom {
 /** Shrinks a failed run within its budget. Ctrl-C ends the search and keeps the smallest run so far. */
 export async function smallestRun(
   { prepared, violation }: FailedRun,
-  { scenario, directory, threads }: ShrunkFrom,
+  { scenario, rerun, directory, threads }: ShrunkFrom,
   options: Pick<RunOptions, 'shrinkMs'>,
   host: Host,
   { pressed }: Pick<Interrupt, 'pressed'>,
 ): Promise<{ readonly smallest: SmallestRun; readonly prepared: PreparedRun } | NotShrunk> {
   const { seed } = prepared;
   const omitted = await omittedRestartsOf(prepared, () => host.yieldNow());
-  const shrinking = scenario.shrink(seed, violation, directory, omitted);
+  const shrinking = scenario.shrink(seed, violation, directory, omitted, withoutKnownBug(host.gate ?? rerun));
   const helpers = threads?.helpersFor({ seed, violation, directory, omitted }) ?? NO_HELPERS;
   const budget = shrinkBudget(prepared, options.shrinkMs);
   const start = host.clock();
@@ -123,4 +124,10 @@ function sizeOf({ plan, nodes, clients }: PreparedRun, { atMicros }: Violation):
 
 function requestsUntil({ requests }: FaultPlan, end: number): number {
   return requests.filter(({ at }) => at <= end).length;
+}
+
+/** Returns the options for the seeds that check a fix, or undefined if only a test can run them. */
+function withoutKnownBug(rerun: Rerun): readonly string[] | undefined {
+  if ('test' in rerun) return undefined;
+  return rerun.filter((each, index) => each !== '--mutant' && rerun[index - 1] !== '--mutant');
 }

@@ -23,6 +23,7 @@ import type {
   Violation,
 } from '../../sim/index.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
+import { withSizeOf } from '../fix/larger-runs.ts';
 import { pathFrom } from '../files/system-path.ts';
 import { callUserCode, generatedInput, simplerInputs } from './own-inputs.ts';
 import { keepsStated } from './keeps-stated.ts';
@@ -125,6 +126,7 @@ export function plainForm(
         start: missed === undefined ? others : { ...others, objectives: missed },
         inputOf: (candidate) => candidate,
         withPlanOf: (_candidate, other) => other,
+        withSizeOf: (candidate, other) => withSizeOf(candidate, other, system),
         isSame: (other) => kindOf(other) === kind,
         search: (failing) =>
           inputShrinker(

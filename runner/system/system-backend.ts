@@ -209,9 +209,9 @@ export function openSystem(
       };
     },
     searchable: (seed) => searchableOf(loaded, { name, seed, input: inputOf(seed, true), properties }, host),
-    shrink(seed, violation, directory, omitted) {
+    shrink(seed, violation, directory, omitted, rerun) {
       const input = withoutRestarts(inputOf(seed), omitted);
-      const failed = { scenario, violation, selected, input, smallest: drawn?.smallest };
+      const failed = { scenario, violation, selected, input, rerun, smallest: drawn?.smallest };
       return systemShrinking(
         loaded,
         { ...failed, inputOf: (other) => statedInput(other, true) },

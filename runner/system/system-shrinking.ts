@@ -8,9 +8,12 @@ import {
   injectedIn,
   isGeneratedBy,
   responseShareIn,
+  sampledInputs,
   withOrigin,
 } from '../fix/origin.ts';
-import type { Origin } from '../fix/origin.ts';
+import type { Origin, RecordedRun } from '../fix/origin.ts';
+import { largerRuns } from '../fix/larger-runs.ts';
+import { lengthRangesOf } from '../../sim/shrink/fault-lengths.ts';
 import type { Host } from '../host/host.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import { checkedOf } from './checked-properties.ts';
@@ -24,6 +27,8 @@ interface SystemFailure extends ChosenInput<SystemInput> {
   readonly smallest: SystemInput | undefined;
   /** Returns the scenario's input for another seed. */
   readonly inputOf: (seed: number) => SystemInput;
+  /** The options with which the command runs other seeds of the scenario, if it can. */
+  readonly rerun: readonly string[] | undefined;
 }
 
 /** Starts shrinking a failed run. `directory` is the absolute path of the folder that will hold the shrunk scenario. */
@@ -33,7 +38,7 @@ export function systemShrinking(
   directory: string,
   host: Host,
 ): ShrinkSearch {
-  const { scenario, input, violation, smallest = input } = failure;
+  const { scenario, input, violation, rerun, smallest = input } = failure;
   const form = formOf(loaded, host);
   const reduction = form.reduce(
     scenario,
@@ -45,19 +50,29 @@ export function systemShrinking(
   // Only the violated property is checked, because a smaller run need not satisfy all others.
   const selected = [violation.property];
 
-  function originOf(counts: WorldCounts): Omit<Origin, 'injected'> {
+  const recorded = (name: string, chosen: ChosenInput<SystemInput>): RecordedRun => ({
+    scenario: name,
+    seed: chosen.input.seed,
+    plan: chosen.input.plan,
+    configuration: form.configurationOf(chosen),
+  });
+
+  /** Returns the parts of the origin that do not depend on the shrunk run, and the inputs that show its sizes. */
+  function originOf(
+    counts: WorldCounts,
+  ): Omit<Origin, 'injected'> & { readonly samples: readonly SystemInput[] } {
     // A scenario that is shrunk again keeps its first origin.
     const { origin: encoded } = scenario.shrunkWith ?? {};
     const earlier = encoded === undefined ? undefined : decodeOrigin(encoded, form);
-    if (typeof earlier === 'object') return earlier.origin;
+    if (typeof earlier === 'object')
+      return { ...earlier.origin, samples: [earlier.input, ...earlier.larger] };
+    const samples = sampledInputs(input, failure.inputOf);
     return {
-      run: {
-        scenario: scenario.name,
-        seed: input.seed,
-        plan: input.plan,
-        configuration: form.configurationOf(failure),
-      },
-      allowed: allowedFaults(input, failure.inputOf),
+      samples,
+      run: recorded(scenario.name, failure),
+      ...(rerun && { rerun }),
+      allowed: allowedFaults(samples),
+      lengths: lengthRangesOf(samples.flatMap(({ plan }) => plan.faults)),
       isGenerated: isGeneratedBy(loaded.system, failure.inputOf),
       responseShare: responseShareIn(counts),
     };
@@ -67,9 +82,12 @@ export function systemShrinking(
   return new RunShrinking(reduction.start, {
     ...reduction,
     specOf: (candidate) => specOf(loaded, { input: reduction.inputOf(candidate), selected }),
-    withOrigin(file, original, shrunk) {
-      known ??= originOf(original);
-      const origin = encodeOrigin({ ...known, injected: injectedIn(shrunk) });
+    withOrigin(candidate, file, original, shrunk) {
+      const { samples, ...lasting } = (known ??= originOf(original));
+      const larger = largerRuns(candidate, samples, reduction, loaded.system).map((each) =>
+        recorded(reduction.name, { input: each, selected }),
+      );
+      const origin = encodeOrigin({ ...lasting, larger, injected: injectedIn(shrunk) });
       return { origin, file: withOrigin(file, origin, form) };
     },
     runOf(candidate, nearby, origin) {

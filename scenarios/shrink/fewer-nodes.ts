@@ -61,7 +61,30 @@ export function namesIn(action: ScenarioAction): readonly NodeRef[] {
 /** Returns the scenario with only the `kept` members, renumbered in their original order. */
 export function withMembers(scenario: Scenario, kept: readonly number[]): Scenario {
   const left = kept.toSorted((a, b) => a - b);
-  const voters = left.filter((node) => node < votersOf(scenario)).length;
+  return renumbered(scenario, left, left.filter((node) => node < votersOf(scenario)).length);
+}
+
+/**
+ * Returns a frozen scenario with more voters, which no action names. Returns null if it has that many already, or if
+ * the new ones would be in none of its regions.
+ */
+export function withVoters(scenario: Scenario, voters: number): Scenario | null {
+  const added = voters - votersOf(scenario);
+  if (added <= 0 || scenario.network?.regions !== undefined) return null;
+  const members = Array.from({ length: votersOf(scenario) + sparesOf(scenario) }, (_, node) => node);
+  const fresh = Array.from({ length: added }, (_, index) => members.length + index);
+  const larger = renumbered(scenario, members.toSpliced(votersOf(scenario), 0, ...fresh), voters);
+  const expected = scenario.cluster?.config?.discovery?.bootstrapExpect?.[0] ?? 0;
+  if (expected === 0) return larger;
+  return withSetting(
+    larger,
+    ['cluster', 'config', 'discovery', 'bootstrapExpect'],
+    exactRange(expected + added),
+  );
+}
+
+/** Returns the scenario with the members `left`, numbered in that order. The first `voters` of them are voters. */
+function renumbered(scenario: Scenario, left: readonly number[], voters: number): Scenario {
   const renamed = new Map(left.map((node, at) => [memberName(node), memberName(at)]));
   const nameOf = (ref: NodeRef): NodeRef | null =>
     ref.startsWith('ctrl') ? (renamed.get(ref) ?? null) : ref;

@@ -19,6 +19,7 @@ import type { GeneratedRun } from '../generate/generated-run.ts';
 import { memberName } from '../raft-cluster/system.ts';
 import { withoutRegion } from '../regions/check-regions.ts';
 import type { Candidate } from '../shrink/candidate.ts';
+import { withVoters } from '../shrink/fewer-nodes.ts';
 import { freezeScenario, withPlanOf } from '../shrink/freeze.ts';
 import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
 import { validateRequests } from '../trace/plan-requests.ts';
@@ -174,6 +175,10 @@ function reductionOf(
     start: { scenario: frozen, seed: run.seed },
     inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
     withPlanOf,
+    withSizeOf(candidate, { voters }) {
+      const larger = withVoters(candidate.scenario, voters);
+      return larger && { ...candidate, scenario: larger };
+    },
     isSame: (other) => sameFailure(other, violation),
     search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
     fileOf({ scenario: shrunk, seed }, nearby) {

@@ -74,7 +74,7 @@ export class WorkerTasks {
   ): Promise<SmallestRun | NotShrunk> {
     const { scenario, host } = this;
     const failed = { prepared: scenario.prepare(seed), violation };
-    const place = { scenario, directory: resolve(host.directory, directory) };
+    const place = { scenario, rerun: this.setup.rerun, directory: resolve(host.directory, directory) };
     const found = await smallestRun(
       failed,
       place,

@@ -147,6 +147,11 @@ export interface InputReduction<I extends SystemInput, C> {
    * does not search for robust timings.
    */
   withPlanOf?(candidate: C, input: I): C;
+  /**
+   * Returns the candidate with as many nodes as the run of another input has, or null if it has that many already.
+   * Without this method, the check of a fix keeps the size of the cluster.
+   */
+  withSizeOf?(candidate: C, other: I): C | null;
   /** Whether a violation is of the same kind as the original one. */
   isSame(violation: Violation): boolean;
   search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
