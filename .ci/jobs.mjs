@@ -73,6 +73,7 @@ const LONG_TESTS = {
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
   'known-bugs': ['dev/known-bugs/'],
+  'kept-tests': ['dev/known-bugs/kept-'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   deployment: ['scenarios/haproxy/sound-files.', 'dev/bench/deployments/'],
   live: ['live/'],
@@ -169,6 +170,13 @@ export const LONG = [
       longTestFiles('known-bugs').map((file) =>
         longTestTask(`known bugs ${basename(file, '.long.test.ts')}`, [file]),
       ),
+  },
+  {
+    name: 'kept-tests',
+    covers: 'the kept tests of 20 known bugs and of the examples: red with the bug, and complete without it',
+    debian: DATABASES,
+    tasks: () =>
+      longTestFiles('kept-tests').map((file) => longTestTask(basename(file, '.long.test.ts'), [file])),
   },
   {
     name: 'mutations',
