@@ -6,7 +6,7 @@ import type { MemberState } from '../../../cluster.ts';
 import { hasMember, isVoterIn } from '../../../tracking/log-reading.ts';
 import type { MemberChecker } from '../member-checker.ts';
 import type { Activity } from '../record/activity.ts';
-import { isCampaigning } from '../record/step.ts';
+import { isCampaigning, isFreeToChange } from '../record/step.ts';
 import type { Deadlines } from './deadlines.ts';
 
 /** Checks that one member's periodic work and retries go on, each at the interval in its settings. */
@@ -94,6 +94,11 @@ export class OwnWork {
         this.expect('sent a pending request to the leader again', since, interval);
       }
     }
+    const { term, operations } = operating.serving;
+    // A leader that is free, and has applied its log, has responded to every change and transfer that it was given.
+    const isIdle = isFreeToChange(raft) && raft.replica.applied === raft.commit && term === raft.durable.term;
+    if (isIdle && operations.some(({ waiting }) => waiting))
+      this.expect("submitted an operator's request again", activity.busyAt, operate.retryInterval);
     const { job, unbound } = joining.leading;
     if (job !== null && job.params.node !== this.node && job.step !== 'entry' && job.step !== 'binding') {
       const since = activity.sentAt(job.step === 'reservation' ? 'join-reserve' : 'join-check');
