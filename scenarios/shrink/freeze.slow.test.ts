@@ -42,6 +42,8 @@ describe('a frozen scenario, which lists everything that a seed has generated,',
         drawnTimeouts: undefined,
         drawnSessionLimit: undefined,
         features: undefined,
+        // The frozen scenario checks only its one property.
+        named: undefined,
         stated: undefined,
         statedWaits: undefined,
         plan,
