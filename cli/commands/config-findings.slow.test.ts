@@ -82,9 +82,9 @@ describe('the findings about a file', () => {
     },
   );
 
-  it('include a missing health check only behind a balancer', async () => {
+  it('include a missing health check, with or without a balancer', async () => {
     const file = write('ctrl1.yaml', CONTROLLER.replace(/.*health-checks.*/, ''));
-    expect(await simulate('nodes: 3', '--config', file)).toBe(0);
+    expect(await simulate('nodes: 3', '--config', file)).toBe(4);
     expect(await simulate('nodes: 3', '--config', file, '--config', write('haproxy.cfg', HAPROXY))).toBe(4);
     expect(sandbox.stdout).toContain('a real balancer finds no leader');
   });
@@ -108,7 +108,7 @@ describe('an HAProxy configuration in several files', () => {
   const [front, back] = HAPROXY.split(/^(?=backend)/m);
 
   it('is read in order, and each finding names its own file', async () => {
-    const [first, second] = [write('a.cfg', front), write('b.cfg', `${back}option persist`)];
+    const [first, second] = [write('a.cfg', front), write('b.cfg', `${back}option persist\n`)];
     await lockstep('check-config', first, second);
     expect(sandbox.stdout).toMatch(/^b\.cfg:8:1: incomplete: .*\na\.cfg:6:5: [^]*connectTimeout +5s/m);
     expect(await simulate('nodes: 3', '--config', first, '--config', write(second, back))).toBe(0);
