@@ -30,7 +30,12 @@ export async function buildPackage() {
   const bundles = await Promise.all([
     sharedScripts('cli/main.ts', { file, imported: 'all', isInstalled: true }),
     variantScripts({ file }),
-    variantScripts({ file: join(DIST, 'command+coverage.mjs'), ordinary: file, coverage: true }),
+    variantScripts({
+      file: join(DIST, 'command+coverage.mjs'),
+      ordinary: file,
+      coverage: true,
+      isInstalled: true,
+    }),
   ]);
   for (const { path, contents } of bundles.flat()) {
     mkdirSync(dirname(path), { recursive: true });

@@ -64,7 +64,7 @@ export function codeDigest(mutantFiles = []) {
  */
 export function sharedScripts(main, { file, imported, isInstalled = false }) {
   const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'));
-  return scriptsOf(main, file, {
+  return scriptsOf(main, file, imported !== 'all', {
     entryPoints: [
       { in: main, out: basename(file) },
       { in: 'runner/coverage/built-in-probes.ts', out: `${basename(file)}.probes` },
@@ -96,6 +96,7 @@ export function sharedScripts(main, { file, imported, isInstalled = false }) {
  * @param {ReadonlyMap<string, string>} [setting.patched] sources that replace files, by path from the root
  * @param {string} [setting.mutant] the id of the known bug that has patched them
  * @param {boolean} [setting.coverage] whether the built-in system's code gets probes
+ * @param {boolean} [setting.isInstalled] whether it is for the package, which has no source files
  * @returns {Promise<Output[]>} the script, its source map, and the module that Node imports. Write them last,
  *   and in this order, so that the module never exists without the others.
  */
@@ -105,6 +106,7 @@ export async function variantScripts({
   patched = new Map(),
   mutant,
   coverage = false,
+  isInstalled = false,
 }) {
   const description = mutant === undefined ? [] : descriptionOf(mutant);
   const probes = `./${basename(ordinary)}.probes.js`;
@@ -114,7 +116,7 @@ export async function variantScripts({
     ...modules.map((path, i) => `import * as module${i} from './${path}';`),
     `export default { ${modules.map((path, i) => `'${path}': module${i}`).join(', ')} };`,
   ].join('\n');
-  const scripts = await scriptsOf('core', file, {
+  const scripts = await scriptsOf('core', file, !(isInstalled && coverage), {
     stdin: { contents, resolveDir: ROOT },
     outfile: `${file}.core.js`,
     external: ['*.probes.js'],
@@ -142,10 +144,12 @@ export default await loadBundle(import.meta, ${JSON.stringify(variant)});
  *
  * @param {string} what is bundled, for the error message
  * @param {string} file the absolute path of the variant
+ * @param {boolean} isForDebuggers false if a debugger has no sources to show. The maps then serve only stack traces,
+ *   so they are compressed.
  * @param {import('esbuild').BuildOptions} options
  * @returns {Promise<Output[]>}
  */
-async function scriptsOf(what, file, options) {
+async function scriptsOf(what, file, isForDebuggers, options) {
   const esbuild = await import('esbuild');
   const result = await esbuild
     .build({
@@ -175,9 +179,6 @@ async function scriptsOf(what, file, options) {
   const outputs = new Map(
     Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]),
   );
-  // The package's shared scripts have no sources for a debugger to show. Their maps serve only stack traces,
-  // so they can be compressed.
-  const isForDebuggers = options.packages !== 'external';
   return result.outputFiles.map(({ path, text }) => {
     if (path.endsWith('.map'))
       return isForDebuggers ? { path, contents: text } : { path: `${path}.gz`, contents: gzipSync(text) };
