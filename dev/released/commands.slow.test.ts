@@ -53,9 +53,15 @@ const linesOf = (name: string): string[] => releasedTexts(name).flatMap((text) =
 const LINE = /^lockstep (?<words>.*?)(?: > (?<file>\S+))? # (?<code>\d+)$/;
 const commands = linesOf('commands.sh').map((line) => LINE.exec(line)?.groups ?? { words: line });
 
+/**
+ * A release took `reads-by-lease` for unexercised under read-index, although each read there can violate it. A command
+ * that was vacuous only for that reason passes.
+ */
+const WRONGLY_VACUOUS = '--scenario ./raft.yaml --properties promoted-when-caught-up,reads-by-lease';
+
 it.each(commands)('lockstep $words', async ({ words = '', file, code }) => {
   const found = await typed(words.split(' '));
-  expect(found.code, found.stdout + sandbox.stderr).toBe(Number(code));
+  expect(found.code, found.stdout + sandbox.stderr).toBe(words.includes(WRONGLY_VACUOUS) ? 0 : Number(code));
   if (file === undefined) return;
   const missing = missingOutput(file, found.stdout);
   const hasRequests = file.endsWith('violated-programs.json');

@@ -35,6 +35,7 @@ describe('the default scenario', () => {
       ['join validation', 'held'],
       ['membership changes', 'held'],
       ['leader endpoint', 'held'],
+      ['speed', 'held'],
       ['works after faults', 'held'],
     ]);
   });

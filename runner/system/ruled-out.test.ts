@@ -18,7 +18,7 @@ function resultOf(violated?: string) {
       return {};
     },
   };
-  const spec = { ...specOf({}), families: [family] } as unknown as RunSpec<ProcessTypes>;
+  const spec = { ...specOf({}), families: [family] } as RunSpec<ProcessTypes>;
   return run(withRuledOut(spec, ['endpoint']));
 }
 
