@@ -109,7 +109,7 @@ export class PeerLink {
   readonly peer: PeerIdentity;
   /** The address at which the peer listens. It is empty until the peer's hello has arrived. */
   address = '';
-  /** Identifies the peer's process. For a peer that sends no such id, its address stands in. */
+  /** Identifies the peer's process. For a peer that sends no such id, its address is used. */
   instance = '';
   /** The peer's incarnation. It is null if the peer belongs to no cluster, and undefined if its release does not say. */
   incarnation: number | null | undefined;

@@ -5,7 +5,7 @@ import { defineExcuse } from '../property/excuse.ts';
  * counts among all requests, and against an objective.
  */
 
-/** Faults took away what the system needs in order to serve, for so much of the wait that too little time was left. */
+/** Faults made the system unavailable for so much of the wait that too little time was left. */
 export const INJECTED_OUTAGE = defineExcuse({ effect: 'exempt', cause: 'in an injected outage' });
 
 /** The run ended before the request's timeout. */

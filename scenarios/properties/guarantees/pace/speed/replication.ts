@@ -164,11 +164,11 @@ export class Replication {
     }
   }
 
-  /** Checks that each follower that waits for an entry, and has stored it, is told of its commit. */
+  /** Checks that each follower that waits for an entry, and has stored it, learns of its commit. */
   private checkNotices(step: Step): void {
     if (this.awaitedCommits === 0) return;
     const { configuration, durable, fixed } = step.after;
-    // A leader remembers only so many waiting requests, and can name only an entry that is still in its log.
+    // A leader keeps a limited number of waiting requests, and can name only an entry that is still in its log.
     this.mayHaveForgotten ||= this.awaitedCommits > fixed.options.maxPending;
     this.awaitedCommits = 0;
     this.leadership.streams.forEach((stream, peer) => {
