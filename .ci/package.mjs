@@ -262,7 +262,7 @@ function writeIn(file, text) {
 }
 
 /** @param {string} file */
-function pageBlock(file, page = 'docs/testing.md') {
+function pageBlock(file, page = 'docs/testing-reference.md') {
   const start = `<!-- file: ${file} -->`;
   const [, code] =
     readFileSync(page, 'utf8')

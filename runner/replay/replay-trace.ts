@@ -228,7 +228,9 @@ function divergenceError(file: string, { line, event, expected, seen }: Divergen
       `  in this run   ${seen}`,
       ...(event === null
         ? []
-        : ['For programs, use the version of Node that wrote the trace. Other causes: docs/debugging.md.']),
+        : [
+            'For programs, use the version of Node that wrote the trace. Other causes: docs/debugging-reference.md.',
+          ]),
     ],
   });
 }
