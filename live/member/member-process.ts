@@ -218,7 +218,10 @@ function withRaft<M extends MachineTypes>(
   state: MemberState<M>,
   raft: MemberState<M>['raft'],
 ): MemberState<M> {
-  return raft === state.raft ? state : { ...state, raft };
+  if (raft === state.raft) return state;
+  // This runs for every step, and a spread takes several times as long as a literal.
+  const { bootstrap, blank, mustJoin, contacts } = state;
+  return { raft, bootstrap, blank, mustJoin, contacts };
 }
 
 function withContact<M extends MachineTypes>(

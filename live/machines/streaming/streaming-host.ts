@@ -93,12 +93,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    */
   async save(state: unknown, write: () => Promise<void>): Promise<void> {
     const isNew = state !== this.saved;
-    if (isNew) {
-      // If the folder is gone, the check names the cause better than the failed write does.
-      await this.live.journal.flush().finally(() => {
-        this.checkFiles();
-      });
-    }
+    if (isNew) await this.withCause(this.live.journal.flush());
     await write();
     this.checkFiles();
     if (!isNew) return;
@@ -270,15 +265,19 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     return done;
   }
 
-  /** Halts the member if the work fails. If its files are gone, it names that as the cause. */
+  /** Halts the member if the work fails. */
   private inBackground(work: Promise<void>): void {
-    work
-      .finally(() => {
-        this.checkFiles();
-      })
-      .catch((error: unknown) => {
-        this.port.halt(haltReason(error));
-      });
+    this.withCause(work).catch((error: unknown) => {
+      this.port.halt(haltReason(error));
+    });
+  }
+
+  /** If the work fails and the machine's files are gone, it rejects with that cause, which says more than a failed write. */
+  private withCause(work: Promise<void>): Promise<void> {
+    return work.catch((error: unknown) => {
+      this.checkFiles();
+      throw error;
+    });
   }
 
   private oldestNeeded(): number {
