@@ -57,6 +57,7 @@ chaos:
     hastyOperators: 65%
     lateMessages: 50%
     outdatedVoter: 50%
+    conflictingLogs: 70%
   lasts: 500ms..12s
   armed: 40%
   absent: 30%

@@ -73,6 +73,7 @@ export const CHAOS_BUGS = [
   'leaderless-warns-early',
   'leaderless-warns-every-tick',
   'leadership-event-twice',
+  'later-term-needs-longer-log',
   'learner-campaigns',
   'learner-keeps-its-leader',
   'learner-timer-runs-once',

@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest';
+import { lastIndex, termAt } from '../../core/raft/index.ts';
 import { controllerCluster } from '../../exports/controller-cluster.ts';
 import { SECOND, run } from '../../sim/index.ts';
 import type { AcceptanceResult } from '../../sim/property/acceptance-result.ts';
+import { memberNodes } from '../facts/members.ts';
 import { parseScenario } from '../file/parse-scenario.ts';
 import { ACCEPTANCE_STEPS } from '../file/scenario-keywords.ts';
 import { generateRun } from '../generate/generate-run.ts';
+import type { ClusterMonitor, View } from '../properties/cluster.ts';
+import { asController } from '../raft-cluster/types.ts';
 import { freezeScenario } from '../shrink/freeze.ts';
 import { runShrinker } from '../shrink/shrink-run.ts';
 import { VOCABULARY } from '../system/known-properties.ts';
@@ -69,6 +73,29 @@ describe('a correct cluster', () => {
     expect(violations).toEqual([]);
   });
 
+  it.each([3, 4, 5])('elects a leader with a bare majority of %i voters whose logs conflict', (nodes) => {
+    const scenario = scenarioWith({ cluster: { nodes }, acceptance: ['conflictingLogs'] });
+    const requests: { isLonger: boolean; hasEarlierTerm: boolean; running: number }[] = [];
+    const watch = (view: View): ClusterMonitor => ({
+      onDeliver(_from, to, message) {
+        const raft = asController(view.state(to))?.raft;
+        if (message.kind !== 'vote' || raft === undefined) return;
+        requests.push({
+          isLonger: message.lastIndex > lastIndex(raft),
+          hasEarlierTerm: message.lastTerm < termAt(raft.durable.log, lastIndex(raft)),
+          running: memberNodes(view).filter((node) => view.isUp(node)).length,
+        });
+      },
+    });
+    const { violation } = run({ ...prepare(generateRun(scenario, 1), ['accepts-work']), watch });
+    expect(violation).toBeNull();
+    expect(requests).toContainEqual({
+      isLonger: true,
+      hasEarlierTerm: true,
+      running: Math.floor(nodes / 2) + 1,
+    });
+  });
+
   it('serves a write and a read through each member, also without forwarding', () => {
     const cluster = { nodes: 3, config: { controller: { forwarding: false } } };
     const { measures } = outcomeOf({ cluster, acceptance: ['serve'] });
@@ -91,7 +118,7 @@ describe('a step is skipped and counted', () => {
     expect(outcomeOf({ cluster: { nodes: 1 }, acceptance: ACCEPTANCE_STEPS })).toMatchObject({
       violation: null,
       completed: ['recover', 'serve'],
-      measures: { acceptanceStepsDone: { right: 2, n: 8 } },
+      measures: { acceptanceStepsDone: { right: 2, n: 9 } },
     });
   });
 

@@ -1,6 +1,6 @@
 import { isInitialIncarnation, OWN_JOIN } from '../../core/controller/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
-import type { Fault, NodeIndex } from '../../sim/index.ts';
+import type { Fault, Micros, NodeIndex } from '../../sim/index.ts';
 import type { Obstacle } from '../../sim/property/acceptance-result.ts';
 import { memberNodes } from '../facts/members.ts';
 import type { ClusterMonitor, Member, View } from '../properties/cluster.ts';
@@ -13,7 +13,9 @@ import { currentLeader } from '../properties/tracking/leaders.ts';
 
 /** What the acceptance phase knows about the run's first cluster. It reads the simulator's record, and changes nothing. */
 export class ClusterSurvey implements ClusterMonitor {
+  readonly sendsOf = ['vote-response'];
   private readonly view: View;
+  private readonly voteResponses = new Map<NodeIndex, Micros>();
   /** All controllers, including the spares. */
   readonly nodes: readonly NodeIndex[];
   /** The id of the cluster, or 0 until it has formed. */
@@ -33,6 +35,15 @@ export class ClusterSurvey implements ClusterMonitor {
     const cluster = this.state(node)?.cluster ?? 0;
     if (this.id === 0) this.id = cluster;
     else if (cluster !== 0 && cluster !== this.id) this.hasSeenOtherCluster = true;
+  }
+
+  onSend(_from: NodeIndex, to: NodeIndex): void {
+    this.voteResponses.set(to, this.view.now);
+  }
+
+  /** Returns the time at which a node last responded to a vote request of this one, or -1. */
+  lastVoteResponseTo(node: NodeIndex): Micros {
+    return this.voteResponses.get(node) ?? -1;
   }
 
   onFault({ kind }: Fault): void {

@@ -1,4 +1,4 @@
-import type { Micros, Stream } from '../../sim/index.ts';
+import type { Micros, NodeIndex } from '../../sim/index.ts';
 import type { Goal } from '../../sim/property/acceptance-result.ts';
 import type { Routine } from '../../sim/world/spec/acceptance.ts';
 import { everywhereWithin } from '../properties/bounds.ts';
@@ -23,11 +23,11 @@ export function* endFaults(phase: Phase): Routine {
   yield;
 }
 
-/** Powers off as many voters as every configuration in which a member believes can spare. */
-export function* loseMinority(phase: Phase, random: Stream): Routine<boolean> {
+/** Powers off as many of the candidates, in their order, as every configuration in which a member believes can spare. */
+export function* loseMinority(phase: Phase, candidates: readonly NodeIndex[]): Routine<boolean> {
   const { cluster, minority } = phase;
   const configurations = cluster.configurations();
-  for (const node of random.shuffle([...cluster.nodes])) {
+  for (const node of candidates) {
     const votes = configurations.some((members) =>
       cluster.running(members).some(({ id, suffrage }) => id === node && suffrage === 'voter'),
     );

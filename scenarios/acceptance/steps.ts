@@ -5,6 +5,7 @@ import { isWithinVoterLimit } from '../properties/bounds.ts';
 import type { Member } from '../properties/cluster.ts';
 import { votersIn } from '../properties/tracking/log-reading.ts';
 import { addressIn } from '../raft-cluster/system.ts';
+import { conflictingLogs } from './conflicting-logs.ts';
 import type { NewClient } from './new-client.ts';
 import { command } from './operator.ts';
 import { powerOff } from './phase.ts';
@@ -23,10 +24,12 @@ export const STEPS: Readonly<Record<AcceptanceStep, Step>> = {
   remove,
   changeSuffrage,
   crashLeader,
+  conflictingLogs,
 };
 
 function* minorityDown(phase: Phase, client: NewClient, random: Stream): Routine<boolean> {
-  if (!(yield* loseMinority(phase, random)) || !(yield* recover(phase))) return false;
+  if (!(yield* loseMinority(phase, random.shuffle([...phase.cluster.nodes]))) || !(yield* recover(phase)))
+    return false;
   yield* leaveLostBehind(phase, client);
   return true;
 }

@@ -71,7 +71,8 @@ function* routineOf(
   yield* endFaults(phase);
   // As the first step, the minority goes down before the recovery, which the others must then manage alone.
   const staysDown = names[0] === 'minorityDown';
-  if (staysDown) yield* loseMinority(phase, random.stream('acceptance/minority'));
+  if (staysDown)
+    yield* loseMinority(phase, random.stream('acceptance/minority').shuffle([...phase.cluster.nodes]));
   if (!(yield* steps.perform([{ name: 'recover', perform: () => recover(phase) }]))) {
     for (const step of names) controls.report({ kind: 'skipped', step });
     return;

@@ -40,6 +40,8 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   lateMessages: 'Some messages arrive many seconds late, or twice.',
   outdatedVoter:
     'Before the episodes, a member is replaced while one voter receives nothing. The leader then crashes, and that voter requests votes from the member that is gone. It needs four voters, no bootstrap and no eviction, and a `--duration`, if given, of at least 90 s.',
+  conflictingLogs:
+    'With `acceptance: drawn`: the acceptance phase ends with the step `conflictingLogs`. Without a balancer, that step replaces `crashLeader`.',
   checkTimeout:
     'With `balancer`: its health checks have their own timeout, so that frequent ones pass on a slow network.',
 };

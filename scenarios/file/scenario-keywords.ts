@@ -113,6 +113,7 @@ export const FEATURE_NAMES = [
   'lateMessages',
   'outdatedVoter',
   'checkTimeout',
+  'conflictingLogs',
 ] as const;
 
 /** One of {@link FEATURE_NAMES}. */
@@ -136,6 +137,7 @@ export const ACCEPTANCE_STEPS = [
   'remove',
   'changeSuffrage',
   'crashLeader',
+  'conflictingLogs',
 ] as const;
 
 /** One of {@link ACCEPTANCE_STEPS}. */

@@ -3,6 +3,7 @@ import type { Micros, Streams } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';
 import type { AcceptanceStep } from '../file/scenario-keywords.ts';
 import type { Scenario } from '../file/scenario.ts';
+import type { DrawnFeatures } from './features/draw-features.ts';
 import { leaderReturnsWithin } from './raft-timing.ts';
 import type { Timing } from './raft-timing.ts';
 
@@ -20,7 +21,7 @@ const STEADY_PERIOD: Micros = 25 * SECOND;
 
 /** Returns the steps of a run's acceptance phase, or undefined if it has none. */
 export function generateRoutine(
-  { acceptance }: Scenario,
+  { scenario: { acceptance, balancer }, names: features }: DrawnFeatures,
   streams: Streams,
 ): readonly AcceptanceStep[] | undefined {
   if (acceptance !== 'drawn') return acceptance;
@@ -28,7 +29,10 @@ export function generateRoutine(
   const steps: AcceptanceStep[] = ['serve', 'transfer', 'join', 'remove', 'crashLeader'];
   if (stream.chance(CHANGE_SUFFRAGE)) steps.push('changeSuffrage');
   const shuffled = stream.shuffle(steps);
-  return stream.chance(MINORITY_DOWN) ? ['minorityDown', ...shuffled] : shuffled;
+  const routine: AcceptanceStep[] = stream.chance(MINORITY_DOWN) ? ['minorityDown', ...shuffled] : shuffled;
+  if (!features.includes('conflictingLogs')) return routine;
+  // That step has two failovers, but none through a balancer. It is the last, because it leaves no voter to spare.
+  return [...routine.filter((step) => step !== 'crashLeader' || balancer !== undefined), 'conflictingLogs'];
 }
 
 /**

@@ -91,7 +91,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const periods = generatePeriods(scenario, streams, episodes, overrides.duration);
   const chaos = periods.end;
   const discovery = generateDiscovery(scenario, streams, size, chaos);
-  const acceptance = controller && generateRoutine(scenario, streams);
+  const acceptance = controller && generateRoutine(features, streams);
   const isAccepting =
     acceptance !== undefined &&
     isLivenessChecked({ options, profile: { ...profile, network: slowestNetwork(network, workingLatency) } });

@@ -89,6 +89,10 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
     },
     opening: OUTDATED_VOTER,
   },
+  conflictingLogs: {
+    label: 'conflicting logs',
+    fits: (_nodes, _earlier, { scenario }) => scenario.acceptance === 'drawn',
+  },
 };
 
 /** Generates a join with a fault at one of its steps. Sometimes the node's API comes up later than its Raft port. */
