@@ -115,6 +115,11 @@ export class RunningProgram {
    * null for any other program. `now` is the time on the machine's clock.
    */
   goroutines: ((now: Micros, form?: 'stacks') => readonly string[]) | null = null;
+  /**
+   * Describes the project's functions on the stack of a Go program, while the watchdog interrupts the WebAssembly function
+   * with this index. The result is empty if they are unknown.
+   */
+  interruptedGoFrames: ((index: number) => readonly string[]) | null = null;
   /** Whether even short timers remember their source line. That is slow, so it is off until the system seems stuck. */
   recordsAllOrigins = false;
   /** The cookies and the login of an `httpClient()`. */

@@ -33,10 +33,11 @@ it('passes on what a package has left, and gives each a minimum', () => {
   const budget = new CommandBudget();
   budget.shareOfNext(3).spend(1000);
   const second = budget.shareOfNext(2);
-  const amountOfSecond = second.amountFor(1);
+  const amountOfSecond = second.leftAfter({ all: 500, optional: 0 }, 1);
+  const spending = { all: 9000, optional: 100 };
   second.spend(BUDGET.command);
 
-  expect(amountOfSecond).toBe((BUDGET.command - 1000) / 2);
-  expect(budget.shareOfNext(1).amountFor(1)).toBe(BUDGET.minOfPackage);
-  expect(budget.shareOfNext(1).amountFor(500)).toBe(500 * BUDGET.minPerTest);
+  expect(amountOfSecond).toBe((BUDGET.command - 1000) / 2 - 500);
+  expect(budget.shareOfNext(1).leftAfter(spending, 1)).toBe(BUDGET.minOfPackage - 100);
+  expect(budget.shareOfNext(1).leftAfter(spending, 500)).toBe(500 * BUDGET.minPerTest - 100);
 });

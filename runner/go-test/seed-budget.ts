@@ -1,6 +1,8 @@
+import type { Spending } from './cost-ledger.ts';
+
 /**
- * The budget of a command without `--seeds`, and the least that one package gets: in all, and for each of its tests. The
- * latter buys a small test about ten seeds. The unit is that of `TestRun.cost`, and each test's first seed is free.
+ * The budget of a command without `--seeds`, and the least that one package gets beyond the seeds that every test has: in
+ * all, and for each of its tests. The latter buys a small test about ten seeds. The unit is that of `TestRun.cost`.
  */
 export const BUDGET = { command: 45_000, minOfPackage: 3000, minPerTest: 50 };
 
@@ -35,16 +37,20 @@ export class CommandBudget {
 
   shareOfNext(packagesLeft: number): PackageBudget {
     return {
-      amountFor: (tests) =>
-        Math.max(BUDGET.minOfPackage, tests * BUDGET.minPerTest, this.left / packagesLeft),
+      leftAfter: ({ all, optional }, tests) =>
+        Math.max(
+          Math.max(BUDGET.minOfPackage, tests * BUDGET.minPerTest) - optional,
+          this.left / packagesLeft - all,
+        ),
       spend: (cost) => void (this.left -= cost),
     };
   }
 }
 
-/** What the seeds of one package may cost. */
+/** What the processes of one package may cost. */
 export interface PackageBudget {
-  amountFor(tests: number): number;
-  /** Records what they have cost. */
+  /** What further seeds may cost. `tests` is the number of the package's tests. */
+  leftAfter(spending: Spending, tests: number): number;
+  /** Records what all have cost. */
   spend(cost: number): void;
 }

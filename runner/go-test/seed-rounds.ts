@@ -1,6 +1,7 @@
 import type { TestRun } from '../../reports/go-test/test-results.ts';
 import type { Seed } from '../../reports/index.ts';
 import type { Progress } from '../host/progress.ts';
+import type { CostLedger } from './cost-ledger.ts';
 import { dependentTests } from './dependent-tests.ts';
 import { STAGES, divideBudget } from './seed-budget.ts';
 import type { PackageBudget } from './seed-budget.ts';
@@ -27,6 +28,7 @@ export class SeedRounds {
   readonly outside = new Map<number, TestRun | null>();
   private readonly built: RunningPackage;
   private readonly tests: readonly Test[];
+  private readonly ledger: CostLedger;
   /** The time after which no round but the first starts. */
   private readonly deadline: number | null;
   private readonly canShare: boolean;
@@ -36,9 +38,10 @@ export class SeedRounds {
   private leftOut: readonly Test[] = [];
   private readonly work = { done: 0, failures: 0 };
 
-  constructor(built: RunningPackage, tests: readonly Test[], deadline: number | null) {
+  constructor(built: RunningPackage, tests: readonly Test[], ledger: CostLedger, deadline: number | null) {
     this.built = built;
     this.tests = tests;
+    this.ledger = ledger;
     this.deadline = deadline;
     this.canShare = built.request.companions === null && tests.length > 1;
   }
@@ -68,10 +71,6 @@ export class SeedRounds {
   }
 
   private async runStages(budget: PackageBudget, report: () => void): Promise<void> {
-    /** The tests that get more seeds than they can afford. The others do not pay for those. */
-    const overdrawn = new Set<Test>();
-    const spent = (): number =>
-      sum(this.tests.map((test) => (overdrawn.has(test) ? 0 : sum(countedCosts(test).slice(1)))));
     for (const [at, done] of STAGES.entries()) {
       await this.runRounds(done, report);
       const next = STAGES[at + 1];
@@ -79,19 +78,23 @@ export class SeedRounds {
       // A test that has hung would otherwise hang in the shared processes of the others again.
       for (const test of this.tests) if (test.tally.isOver) test.maxSeeds = Math.min(test.maxSeeds, done);
       const open = this.tests.filter(({ maxSeeds, tally }) => maxSeeds > done && tally.runs === done);
+      const { all, optional } = this.ledger.spending;
       const seeds = divideBudget(
         open.map((test) => sum(countedCosts(test)) / done),
         done,
-        budget.amountFor(this.tests.length) - spent(),
+        budget.leftAfter({ all: all + this.costOfRepeats(), optional }, this.tests.length),
       );
       for (const [index, test] of open.entries()) {
         const affordable = seeds[index] ?? done;
-        const minSeeds = this.minSeedsOf(test);
-        if (affordable < minSeeds) overdrawn.add(test);
-        if (affordable < next) test.maxSeeds = Math.max(affordable, minSeeds);
+        if (affordable < next) test.maxSeeds = Math.max(affordable, this.minSeedsOf(test));
       }
     }
-    budget.spend(spent());
+  }
+
+  /** The cost of the processes that the report will repeat. */
+  private costOfRepeats(): number {
+    const runs = this.tests.flatMap(({ tally }) => tally.toRepeat);
+    return sum([...new Map(runs.map(({ hash, cost }) => [hash, cost])).values()]);
   }
 
   /** Even an expensive test shares a process once, as in every real `go test`, because it may break another test there. */
@@ -137,10 +140,11 @@ export class SeedRounds {
     for (let round = 0; round < rounds && tests.some(({ tally }) => !tally.isOver); round += 1) {
       const isOpen = ({ tally, started, maxSeeds }: Test): boolean =>
         !tally.isOver && started <= round && round < maxSeeds;
+      const end = deadline === null ? Infinity : deadline - this.costOfRepeats();
       const sharing = new Set(this.sharingIn(round));
       const groups = [[...sharing], ...tests.flatMap((test) => (sharing.has(test) ? [] : [[test]]))];
       for (const [at, group] of groups.entries()) {
-        const isLate = round > 0 && deadline !== null && built.host.clock() >= deadline;
+        const isLate = round > 0 && built.host.clock() >= end;
         if (isLate || (built.request.failsFast && this.hasFinalFailure())) return;
         const open = group.filter(isOpen);
         for (const test of open) test.started += 1;
@@ -157,16 +161,24 @@ export class SeedRounds {
   }
 
   private async runJob({ round, tests, isShared }: Job): Promise<void> {
-    const { built, work } = this;
+    const { built, ledger, work } = this;
     const seed = this.seedOf(round);
     const keepsOutput = built.request.keepsOutput && round === 0;
-    const shared = isShared ? await this.runTogether(tests, seed, keepsOutput, this.leftOutIn(round)) : null;
-    const weights = isShared ? sum(this.sharingIn(round).map((test) => weightOf(test, round))) : 0;
+    // The tests that are over by now depend on the threads, so they must not affect the processes.
+    const sharing = isShared ? this.sharingIn(round) : [];
+    const account = isShared ? ledger.open(round, tests) : null;
+    const shared =
+      account &&
+      (await this.runTogether({ ...built, account }, sharing, seed, keepsOutput, this.leftOutIn(round)));
+    const weights = sum(sharing.map((test) => weightOf(test, round)));
     if (shared !== null && sharesProcess(seed)) this.outside.set(round, shared.get(null) ?? null);
     for (const test of tests) {
-      const run = shared?.get(test.name) ?? (await runAlone(built, test, seed, keepsOutput));
+      const own = ledger.open(round, [test]);
+      const run =
+        shared?.get(test.name) ?? (await runAlone({ ...built, account: own }, test, seed, keepsOutput));
       if (!isShared && round < 2 && this.canShare) this.firstRuns.set(test, run);
-      test.costs[round] = run.selection.isShared ? (run.cost * weightOf(test, round)) / weights : run.cost;
+      test.costs[round] =
+        own.cost + (account === null ? 0 : (account.cost * weightOf(test, round)) / weights);
       test.tally.add(round, run);
       work.done += 1;
       work.failures += Number(run.outcome.kind === 'failed');
@@ -174,18 +186,21 @@ export class SeedRounds {
   }
 
   private runTogether(
+    built: RunningPackage,
     wanted: readonly Test[],
     seed: Seed,
     keepsOutput: boolean,
     absent = this.leftOut,
   ): Promise<ReadonlyMap<string | null, TestRun>> {
-    const { built } = this;
     const names = { all: namesOf(this.tests), wanted: namesOf(wanted), leftOut: namesOf(absent) };
-    return runTogether(names, (members, leftOut) => {
-      // Go takes the first alternative that matches even in part, so whole tests come first.
-      const skip = [leftOut, built.request.skip].filter((each) => each !== null).join('|') || null;
-      const selection = { run: built.request.run || '.', skip, isShared: true };
-      return runShared(built, members, selection, seed, keepsOutput);
+    return runTogether(names, {
+      together: (members, leftOut) => {
+        // Go takes the first alternative that matches even in part, so whole tests come first.
+        const skip = [leftOut, built.request.skip].filter((each) => each !== null).join('|') || null;
+        const selection = { run: built.request.run || '.', skip, isShared: true };
+        return runShared(built, members, selection, seed, keepsOutput);
+      },
+      alone: (name) => runAlone(built, this.tests[names.all.indexOf(name)] as Test, seed, keepsOutput),
     });
   }
 
@@ -202,7 +217,7 @@ export class SeedRounds {
     const dependent = await dependentTests(new Map(inOrder), {
       passesAlone: (test, seed) => passesAlone(built, test, seed),
       passingTogether: async (tests, seed) => {
-        const runs = await this.runTogether(tests, seed, true);
+        const runs = await this.runTogether(built, tests, seed, true);
         return tests.filter(({ name }) => hasPassed(name, runs.get(name)));
       },
     });

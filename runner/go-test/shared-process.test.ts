@@ -2,46 +2,75 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { runTogether } from './shared-process.ts';
 
-/**
- * A package whose tests are named by what they do. After one that lacks something, the test `Sensitive` fails. Returns the
- * outcome of each test that has one.
- */
-async function outcomesOf(all: readonly string[]) {
-  const results = await runTogether({ all, wanted: all, leftOut: [] }, (members, skip) => {
-    expect(all.filter((name) => skip === null || !new RegExp(skip).test(name))).toEqual(members);
-    const crash = members.findIndex((name) => name.startsWith('Crashes'));
-    const begun = crash < 0 ? members : members.slice(0, crash + 1);
-    return Promise.resolve(
-      begun.map((name, at) => {
-        const isDisturbed = begun.slice(0, at).some((each) => each.startsWith('Lacks'));
-        const fails = /^(?:Fails|Crashes|Lacks)/.test(name) || (name.startsWith('Sensitive') && isDisturbed);
-        const run = {
-          outcome: { kind: fails ? 'failed' : 'passed' },
-          lacks: name.startsWith('Lacks') ? ['git'] : [],
-        };
-        return { name, endsProcess: at === crash, run };
-      }),
-    );
-  });
-  return Object.fromEntries(
-    Array.from(results, ([name, { outcome }]) => [String(name), outcome.kind] as const),
-  );
+/** The result of a test after those that have begun before it. Tests are named by what they do. */
+function runOf(name: string, earlier: readonly string[]) {
+  const isDisturbed = earlier.some((each) => /^(?:Fails|Lacks)/.test(each));
+  const fails =
+    /^(?:Fails|Crashes|Lacks)/.test(name) ||
+    (/^(?:Sensitive|Fragile)/.test(name) && isDisturbed) ||
+    (name.startsWith('Conflicts') && earlier.includes('Passes'));
+  return {
+    outcome: fails ? { kind: 'failed', failure: 'check', line: name } : { kind: 'passed' },
+    lacks: name.startsWith('Lacks') ? ['git'] : [],
+  };
 }
 
-it('gives each test its own result, whichever tests crash or lack something', async () => {
-  const kinds = fc.array(fc.constantFrom('Passes', 'Fails', 'Crashes', 'Lacks', 'Sensitive'), {
-    maxLength: 8,
-  });
+/**
+ * Runs a mock package. After a test that fails or lacks something, `Sensitive` fails and `Fragile` crashes. `Conflicts` fails
+ * after the test `Passes`. Returns the outcome of each test that has one, and the number of shared processes.
+ */
+async function outcomesOf(all: readonly string[]) {
+  let processes = 0;
+  const together = (members: readonly string[], skip: string | null) => {
+    expect(all.filter((name) => skip === null || !new RegExp(skip).test(name))).toEqual(members);
+    processes += 1;
+    const runs = members.map((name, at) => ({ name, run: runOf(name, members.slice(0, at)) }));
+    const hasFailed = ({ run }: (typeof runs)[number]) => run.outcome.kind === 'failed';
+    const crash = runs.findIndex((each) => /^(?:Crashes|Fragile)/.test(each.name) && hasFailed(each));
+    return Promise.resolve(
+      (crash < 0 ? runs : runs.slice(0, crash + 1)).map((each, at) => ({
+        ...each,
+        endsProcess: at === crash,
+        followsFailure: runs.slice(0, at).some(hasFailed),
+      })),
+    );
+  };
+  const alone = (name: string) => Promise.resolve(runOf(name, []));
+  const results = await runTogether({ all, wanted: all, leftOut: [] }, { together, alone });
+  const outcomes = Array.from(results, ([name, { outcome }]) => [String(name), outcome.kind] as const);
+  return { outcomes: Object.fromEntries(outcomes), processes };
+}
+
+const numbered = (kind: string, length: number) => Array.from({ length }, (_, at) => `${kind}${at}`);
+
+it('gives each test the result that it has without earlier failures', async () => {
+  const kinds = fc.array(
+    fc.constantFrom('Passes', 'Fails', 'Crashes', 'Lacks', 'Sensitive', 'Fragile', 'Conflicts'),
+    { maxLength: 8 },
+  );
   const property = fc.asyncProperty(kinds, async (some) => {
-    const all = [...some, 'Passes', 'Passes'].map((kind, at) => `${kind}${at}`);
-    const expected = all.map((name) => [name, /^(?:Passes|Sensitive)/.test(name) ? 'passed' : 'failed']);
-    expect(await outcomesOf(all)).toEqual(Object.fromEntries(expected));
+    const all = ['Passes', ...[...some, 'Passes'].map((kind, at) => `${kind}${at}`)];
+    const expected = all.map((name) => [
+      name,
+      /^(?:Passes|Sensitive|Fragile)/.test(name) ? 'passed' : 'failed',
+    ]);
+    expect((await outcomesOf(all)).outcomes).toEqual(Object.fromEntries(expected));
   });
-  await fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1, numRuns: 300 });
+});
+
+it('needs one further process for any number of tests that only follow a failure', async () => {
+  expect((await outcomesOf(['Fails', ...numbered('Sensitive', 57)])).processes).toBe(2);
+});
+
+it('finds a conflict between two tests after many tests that fail on their own', async () => {
+  const { outcomes, processes } = await outcomesOf(['Passes', ...numbered('Fails', 50), 'Conflicts']);
+
+  expect({ conflict: outcomes['Conflicts'], processes }).toEqual({ conflict: 'failed', processes: 3 });
 });
 
 it('leaves the rest to run alone after many crashes', async () => {
-  const all = Array.from({ length: 100 }, (_, at) => `Crashes${at}`);
+  const all = numbered('Crashes', 100);
 
-  expect(Object.keys(await outcomesOf(all))).toEqual(all.slice(0, 9));
+  expect(Object.keys((await outcomesOf(all)).outcomes)).toEqual(all.slice(0, 9));
 });

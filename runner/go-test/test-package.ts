@@ -1,5 +1,6 @@
 import type { TestFailure, TestResult, TestRun } from '../../reports/go-test/test-results.ts';
 import { CommandError } from '../host/command-error.ts';
+import { CostLedger } from './cost-ledger.ts';
 import { passesSometimes } from './dependent-tests.ts';
 import { listTests } from './list-tests.ts';
 import { withNativeRun } from './native-run.ts';
@@ -10,9 +11,9 @@ import { SeedRounds } from './seed-rounds.ts';
 import type { NamedRun } from './shared-process.ts';
 import { TestProgress } from './test-progress.ts';
 import { replayCommandOf } from './test-request.ts';
-import { MAIN, passesAlone, runAlone, runShared } from './test-runs.ts';
-import type { BuiltPackage, RunningPackage, Test } from './test-runs.ts';
-import { TestTally } from './test-tally.ts';
+import { MAIN, passesAlone, runAlone, runShared, waitsAfter } from './test-runs.ts';
+import type { BuiltPackage, Explanation, RunningPackage, Test } from './test-runs.ts';
+import { TestTally, isRepeatable } from './test-tally.ts';
 import type { TalliedResult } from './test-tally.ts';
 import { uncompiledResults } from './uncompiled-tests.ts';
 
@@ -33,7 +34,8 @@ export async function testPackage(
   { forMs, budget }: { readonly forMs: number | null; readonly budget: PackageBudget | null },
   onCutShort: (results: readonly TestResult[]) => void,
 ): Promise<readonly TestResult[]> {
-  const running = { ...built, progress: new TestProgress(built.host) };
+  const ledger = new CostLedger();
+  const running = { ...built, progress: new TestProgress(built.host), account: ledger.overhead };
   let tallied = (): readonly Tallied[] => [];
   try {
     const listing = await listTests(running);
@@ -42,7 +44,7 @@ export async function testPackage(
       return await Promise.all(results.map(({ result }) => withNativeRun(built, result)));
     }
     const { tests, compiled } = listing;
-    const rounds = new SeedRounds(running, tests, forMs === null ? null : built.host.clock() + forMs);
+    const rounds = new SeedRounds(running, tests, ledger, forMs === null ? null : built.host.clock() + forMs);
     tallied = () => talliedResults(built, tests, rounds);
     await rounds.run(budget);
     const results = await confirmed(running, tallied());
@@ -53,6 +55,7 @@ export async function testPackage(
     if (soFar.length > 0) onCutShort(soFar);
     throw error;
   } finally {
+    budget?.spend(ledger.spending.all);
     running.progress.end();
   }
 }
@@ -138,17 +141,22 @@ function repeaterOf(
   const rerun = async (test: Test | null, shown: TestRun): Promise<TestRun | undefined> => {
     const { seed, selection } = shown;
     const same = failed.filter((each) => keyOf(each.shown) === keyOf(shown));
-    const failures = same.flatMap((each) => each.shown.failurePositions);
-    if (test !== null && !selection.isShared) return runAlone(built, test, seed, keepsOutput, failures);
+    const explain = async (): Promise<Explanation> => ({
+      failures: same.flatMap((each) => each.shown.failurePositions),
+      usualWaits: await usualWaitsOf(built, same),
+    });
+    if (test !== null && !selection.isShared)
+      return runAlone(built, test, seed, keepsOutput, await explain());
     const names = same.flatMap((each) => each.test?.name ?? []);
     const runs =
-      processes.get(keyOf(shown)) ?? (await runShared(built, names, selection, seed, keepsOutput, failures));
+      processes.get(keyOf(shown)) ??
+      (await runShared(built, names, selection, seed, keepsOutput, await explain()));
     processes.set(keyOf(shown), runs);
     return runs.find(({ name }) => name === (test?.name ?? null))?.run;
   };
   return async (test, shown) => {
-    const { outcome, seed, hash } = shown;
-    if (outcome.kind === 'failed' && outcome.failure === 'runaway') return shown;
+    const { seed, hash } = shown;
+    if (!isRepeatable(shown)) return shown;
     const again = await rerun(test, shown);
     if (again?.hash === hash) return again;
     throw new CommandError(
@@ -157,4 +165,17 @@ function repeaterOf(
       { notes: ['If no file of the module has changed meanwhile, this is a bug in Lockstep.'] },
     );
   };
+}
+
+/** The places at which goroutines still wait after a passing run of the first of these tests that has hung. */
+async function usualWaitsOf(
+  built: RunningPackage,
+  failed: readonly { readonly test: Test | null; readonly shown: TestRun }[],
+): Promise<readonly string[]> {
+  const hung = failed.find(
+    ({ shown: { outcome } }) =>
+      outcome.kind === 'failed' && ['deadlock', 'timeout'].includes(outcome.failure),
+  )?.test;
+  const passed = hung?.tally.firstPassed;
+  return hung && passed ? waitsAfter(built, hung, passed.seed) : [];
 }

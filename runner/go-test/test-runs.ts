@@ -6,6 +6,8 @@ import type { Seed } from '../../reports/index.ts';
 import { asCommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
+import type { Account } from './cost-ledger.ts';
+import { patternFor } from './run-patterns.ts';
 import { processorsOf } from './seed-environment.ts';
 import type { NamedRun } from './shared-process.ts';
 import type { TestPool } from './test-job.ts';
@@ -36,6 +38,8 @@ export interface BuiltPackage extends RequestedPackage {
 /** A package whose tests are running. */
 export interface RunningPackage extends BuiltPackage {
   readonly progress: TestProgress;
+  /** What its processes are charged to. */
+  readonly account: Account;
 }
 
 /** A selected test, and how far it has come. */
@@ -56,6 +60,14 @@ export interface Test {
   readonly costs: number[];
 }
 
+/** What a repetition needs to explain the failures of an earlier run. */
+export interface Explanation {
+  /** The positions of the failures, before which the switches are wanted. */
+  readonly failures: readonly number[];
+  /** See {@link waitsAfter}. */
+  readonly usualWaits: readonly string[];
+}
+
 /** One process of the test binary. */
 interface Start {
   readonly subjects: Subjects;
@@ -64,13 +76,31 @@ interface Start {
   readonly firstArgument?: string;
   readonly seed: Seed;
   readonly keepsOutput: boolean;
-  /** The positions of failures in an earlier run, before which the switches are wanted. */
-  readonly failures: readonly number[];
+  readonly explanation?: Explanation | undefined;
+  readonly listsWaits?: boolean;
 }
 
 type Started = Omit<ProcessResult, 'runs'> & { readonly runs: readonly NamedRun[] };
 
+/**
+ * Runs a process. If a test fails after its timers were late, and alone it takes that long and passes, the lateness may be
+ * the cause. The process then runs again with exact timers. A replay takes the same steps.
+ */
 async function runProcess(built: RunningPackage, start: Start): Promise<Started> {
+  const started = await runOnce(built, start, true);
+  const { selection, seed } = start;
+  for (const { name, after } of started.delayed) {
+    const run = patternFor(name, selection) ?? `^${name}$`;
+    const subjects = { kind: 'one', name } as const;
+    const alone = { subjects, selection: { ...selection, run, isShared: false }, seed, keepsOutput: true };
+    const own = (await runOnce(built, alone, false)).runs[0]?.run;
+    if (own !== undefined && hasPassed(name, own) && own.virtualMicros >= after)
+      return runOnce(built, start, false);
+  }
+  return started;
+}
+
+async function runOnce(built: RunningPackage, start: Start, delaysTimers: boolean): Promise<Started> {
   const { request, build, testPackage: folders, pool, progress, interrupt } = built;
   const { env, timeout, checksLeaks } = request;
   const {
@@ -79,13 +109,27 @@ async function runProcess(built: RunningPackage, start: Start): Promise<Started>
     firstArgument = `-test.run=${selection.run}`,
     seed,
     keepsOutput,
-    failures,
+    explanation: { failures, usualWaits } = { failures: [], usualWaits: [] },
+    listsWaits = false,
   } = start;
   const args = [firstArgument, ...binaryArguments({ ...request, skip: selection.skip })];
   const processors = processorsOf(seed, env);
   // The repetition of a failure costs more than the original, because it records stacks.
   const limitsCost = request.hasBudget && subjects.kind === 'one' && failures.length === 0;
-  const invocation = { subjects, seed, args, env, processors, timeout, checksLeaks, failures, limitsCost };
+  const invocation = {
+    subjects,
+    seed,
+    args,
+    env,
+    processors,
+    timeout,
+    checksLeaks,
+    limitsCost,
+    delaysTimers,
+    failures,
+    usualWaits,
+    listsWaits,
+  };
   const test = subjects.kind === 'one' ? subjects.name : null;
   const activity = `${test ?? (subjects.kind === 'none' ? MAIN : 'The process for all tests')} of ${folders.importPath} with seed ${seed}`;
   const { runs, realMs, ...names } = await progress
@@ -93,6 +137,7 @@ async function runProcess(built: RunningPackage, start: Start): Promise<Started>
     .catch((error: unknown) => {
       throw asCommandError(error).withNote(`That was in ${activity.replace(/^The /, 'the ')}.`);
     });
+  built.account.cost += names.cost;
   await interrupt.yieldNow({ now: runs[0]?.run.virtualMicros ?? 0, events: 0 });
   const share = { selection, realMs: realMs / runs.length };
   return { ...names, runs: runs.map((each) => ({ ...each, run: { ...each.run, ...share } })) };
@@ -107,7 +152,6 @@ export function runListing(built: RunningPackage, pattern: string): Promise<Star
     firstArgument: `-test.list=${pattern}`,
     seed: 'only' in seeds ? seeds.only : seeds.from,
     keepsOutput: true,
-    failures: [],
   });
 }
 
@@ -117,11 +161,11 @@ export async function runAlone(
   { name, processPattern }: Test,
   seed: Seed,
   keepsOutput: boolean,
-  failures: readonly number[] = [],
+  explanation?: Explanation,
 ): Promise<TestRun> {
   const selection = { run: processPattern, skip: built.request.skip, isShared: false };
   const subjects = { kind: 'one', name } as const;
-  const [only] = (await runProcess(built, { subjects, selection, seed, keepsOutput, failures })).runs;
+  const [only] = (await runProcess(built, { subjects, selection, seed, keepsOutput, explanation })).runs;
   if (only === undefined) throw new Error(`the process of ${name} has no result`);
   return only.run;
 }
@@ -133,10 +177,28 @@ export async function runShared(
   selection: TestRun['selection'],
   seed: Seed,
   keepsOutput: boolean,
-  failures: readonly number[] = [],
+  explanation?: Explanation,
 ): Promise<readonly NamedRun[]> {
   const subjects = { kind: 'several', names } as const;
-  return (await runProcess(built, { subjects, selection, seed, keepsOutput, failures })).runs;
+  return (await runProcess(built, { subjects, selection, seed, keepsOutput, explanation })).runs;
+}
+
+/** Runs a test alone. If it passes, returns the places at which goroutines still wait at the end of its process. */
+export async function waitsAfter(
+  built: RunningPackage,
+  { name, pattern }: Test,
+  seed: Seed,
+): Promise<readonly string[]> {
+  const selection = { run: pattern, skip: built.request.skip, isShared: false };
+  const start = {
+    subjects: { kind: 'one', name },
+    selection,
+    seed,
+    keepsOutput: false,
+    listsWaits: true,
+  } as const;
+  const { runs, waits } = await runProcess(built, start);
+  return runs[0]?.run.outcome.kind === 'passed' ? waits : [];
 }
 
 /** Whether a test itself passes alone with a seed. */

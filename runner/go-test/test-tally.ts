@@ -44,6 +44,16 @@ export class TestTally {
     return failed !== undefined && !isSlowFailure(failed) && this.result()?.status === 'not-run';
   }
 
+  /** The first run that has passed, if any. */
+  get firstPassed(): TestRun | undefined {
+    return this.first.passed;
+  }
+
+  /** The runs that a report repeats, one for each distinct failure. */
+  get toRepeat(): readonly TestRun[] {
+    return Array.from(this.failures.values(), ({ shown }) => shown).filter(isRepeatable);
+  }
+
   /** Adds the run at a position, counted from 0. */
   add(position: number, run: TestRun): void {
     this.early.set(position, run);
@@ -57,8 +67,8 @@ export class TestTally {
       this.runs += 1;
       this.realMs += next.realMs;
       this.first[outcome.kind] ??= next;
-      if (outcome.kind === 'failed')
-        this.addFailure(next, `${outcome.failure} ${outcome.line ?? withoutNumbers(outcome.summary)}`);
+      const key = failureKey(next);
+      if (key !== null) this.addFailure(next, key);
       this.isOver = this.isLast(next);
     }
   }
@@ -104,6 +114,18 @@ export class TestTally {
 /** Whether a run has failed in a way that costs much CPU time. */
 export function isSlowFailure({ outcome }: TestRun): boolean {
   return outcome.kind === 'failed' && SLOW_FAILURES.includes(outcome.failure);
+}
+
+/** Whether a repetition of a run has the same hash. The moment at which a runaway is stopped depends on the machine. */
+export function isRepeatable({ outcome }: TestRun): boolean {
+  return outcome.kind !== 'failed' || outcome.failure !== 'runaway';
+}
+
+/** What two runs have in common if they have failed in the same way; null for a run that has not failed. */
+export function failureKey({ outcome }: TestRun): string | null {
+  return outcome.kind === 'failed'
+    ? `${outcome.failure} ${outcome.line ?? withoutNumbers(outcome.summary)}`
+    : null;
 }
 
 function withoutNumbers(text: string): string {

@@ -357,3 +357,56 @@ describe('the report of go test', { timeout: 600_000 }, () => {
     expect(shapesIn(goTest('./broken -json'))).toEqual(shapesIn(shell('go test ./broken -json')));
   });
 });
+
+describe('what earlier tests leave behind', { timeout: 600_000 }, () => {
+  it('leaves out a failure that only follows from another, and lists one that does not', () => {
+    const tests = testsIn(goTest('./leftovers -run Leak -json --seeds 1..2 --jobs 1').stdout);
+    const { replay, hash } = tests['TestLeakOwnFailure'];
+
+    expect(Object.entries(tests).map(([name, { failedSeeds }]) => [name, failedSeeds])).toEqual([
+      ['TestLeakCulprit', [1, 2]],
+      ['TestLeakVictim', []],
+      ['TestLeakSetter', []],
+      ['TestLeakOwnFailure', [2]],
+    ]);
+    expect(shell(`${replay} --jobs 1`).stdout).toContain(`hash ${hash}`);
+  });
+
+  it('makes timers late for a hang beside a ticker, and replays it', () => {
+    const tests = testsIn(
+      goTest("./leftovers -run 'Ticker(Starts|Sleeper|Hangs)' -json --seed 2 --jobs 1").stdout,
+    );
+    const { replay, hash, output } = tests['TestTickerHangs'];
+
+    expect(tests['TestTickerSleeper'].status).toBe('passed');
+    expect(output).toMatch(/not ended within 10 min[^]*1 other goroutine,[^]*timers were made late/);
+    expect(output).not.toMatch(/leftovers\.idle \(.*\) in /);
+    expect(shell(`${replay} --jobs 1`).stdout).toContain(`hash ${hash}`);
+  });
+
+  it('passes a test that needs every tick of a ticker which an earlier test has started', () => {
+    expect(goTest("./leftovers -run 'Ticker(Starts|Counted)' --seed 2 --jobs 1").stdout).toContain(
+      'PASSED  2 passed',
+    );
+  });
+
+  it('leaves out of a hang the goroutines that a passing run of the test also leaves', () => {
+    const { stdout } = goTest('./leftovers -run SometimesHangs --seeds 1..10 --jobs 1');
+
+    expect(stdout).toMatch(/Deadlock: .*\n +leftovers\.TestSometimesHangs .*\n +… 1 other goroutine,/);
+  });
+
+  it.each([
+    ['TestLoopWithCalls', /leftovers_test\.go:9[4-6]$/],
+    ['TestLoopWithoutCalls', /leftovers_test\.go:10[34]$/],
+    ['TestLoopThatAllocates', /leftovers_test\.go:11[0-2]$/],
+  ])("gives the endless loop of %s the project's line", (name, line) => {
+    const { stdout } = goTest(`./leftovers -run ${name} -json --seed 1 --jobs 1`, {
+      LOCKSTEP_STEP_LIMIT: '2',
+    });
+
+    expect(testsIn(stdout)[name].failures).toMatchObject([
+      { failure: 'runaway', line: expect.stringMatching(line) as unknown },
+    ]);
+  });
+});

@@ -11,7 +11,7 @@ import { linuxImports } from '../linux/system-calls.ts';
 import { writeArguments } from './arguments.ts';
 import { ASSERTIONS_VARIABLE, PrintedCalls, hasAssertions, noteOfAssertion } from './assertions.ts';
 import { CallStacks } from './call-stacks.ts';
-import { formatFrame, ownFrames } from './frames.ts';
+import { formatFrame, framesIn, ownFrames, shortFrame } from './frames.ts';
 import { describeGoroutines, formatGoroutines, parseGoroutines } from './goroutines.ts';
 import type { GoroutineList } from './goroutines.ts';
 import { Listings, pendingTimers } from './inspection.ts';
@@ -30,7 +30,7 @@ const EVENTS = { none: 0, timer: 1, call: 2, read: 3, write: 4, signal: 5 } as c
 /** The exit code of a Go program after a panic. */
 const EXIT_PANIC = 2;
 
-/** The number of functions that the report of a panic names. */
+/** The number of functions that the report of a panic or an endless loop names. */
 const MAX_FRAMES = 4;
 
 /** The addresses of WebAssembly have 32 bits. */
@@ -71,7 +71,10 @@ export class GoProcess {
   private readonly listings = new Listings({
     callers: (stack) => this.callStacks.learn(stack),
     stop: (listing) => this.options.onStop?.(listing),
+    running: (stack) => (this.runningStack = stack),
   });
+  /** What Go has last printed for code that the watchdog has interrupted. */
+  private runningStack = '';
   private readonly printedCalls = new PrintedCalls();
   /** The address of the probes of each initialized package, by its number. */
   private readonly probes = new Map<number, number>();
@@ -115,6 +118,7 @@ export class GoProcess {
       this.layout === null || this.state === 'ended' ? [] : pendingTimers(memory, this.layout);
     running.goroutines = (now, form) =>
       (form === 'stacks' ? formatGoroutines : describeGoroutines)(this.goroutines(now).goroutines);
+    running.interruptedGoFrames = (index) => this.interruptedFrames(index);
     running.termination.atEnd.add(() => (this.state = 'ended'));
     instance.attach(this.imports());
     const added = hasAssertions(this.build) ? { [ASSERTIONS_VARIABLE]: ASSERTIONS_DEVICE } : {};
@@ -143,6 +147,12 @@ export class GoProcess {
       this.state = 'blocked';
     }
     return parseGoroutines(this.listings.goroutines, this.build.packages);
+  }
+
+  private interruptedFrames(index: number): readonly string[] {
+    this.runningStack = '';
+    this.instance.printRunning(index);
+    return ownFrames(framesIn(this.runningStack), this.build.packages).slice(0, MAX_FRAMES).map(shortFrame);
   }
 
   private imports(): Imports {

@@ -40,6 +40,11 @@ export function isBlocked({ own, reason }: Goroutine): boolean {
   return own !== null && INTERNAL_WAIT.test(reason);
 }
 
+/** Whether a goroutine waits for something that takes no long time in a healthy program. */
+export function isSuspicious({ reason }: Goroutine): boolean {
+  return SUSPICIOUS.test(reason);
+}
+
 /** Whether the project's code has called a function of package testing, such as `t.Log` or `t.Run`, that has not returned. */
 export function isInTesting({ frames, own }: Goroutine): boolean {
   return own !== null && frames.slice(0, frames.indexOf(own)).some(({ name }) => name.startsWith('testing.'));
@@ -82,7 +87,7 @@ export function describeGoroutines(shown: readonly Goroutine[], all = shown): re
     groups.set(key, group);
     group.size += 1;
   }
-  const rank = ({ reason }: Goroutine): number => Number(SUSPICIOUS.test(reason));
+  const rank = (goroutine: Goroutine): number => Number(isSuspicious(goroutine));
   return [...groups.values()]
     .sort((a, b) => rank(b.first) - rank(a.first))
     .flatMap(({ first, size }) => {
@@ -110,7 +115,8 @@ export function formatTestLine({ frames, own }: Goroutine): string {
   return frame === undefined || frame === own ? '' : `, called from ${shortPlace(frame.place)}`;
 }
 
-function placeOf({ own, frames, reason }: Goroutine): string {
+/** Describes where a goroutine waits, and for what. */
+export function placeOf({ own, frames, reason }: Goroutine): string {
   const frame = own ?? frames.at(-1);
   return `${frame === undefined ? 'a goroutine' : shortFrame(frame)} ${reason === 'runnable' ? 'is' : 'in'} ${reason}`;
 }

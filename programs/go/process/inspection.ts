@@ -30,10 +30,10 @@ export function pendingTimers(memory: GoMemory, layout: Layout): readonly Server
 }
 
 /** What the runtime prints, as `overlay/runtime/inspect.go` numbers it. */
-const SUBJECTS = ['output', 'goroutines', 'callers', 'stop'] as const;
+const SUBJECTS = ['output', 'goroutines', 'callers', 'stop', 'running'] as const;
 
 /** The functions that receive the lists which are not kept. */
-type Receivers = Readonly<Record<'callers' | 'stop', (text: string) => void>>;
+type Receivers = Readonly<Record<'callers' | 'stop' | 'running', (text: string) => void>>;
 
 /** Separates the lists that the runtime prints for the host from the program's own output. */
 export class Listings {

@@ -17,7 +17,9 @@ interface WasmInstance {
     /** Each runs the program until all its goroutines are blocked, or it exits. */
     run(argumentCount: number, argumentArray: number): void;
     resume(): void;
-    /** Only a test binary has this counter. */
+    getsp(): number;
+    /** Only a test binary has this function of `overlay/for-tests/runtime/running.go`, and this counter. */
+    printRunning?(index: number, stackPointer: number): void;
     readonly [JUMP_COUNTER]?: { value: bigint };
   };
 }
@@ -72,6 +74,8 @@ export class GoInstance {
   /** An instance's imports are fixed, so each calls through a slot, which `attach` and `detach` redirect. */
   private readonly slots: { readonly module: string; readonly name: string; call: HostFunction }[] = [];
   private hostCalls = 0;
+  /** The number of imported functions, which precede the module's own in its indexes. */
+  private readonly importCount: number;
 
   constructor(module: object) {
     const imports: Record<string, Record<string, HostFunction>> = {
@@ -86,6 +90,7 @@ export class GoInstance {
         return slot.call(...values);
       };
     }
+    this.importCount = wasm.Module.imports(module).length;
     this.instance = new wasm.Instance(module, imports);
     this.reserved = this.memory.length;
   }
@@ -98,6 +103,12 @@ export class GoInstance {
   get usage(): Usage {
     const jumps = Number(this.instance.exports[JUMP_COUNTER]?.value ?? 0);
     return { jumps, hostCalls: this.hostCalls, memoryBytes: this.reserved };
+  }
+
+  /** Makes a test binary print the stack of its interrupted code. `index` is that of the innermost function. */
+  printRunning(index: number): void {
+    const { exports } = this.instance;
+    exports.printRunning?.(index - this.importCount, exports.getsp());
   }
 
   /** Directs the module's imports to the host functions of a process. */

@@ -18,7 +18,12 @@ function processAfter(steps: string, end: object) {
   }
   const list = { goroutines: [], hasTimers: false };
   const clean = { stoppedBy: null, exitCode: 0, panic: null, violation: null, list, virtualMicros: 0 };
-  return { ended: { tracker, leaks: { leaked: [], undecided: [] }, end: { ...clean, ...end } }, tests };
+  const watches = {
+    leaks: { leaked: [], undecided: [] },
+    lateTimers: { affected: new Map() },
+    usualWaits: [],
+  };
+  return { ended: { tracker, ...watches, end: { ...clean, ...end } }, tests };
 }
 
 const kindOf = ({ outcome }: TrackedOutcome): string =>
@@ -65,4 +70,16 @@ it('names the companions whose failures have failed the process of a test that h
     kind: 'failed',
     summary: 'The test itself has not failed, but others in its process have: B.',
   });
+});
+
+it.each([
+  ['A begins, A failed, B begins, B failed', ['B', 'C']],
+  [`${PARALLEL}, B fails, A failed, B failed`, ['A', 'C']],
+  ['A begins, A passed, B begins', []],
+])('knows the tests that come after the first failure of: %s', (steps, expected) => {
+  const { ended, tests } = processAfter(steps, {});
+
+  expect(tests.filter((test) => ended.tracker.followsFailure(test)).map(({ name }) => name)).toEqual(
+    expected,
+  );
 });

@@ -1,5 +1,7 @@
 import type { TestFailureKind, TestOutcome } from '../../../reports/go-test/test-results.ts';
+import { placeOf } from '../process/goroutines.ts';
 import type { Goroutine } from '../process/goroutines.ts';
+import type { LateTimers } from './late-timers.ts';
 import type { LeakWatch } from './leak-watch.ts';
 import type { FailureMoment } from './switch-log.ts';
 import { isTimeout, outcomeOf, stuckGoroutines } from './test-outcome.ts';
@@ -10,6 +12,9 @@ import type { TestTracker, TrackedTest } from './test-tracker.ts';
 export interface EndedProcess {
   readonly tracker: TestTracker;
   readonly leaks: Pick<LeakWatch, 'leaked' | 'undecided'>;
+  readonly lateTimers: Pick<LateTimers, 'affected'>;
+  /** The places at which goroutines have waited at the end of a passing run. */
+  readonly usualWaits: readonly string[];
   readonly end: ProcessEnd;
 }
 
@@ -104,11 +109,22 @@ function lastStops(stuck: readonly Goroutine[], tracker: TestTracker): readonly 
   return [...byPlace.values()].sort((a, b) => a - b).slice(-MAX_STUCK_PLACES);
 }
 
+/** The places of the goroutines that have waited since before a test began, unless a failed test has left them. */
+function earlierWaits({ tracker, end }: EndedProcess, test: TrackedTest): readonly string[] {
+  return end.list.goroutines
+    .filter(({ id }) => {
+      const owner = tracker.ownerOf(id);
+      return (owner === undefined || owner.state === 'passed') && tracker.lastStopOf(id) <= test.beganAt;
+    })
+    .map(placeOf);
+}
+
 function evaluate(
-  { tracker, leaks, end }: EndedProcess,
+  ended: EndedProcess,
   test: TrackedTest,
   { isBlamed, hasAllOutput }: { readonly isBlamed: boolean; readonly hasAllOutput: boolean },
 ): TrackedOutcome {
+  const { tracker, leaks, lateTimers, usualWaits, end } = ended;
   const owns = (goroutine: number): boolean => tracker.ownerOf(goroutine) === test;
   const leaked = leaks.leaked.filter(({ id }) => owns(id));
   const hasFailed = test.hasFailed || (!isBlamed && test.firstFailure !== null);
@@ -122,6 +138,8 @@ function evaluate(
     owns,
     leaked,
     mayLeak: leaks.undecided.some(({ id }) => owns(id)),
+    usualWaits: new Set(isBlamed ? [...usualWaits, ...earlierWaits(ended, test)] : []),
+    hadLateTimers: lateTimers.affected.has(test),
   };
   const outcome = outcomeOf(view);
   const moment = momentOf(outcome.kind === 'failed' ? outcome.failure : null, view, tracker, test);

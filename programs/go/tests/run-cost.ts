@@ -16,6 +16,9 @@ export function costOf({ jumps, hostCalls, memoryBytes }: Usage, events: number)
 /** The cost of a process that Lockstep has had to stop. Its counts may depend on the machine's speed or stack size. */
 export const COST_IF_STOPPED = 100;
 
+/** The cost of a process that has reached the default limit of CPU time for one step. */
+export const COST_OF_RUNAWAY = 10_000;
+
 /** The cost at which a command without `--seeds` gives up one run of a test, unless this share of its timeout has passed. */
 const LIMIT = { cost: 50_000, shareOfTimeout: 0.01 };
 

@@ -1,18 +1,19 @@
 import { createHash } from 'node:crypto';
 import type { TestRun } from '../../../reports/go-test/test-results.ts';
 import { ImpureProcessError, createWorld } from '../../../sim/index.ts';
-import type { ProcessTypes, World } from '../../../sim/index.ts';
+import type { Micros, ProcessTypes, World } from '../../../sim/index.ts';
 import { BoundaryError } from '../../runtime/boundary-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import type { UnsettledRun } from '../../runtime/settle.ts';
 import type { GoBuild } from '../compile/build.ts';
+import { placeOf } from '../process/goroutines.ts';
 import type { GoroutineList } from '../process/goroutines.ts';
 import { GoPanic } from '../process/output.ts';
 import { processesOf } from '../process/processes.ts';
 import { ModuleFiles } from './module-files.ts';
 import { sharedOutcomes, soleOutcome } from './process-outcomes.ts';
 import type { TrackedOutcome } from './process-outcomes.ts';
-import { COST_IF_STOPPED, TOO_EXPENSIVE, costOf, isTooExpensive } from './run-cost.ts';
+import { COST_IF_STOPPED, COST_OF_RUNAWAY, TOO_EXPENSIVE, costOf, isTooExpensive } from './run-cost.ts';
 import { SYSTEM_FILES, TEST_BINARY, TEST_ENVIRONMENT, testSpec } from './test-machine.ts';
 import type { ProcessEnd } from './test-outcome.ts';
 import type { PackageFolders } from './test-packages.ts';
@@ -45,6 +46,8 @@ export interface TestInvocation extends TestProcessOptions {
   readonly subjects: Subjects;
   /** Whether the run is given up if it costs too much. */
   readonly limitsCost: boolean;
+  /** The {@link ProcessResult.waits} of a passing run, which the report of a hang leaves out. */
+  readonly usualWaits: readonly string[];
   readonly seed: number | string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -57,11 +60,19 @@ export interface ProcessResult {
     readonly name: string | null;
     /** Whether the test has ended the process before the others were done. */
     readonly endsProcess: boolean;
+    /** Whether another test of the process had failed before. */
+    readonly followsFailure: boolean;
     readonly run: Omit<TestRun, 'realMs' | 'selection'>;
   }[];
   /** All tests of the binary, and those that `-test.list` selects. */
   readonly compiled: readonly string[];
   readonly listed: readonly string[];
+  /** See {@link TestRun.cost}. */
+  readonly cost: number;
+  /** The tests that have not passed after timers were late, and how long each had been running before the first. */
+  readonly delayed: readonly { readonly name: string; readonly after: Micros }[];
+  /** With `listsWaits`, the places at which goroutines have waited at the exit. */
+  readonly waits: readonly string[];
 }
 
 /** One process of a test binary, as the only node of a run. The run ends when it exits. */
@@ -122,23 +133,30 @@ export class RunningTest implements UnsettledRun {
     process.collectLacks();
     const { tracker, listed } = process;
     const result = this.world.result();
-    const isStopped =
-      stoppedBy !== null || (result.violation !== null && process.go.output.crash.length === 0);
+    const violation = process.go.output.crash.length === 0 ? result.violation : null;
+    const isRunaway = violation !== null && violation.property !== 'assertions-hold';
+    const counted = stoppedBy === null ? costOf(process.go.usage, this.view.events) : COST_IF_STOPPED;
+    const cost = isRunaway ? COST_OF_RUNAWAY : counted;
     const hash = createHash('sha256').update(result.hash);
     for (const line of [...tracker.output, ...process.go.output.crash]) hash.update(`${line}\n`);
     const common = {
       seed: invocation.seed,
       processors: invocation.processors,
       virtualMicros: this.view.now,
-      cost: isStopped ? COST_IF_STOPPED : costOf(process.go.usage, this.view.events),
+      cost,
       hash: hash.digest('hex').slice(0, 16),
     };
     const runs = this.outcomes(process, this.isGivenUp ? TOO_EXPENSIVE : stoppedBy).map((each) => ({
       name: each.test === tracker.outside ? null : each.test.name,
       endsProcess: each.endsProcess,
+      followsFailure: tracker.followsFailure(each.test),
       run: { ...common, ...this.detailsOf(process, each) },
     }));
-    return { runs, compiled: [...tracker.tests.keys()], listed };
+    const delayed = [...process.lateTimers.affected].flatMap(([{ name, hasFailed, isUnfinished }, after]) =>
+      hasFailed || isUnfinished ? { name, after } : [],
+    );
+    const waits = invocation.listsWaits ? [...new Set(this.list.goroutines.map(placeOf))] : [];
+    return { runs, compiled: [...tracker.tests.keys()], listed, cost, delayed, waits };
   }
 
   /** A test that has failed runs to its end, so that its replay has the same hash. */
@@ -160,9 +178,9 @@ export class RunningTest implements UnsettledRun {
   }
 
   private outcomes(process: TestProcess, stoppedBy: string | null): readonly TrackedOutcome[] {
-    const { tracker, leaks } = process;
-    const { subjects } = this.invocation;
-    const ended = { tracker, leaks, end: this.endOf(process, stoppedBy) };
+    const { tracker, leaks, lateTimers } = process;
+    const { subjects, usualWaits } = this.invocation;
+    const ended = { tracker, leaks, lateTimers, usualWaits, end: this.endOf(process, stoppedBy) };
     if (subjects.kind === 'none') return [soleOutcome(ended, tracker.outside)];
     // A process that fails in `init` has not announced its tests.
     if (subjects.kind === 'one') return [soleOutcome(ended, tracker.addTest(subjects.name))];

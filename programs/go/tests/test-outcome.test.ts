@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
+import { placeOf } from '../process/goroutines.ts';
 import type { Goroutine } from '../process/goroutines.ts';
 import { GoPanic } from '../process/output.ts';
 import { outcomeOf } from './test-outcome.ts';
@@ -23,6 +24,8 @@ function outcomeWith(changes: Partial<EndedTest>): ReturnType<typeof outcomeOf> 
     owns: () => true,
     leaked: [],
     mayLeak: false,
+    usualWaits: new Set(),
+    hadLateTimers: false,
     virtualMicros: 600 * SECOND,
     packages: new Set(),
     ...changes,
@@ -104,4 +107,24 @@ it('passes no test with any output and an exit code other than 0', () => {
     expect(outcomeWith({ output, failedAt, exitCode: 1 }).kind).toBe('failed');
   });
   fc.assert(property, { seed: 1 });
+});
+
+it("leaves the usual waits out of a hang, apart from the test's own goroutine and those that may block it", () => {
+  const goroutines = ['chan receive', 'select', 'chan send', 'sleep', 'IO wait'].map((reason, id) =>
+    goroutine({ id, reason }),
+  );
+  const usualWaits = new Set(goroutines.slice(0, -1).map(placeOf));
+  const outcome = outcomeWith({
+    state: 'running',
+    exitCode: null,
+    list: { goroutines, hasTimers: false },
+    usualWaits,
+  });
+
+  expect(JSON.stringify(outcome).match(/(?<= in )[\w ]+(?= for)|\d other goroutines/g)).toEqual([
+    'chan send',
+    'chan receive',
+    'IO wait',
+    '2 other goroutines',
+  ]);
 });

@@ -1,10 +1,10 @@
 import type { TestFailureKind, TestOutcome } from '../../../reports/go-test/test-results.ts';
-import { count, durationOfMicros } from '../../../sim/format/text/number-format.ts';
+import { count, durationOfMicros, formatCount } from '../../../sim/format/text/number-format.ts';
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, Violation } from '../../../sim/index.ts';
 import { formatFrame, ownFrames, shortPlace } from '../process/frames.ts';
 import type { Frame } from '../process/frames.ts';
-import { describeGoroutines, isBlocked, isInTesting } from '../process/goroutines.ts';
+import { describeGoroutines, isBlocked, isInTesting, isSuspicious, placeOf } from '../process/goroutines.ts';
 import type { Goroutine, GoroutineList } from '../process/goroutines.ts';
 import type { GoPanic } from '../process/output.ts';
 import type { TestState } from './test-tracker.ts';
@@ -38,10 +38,17 @@ export interface EndedTest extends ProcessEnd {
   /** Its goroutines that are blocked forever, and whether that is unknown of another. */
   readonly leaked: readonly Goroutine[];
   readonly mayLeak: boolean;
+  /** The places at which goroutines also wait if the test does not hang, as {@link placeOf} describes them. */
+  readonly usualWaits: ReadonlySet<string>;
+  /** Whether timers have been late, because it was blocked while the goroutines of earlier tests worked. */
+  readonly hadLateTimers: boolean;
 }
 
 /** The limits of what a failure shows: lines before it, its messages, the lines of each, and frames or goroutines. */
 const SHOWN = { context: 8, messages: 5, messageLines: 30, places: 12 };
+
+const LATE_TIMERS =
+  'While the test was blocked, goroutines of earlier tests kept running, so timers were made late.';
 
 /** The first line of a message of `t.Log` or `t.Error`. */
 const MESSAGE = /^\s+(\S+\.go:\d+): /;
@@ -80,10 +87,9 @@ export function outcomeOf(ended: EndedTest): TestOutcome {
     const clues = (violation.clues ?? []).flatMap(({ label, lines }) =>
       lines.map((line) => `${label} ${line}`),
     );
-    return failed(kind, violation.message, [
-      ...clues,
-      ...(violation.remedy === undefined ? [] : [violation.remedy]),
-    ]);
+    const [, line] = /^running .* \((\S+\.go:\d+)\)$/.exec(clues[0] ?? '') ?? [];
+    const remedy = violation.remedy === undefined ? [] : [violation.remedy];
+    return failed(kind, violation.message, [...clues, ...remedy], line);
   }
   if (isTimeout(ended)) return timeoutOf(ended);
   if (panic !== null) {
@@ -136,14 +142,14 @@ function lineOf(frame: Frame | null | undefined): string | undefined {
   return frame ? shortPlace(frame.place) : undefined;
 }
 
-/** The line at which the oldest of some goroutines waits. That is the test's own goroutine, if it is among them. */
-function lineOfOldest(goroutines: readonly Goroutine[]): string | undefined {
-  return lineOf(goroutines.toSorted((a, b) => a.id - b.id)[0]?.own);
+/** The oldest of some goroutines. That is the test's own goroutine, if it is among them. */
+function oldestOf(goroutines: readonly Goroutine[]): Goroutine | undefined {
+  return goroutines.toSorted((a, b) => a.id - b.id)[0];
 }
 
 /** A timeout is a deadlock if nothing has happened for most of the time, and no goroutine sleeps. */
 function timeoutOf(ended: EndedTest): TestOutcome {
-  const { list, virtualMicros, owns } = ended;
+  const { list, virtualMicros, owns, usualWaits } = ended;
   // A parallel test that has yet to continue only waits for the one that hangs.
   const own = list.goroutines.filter(
     (each) => each.own !== null && !each.frames.some(({ name }) => name === 'testing.(*T).Parallel'),
@@ -153,14 +159,25 @@ function timeoutOf(ended: EndedTest): TestOutcome {
   const summary = isDeadlock
     ? `Deadlock: all goroutines are blocked after ${durationOfMicros(virtualMicros - quiet)}.`
     : `The test has not ended within ${durationOfMicros(virtualMicros)} of virtual time.`;
+  const ofTest = own.filter((each) => owns(each.id) && !isInTesting(each));
+  const holders = new Set(own.flatMap((each) => each.holders.map(({ id }) => id)));
+  const oldest = oldestOf(ofTest);
+  const shown = own.filter(
+    (each) => each === oldest || isSuspicious(each) || holders.has(each.id) || !usualWaits.has(placeOf(each)),
+  );
+  const omitted = own.length - shown.length;
+  const notes = [
+    ...(omitted === 0 ? [] : [`… ${formatCount(omitted, 'other goroutine')}, waiting as without this hang`]),
+    ...(ended.hadLateTimers ? [LATE_TIMERS] : []),
+  ];
   // The test's own goroutines come first.
-  const groups = [own.filter(({ id }) => owns(id)), own.filter(({ id }) => !owns(id))];
+  const groups = [shown.filter(({ id }) => owns(id)), shown.filter(({ id }) => !owns(id))];
   const places = limited(groups.flatMap((group) => describeGoroutines(group, list.goroutines)));
   return failed(
     isDeadlock ? 'deadlock' : 'timeout',
     summary,
-    [...indented(places), ...titled('output:', excerptOf(ended))],
-    lineOfOldest(own.filter((each) => owns(each.id) && !isInTesting(each))),
+    [...indented([...places, ...notes]), ...titled('output:', excerptOf(ended))],
+    lineOf(oldest?.own),
   );
 }
 
@@ -172,7 +189,7 @@ function leaksOf({ list: { goroutines }, leaked, mayLeak }: EndedTest): TestOutc
     'leak',
     `Leak: ${subject} blocked forever after the test.`,
     indented(limited(describeGoroutines(leaked, goroutines))),
-    lineOfOldest(leaked),
+    lineOf(oldestOf(leaked)?.own),
   );
 }
 

@@ -6,6 +6,7 @@ import type { GoProcess, ProcessOptions } from '../process/go-process.ts';
 import { parseGoroutines } from '../process/goroutines.ts';
 import type { Imports } from '../process/instances.ts';
 import { formatStrategy } from '../process/scheduler.ts';
+import { LateTimers } from './late-timers.ts';
 import { LeakWatch } from './leak-watch.ts';
 import { SwitchLog } from './switch-log.ts';
 import type { Stop } from './switch-log.ts';
@@ -23,6 +24,10 @@ export interface TestProcessOptions {
   readonly checksLeaks: boolean;
   /** See {@link SwitchLog}. */
   readonly failures: readonly number[];
+  /** Whether timers may be late. See {@link LateTimers}. */
+  readonly delaysTimers: boolean;
+  /** Whether the goroutines are listed at the exit. */
+  readonly listsWaits: boolean;
 }
 
 /**
@@ -33,6 +38,7 @@ export class TestProcess {
   readonly go: GoProcess;
   readonly tracker = new TestTracker();
   readonly switches: SwitchLog;
+  readonly lateTimers: LateTimers;
   readonly leaks = new LeakWatch((goroutine) => this.tracker.ownerOf(goroutine) !== undefined);
   /** The tests that `-test.list` selects. */
   readonly listed: string[] = [];
@@ -54,16 +60,22 @@ export class TestProcess {
   ) {
     this.options = options;
     this.switches = new SwitchLog(options.failures);
+    this.lateTimers = new LateTimers(options.timeout);
     this.go = create({
       processors: options.processors,
       imports: { tests: this.imports() },
-      minTimerDelay: () => this.leaks.minTimerDelay,
+      minTimerDelay: () =>
+        Math.max(this.leaks.minTimerDelay, this.lateTimers.minDelay(this.tracker.runningTests, this.now)),
       onLine: (_stream, line) => this.tracker.addLine(withOriginalNames(line)),
       onStop: (listing) => {
         const [goroutine] = parseGoroutines(listing, packages).goroutines;
         if (goroutine !== undefined) this.switches.add({ ...this.stop, goroutine });
       },
     });
+  }
+
+  private get now(): Micros {
+    return this.go.linux.running.kernel.now;
   }
 
   start(): void {
@@ -102,10 +114,12 @@ export class TestProcess {
       runs: (id) => {
         tracker.goroutineRuns(id);
         this.switches.goroutineRuns(tracker.now);
+        if (this.options.delaysTimers) this.lateTimers.goroutineRuns(tracker.ownerOf(id), this.now);
       },
       // `AllocsPerRun` takes all processors but one away, so that no other goroutine allocates meanwhile.
       countsAllocations: (begins) => this.go.steering.setPreemption(begins === 0),
       stops: (hasEnded) => Number(this.handleStop(hasEnded === 1)),
+      wantsWaits: () => Number(this.options.listsWaits),
       leakWait: (exitCode) => this.nextLeakRound(exitCode) * 1000,
     };
   }
@@ -119,7 +133,10 @@ export class TestProcess {
     if (event === 'begins') go.steering.beginTest();
     // Tests that never wait would otherwise add up to one step that is too long. Only `fails` can repeat forever.
     if (event !== 'fails') beat(true);
-    if (event === 'begins' || event === 'continues') this.progressAt = go.linux.running.kernel.now;
+    if (event === 'begins' || event === 'continues') {
+      this.progressAt = this.now;
+      this.lateTimers.restart(this.now);
+    }
     if (test.firstFailure === null) this.schedules.set(test, formatStrategy(go.steering.strategy));
     tracker.record(test, event);
     return true;
@@ -141,7 +158,7 @@ export class TestProcess {
     const { go } = this;
     if (!this.options.checksLeaks || !this.tracker.hasRunAll) return 0;
     this.pendingExitCode ??= exitCode;
-    return this.leaks.next(go.goroutines(go.linux.running.kernel.now), go.steering.points);
+    return this.leaks.next(go.goroutines(this.now), go.steering.points);
   }
 
   private checkDeadline(): void {

@@ -56,10 +56,13 @@ export class TestTracker {
   hasRunAll = false;
   /** The number of tests that have begun. */
   begun = 0;
+  /** The tests that have failed, in the order of their first failures. */
+  private readonly failed = new Set<TrackedTest>();
   /** The running tests, in the order in which they have begun or continued. */
   private running: readonly TrackedTest[] = [];
   private latest: TrackedTest | null = null;
-  private readonly goroutines = new Map<number, { test: TrackedTest; stoppedAt: number }>();
+  private readonly owners = new Map<number, TrackedTest>();
+  private readonly lastStops = new Map<number, number>();
   /** The id of the running goroutine; 0 between two. */
   private current = 0;
   private stops = 0;
@@ -79,12 +82,18 @@ export class TestTracker {
   }
 
   ownerOf(goroutine: number): TrackedTest | undefined {
-    return this.goroutines.get(goroutine)?.test;
+    return this.owners.get(goroutine);
   }
 
-  /** The value of {@link Moment.stops} after the last stop of a test's goroutine. */
+  /** The value of {@link Moment.stops} after the last stop of a goroutine, or at its creation. */
   lastStopOf(goroutine: number): number {
-    return this.goroutines.get(goroutine)?.stoppedAt ?? 0;
+    return this.lastStops.get(goroutine) ?? 0;
+  }
+
+  /** Whether another test has failed before this one did, or at all if this one has no failed check. */
+  followsFailure(test: TrackedTest): boolean {
+    const [first = test] = this.failed;
+    return first !== test;
   }
 
   /** Returns the test of a name, and adds it if it is new. */
@@ -95,7 +104,10 @@ export class TestTracker {
   }
 
   record(test: TrackedTest, event: TestEventKind): void {
-    if (event === 'fails' || event === 'failed') test.firstFailure ??= this.now;
+    if (event === 'fails' || event === 'failed') {
+      test.firstFailure ??= this.now;
+      this.failed.add(test);
+    }
     if (event === 'fails') {
       test.failedAt.push({ own: test.output.length, all: this.output.length });
       return;
@@ -126,7 +138,8 @@ export class TestTracker {
 
   goroutineCreated(id: number): void {
     const test = this.activeTests.at(-1) ?? this.ownerOf(this.current) ?? this.latest;
-    if (test !== null) this.goroutines.set(id, { test, stoppedAt: this.stops });
+    if (test !== null) this.owners.set(id, test);
+    this.lastStops.set(id, this.stops);
   }
 
   goroutineRuns(id: number): void {
@@ -135,9 +148,8 @@ export class TestTracker {
 
   goroutineStops(hasEnded: boolean): void {
     this.stops += 1;
-    const known = this.goroutines.get(this.current);
-    if (hasEnded) this.goroutines.delete(this.current);
-    else if (known !== undefined) known.stoppedAt = this.stops;
+    if (hasEnded) for (const map of [this.owners, this.lastStops]) map.delete(this.current);
+    else this.lastStops.set(this.current, this.stops);
     this.current = 0;
   }
 
@@ -146,7 +158,8 @@ export class TestTracker {
     if (this.latest === null) this.outside.lacks.clear();
     this.latest = test;
     if (test.state === 'waiting') [test.beganAt, this.begun] = [this.stops, this.begun + 1];
-    this.goroutines.set(this.current, { test, stoppedAt: this.stops });
+    this.owners.set(this.current, test);
+    this.lastStops.set(this.current, this.stops);
     // Another goroutine has printed the announcement.
     test.output.push(`=== RUN   ${test.name}`);
   }

@@ -134,7 +134,7 @@ function stopStep(exceeded: Alarm): boolean {
     program.sourceLocations?.machineLocation(frame.getFileName() ?? '', frame.getLineNumber() ?? 0, 1),
   );
   const isGo = program.goroutines !== null;
-  const lines = isGo ? wasmFunctions(frames) : formatFrames(program, own);
+  const lines = isGo ? goFrames(program, frames) : formatFrames(program, own);
   const clues = lines.length === 0 ? [] : [{ label: 'running', lines }];
   program.termination.failRun(exceeded === 'memory' ? outOfMemory(clues) : endlessLoop(clues, isGo));
   const isCritical = isLeavingStep() || watching[0] === 0 || CRITICAL.test(frames[0]?.getFileName() ?? '');
@@ -200,12 +200,15 @@ function formatFrames(
     .filter((line) => line !== '');
 }
 
-/** Names the innermost functions of a Go program, outside its runtime. WebAssembly has no lines for them. */
-function wasmFunctions(frames: readonly NodeJS.CallSite[]): readonly string[] {
-  return frames
-    .flatMap((frame) =>
-      frame.getFileName()?.startsWith('wasm:') === true ? (frame.getFunctionName() ?? []) : [],
-    )
+/** Describes where a Go program is. If Go cannot tell, this names the innermost functions outside its runtime, without lines. */
+function goFrames(program: RunningProgram, frames: readonly NodeJS.CallSite[]): readonly string[] {
+  const inWasm = frames.filter((frame) => frame.getFileName()?.startsWith('wasm:') === true);
+  const innermost: { toString(): string } = inWasm[0] ?? '';
+  const [, index] = /wasm-function\[(\d+)\]/.exec(innermost.toString()) ?? [];
+  const located = index === undefined ? [] : (program.interruptedGoFrames?.(Number(index)) ?? []);
+  if (located.length > 0) return located;
+  return inWasm
+    .flatMap((frame) => frame.getFunctionName() ?? [])
     .filter((name) => !/^(?:runtime\.|wasm_)/.test(name))
     .slice(0, MAX_REPORTED_FRAMES);
 }
