@@ -1,6 +1,7 @@
 import type { RunFiles } from '../reports/index.ts';
 import type { Subject } from '../experiments/probes/probe.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
+import type { MissingHost } from '../programs/api/simulation.ts';
 import type { Cause } from './causes/causes.ts';
 import type { CheckShard } from './shard.ts';
 import { resultOf, verdictOf } from '../reports/verdict/verdict.ts';
@@ -98,6 +99,8 @@ export interface CheckReport {
   readonly unracedPairs?: readonly UnracedPair[];
   /** The registered routes that may change data, and that no test calls. They do not affect the verdict. */
   readonly untestedRoutes?: readonly string[];
+  /** In the simulation: the hosts that requests have called, and that no node stands for. */
+  readonly missingHosts?: readonly MissingHost[];
   readonly changes?: ReportedChanges;
   /** The major findings that are not accepted, the most severe first. */
   readonly findings: readonly (ProvenFinding | ConfirmedFinding)[];
@@ -137,14 +140,6 @@ export interface CheckReport {
   readonly shard: (CheckShard & { readonly probesElsewhere: number }) | null;
   readonly isInterrupted: boolean;
   readonly realMs: number;
-}
-
-/** Groups the findings that share a cause. */
-export function byCause({ findings }: CheckReport): readonly (readonly [MajorFinding, ...MajorFinding[]])[] {
-  return findings.flatMap((finding) => {
-    const [first, ...others] = findings.filter(({ causeIds }) => causeIds[0] === finding.causeIds[0]);
-    return first === finding ? [[first, ...others] as const] : [];
-  });
 }
 
 /** The routes that were not checked in full. */

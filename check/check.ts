@@ -181,6 +181,7 @@ async function searched(
       acceptFile: acceptFileOf(loaded.path),
       backgroundTables: search.background.tables,
       uncompared: [...search.background.uncompared, ...results.noise],
+      missingHosts: dispatcher.missingHosts,
       notes: [],
       experiments: dispatcher.experiments,
       shard: shard === null ? null : { ...shard, probesElsewhere: search.elsewhere },

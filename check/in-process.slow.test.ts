@@ -1,15 +1,18 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import ts from 'typescript6';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
 import type { Survey } from '../experiments/probes/survey.ts';
 import { writeTree } from '../programs/testing/temporary-project.ts';
+import { plainPaint } from '../reports/index.ts';
 import { NO_METER, NO_PROGRESS } from '../runner/host/progress.ts';
 import type { WorkPlan } from '../runner/host/progress.ts';
 import type { ProvenFinding } from './check-report.ts';
 import { USUAL_SYSTEM, check } from './check.ts';
 import type { CheckRequest } from './check.ts';
 import { recordingPathOf, writeTestRecording } from './record/recording-file.ts';
+import { checkSummary } from './report/check-summary.ts';
 import { loadChecked, localWorker } from './search/check-threads.ts';
 import { stepOf } from './search/testing/scripted-search.ts';
 
@@ -37,14 +40,15 @@ const REQUEST: CheckRequest = {
   inPlace: null,
 };
 
-function project({ app = `program('../app.cjs')`, requests = '', flow = '' } = {}) {
+function project({ app = `program('../app.cjs')`, requests = '', flow = '', files = {} } = {}) {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
   const pathOf = (file: string): string => join(sandbox.directory, file);
   writeTree(sandbox.directory, {
     'app.cjs': SERVICE,
     'summary.md': '',
-    [USUAL_SYSTEM]: `import { always, defineSystem, httpClient, program } from 'lockstep';
+    ...files,
+    [USUAL_SYSTEM]: `import { always, defineSystem, httpClient, httpService, program } from 'lockstep';
       export default defineSystem({
         nodes: { app: ${app}, client: httpClient() }, ${requests}
         properties: [always('nothing', () => true)],
@@ -184,4 +188,47 @@ it('keeps the service of a worker alive between tasks, within the limits of each
   expect(await series({ forMs: 0 })).toEqual([]);
   worker.stop();
   expect(await series()).toEqual([]);
+});
+
+it('names a host that the simulation lacks, with a node that makes the check possible', async () => {
+  const calling =
+    "fetch('http://accounts.test:8084/me').then(() => handle(...args), () => args[1].writeHead(500).end())";
+  const service = SERVICE.replace(
+    /require\('node:http'\)\.createServer\(([^]*)\)\.listen/,
+    (_all, handle) =>
+      `const handle = ${handle}; require('node:http').createServer((...args) => ${calling}).listen`,
+  );
+  const files = { 'app.cjs': service };
+  const report = await check(REQUEST, project({ flow: FLOW, files }).host);
+  const node = checkSummary(report, plainPaint, false).find((line) => line.includes('httpService('));
+  const app = `program('../app.cjs'), ${node?.replace(/,$/, '')}`;
+
+  expect(report.missingHosts).toEqual([{ host: 'accounts.test', port: 8084 }]);
+  expect(await check(REQUEST, project({ flow: FLOW, files, app }).host)).toMatchObject({
+    missingHosts: [],
+    findings: [{ id: 'repeat PUT /limit' }],
+  });
+});
+
+it("gives no call the line of a compiler's helper, and marks that of a lazy query as approximate", async () => {
+  const source = `const db = new (require('node:sqlite').DatabaseSync)('/tmp/app.db');
+    db.exec('create table if not exists limits (daily int); create table if not exists names (daily int)');
+    const { eager, lazy } = require('orm');
+    require('node:http').createServer(async (request, response) => {
+      await eager(db, 'insert into limits values (1)');
+      await lazy(db, 'insert into names values (1)');
+      response.end();
+    }).listen(8080);`;
+  const compilerOptions = { target: 'es2016', inlineSourceMap: true };
+  const files = {
+    'app.cjs': ts.transpileModule(source, { fileName: 'app.ts', compilerOptions }).outputText,
+    'node_modules/orm/index.js': `exports.eager = (db, text) => new Promise(setImmediate).then(() => db.exec(text));
+      exports.lazy = (db, text) => ({ then: (resolve) => exports.eager(db, text).then(resolve) });`,
+  };
+  const { findings } = await check(REQUEST, project({ flow: FLOW, files }).host);
+  const [eager, lazy] = findings.find(({ kind }) => kind === 'repeat')?.calls ?? [];
+
+  expect(eager.source).toBe('app.ts:5');
+  expect(eager.isApproximate).toBeUndefined();
+  expect(lazy.isApproximate).toBe(true);
 });

@@ -11,7 +11,7 @@ import type { Requests } from './requests.ts';
 import { watchRouter } from './route-patterns.ts';
 import { patchLibraries } from './source-patches.ts';
 import type { Fetch } from './source-patches.ts';
-import { BOUND_CALLBACK } from './stacks.ts';
+import { BOUND_CALLBACK, locateQuery } from './stacks.ts';
 import { useStub } from './stubs.ts';
 
 /**
@@ -30,6 +30,7 @@ export function installFrameworkHooks(requests: Requests): () => boolean {
     route: watchRouter,
     mount: (parent, path, child) => requests.routes.mount(parent, path, child),
     stub: useStub,
+    query: locateQuery,
     bind: (callback) => AsyncResource.bind(callback, BOUND_CALLBACK),
   });
   return () => hasInject;

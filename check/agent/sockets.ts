@@ -162,7 +162,7 @@ export class Sockets {
         const origin: WriteOrigin =
           context === undefined
             ? {}
-            : { request: context.id, stack: locate(context), isOfMiddleware: context.isInEndHook === true };
+            : { request: context.id, ...locate(context), isOfMiddleware: context.isInEndHook === true };
         return write(encodeFrame(origin, bytesOf(args)), callback);
       }
       case 'own server': {

@@ -21,6 +21,8 @@ export interface LibraryHooks {
   mount(parent: object, path: unknown, child: unknown): void;
   /** Uses a stub that has a state. */
   stub(stub: object, use: () => unknown): unknown;
+  /** Receives a lazy query that is being created, and returns it. */
+  query(query: { then: AnyFunction }): unknown;
   /** Ties a function to the running request. */
   bind(callback: AnyFunction): AnyFunction;
 }
@@ -160,6 +162,22 @@ const PATCHES = [
     file: /[\\/]pg-pool[\\/]index\.js$/,
     find: /this\.callback = callback/,
     insert: `this.callback = ${HOOKS}?.bind(callback) ?? callback`,
+  },
+  // A lazy query starts only when it is awaited.
+  {
+    file: /[\\/]knex[\\/]lib[\\/](?:query[\\/](?:query)?builder|raw)\.js$/,
+    find: /this\.client = client;/,
+    insert: `$& ${HOOKS}?.query(this);`,
+  },
+  {
+    file: /[\\/]mongoose[\\/]lib[\\/](?:query|aggregate)\.js$/,
+    find: /^function (?:Query|Aggregate)\(.*\) \{/m,
+    insert: `$& ${HOOKS}?.query(this);`,
+  },
+  {
+    file: /[\\/]runtime[\\/](?:library|binary|client)\.js$/,
+    find: /return(\{(?:get spec\(\)\{[^}]*\},)?then\(.{0,400}?:"PrismaPromise"\})/,
+    insert: `return(${HOOKS}?.query??(query=>query))($1)`,
   },
   // Bluebird runs the callbacks of all promises from one queue, in the context of whichever request has started it.
   {

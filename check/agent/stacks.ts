@@ -1,6 +1,10 @@
 import { createHook, executionAsyncResource } from 'node:async_hooks';
+import { THEN } from '../../experiments/lab/compiled-await.ts';
 import { contexts } from './context.ts';
 import type { RequestContext } from './context.ts';
+import { queryOriginOf, startAt } from './lazy-queries.ts';
+import type { QueryOrigin, RunningFunction } from './lazy-queries.ts';
+import type { WriteOrigin } from './messages/messages.ts';
 import { SourceLines, pathOf } from './source-lines.ts';
 import type { Position } from './source-lines.ts';
 
@@ -67,16 +71,19 @@ interface Frame {
   readonly name: string;
 }
 
-/** The user's frames that have led to each continuation. A request may have several chains of them at once. */
-const origins = new WeakMap<
-  object,
-  { readonly context: RequestContext; readonly frames: readonly Frame[] }
->();
+/** What has led to some code of a request. */
+interface Path extends QueryOrigin {
+  readonly context: RequestContext;
+  /** The user's frames; undefined if none is known. */
+  readonly frames: readonly Frame[] | undefined;
+}
+
+/** The path to each continuation. A request may have several chains of them at once. */
+const origins = new WeakMap<object, Path>();
 const hook = createHook({
   init(_id, type, _trigger, resource: object) {
     const context = CONTINUATIONS.has(type) ? contexts.getStore() : undefined;
-    const frames = context === undefined ? undefined : framesFor(context);
-    if (context !== undefined && frames !== undefined) origins.set(resource, { context, frames });
+    if (context !== undefined) origins.set(resource, pathTo(context));
   },
 });
 let isFinding = false;
@@ -93,20 +100,60 @@ export function findSources(isOn: boolean): void {
 }
 
 /** Returns the user's lines that have led to the running code of a request, the innermost first. */
-export function locate(context: RequestContext): readonly string[] {
-  return isFinding ? (framesFor(context)?.map(({ line }) => line) ?? context.stack) : [];
+export function locate(context: RequestContext): Pick<WriteOrigin, 'stack' | 'createdAt'> {
+  if (!isFinding) return { stack: [] };
+  const { frames, createdAt } = pathTo(context);
+  return { stack: frames ? linesOf(frames) : context.stack, ...(createdAt !== undefined && { createdAt }) };
+}
+
+/** Gives a lazy query the lines of the user's code that is creating it. Returns the query. */
+export function locateQuery<Query extends Parameters<typeof startAt>[0]>(query: Query): Query {
+  const context = isFinding ? contexts.getStore() : undefined;
+  if (context === undefined) return query;
+  const { frames, running } = currentStack();
+  const outermost = frames.at(-1);
+  if (outermost !== undefined && running.some(({ author }) => author === 'user'))
+    startAt(query, linesOf([...frames, ...callersOf(outermost, inheritedPath(context)?.frames ?? [])]));
+  return query;
+}
+
+/** Returns the user's frames, with the callers that await them, and all running functions outside Node and the agent. */
+function currentStack(): { readonly frames: readonly Frame[]; readonly running: readonly RunningFunction[] } {
+  const [frames, running]: [Frame[], RunningFunction[]] = [[], []];
+  for (const site of callSites(MAX_FRAMES)) {
+    const [file, line, column] = [fileOf(site), site.getLineNumber() ?? 0, site.getColumnNumber() ?? 0];
+    if (file === '' || file === OWN_FILE || file.startsWith('node:')) continue;
+    const source = isUserFile(file) ? sources.lineAt({ file, line, column }) : null;
+    const start = `${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
+    const name = site.getFunctionName() ?? '';
+    const author = source !== null ? 'user' : isUserFile(file) ? 'generated' : 'library';
+    if (source !== null) frames.push({ line: source, file, start, name });
+    if (!site.isAsync()) running.push({ file, name, author });
+  }
+  return { frames, running };
+}
+
+function inheritedPath(context: RequestContext): Path | undefined {
+  const origin = origins.get(executionAsyncResource());
+  return origin?.context === context ? origin : undefined;
+}
+
+function pathTo(context: RequestContext): Path {
+  const { frames, running } = currentStack();
+  const inherited = inheritedPath(context);
+  return {
+    context,
+    frames: withCallers(context, frames, inherited?.frames),
+    ...queryOriginOf(running, inherited),
+  };
 }
 
 /** Returns the user's frames on the current stack and their callers, or else those that have led to the running continuation. */
-function framesFor(context: RequestContext): readonly Frame[] | undefined {
-  const frames = callSites(MAX_FRAMES).flatMap((site) => {
-    const [file, line, column] = [fileOf(site), site.getLineNumber() ?? 0, site.getColumnNumber() ?? 0];
-    const source = isUserFile(file) ? sources.lineAt({ file, line, column }) : null;
-    const start = `${site.getEnclosingLineNumber()}:${site.getEnclosingColumnNumber()}`;
-    return source === null ? [] : { line: source, file, start, name: site.getFunctionName() ?? '' };
-  });
-  const origin = origins.get(executionAsyncResource());
-  const inherited = origin?.context === context ? origin.frames : undefined;
+function withCallers(
+  context: RequestContext,
+  frames: readonly Frame[],
+  inherited: readonly Frame[] | undefined,
+): readonly Frame[] | undefined {
   const outermost = frames.at(-1);
   if (outermost === undefined) return inherited;
   // The callers of a query create their own promises before it is sent. They must not displace its line.
@@ -122,7 +169,7 @@ function framesFor(context: RequestContext): readonly Frame[] | undefined {
  * callback that its own file has passed on.
  */
 function callersOf({ file, start, name }: Frame, inherited: readonly Frame[]): readonly Frame[] {
-  if (/\bthen$/.test(name)) return inherited;
+  if (THEN.test(name)) return inherited;
   const resumed = inherited.findIndex((frame) => frame.file === file && frame.start === start);
   return inherited.slice(
     (resumed < 0 ? inherited.findLastIndex((frame) => frame.file === file) : resumed) + 1,

@@ -148,3 +148,24 @@ it('joins the causes of a function that start at one line, although their tables
     ['mails'],
   ]);
 });
+
+it.each([
+  ['the lines that have created them', [6, 7], 'half-done in charge at shop.js (a)'],
+  ['no inherited line', [null, null], 'half-done in POST /orders (a)'],
+])(
+  'derives the cause of lazy queries from %s, and accepts that of their inherited lines too',
+  (_name, lines, id) => {
+    const directory = temporaryProject({ 'shop.js': SHOP });
+    const file = join(directory, 'shop.js');
+    const { defect, ...rest } = halfDone(file, ['a'], [9], [11]);
+    const calls = defect.calls.map((each, at) => ({
+      ...each,
+      createdAt: lines[at] && [`${file}:${lines[at]}`],
+    }));
+    const [causes, finding] = [new Causes(directory), { ...rest, defect: { ...defect, calls } }];
+    const entries = [id, 'half-done in handle at shop.js (a)', 'half-done in notify at shop.js (a)'];
+
+    expect(causeId(causes.of(finding))).toBe(id);
+    expect(entries.map((entry) => causes.isAccepted(finding, [entry]))).toEqual([true, true, false]);
+  },
+);

@@ -1,5 +1,6 @@
 import { resolve } from 'node:path';
 import { relativePath } from '../../reports/paths.ts';
+import { exactStack } from '../../experiments/lab/actor.ts';
 import type { Defect } from '../../experiments/verdict/defect.ts';
 import { shownId } from '../../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
@@ -50,13 +51,13 @@ export class Causes {
 
   /**
    * The function of a cause is the innermost one that contains both calls of the defect: its callers reach both from
-   * one line. For an ignored commit, it is the one that commits, whoever has begun the transaction. Without source lines
+   * one line. For an ignored commit, it is the one that commits, whoever has begun the transaction. Without exact source lines
    * or such a function, the route stands for it, which no other route can share.
    */
   of(finding: CheckFinding): Cause {
     const { functions, directory } = this;
     const { mechanism, tables, calls, route } = finding.defect;
-    const [first = [], second = []] = calls.map(({ stack }) => stack);
+    const [first = [], second = []] = calls.map(exactStack);
     const line =
       mechanism === 'ignored-commit'
         ? second.find((each) => !first.includes(each))
@@ -71,11 +72,18 @@ export class Causes {
     return { mechanism, tables, name: route ?? name, file: '', location };
   }
 
-  /** Whether entries of `check.yaml` accept a finding. Those of release 413a96f4 may blame the holder of an omitted lock. */
+  /**
+   * Whether entries of `check.yaml` accept a finding. Stored ones may blame the holder of an omitted lock, or name the
+   * cause that follows from the inherited lines of lazy queries.
+   */
   isAccepted(finding: CheckFinding, entries: readonly string[]): boolean {
-    return [finding.defect, finding.defect.inLockHolder].some(
-      (defect) => defect !== undefined && this.isCovered(this.of({ ...finding, defect }), entries),
-    );
+    return [finding.defect, finding.defect.inLockHolder ?? []]
+      .flat()
+      .flatMap((defect) => [
+        defect,
+        { ...defect, calls: defect.calls.map(({ shape, stack }) => ({ shape, stack })) },
+      ])
+      .some((defect) => this.isCovered(this.of({ ...finding, defect }), entries));
   }
 
   /** Whether entries of `check.yaml` cover a cause with all of its tables. A function may have left the file of its entry. */

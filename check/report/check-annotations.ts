@@ -2,9 +2,10 @@ import { resolve } from 'node:path';
 import { relativePath } from '../../reports/paths.ts';
 import { plainPaint, printable } from '../../reports/index.ts';
 import type { Host } from '../../runner/host/host.ts';
-import { byCause, checkVerdict } from '../check-report.ts';
+import { checkVerdict } from '../check-report.ts';
 import type { CheckReport, MajorFinding } from '../check-report.ts';
 import { checkSummary } from './check-summary.ts';
+import { groupFindings } from './finding-groups.ts';
 import { findingLines } from './finding-lines.ts';
 
 type Properties = Readonly<Record<string, string>>;
@@ -26,7 +27,7 @@ export function checkAnnotations(
     return hasPassed ? ofData : [...ofData, command('warning', { title }, lines)];
   }
   const root = environment['GITHUB_WORKSPACE'] ?? directory;
-  const ofFindings = byCause(report).map(([finding, ...others]) => {
+  const ofFindings = groupFindings(report.findings).map(([finding, ...others]) => {
     const [title = '', ...lines] = findingLines(finding, plainPaint, false, others);
     const [, path, line = ''] = /^(.*):(\d+)$/s.exec(lineOf(finding) ?? '') ?? [];
     const location = path === undefined ? {} : { file: relativePath(root, resolve(directory, path)), line };

@@ -34,6 +34,7 @@ export function checkDocument(report: CheckReport): object {
     checkedRoutes,
     unchecked,
     ...(report.untestedRoutes !== undefined && { untestedRoutes: report.untestedRoutes }),
+    ...(report.missingHosts?.[0] !== undefined && { missingHosts: report.missingHosts }),
     backgroundTables,
     notes,
     partlyChecked: report.partlyChecked,
@@ -63,12 +64,13 @@ function findingDocument(finding: ReportedFinding | ProvenFinding | ConfirmedFin
       path,
       body: Buffer.from(body, 'latin1').toString(),
     })),
-    calls: calls.map(({ by, connection, transaction, text, source, handler, remark }) => ({
+    calls: calls.map(({ by, connection, transaction, text, source, isApproximate, handler, remark }) => ({
       by,
       connection,
       transaction,
       text,
       source,
+      ...(isApproximate && { isApproximate }),
       ...(handler !== null && { handler }),
       remark,
     })),

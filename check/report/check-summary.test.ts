@@ -125,3 +125,17 @@ it('annotates a pull request with a warning about the data, even if the check ha
     "::warning title=The tests' data::the original has changed",
   ]);
 });
+
+it.each([
+  ['accounts', 8084, "accounts: httpService({ host: 'accounts:8084', routes: {"],
+  ['api.test', 443, "'api-test': httpService({ host: 'api.test', routes: {"],
+  ['mail.test', 587, "'mail-test': smtpService({ host: 'mail.test:587' }),"],
+  ['cache', 6379, 'cache: redis(),'],
+])('names the missing host %s:%i, and the node to add', (host, port, node) => {
+  const report = reportOf({ 'PUT /a': RAN }, { missingHosts: [{ host, port }] });
+
+  expect(summaryOf(report)).toContain(
+    `missing host ${host}:${port} is called, but not simulated; add it to the nodes in system.ts:\n ${node}`,
+  );
+  expect(checkDocument(report)).toMatchObject({ missingHosts: [{ host, port }] });
+});

@@ -1,14 +1,9 @@
 import { count, duration, formatCount, printable } from '../../reports/index.ts';
 import type { Paint } from '../../reports/index.ts';
-import {
-  LEFT_BY_STALL,
-  OUT_OF_EXPERIMENTS,
-  OUT_OF_TIME,
-  byCause,
-  checkVerdict,
-  gapsOf,
-} from '../check-report.ts';
+import { LEFT_BY_STALL, OUT_OF_EXPERIMENTS, OUT_OF_TIME, checkVerdict, gapsOf } from '../check-report.ts';
 import type { CheckReport, UncheckedRoute } from '../check-report.ts';
+import { nodeFor } from '../../programs/api/simulation.ts';
+import { groupFindings } from './finding-groups.ts';
 import { findingLines, table } from './finding-lines.ts';
 import { outcomeLabel } from '../../reports/verdict/verdict-texts.ts';
 
@@ -131,6 +126,15 @@ function notCheckedLines(report: CheckReport, isVerbose: boolean): string[] {
   ];
 }
 
+function missingHostLines({ missingHosts = [], system }: CheckReport): string[] {
+  return missingHosts.flatMap((missing) =>
+    [
+      `${missing.host}:${missing.port} is called, but not simulated; add it to the nodes in ${system}:`,
+      `  ${nodeFor(missing)},`,
+    ].map((line) => printable(line)),
+  );
+}
+
 function notComparedLines({ backgroundTables, ignored, uncompared, acceptFile }: CheckReport): string[] {
   return [
     ...(backgroundTables.length === 0
@@ -152,7 +156,7 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const { outcome } = checkVerdict(report);
   switch (outcome) {
     case 'violated':
-      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(byCause(report).length, 'finding')}${extent}`;
+      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(groupFindings(report.findings).length, 'finding')}${extent}`;
     case 'interrupted':
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven${extent}`;
     case 'vacuous':
@@ -226,6 +230,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
       untestedRoutes.length === 0 ? [] : [untestedRoutes.join(', ')],
     ),
     ...named('not checked', notCheckedLines(report, isVerbose)),
+    ...named('missing host', missingHostLines(report)),
     ...named('not compared', notComparedLines(report)),
     ...named(
       'next',
@@ -234,8 +239,9 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
   ];
   return [
     ...warningLines(report, paint),
-    ...byCause(report).flatMap(([finding, ...others]) => findingLines(finding, paint, isVerbose, others)),
-    ...(isVerbose ? minor : []).flatMap((finding) => findingLines(finding, paint, isVerbose)),
+    ...[...groupFindings(findings), ...groupFindings(isVerbose ? minor : [])].flatMap(
+      ([finding, ...others]) => findingLines(finding, paint, isVerbose, others),
+    ),
     checkVerdictLine(report, paint),
     ...table(rows, paint),
   ];

@@ -167,3 +167,26 @@ it('names the other causes that have the same id', () => {
   const finding = { ...raceWith([]), causeIds: ['race in close (rooms)', 'race in cancel (rooms)'] };
   expect(findingLines(finding, plainPaint).join('\n')).toMatch(/other cause +race in cancel \(rooms\)\n/);
 });
+
+it('shows the writes to each table that differs, however well other calls match', () => {
+  const [tables, state] = [['stock', 'ledger', 'orders'], "the value of key 'k' in objects differs"];
+  const calls = (['A', 'B'] as const).flatMap((by) => [
+    ...Array.from({ length: 12 }, (_, at) => write(by, `k' or key = 'k${at}`)),
+    ...tables.map((table) => call(by, `delete from ${table}`)),
+  ]);
+  const differences = tables.map((table) => ({ table, data: 'sql' }));
+  const shown = selectReportedCalls(calls, () => true, { state, differences }).filter(({ isKey }) => isKey);
+
+  expect(shown.filter(({ text }) => text.startsWith('delete'))).toHaveLength(6);
+});
+
+it('shows the line that has created a lazy query, and marks an inherited one', () => {
+  const calls = [['/a/sell.js:9'], null].map((createdAt, at) => ({
+    ...write('A', `k${at}`, '/a/app.js:1'),
+    createdAt,
+  }));
+
+  expect(findingLines(raceWith(calls), plainPaint).join('\n')).toMatch(
+    /'k0' +\/a\/sell.js:9\n.*'k1' +near \/a\/app.js:1\n/,
+  );
+});

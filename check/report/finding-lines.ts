@@ -48,7 +48,7 @@ export function mechanismOf({ cause, defect }: ReportedFinding): string {
   return cause ?? MECHANISMS[defect.mechanism];
 }
 
-/** Formats one finding: the difference, the requests, the relevant calls, and its files. `others` share its cause. */
+/** Formats one finding: the difference, the requests, the relevant calls, and its files. `others` share its cause or its lines. */
 export function findingLines(
   finding: ReportedFinding | ProvenFinding | ConfirmedFinding,
   paint: Paint,
@@ -63,7 +63,8 @@ export function findingLines(
   const isPair = finding.trigger === null || 'schedule' in finding.trigger;
   const [first, second] = subjects;
   const [, ...otherTitles] = new Set([finding, ...others].map((each) => each.title));
-  const otherCauses = new Set([finding, ...others].flatMap(otherCausesOf));
+  // Several faults of one route may have the same id. Only the worst is shown in full.
+  const [, ...otherCauses] = new Set([finding, ...others].flatMap(causeIdsOf));
   const requests = [
     ...(first === undefined ? [] : [['A', requestText(first)]]),
     ...(isPair
@@ -90,9 +91,10 @@ export function findingLines(
     table(
       [
         ['cause', mechanismOf(finding) + where],
-        ...[...otherCauses].map((cause) => ['other cause', cause]),
+        ...otherCauses.map((cause) => ['other cause', cause]),
         ...(otherTitles.length === 0 ? [] : [['also in', otherTitles.join(', ')]]),
         ['id', shownId(finding)],
+        ...(others.length === 0 ? [] : [['other ids', others.map(shownId).join('; ')]]),
         ...files,
         ...('repeat' in finding ? [['repeat', finding.repeat]] : []),
       ],
@@ -105,19 +107,19 @@ export function findingLines(
   ];
 }
 
-/** Several faults of one route may have the same id. Only the worst is shown in full. */
-function otherCausesOf(finding: ReportedFinding | MajorFinding): readonly string[] {
-  return 'causeIds' in finding ? finding.causeIds.slice(1) : [];
+function causeIdsOf(finding: ReportedFinding | MajorFinding): readonly string[] {
+  return 'causeIds' in finding ? finding.causeIds : [];
 }
 
 /** A remark has a line of its own, and does not widen the columns. */
 function callLines(calls: readonly ReportedCall[], paint: Paint, isVerbose: boolean): string[] {
   const shown = calls.filter(({ isKey }) => isKey || isVerbose);
-  const rows = shown.map(({ by, connection, transaction, text, source, handler }) => [
+  const rows = shown.map(({ by, connection, transaction, text, source, isApproximate, handler }) => [
     by,
     connection === null ? '' : `conn ${connection}${transaction === null ? '' : ` tx ${transaction}`}`,
     text,
-    handler === null ? (source ?? '') : `${handler} via ${basename(source ?? '')}`,
+    (isApproximate ? 'near ' : '') +
+      (handler === null ? (source ?? '') : `${handler} via ${basename(source ?? '')}`),
   ]);
   const omitted = calls.length - shown.length;
   return [

@@ -6,6 +6,7 @@ import { WarmWorld } from '../../experiments/lab/simulated/warm-world.ts';
 import { runProbe } from '../../experiments/probes/run-probe.ts';
 import { backgroundTables, survey } from '../../experiments/probes/survey.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
+import type { MissingHost } from '../../programs/api/simulation.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { attributeError } from '../../runner/system/user-errors.ts';
@@ -34,9 +35,10 @@ export class CheckWorker {
    * The real duration of the last successful start of the service, or 0 if there was none. It is never reset.
    */
   private startMs = 0;
-  /** This count and `findings` cover the current task, and are also returned if it is abandoned. */
+  /** This count, `findings` and `missingHosts` cover the current task, and are also returned if it is abandoned. */
   private experiments = 0;
   private findings: CheckFinding[] = [];
+  private missingHosts: readonly MissingHost[] = [];
 
   constructor(loaded: LoadedSystem, host: Host, isStopped: () => boolean) {
     this.loaded = loaded;
@@ -55,9 +57,11 @@ export class CheckWorker {
     const isWanted = (): boolean => !this.isStopped() && this.host.clock() < end;
     this.experiments = 0;
     this.findings = [];
+    this.missingHosts = [];
     const response = (done: TaskResponse['done'], failure: TaskResponse['failure'] = null): TaskResponse => {
       if (done === null || task.kind === 'flow') this.close();
-      return { done, failure, findings: this.findings, experiments: this.experiments, startMs: this.startMs };
+      const { findings, missingHosts, experiments, startMs } = this;
+      return { done, failure, findings, missingHosts, experiments, startMs };
     };
     try {
       if (task.kind !== 'proof') return response(await this.inWorld(task, isWanted));
@@ -126,6 +130,7 @@ export class CheckWorker {
       }, isWanted);
     } finally {
       this.experiments += used.lab?.experiments ?? 0;
+      this.missingHosts = [...(used.lab?.tap.missingHosts.values() ?? [])];
     }
   }
 

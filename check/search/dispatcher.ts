@@ -1,3 +1,4 @@
+import type { MissingHost } from '../../programs/api/simulation.ts';
 import type { Host } from '../../runner/host/host.ts';
 import type { Progress } from '../../runner/host/progress.ts';
 import { OUT_OF_EXPERIMENTS, OUT_OF_TIME } from '../check-report.ts';
@@ -33,6 +34,7 @@ export class Dispatcher {
   startsAt = 0;
   /** The variables that the service gets in new worlds, besides those of the system. */
   variables: Readonly<Record<string, string>> = {};
+  private readonly missing = new Map<string, MissingHost>();
   private readonly settings: DispatcherSettings;
   private readonly countFindings: () => number;
   /** The host's clock when the budget last started, in milliseconds. */
@@ -49,6 +51,11 @@ export class Dispatcher {
 
   get hasBudget(): boolean {
     return this.leftMs > 0 && this.leftExperiments > 0;
+  }
+
+  /** The hosts that requests have failed to find, sorted. */
+  get missingHosts(): readonly MissingHost[] {
+    return [...this.missing].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, each]) => each);
   }
 
   /** The reason that a report gives for the tasks that did not fit into the budget. */
@@ -149,8 +156,9 @@ export class Dispatcher {
     await Promise.all(Array.from({ length: this.settings.workers.size }, work));
   }
 
-  private count({ experiments, startMs }: TaskResponse): void {
+  private count({ experiments, startMs, missingHosts = [] }: TaskResponse): void {
     const { progress, host } = this.settings;
+    for (const each of missingHosts) this.missing.set(`${each.host}:${each.port}`, each);
     this.experiments += experiments;
     if (startMs > 0) this.startMs = startMs;
     progress.update({

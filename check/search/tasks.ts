@@ -2,6 +2,7 @@ import type { Snapshot, Step } from '../../experiments/flow/step.ts';
 import type { Probe, ProbeEnd, ProbeListener } from '../../experiments/probes/probe.ts';
 import type { Survey } from '../../experiments/probes/survey.ts';
 import type { CheckFinding } from '../../experiments/verdict/finding.ts';
+import type { MissingHost } from '../../programs/api/simulation.ts';
 import type { RunFiles } from '../../reports/index.ts';
 
 /**
@@ -74,6 +75,8 @@ export interface TaskResponse<K extends keyof Tasks = keyof Tasks> {
   readonly failure: { readonly message: string; readonly notes: readonly string[] } | null;
   /** The findings of a probe, including those of one that was abandoned. */
   readonly findings: readonly CheckFinding[];
+  /** The hosts that requests have failed to find in the task's simulation. */
+  readonly missingHosts?: readonly MissingHost[];
   readonly experiments: number;
   /** The real time that the last start of the service took, in milliseconds. */
   readonly startMs: number;

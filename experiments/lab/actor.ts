@@ -18,7 +18,7 @@ export interface CallName {
 }
 
 /** An operation that a request has sent to a server. */
-export interface Call extends Operation, CallName, Pick<Origin, 'isOfMiddleware'> {
+export interface Call extends Operation, CallName, Pick<Origin, 'isOfMiddleware' | 'createdAt'> {
   readonly by: ActorName;
   readonly server: ServerKind;
   /** Identifies its connection. In MongoDB, a transaction may use any connection, so this is the request itself. */
@@ -67,6 +67,16 @@ export interface Origin {
   readonly isOfMiddleware?: boolean;
   /** The last stack of the user's code on the way here, the innermost line first. */
   readonly stack: readonly string[];
+  /**
+   * The stack that has created the query, where `stack` may be another: a lazy query starts only when it is awaited. Null
+   * means that it is unknown, and that `stack` is only inherited from a caller, a compiler's helper or an earlier `await`.
+   */
+  readonly createdAt?: readonly string[] | null | undefined;
+}
+
+/** The lines that are known to have made a call, the innermost first. */
+export function exactStack({ stack, createdAt }: Pick<Origin, 'stack' | 'createdAt'>): readonly string[] {
+  return createdAt === undefined ? stack : (createdAt ?? []);
 }
 
 /**

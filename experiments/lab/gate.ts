@@ -177,7 +177,10 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     for (const unit of units) {
       const actor = unit.operation === null ? undefined : senders[operations.indexOf(unit.operation)];
       const isOthers = cause !== null && actor !== undefined && actor !== cause.actor;
-      this.queue.push({ unit, cause: isOthers ? { ...cause, actor, stack: [] } : cause });
+      this.queue.push({
+        unit,
+        cause: isOthers ? { ...cause, actor, stack: [], createdAt: undefined } : cause,
+      });
     }
     this.pump();
     return true;

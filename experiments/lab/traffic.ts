@@ -73,7 +73,7 @@ export class Traffic {
 
   /** Records a call that is about to reach its server. Returns it, with the fault to inject. */
   begin(
-    { actor, stack, isOfMiddleware = false }: Origin,
+    { actor, stack, createdAt, isOfMiddleware = false }: Origin,
     operation: Operation,
     server: ServerKind,
     connection: object,
@@ -87,6 +87,7 @@ export class Traffic {
       server,
       connection: server === 'mongodb' ? actor : connection,
       stack,
+      ...(createdAt !== undefined && { createdAt }),
       isOfMiddleware,
       event: this.owner.event(),
       result: null,

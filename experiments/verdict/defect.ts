@@ -13,7 +13,7 @@ export interface Defect {
    * The two calls between which the defect lies, such as a stale read and the write that relies on it, or a write that
    * stays and the one that fails. There are none if the defect belongs to the whole route.
    */
-  readonly calls: readonly Pick<Call, 'shape' | 'stack'>[];
+  readonly calls: readonly Pick<Call, 'shape' | 'stack' | 'createdAt'>[];
   /** The route that makes these calls, if the id of the finding may name another. */
   readonly route?: string;
   /** If these calls omit a lock: the same race as it appears in the request that holds the lock. */
@@ -31,7 +31,11 @@ export function defectOf(
   return {
     mechanism,
     tables: [...new Set(tables)].sort(),
-    calls: calls.map(({ shape, stack }) => ({ shape, stack })),
+    calls: calls.map(({ shape, stack, createdAt }) => ({
+      shape,
+      stack,
+      ...(createdAt !== undefined && { createdAt }),
+    })),
   };
 }
 

@@ -202,8 +202,15 @@ function formatNewRows(count: number, table: string, data: DataKind): string {
   return data === 'mail' ? counted : `${counted} in ${table}`;
 }
 
+/** The number of differences that a finding describes. */
+export const MAX_DESCRIBED = 3;
+
 /** Describes the affected data of the first `max` differences in one line. */
-export function describeAll(differences: readonly Difference[], effects: Effects, max = 3): string {
+export function describeAll(
+  differences: readonly Difference[],
+  effects: Effects,
+  max = MAX_DESCRIBED,
+): string {
   const phrases = differences.slice(0, max).map((each) => each.describe(effects));
   return [...new Set(phrases), ...(differences.length > max ? ['…'] : [])].join(', ');
 }

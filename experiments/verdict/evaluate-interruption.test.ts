@@ -275,3 +275,24 @@ it.each([
   );
   expect(findings).toMatchObject([{ kind: 'half-done', harm }]);
 });
+
+const TOKENS = ['a', 'b'].map((letter) => letter.repeat(32));
+
+it.each([
+  ['a login', 'PUT', 'access_tokens', { user_id: 7, ttl: 60 }, true, [], 'minor repeat'],
+  ['a token that it does not return', 'PUT', 'access_tokens', {}, false, [], 'major repeat'],
+  ['a login that also charges', 'PUT', 'sessions', {}, true, ['charges'], 'major repeat'],
+  ['a payment with a random reference', 'PUT', 'payments', {}, true, [], 'major repeat'],
+  ['a session with an amount', 'PUT', 'payment_sessions', { amount: '9.90' }, true, [], 'major repeat'],
+  ['a webhook', 'POST', 'access_tokens', {}, true, [], 'major repeat'],
+])('evaluates the second token of %s', (_name, method, table, fields, isReturned, others, expected) => {
+  const changesOf = (times: number): TableChange[] => [
+    inserted(table, ...TOKENS.slice(0, times).map((value) => ({ value, ...fields }))),
+    ...others.map((other) => rows(other, times)),
+  ];
+  const [A, B] = TOKENS.map((value) => JSON.stringify(isReturned ? { value } : {}));
+  const once = outcome({ A: 200 }, changesOf(1), { bodies: { A } });
+  const twice = outcome({ A: 200, B: 200 }, changesOf(2), { bodies: { A, B } });
+
+  expect(format(evaluateRepetition(evidence(subject(`${method} /r`)), { once, twice }))).toBe(expected);
+});

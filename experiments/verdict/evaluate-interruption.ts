@@ -1,5 +1,4 @@
 import { NO_RESPONSE, TOO_MANY_REQUESTS, isSuccess } from '../flow/step.ts';
-import type { StepRequest } from '../flow/step.ts';
 import { isNamed } from '../lab/actor.ts';
 import type { Call, CallFault } from '../lab/actor.ts';
 import type { Outcome } from '../lab/experiment.ts';
@@ -15,6 +14,7 @@ import { crashId, responsesOf } from './finding.ts';
 import type { CheckFinding, ComparedOutcome } from './finding.ts';
 import { HARM, areHarmlessLeftovers, filterSignificant, harmOf, isToggle } from './harm.ts';
 import { describeBody } from './responses.ts';
+import { hasOnlySpentToken, isIssuedToken } from './tokens.ts';
 
 /** The outcomes of a request with a fault, and of the client's retry, which is `B`. */
 export interface Interrupted {
@@ -75,6 +75,7 @@ export function evaluateInterruption(
       calls: selectReportedCalls(firstRound, ({ writes }) => writes.length > 0, {
         others: twice.calls,
         state: describeAll(differences, effects(outcome)),
+        differences,
       }),
       trigger: { fault, ...(times > 1 && { times }) },
     };
@@ -217,10 +218,11 @@ export function evaluateRepetition(
     (each) => !each.expires && !roles.isCounter(each) && !roles.isMiddleware(each),
   );
   const reported = major.length > 0 ? major : all;
-  // A second notification of a PUT is common, and harmless.
-  const isMinor =
-    /^(?:PUT|DELETE) /.test(route) &&
-    major.every(({ kind, data }) => kind === 'extra rows' && (data === 'mail' || data === 'redis'));
+  // A second notification of a PUT is common, and harmless. So is a second token of a login.
+  const isHarmless = (each: Difference): boolean =>
+    (each.kind === 'extra rows' && (each.data === 'mail' || each.data === 'redis')) ||
+    (route.startsWith('PUT ') && isIssuedToken(each, twice));
+  const isMinor = /^(?:PUT|DELETE) /.test(route) && major.every(isHarmless);
   return {
     id: `repeat ${route}`,
     ...middlewareAlias('repeat', reported, roles.isMiddleware),
@@ -235,29 +237,8 @@ export function evaluateRepetition(
     seen: [{ label: 'sent twice', responses: responsesOf(twice), state: describeAll(reported, again) }],
     calls: selectReportedCalls(twice.calls, ({ writes }) => writes.length > 0, {
       state: describeAll(reported, again),
+      differences: reported,
     }),
     trigger: null,
   };
-}
-
-/** A random token is at least this long. */
-const MIN_TOKEN_LENGTH = 24;
-
-/** Whether a request has only deleted the token that it presented. Its client has got an error, and can ask for a new token. */
-function hasOnlySpentToken({ method, path, body }: StepRequest, { changes }: Outcome): boolean {
-  const presented = `${path.replace(/^[^?]*/, '')} ${body}`;
-  const isPresented = ([column, value]: [string, unknown]): boolean =>
-    !/^_?id$|_id$|Id$/.test(column) &&
-    typeof value === 'string' &&
-    /^[\w.-]+$/.test(value) &&
-    value.length >= MIN_TOKEN_LENGTH &&
-    presented.includes(value);
-  return (
-    method !== 'DELETE' &&
-    changes.length === 1 &&
-    changes.every(
-      ({ added, removed }) =>
-        added.length === 0 && removed.some((row) => Object.entries(row).some(isPresented)),
-    )
-  );
 }

@@ -52,6 +52,8 @@ export interface ReportedCall {
   readonly transaction: number | null;
   /** The source line, such as `src/store.ts:41`, or null if it is unknown. */
   readonly source: string | null;
+  /** Whether `source` is only inherited from a caller or an earlier `await`. */
+  readonly isApproximate?: true;
   /** The line of the handler, if `source` is in a database adapter that it has called. */
   readonly handler: string | null;
   /** Whether the call is among the few that a report shows without `--verbose`. */

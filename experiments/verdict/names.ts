@@ -6,7 +6,7 @@ import type { Difference } from './differences.ts';
  */
 
 /** Converts a name such as `lastSeenAt` to `last_seen_at`. */
-const toSnakeCase = (name: string): string => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
+export const toSnakeCase = (name: string): string => name.replace(/([a-z])([A-Z])/g, '$1_$2').toLowerCase();
 
 const LOG_TABLE =
   /(?:^|[._])(?:audits?|logs?|events?|history|histories|activity|activities|metrics?|stats?|statistics|analytics|revisions?|lifecycles?|bull)(?:$|_(?:logs?|entry|entries|trail)$)|(?:^|\.)(?:audit|stat|stats|metrics)_/;

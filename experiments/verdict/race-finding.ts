@@ -96,6 +96,7 @@ export function raceFinding(
     seen: [seen],
     calls: selectReportedCalls(outcome.calls, (call) => call === omitted?.read || isWanted(call), {
       state: seen.state,
+      differences: differences ?? [],
       remarks,
     }),
     trigger: { schedule },

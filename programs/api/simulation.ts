@@ -1,6 +1,8 @@
 /* Loads and runs the programs of a system, and reads what they have done. */
 
 export { withNeutralLocale } from '../node/globals/neutral-locale.ts';
+export { nodeFor } from '../os/tcp/missing-server.ts';
+export type { MissingHost } from '../os/tcp/missing-server.ts';
 export { shortenContent } from '../runtime/labels/short-text.ts';
 export { loadCode } from '../runtime/load-programs.ts';
 export { isProgram } from '../runtime/loadable-process.ts';

@@ -1,3 +1,4 @@
+import type { MissingHost } from '../os/tcp/missing-server.ts';
 import type { Transport } from '../os/tcp/transport.ts';
 import type { Segment } from '../os/tcp/segment.ts';
 import type { RunningProgram } from './running-program.ts';
@@ -13,6 +14,8 @@ export interface Tap {
   timerSet(callback: () => void): () => void;
   sent(segment: Segment): void;
   received(segment: Segment): void;
+  /** Called when a connection fails because no node has the host's name. */
+  hostMissing?(missing: MissingHost): void;
   /** Returns the transport that a server uses for an accepted connection, or for the TLS layer above it. */
   accepted(server: RunningProgram, transport: Transport): Transport;
 }

@@ -74,6 +74,8 @@ export interface WriteOrigin {
   /** The id of the request. It is absent for background work, and for the tests' own statements. */
   readonly request?: number;
   readonly stack?: readonly string[];
+  /** See `Origin.createdAt`. */
+  readonly createdAt?: readonly string[] | null;
   readonly isOfMiddleware?: boolean;
 }
 

@@ -190,7 +190,12 @@ export class Workspace implements CopyOwner, ConnectionOwner {
     const actor = write === null ? this.likeliestActor(connection) : this.actors.get(write.request ?? NaN);
     return actor === undefined || actor.isOver
       ? null
-      : { actor, stack: write?.stack ?? [], isOfMiddleware: write?.isOfMiddleware === true };
+      : {
+          actor,
+          stack: write?.stack ?? [],
+          createdAt: write?.createdAt,
+          isOfMiddleware: write?.isOfMiddleware === true,
+        };
   }
 
   /** Sets aside the open transactions that the given request has not begun, and in which no statement is running. */

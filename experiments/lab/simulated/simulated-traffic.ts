@@ -1,5 +1,6 @@
 import type { Connection as SqliteConnection } from '../../../programs/databases/sqlite/connection.ts';
 import type { SqliteTap } from '../../../programs/databases/sqlite/sqlite-tap.ts';
+import type { MissingHost } from '../../../programs/os/tcp/missing-server.ts';
 import type { Transport } from '../../../programs/os/tcp/transport.ts';
 import type { Segment } from '../../../programs/os/tcp/segment.ts';
 import type { Admin } from '../../../programs/runtime/admin.ts';
@@ -32,6 +33,8 @@ const PROTOCOLS: Readonly<Record<Admin['kind'], new (node: string) => Protocol>>
 export class TrafficTap implements SqliteTap<SqliteConnection> {
   variables: Readonly<Record<string, string>> = {};
   readonly causes = new Causes();
+  /** The hosts that requests have failed to find, by name and port. */
+  readonly missingHosts = new Map<string, MissingHost>();
   readonly sqliteOpened: (connection: SqliteConnection, path: string) => void;
   private readonly traffic: Traffic;
 
@@ -50,6 +53,10 @@ export class TrafficTap implements SqliteTap<SqliteConnection> {
 
   received(segment: Segment): void {
     this.causes.received(segment);
+  }
+
+  hostMissing(missing: MissingHost): void {
+    if (this.causes.current !== null) this.missingHosts.set(`${missing.host}:${missing.port}`, missing);
   }
 
   accepted(server: RunningProgram, transport: Transport): Transport {

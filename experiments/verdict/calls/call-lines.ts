@@ -8,7 +8,16 @@ const ADAPTER_FILE =
 const fileOf = (line: string): string => line.slice(0, line.lastIndexOf(':'));
 
 /** Finds the line that has made a call, and the handler's line if that is another one. `all` are calls of the same code. */
-export function linesOf({ stack }: Call, all: readonly Call[]): Pick<ReportedCall, 'source' | 'handler'> {
+export function linesOf(
+  call: Call,
+  all: readonly Call[],
+): Pick<ReportedCall, 'source' | 'handler' | 'isApproximate'> {
+  const withBestStack = (each: Call): Call => ({ ...each, stack: each.createdAt ?? each.stack });
+  const lines = linesIn(withBestStack(call), all.map(withBestStack));
+  return call.createdAt === null && lines.source !== null ? { ...lines, isApproximate: true } : lines;
+}
+
+function linesIn({ stack }: Call, all: readonly Call[]): Pick<ReportedCall, 'source' | 'handler'> {
   const passing = (line: string): readonly Call[] => all.filter((call) => call.stack.includes(line));
   // A line through which different statements pass is in a wrapper around the driver.
   const isWrapper = (line: string): boolean => new Set(passing(line).map(({ shape }) => shape)).size > 1;

@@ -12,11 +12,13 @@ const wordsIn = (text: string): ReadonlySet<string> =>
 /**
  * Selects the calls that explain a finding on one screen. It starts with the fault or the stale read, and adds the
  * calls that share the rarest words, such as a key, with those and with the description of the wrong `state`.
+ * One write of each request to each of the `differing` tables is selected even if there is no room for it.
  */
 export function keyCalls(
   calls: readonly Call[],
   hasRemark: (call: Call) => boolean,
   state: string,
+  differing: readonly string[],
 ): ReadonlySet<Call> {
   const rowsOf = (call: Call): number => (hasRemark(call) ? 2 : 1);
   if (calls.reduce((rows, call) => rows + rowsOf(call), 0) <= MAX_CALL_ROWS) return new Set(calls);
@@ -38,17 +40,27 @@ export function keyCalls(
   const faults = calls.filter(({ fault }) => fault !== null);
   const anchors = [...new Set([...faults, ...relatedTo(state).filter(hasRemark)])].slice(0, MAX_ANCHORS);
   const related = relatedTo([state, ...anchors.map(({ text }) => text)].join(' '));
-  const bestWrites = (['A', 'B'] as const).flatMap(
-    (name) => related.find(({ by, writes }) => by === name && writes.length > 0) ?? [],
+  const bestWritesTo = (table: string | null): readonly Call[] =>
+    (['A', 'B'] as const).flatMap(
+      (name) =>
+        related.find(({ by, writes }) => by === name && writes.some((each) => each === (table ?? each))) ??
+        [],
+    );
+  const required = new Set([...anchors, ...differing.flatMap((table) => bestWritesTo(table))]);
+  // Further writes to those tables, such as a delete before an insert, come next. A loop counts once.
+  const furtherWrites = related.filter(
+    (call) =>
+      call.writes.some((table) => differing.includes(table)) &&
+      call === related.find(({ by, shape }) => by === call.by && shape === call.shape),
   );
 
   const selected = new Set<Call>();
   const texts = new Set<string>();
   // One row says how many calls are left out.
   let rows = 1;
-  for (const call of new Set([...anchors, ...bestWrites, ...related])) {
+  for (const call of new Set([...required, ...furtherWrites, ...bestWritesTo(null), ...related])) {
     const text = `${call.by} ${call.text}`;
-    if (texts.has(text) || rows + rowsOf(call) > MAX_CALL_ROWS) continue;
+    if (texts.has(text) || (!required.has(call) && rows + rowsOf(call) > MAX_CALL_ROWS)) continue;
     rows += rowsOf(call);
     texts.add(text);
     selected.add(call);

@@ -1,6 +1,9 @@
 import { relative } from 'node:path';
 import { shortenStatements } from '../../../programs/databases/shared/short-statement.ts';
 import type { Call, FaultKind } from '../../lab/actor.ts';
+import { resourceOf } from '../../probes/footprint.ts';
+import { MAX_DESCRIBED } from '../differences.ts';
+import type { Difference } from '../differences.ts';
 import type { CheckFinding, ReportedCall } from '../finding.ts';
 import { linesOf } from './call-lines.ts';
 import { keyCalls } from './key-calls.ts';
@@ -21,13 +24,15 @@ interface CallContext {
   readonly remarks?: ReadonlyMap<Call, string>;
   /** The description of the data that are wrong. */
   readonly state?: string;
+  /** The differences that `state` describes. */
+  readonly differences?: readonly Pick<Difference, 'table' | 'data'>[];
 }
 
 /** The calls that explain a finding: the wanted ones, those that are remarkable, and the ends of transactions. */
 export function selectReportedCalls(
   calls: readonly Call[],
   isWanted: (call: Call) => boolean,
-  { others = [], remarks, state = '' }: CallContext = {},
+  { others = [], remarks, state = '', differences = [] }: CallContext = {},
 ): readonly ReportedCall[] {
   const { transactions, outside } = transactionsIn(calls);
   const remarkOn = (call: Call): string => {
@@ -58,7 +63,10 @@ export function selectReportedCalls(
     without(relevant, ({ writes }) => writes.length > 0),
     (earlier, { reads }) => earlier.reads.some((table) => reads.includes(table)),
   );
-  const key = keyCalls(fewer, isRemarkable, state);
+  const differing = differences
+    .slice(0, MAX_DESCRIBED)
+    .map(({ table, data }) => resourceOf({ table, kind: data }));
+  const key = keyCalls(fewer, isRemarkable, state, differing);
   const all = [...calls, ...others];
   const numberOf = (call: Call, keyOf: (each: Call) => object | undefined): number | null =>
     [...new Set(fewer.flatMap((each) => keyOf(each) ?? []))].findIndex((each) => each === keyOf(call)) + 1 ||

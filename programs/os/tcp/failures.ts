@@ -39,6 +39,7 @@ export function systemFailure(
 
 /** The error for a host that resolves to no node. */
 export function hostNotFound(host: string, port: number): Error {
+  currentProgramOrNull()?.kernel.tap?.hostMissing?.({ host, port });
   const details = { errno: -3008, code: 'ENOTFOUND', syscall: 'getaddrinfo', hostname: host };
   return noteUnreached(
     Object.assign(new Error(`getaddrinfo ENOTFOUND ${host}: ${missingHostHint(host, port)}`), details),

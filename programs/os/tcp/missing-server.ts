@@ -39,6 +39,24 @@ export function missingHostHint(host: string, port?: number): string {
   return `no node has this name: ${addServerHint(port, key, host)}`;
 }
 
+/** A host to which a program has tried to connect, and that is no node's name. */
+export interface MissingHost {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** The entry of a system's `nodes` that stands for a host. Any port that is not well known is taken for that of an HTTP API. */
+export function nodeFor({ host, port }: MissingHost): string {
+  const keyOf = (name: string): string => (/^[a-z]\w*$/i.test(name) ? name : `'${name}'`);
+  const server = SERVERS[port];
+  if (server !== undefined && server !== 'SMTP')
+    return `${keyOf(host)}: ${REAL[port] ?? `program('./${host.replace(/\..*/, '')}.ts')`}`;
+  const key = keyOf(host.replaceAll('.', '-'));
+  if (server === 'SMTP') return `${key}: smtpService({ host: '${host}:${port}' })`;
+  const name = port === 80 || port === 443 ? host : `${host}:${port}`;
+  return `${key}: httpService({ host: '${name}', routes: { 'GET /{path+}': () => ({ body: {} }) } })`;
+}
+
 /** The hint for a port without a listener; empty unless the port is a well-known one. */
 export function missingServerHint(port: number): string {
   return port in SERVERS

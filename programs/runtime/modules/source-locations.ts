@@ -107,6 +107,19 @@ export class SourceLocations {
     });
   }
 
+  /** Whether a script is one of the program's modules. */
+  isModule(script: string): boolean {
+    return this.modules.compiledAt(script) !== null;
+  }
+
+  /** Whether a position is in code that a build has added to a script, such as a helper of TypeScript. */
+  isGenerated(script: string, line: number, column: number): boolean {
+    const module = this.modules.compiledAt(script);
+    if (module?.sourceMap !== null) return false;
+    const entry = this.mapOf(script, module)?.findEntry(line - 1, column - 1);
+    return entry !== undefined && !('originalSource' in entry);
+  }
+
   /**
    * Returns the innermost location in an error's stack that lies in the project's own files rather than in a
    * package, or null.
@@ -159,6 +172,20 @@ export class SourceLocations {
   }
 
   /** A frame with its source location; null if it is not the program's. */
+  /** A module that the program has written counts as a neighbor of its entry file. */
+  private fileOf(script: string): string {
+    return this.modules.realPath(script) ?? join(this.directory, script);
+  }
+
+  private mapOf(script: string, module: CompiledModule): SourceMap | null {
+    let map = this.maps.get(module);
+    if (map === undefined) {
+      map = loadSourceMap(this.fileOf(script), this.modules.ownTexts.get(script) ?? '', module.sourceMap);
+      this.maps.set(module, map);
+    }
+    return map;
+  }
+
   private mapFrame(frame: string): { before: string; place: string; after: string } | null {
     const [, before = '', scheme, path = '', line = '', column = '', after = ''] = FRAME.exec(frame) ?? [];
     const position =
@@ -176,14 +203,9 @@ export class SourceLocations {
   private toSourcePosition(script: string, line: number, rewrittenColumn: number): SourcePosition | null {
     const module = this.modules.compiledAt(script);
     if (module === null || line < 1) return null;
-    // A module that the program has written counts as a neighbor of its entry file.
-    const file = this.modules.realPath(script) ?? join(this.directory, script);
+    const file = this.fileOf(script);
     const column = columnBefore(module.shifts, line - 1, rewrittenColumn - 1) + 1;
-    let map = this.maps.get(module);
-    if (map === undefined) {
-      map = loadSourceMap(file, this.modules.ownTexts.get(script) ?? '', module.sourceMap);
-      this.maps.set(module, map);
-    }
+    const map = this.mapOf(script, module);
     // Probes are added before the module is compiled, but after the build that has written its own source map.
     const { shifts = [] } = this.modules.instrumented.get(script) ?? {};
     const withoutProbes = (at: SourcePosition): SourcePosition => ({
