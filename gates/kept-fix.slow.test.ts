@@ -177,6 +177,39 @@ describe('a fix of a failure after a short pause in a small cluster', () => {
   });
 });
 
+/** Returns a system without faults, in which a node breaks under a condition on the random `delay` of a timer and on `size`. */
+const timedIf = (condition: string): string => `import { always, defineSystem } from 'lockstep';
+const node = (size) => ({
+  timers: ['go'],
+  start: (_self, _disk, _incarnation, now, out) => (out.setTimer('go', 0, 100000), { start: now }),
+  step: ({ start }, _input, now) => ({ isBroken: ((delay) => ${condition})(now - start) }),
+});
+export default defineSystem({
+  settings: { size: { kind: 'count', default: [1, 3], from: 1, summary: 'The number of nodes.' } },
+  nodes: ({ size }) => Object.fromEntries(['a', 'b', 'c'].slice(0, size).map((name) => [name, node(size)])),
+  faults: [],
+  properties: [always('whole', (world) => world.state('a')?.isBroken !== true)],
+});`;
+
+it('a fix of a failure that none of 20 nearby runs has is confirmed by as many more as its rate needs', async () => {
+  await run(timedIf('delay > 99000'), '--system', './serials.ts', '--seed', '163');
+  const replay = ['replay', 'reports/out/serials-163/shrunk/trace.jsonl'];
+
+  const right = await run(timedIf('false'), ...replay);
+  const moved = await run(timedIf('delay < 1000'), ...replay);
+
+  const { failures = 0, runs = 0 } = right.recheck?.before ?? {};
+  expect(runs).toBeGreaterThan(20);
+  expect(right).toMatchObject({ verdict: 'passed', recheck: { runs: Math.ceil((3 * runs) / failures) } });
+  expect(moved.verdict).toBe('violated');
+});
+
+it('a system without faults gets larger clusters too', async () => {
+  await run(timedIf('true'), '--system', './serials.ts', '--seed', '3');
+  const { recheck } = await run(timedIf('size === 3'), 'replay', 'reports/out/serials-3/shrunk/trace.jsonl');
+  expect(recheck?.failedIn).toBe('largerClusters');
+});
+
 it('a scenario that states its faults gets no new plans', async () => {
   const { recheck } = await run(systemWith(SAVE + RESPOND), '--scenario', kept);
   expect(recheck?.origin).not.toHaveProperty('newPlans');

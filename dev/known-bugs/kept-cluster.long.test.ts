@@ -2,11 +2,8 @@ import { it } from 'vitest';
 import { sampledBugs } from '../bench/first-screen/testing/shrunk-screen.ts';
 import { expectVerdict, keptScenario, projectFolder } from './testing/kept-test.ts';
 
-/** The bugs whose shrunk run fails only with its exact timings. Their kept tests pass, but cannot confirm a fix. */
-const FRAGILE = new Set(['two-changes-in-flight']);
-
 it.each(sampledBugs('chaos', 20))(
-  'the kept test of %s fails with the bug, and passes without it',
+  'the kept test of %s fails with the bug, and is complete without it',
   { timeout: 600_000 },
   (bug) => {
     const folder = projectFolder();
@@ -14,6 +11,6 @@ it.each(sampledBugs('chaos', 20))(
     const kept = keptScenario(folder, ['--mutant', bug]);
 
     expectVerdict('violated', folder, kept, ['--mutant', bug]);
-    expectVerdict('passed', folder, kept, FRAGILE.has(bug) ? [] : ['--require-complete']);
+    expectVerdict('passed', folder, kept, ['--require-complete']);
   },
 );

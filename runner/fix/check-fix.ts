@@ -176,21 +176,26 @@ function mayContinue(
   const runs = counted.reduce((sum, each) => sum + each.runs, 0);
   const events = counted.reduce((sum, each) => sum + each.events, 0);
   const kind = counted[0]?.last?.system.kind ?? 'processes';
-  const limit = limitOf(isSharing(name) ? 'addedFault' : name, kind, option, runs < needed);
+  const limit = limitOf(isSharing(name) ? 'addedFault' : name, kind, option, runs < needed ? needed : 0);
   return runs < share * limit.runs && events < share * limit.events;
 }
 
-/** `needsMore` says that the nearby runs are still too few to confirm a fix. The option scales all series. */
+/**
+ * `needed` is the number of nearby runs that confirm a fix: infinite if it is unknown, and 0 once they are made. The
+ * option scales all series.
+ */
 function limitOf(
   name: keyof typeof OF_PROCESSES,
   kind: keyof typeof LIMITS,
   { nearbyRuns }: NearbyOption,
-  needsMore: boolean,
+  needed: number,
 ): Limit {
   const limit = LIMITS[kind][name];
   if (name === 'original') return limit;
-  if (nearbyRuns === undefined)
-    return name === 'nearby' && needsMore ? { ...limit, events: MAX_NEARBY_EVENTS } : limit;
+  if (nearbyRuns === undefined) {
+    if (name !== 'nearby' || needed === 0) return limit;
+    return { runs: needed === Infinity ? limit.runs : needed, events: MAX_NEARBY_EVENTS };
+  }
   if (name === 'nearby') return { runs: nearbyRuns, events: Infinity };
   const factor = nearbyRuns / NEARBY_RUNS;
   return { runs: factor * limit.runs, events: factor * limit.events };
@@ -258,9 +263,9 @@ function countsOf(
   return {
     ...ofNearby,
     origin: {
-      variants: variants?.runs ?? 0,
-      addedFault: addedFault?.runs ?? 0,
-      ...(newPlans && { newPlans: newPlans.runs }),
+      variants: variants?.counts.length ?? 0,
+      addedFault: addedFault?.counts.length ?? 0,
+      ...(newPlans && { newPlans: newPlans.counts.length }),
       ...(largerClusters && { largerClusters: largerClusters.counts.length, maxNodes: largerClusters.nodes }),
       ...(otherLengths && { otherLengths: otherLengths.counts.length }),
       decided: [original, variants, addedFault, largerClusters, otherLengths].reduce(

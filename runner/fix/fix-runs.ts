@@ -55,7 +55,7 @@ export function fixRuns<Runs>(
   const keepsTimes = isObjective(property) || system.form !== undefined;
   const variantOf = (seed: Seed): SystemInput =>
     keepsTimes ? { ...input, seed } : retimed(input, seed, ORIGINAL_SPREAD);
-  const allowed = isObjective(property) ? [] : onNodesOf(inputOf(1), system, origin.allowed);
+  const allowed = onNodesOf(inputOf(1), system, origin.allowed);
   function withRecovery(faulty: SystemInput): SystemInput {
     const { chaos, recovery } = faulty.span;
     if (property.kind !== 'eventually' && recovery === 0) return faulty;
@@ -65,9 +65,8 @@ export function fixRuns<Runs>(
   const { lengths = lengthRangesOf([...origin.allowed, ...input.plan.faults]), rerun } = origin;
   const varied = (vary: (seed: Seed, number: number) => SystemInput): Runs =>
     open({ inputOf: (seed) => withRecovery(vary(seed, Number(seed))), selected });
-  // The other two series take their runs from the budget of the first.
-  const nearbySeries = allowed.length > 0 && {
-    addedFault: varied((seed) => withAddedFault(nearbyOf(seed), allowed)),
+  const nearbySeries = !isObjective(property) && {
+    ...(allowed.length > 0 && { addedFault: varied((seed) => withAddedFault(nearbyOf(seed), allowed)) }),
     ...(larger.length > 0 && {
       largerClusters: varied((_, number) =>
         nearbyInput(larger[(number - 1) % larger.length] ?? input, number),

@@ -67,8 +67,9 @@ const PASSED_KEPT = 20;
  */
 const EVENTS_PER_REPLAYED_ATTEMPT = 5;
 
-/** The number of nearby runs whose failures are counted. */
-const NEARBY_MEASURED = 20;
+/** The failures of nearby runs are counted in batches of this size, until one has failed or the max is reached. */
+const NEARBY_BATCH = 20;
+const MAX_NEARBY_MEASURED = 200;
 
 /** The position that `yieldNow` gets while no run is in progress. */
 const BETWEEN_RUNS = { now: 0, events: 0 };
@@ -198,14 +199,17 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     if (robust === null || candidates.withPlanOf === undefined) return;
     const input = candidates.inputOf(robust.candidate);
     const candidateOf = candidates.withPlanOf.bind(candidates, robust.candidate);
-    const nearby = Array.from({ length: NEARBY_MEASURED }, (_, index) =>
-      candidateOf(nearbyInput(input, index + 1)),
-    );
     const usable = isCopyable(robust.candidate) ? helpers : NO_HELPERS;
-    let failures = 0;
-    for await (const isFailure of this.failures(nearby, yieldNow, usable)) if (isFailure) failures += 1;
-    this.nearby = { failures, runs: NEARBY_MEASURED };
-    this.bestRun = null;
+    // No number of passing runs can confirm a fix unless some have failed before it.
+    for (let runs = 0, failures = 0; failures === 0 && runs < MAX_NEARBY_MEASURED;) {
+      const nearby = Array.from({ length: NEARBY_BATCH }, (_, index) =>
+        candidateOf(nearbyInput(input, runs + index + 1)),
+      );
+      for await (const isFailure of this.failures(nearby, yieldNow, usable)) if (isFailure) failures += 1;
+      runs += NEARBY_BATCH;
+      this.nearby = { failures, runs };
+      this.bestRun = null;
+    }
   }
 
   async nearestPass(yieldNow: YieldNow): Promise<NearestPass | null> {
