@@ -1,9 +1,9 @@
+import * as vitest from 'vitest';
 import type { RunnerTestCase } from 'vitest';
 import { PEERS, checkPeer } from '../runner/host/peer-packages.ts';
 import { testFileOf } from './test-location.ts';
 import type { TestLocation } from './test-location.ts';
 
-import * as vitest from 'vitest';
 /** Returns the name and file of the vitest test that is currently running. */
 export function thisTest(): TestLocation {
   checkPeer(PEERS.gates);

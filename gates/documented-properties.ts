@@ -53,7 +53,7 @@ export interface DocumentedPropertiesOptions {
  * test('our controllers', { timeout: 0 }, () => gate(documentedProperties({ config: './ctrl.yaml' })));
  * ```
  *
- * @throws {TypeError} if an option is invalid. An invalid configuration throws an error with its line.
+ * @throws {TypeError} if an option is invalid. An invalid configuration throws an error with its line
  */
 export function documentedProperties(
   options: DocumentedPropertiesOptions = {},

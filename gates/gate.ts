@@ -40,7 +40,7 @@ export function gate<D, T extends ProcessTypes>(
   if (typeof given !== 'string') {
     const end = useNeutralLocale();
     try {
-      return arbitraryGate(given, gate);
+      return arbitraryGate(given, system, gate);
     } finally {
       end();
     }

@@ -26,8 +26,8 @@ export type { Vocabulary } from '../reports/index.ts';
 // Arbitraries.
 export { faultPlans } from './plan/fault-plans.ts';
 export type { FaultPlanOptions } from './plan/fault-plan-options.ts';
-export { FAULT_KINDS } from './plan/fault-kinds.ts';
-export type { FaultKind } from './plan/fault-kinds.ts';
+export { FAULT_KINDS } from '../sim/index.ts';
+export type { FaultKind } from './plan/fault-plan-options.ts';
 export { schedules } from './plan/schedules.ts';
 export type { ScheduleOptions } from './plan/schedules.ts';
 export { clockProfiles, diskProfiles, networkProfiles, seeds, worldProfiles } from './plan/world-profiles.ts';

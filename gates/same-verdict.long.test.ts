@@ -19,6 +19,8 @@ const MISTAKES: Record<string, string | undefined> = {
   forbiddenFault: 'incomplete',
 };
 
+const WARNING = 'the counter is slow';
+
 const systems = fc.record({
   nodes: fc.integer({ min: 1, max: 3 }),
   seed: fc.integer({ min: 1, max: 999 }),
@@ -37,6 +39,7 @@ export default defineSystem({
     .join(', ')} },
   requests: { a: ['add'] },
   ${when('forbiddenFault', 'atMost: { down: 0 },')}
+  findings: () => ({ found: () => [{ kind: 'slow', subjects: [], text: '${WARNING}' }] }),
   properties: [
     always('not negative', (world) => (world.state('a') ?? 0) >= 0),
     ${when('idleInvariant', "always('idle', () => null),")}
@@ -62,11 +65,13 @@ function outcomeOfGate(message: string | null) {
   return message.includes('INCOMPLETE') ? 'incomplete' : message;
 }
 
-/** Returns the outcome by each command and format, and the exit codes. */
+/** Returns the outcome by each command and format, the text of each command, and the exit codes. */
 async function commandOutcomes(sandbox: Sandbox, seed: number) {
-  const [outcomes, codes] = [{}, new Set()];
+  const [outcomes, texts, codes] = [{}, {}, new Set()];
   const run = (...argv: string[]) => sandbox.run(createBackend(sandbox.host()), ...argv);
   async function judge(name: string, ...argv: string[]) {
+    await run(...argv);
+    texts[name] = sandbox.stdout;
     codes.add(await run(...argv, '--require-complete', '--json', '--junit', 'junit.xml'));
     outcomes[`${name} as JSON`] = (JSON.parse(sandbox.stdout) as { verdict: string }).verdict;
     const junit = readFileSync(join(sandbox.directory, 'junit.xml'), 'utf8');
@@ -79,7 +84,7 @@ async function commandOutcomes(sandbox: Sandbox, seed: number) {
   await judge('--seeds', ...seeds);
   for (const shard of ['1/2', '2/2']) await run(...seeds, '--shard', shard, '--out', 'shards');
   await judge('merge', 'merge', 'shards');
-  return { outcomes, codes: [...codes] };
+  return { outcomes, texts, codes: [...codes] };
 }
 
 async function gateOutcomes({ directory }: Sandbox, seed: number, plan: FaultPlan) {
@@ -87,8 +92,8 @@ async function gateOutcomes({ directory }: Sandbox, seed: number, plan: FaultPla
   const options = { seed, runs: 2, requireComplete: true, shrinkFor: '1ms' };
   const overrides = { replay: null, seed: null, runs: null, shard: null };
   const location = { file: 'gates/same-verdict.long.test.ts', test: 'one verdict' };
-  const byName = async (subject: DefinedSystem | string, more = {}) =>
-    outcomeOfGate(await runGate(subject, { ...options, ...more }, overrides, location));
+  const byName = (subject: DefinedSystem | string, more = {}) =>
+    runGate(subject, { ...options, ...more }, overrides, location);
   function bySpec() {
     try {
       const spec = (drawn: number) => system.build({ ...system.generate(drawn), plan });
@@ -98,16 +103,24 @@ async function gateOutcomes({ directory }: Sandbox, seed: number, plan: FaultPla
       return String(error);
     }
   }
-  return {
-    'a gate': await byName(join(directory, 'counter.yaml')),
-    'a gate with one run': await byName(join(directory, 'counter.yaml'), { runs: 1 }),
-    'a gate with drawn faults': await byName(system, { of: fc.constant({ plan }) }),
-    'a gate with a spec': outcomeOfGate(bySpec()),
+  const gates = {
+    'a gate': () => byName(join(directory, 'counter.yaml')),
+    'a gate with one run': () => byName(join(directory, 'counter.yaml'), { runs: 1 }),
+    'a gate with drawn faults': () => byName(system, { of: fc.constant({ plan }) }),
+    'a gate with a spec': bySpec,
   };
+  const [outcomes, texts] = [{}, {}];
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  for (const [name, run] of Object.entries(gates)) {
+    log.mockClear();
+    const message = await run();
+    outcomes[name] = outcomeOfGate(message);
+    texts[name] = message ?? log.mock.calls.join('\n');
+  }
+  return { outcomes, texts };
 }
 
-it('every command, gate and format gives a system the outcome of its mistakes', async () => {
-  vi.spyOn(console, 'log').mockReturnValue();
+it('every command, gate and format gives a system the outcome of its mistakes, and its warnings', async () => {
   onTestFinished(() => vi.restoreAllMocks());
   const seen = new Set();
   const property = fc.asyncProperty(systems, async (drawn) => {
@@ -119,11 +132,16 @@ it('every command, gate and format gives a system the outcome of its mistakes', 
     const expected = MISTAKES[drawn.mistakes[0] ?? ''] ?? 'passed';
     seen.add(drawn.mistakes[0]);
 
-    const { outcomes, codes } = await commandOutcomes(sandbox, drawn.seed);
-    const all = { ...outcomes, ...(await gateOutcomes(sandbox, drawn.seed, plan)) };
+    const { outcomes, texts, codes } = await commandOutcomes(sandbox, drawn.seed);
+    const gates = await gateOutcomes(sandbox, drawn.seed, plan);
+    const all = { ...outcomes, ...gates.outcomes };
 
     expect(Object.entries(all).filter(([, outcome]) => outcome !== expected)).toEqual([]);
     expect(codes).toEqual([{ passed: 0, violated: 1 }[expected] ?? 4]);
+    // The report of a violation has room only for that.
+    if (expected === 'violated') return;
+    const printed = Object.entries<string>({ ...texts, ...gates.texts });
+    expect(printed.filter(([, text]) => !text.includes(WARNING))).toEqual([]);
   });
   await fc.assert(property, { seed: 1, numRuns: 16, endOnFailure: true });
   expect(seen).toEqual(new Set([undefined, ...Object.keys(MISTAKES)]));

@@ -61,6 +61,8 @@ it.each<[string, DefinedSystem, object]>([
     {},
   ],
   ['span is only 60 µs', counterSystem, drawing({ span: 60 })],
+  ['covers only the first 60', counterSystem, drawing({ span: 60_000 })],
+  ['timeout is only 200 µs', counterSystem, drawing({ timeout: 200 })],
   ['Did you mean atMost?', counterSystem, drawing({ atmost: 3 })],
   ['Did you mean latency?', counterSystem, { of: fc.record({ profile: worldProfiles({ latncy: 5 }) }) }],
   ['always empty', counterSystem, drawing({ kinds: [] })],
@@ -100,10 +102,11 @@ it('a drawn profile must not have an unknown key', async () => {
 
 function specGate(
   partsOf: (drawn: { seed: number; plan: FaultPlan }) => { seed: number; faults?: object[] },
+  plans = PLANS,
 ) {
   return gate({
     ...STRICT,
-    of: fc.record({ seed: seeds(), plan: faultPlans(PLANS) }),
+    of: fc.record({ seed: seeds(), plan: faultPlans(plans) }),
     spec(drawn) {
       const { seed, ...plan } = partsOf(drawn);
       const input = counterSystem.generate(seed);
@@ -120,10 +123,43 @@ it('a spec that drops the drawn plan is incomplete, although the system has faul
   expect(() => specGate(({ seed }) => ({ seed }))).toThrow('no run has any of its faults');
 });
 
-it('a spec may move the drawn faults, and keep one seed', () => {
+it('a spec may move the drawn faults, and gets a warning if it ignores the drawn seed', () => {
   const { runs } = specGate(({ plan }) => ({
     seed: 1,
     faults: plan.faults.map((each) => ({ ...each, at: each.at + 1 })),
   }));
   expect(runs).toBe(8);
+  expect(logged.join().match(/never reads the drawn key '\w+'/g)).toEqual([
+    "never reads the drawn key 'seed'",
+  ]);
+});
+
+it('a spec may change and clone its argument, without a warning', () => {
+  specGate((drawn) => {
+    drawn.seed %= 1000;
+    const { seed, plan } = structuredClone(drawn);
+    return { seed, faults: plan.faults };
+  });
+  expect(logged.join()).toMatch(/^PASSED [^\n]*$/);
+});
+
+it('a spec whose plans have a span in milliseconds is incomplete', () => {
+  const withPlan = ({ seed, plan }: { seed: number; plan: FaultPlan }) => ({ seed, faults: plan.faults });
+  expect(() => specGate(withPlan, { ...PLANS, span: 60_000 })).toThrow('covers only the first');
+});
+
+const OF_SEEDS = {
+  ...STRICT,
+  of: seeds(),
+  spec: (seed: number) => counterSystem.build(counterSystem.generate(seed)),
+};
+
+it.each<[string, unknown[]]>([
+  ['ignores its second argument', [OF_SEEDS, { runs: 100 }]],
+  ['takes a name and a system', [counterSystem, { runs: 100 }]],
+  ['cannot be async', [{ ...OF_SEEDS, spec: (seed: number) => Promise.resolve(OF_SEEDS.spec(seed)) }]],
+  ['a duration with its unit', [{ ...OF_SEEDS, budget: 30 }]],
+  ["such as ['p']", [{ ...OF_SEEDS, exercise: 'p' }]],
+])('a gate with a wrong argument says "%s"', (text, args) => {
+  expect(() => gate(...args)).toThrow(text);
 });

@@ -8,6 +8,7 @@ import {
   withFixCheck,
 } from '../../reports/index.ts';
 import type { CampaignSettings, RecheckReport, Seed } from '../../reports/index.ts';
+import { injectedIn } from '../../runner/fix/origin.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import type { ObservedRun } from './subject.ts';
 
@@ -38,7 +39,7 @@ export class GateEvidence {
   }
 
   add(run: ObservedRun, seed: Seed, properties: readonly PropertyInfo[]): void {
-    const faults = Object.values(run.result.counts.faults).reduce((sum, times) => sum + times, 0);
+    const faults = injectedIn(run.result.counts);
     this.tally.add({ ...run, seed, observations: new Map(), faults, skipped: 0, files: {} });
     for (const info of properties) this.infos.set(info.id, info);
   }

@@ -99,7 +99,10 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
     isSingleRun: terms.isSingleRun && (terms.exercise ?? []).length === 0 && !programs.some(neverRuns),
     requiresComplete: requireComplete,
     recheck,
-    warnings: isShort ? [`its budget has ended the gate after ${made}`] : [],
+    warnings: [
+      ...(isShort ? [`its budget has ended the gate after ${made}`] : []),
+      ...(subject.warnings?.() ?? []),
+    ],
   });
   return end(fails ? text : null, text);
 }

@@ -13,7 +13,7 @@ const COMMON = ['runs', 'budget', 'shrinkFor', 'seed', 'exercise', 'requireCompl
  * that only this form of gate has. Released versions have accepted such calls, so they are no errors.
  */
 export function optionDoubts(
-  options: { readonly runs?: number },
+  options: { readonly runs?: number; readonly exercise?: unknown },
   own: readonly string[],
 ): ObligationResult[] {
   if (typeof options !== 'object')
@@ -25,7 +25,9 @@ export function optionDoubts(
       ),
     ];
   const unknown = unknownOptions(THE_GATE, options, [...COMMON, ...own]);
-  const { runs = 1 } = options;
+  const { runs = 1, exercise } = options;
+  if (typeof exercise === 'string')
+    throw new TypeError(`gate: exercise must be a list, such as ['${exercise}']`);
   return runs >= 1 ? unknown : [...unknown, doubt(THE_GATE, `because its option runs is ${runs}`)];
 }
 

@@ -23,13 +23,13 @@ export function boundsOf(given: {
   readonly runs?: number | undefined;
   readonly budget?: string | undefined;
 }): Bounds {
-  const budgetMs = given.budget === undefined ? null : durationValue('budget', given.budget) / 1000;
+  const budgetMs = given.budget === undefined ? null : durationValue('budget', String(given.budget)) / 1000;
   return { runs: given.runs ?? (budgetMs === null ? DEFAULT_RUNS : null), budgetMs };
 }
 
 /** Parses a gate's option `shrinkFor`. Returns milliseconds, or null for the default budget. */
 export function shrinkMsOf({ shrinkFor }: { readonly shrinkFor?: string }): number | null {
-  return shrinkFor === undefined ? null : durationValue('shrinkFor', shrinkFor) / 1000;
+  return shrinkFor === undefined ? null : durationValue('shrinkFor', String(shrinkFor)) / 1000;
 }
 
 /** Decides whether a gate continues, and when it reports its progress. */

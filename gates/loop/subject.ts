@@ -29,6 +29,8 @@ export interface GateSubject {
   /** The seeds that a scenario file asks for, if any. */
   readonly seeds?: readonly Seed[];
   run(seed: Seed): Eventually<ObservedRun>;
+  /** Returns warnings about the runs as a whole, after the last one. */
+  warnings?(): readonly string[];
   /** Repeats the run of a seed to check determinism. `first` is its earlier result. */
   repeat(seed: Seed, first: RunResult): Eventually<RepeatedRun>;
   /** Shrinks a failing seed, writes its files, and returns the report. `position` is the sentence on which run it was. */

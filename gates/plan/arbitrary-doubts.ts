@@ -1,6 +1,7 @@
 import type * as fc from 'fast-check';
-import type { ObligationResult } from '../../sim/index.ts';
-import { unitDoubts } from '../../sim/property/obligations.ts';
+import type { Micros, ObligationResult, RunSpan } from '../../sim/index.ts';
+import { formatDuration } from '../../sim/index.ts';
+import { doubt, unitDoubts } from '../../sim/property/obligations.ts';
 import { unknownOptions } from '../loop/option-doubts.ts';
 import { drawnValues } from '../shrink/drawn-values.ts';
 
@@ -30,6 +31,20 @@ const SAMPLES = 20;
 const reported = new Set<ObligationResult>();
 let hasAnyDoubt = false;
 
+/** The option `span` with which each plan of `faultPlans` was drawn. */
+export const SPANS = new WeakMap<object, Micros>();
+
+/** A span in milliseconds is a thousandth of what its author has meant. */
+const MIN_SPAN_SHARE = 1 / 500;
+
+/** Returns a doubt if the faults of a drawn plan can reach only the very start of its run. */
+export function spanDoubts(plan: object | undefined, { chaos }: RunSpan): readonly ObligationResult[] {
+  const span = (plan && SPANS.get(plan)) ?? chaos;
+  if (span >= MIN_SPAN_SHARE * chaos) return [];
+  const reason = `because its option span covers only the first ${formatDuration(span)} of the run`;
+  return [doubt('faultPlans', reason, 'Times are in microseconds.')];
+}
+
 /** Marks an arbitrary that ignores or misreads one of its options. `name` is the function that has made it. */
 export function withOptionDoubts<A>(
   name: string,
@@ -38,7 +53,7 @@ export function withOptionDoubts<A>(
 ): fc.Arbitrary<A> {
   const doubts = [
     ...unknownOptions(name, options, OPTIONS),
-    ...('span' in options ? unitDoubts(name, 'span', Number(options.span)) : []),
+    ...['span', 'timeout'].flatMap((key) => unitDoubts(name, key, Number(Reflect.get(options, key)))),
   ];
   if (doubts.length === 0) return arbitrary;
   hasAnyDoubt = true;

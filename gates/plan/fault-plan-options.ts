@@ -1,5 +1,7 @@
-import type { Micros, NodeRef } from '../../sim/index.ts';
-import type { FaultKind } from './fault-kinds.ts';
+import type { FaultName, Micros, NodeRef } from '../../sim/index.ts';
+
+/** A kind of fault, such as `crash` or `partition`. `suspend` is a pause that also stops the node's clock. */
+export type FaultKind = FaultName;
 
 /** Options of {@link faultPlans}. Times are in microseconds. */
 export interface FaultPlanOptions {

@@ -1,10 +1,9 @@
 import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
-import { SECOND } from '../../sim/index.ts';
+import { FAULT_KINDS, SECOND } from '../../sim/index.ts';
 import type { FaultPlan, TimedFault, TimedRequest } from '../../sim/index.ts';
-import { withOptionDoubts } from './arbitrary-doubts.ts';
+import { SPANS, withOptionDoubts } from './arbitrary-doubts.ts';
 import { faultOf } from './faults.ts';
-import { FAULT_KINDS } from './fault-kinds.ts';
 import type { FaultPlanOptions, FaultSettings } from './fault-plan-options.ts';
 import { sortByTime, simplerPlans } from '../shrink/simpler-plan.ts';
 import { shrunkBy } from '../shrink/shrunk-by.ts';
@@ -25,9 +24,11 @@ export function faultPlans(
 ): fc.Arbitrary<FaultPlan> {
   checkPeer(PEERS.arbitraries);
   const settings = faultSettingsOf(options);
-  const plans = fc
-    .record({ faults: swarm(settings), requests })
-    .map((plan): FaultPlan => ({ faults: sortByTime(plan.faults), requests: sortByTime(plan.requests) }));
+  const plans = fc.record({ faults: swarm(settings), requests }).map((drawn): FaultPlan => {
+    const plan = { faults: sortByTime(drawn.faults), requests: sortByTime(drawn.requests) };
+    SPANS.set(plan, settings.span);
+    return plan;
+  });
   return shrunkBy(withOptionDoubts('faultPlans', options, plans), (plan, context) =>
     simplerPlans(plan, settings.span, context),
   );

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { Micros, NodeRef, TimedRequest } from '../../sim/index.ts';
+import { sortByTime } from '../shrink/simpler-plan.ts';
 import { withOptionDoubts } from './arbitrary-doubts.ts';
 
 /** Options of {@link schedules}. */
@@ -27,8 +28,6 @@ export function schedules(options: ScheduleOptions): fc.Arbitrary<readonly Timed
   return withOptionDoubts('schedules', options, moments).chain((bursts) => {
     const at = bursts.length === 0 ? time : fc.oneof(time, fc.constantFrom(...bursts));
     const request = fc.record({ at, node: fc.constantFrom(...nodes), body: bodies });
-    return fc
-      .array(request, { maxLength: atMost, size: 'max' })
-      .map((requests) => requests.toSorted((a, b) => a.at - b.at));
+    return fc.array(request, { maxLength: atMost, size: 'max' }).map(sortByTime);
   });
 }

@@ -1,8 +1,7 @@
 import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
-import { calmerProfiles } from '../shrink/shrink-profile.ts';
 import { shrunkBy } from '../shrink/shrunk-by.ts';
-import { MILLISECOND } from '../../sim/index.ts';
+import { MILLISECOND, calmerProfiles } from '../../sim/index.ts';
 import type {
   ClockProfile,
   DiskProfile,
@@ -69,7 +68,9 @@ export function worldProfiles(options: WorldOptions = {}): fc.Arbitrary<WorldPro
     disk: diskProfiles(options),
     clocks: clockProfiles(options),
   });
-  return shrunkBy<WorldProfile>(profiles, calmerProfiles);
+  return shrunkBy<WorldProfile>(profiles, (profile) =>
+    Array.from(calmerProfiles(profile), (value) => ({ value })),
+  );
 }
 
 /** Arbitrary of seeds for {@link RunSpec.seed}. It does not shrink, since no seed is simpler than another. */

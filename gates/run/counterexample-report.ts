@@ -1,5 +1,6 @@
-import { dirname, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { formatCount, printable, printableFile } from '../../reports/index.ts';
+import { joinPath } from '../../reports/paths.ts';
 import { setAside } from '../../runner/files/earlier-output.ts';
 import { ProtectedFiles } from '../../runner/files/inputs.ts';
 import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
@@ -7,7 +8,7 @@ import { readTrace } from '../../runner/replay/trace-file.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
 import type { TestLocation } from '../test-location.ts';
-import { filesOf } from './counterexample-files.ts';
+import { directoryOf } from './counterexample-files.ts';
 import { formatJson } from './format-json.ts';
 import { gateTrace, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
@@ -36,7 +37,8 @@ export function reportCounterexample<D, T extends ProcessTypes>(
   location: TestLocation,
   reportOptions: Pick<ReportOptions, 'rerun' | 'vocabulary'>,
 ): string[] {
-  const files = filesOf(location);
+  const directory = directoryOf(location);
+  const files = { trace: joinPath(directory, 'trace.jsonl'), report: joinPath(directory, 'report.txt') };
   const { input, result } = found.best;
   const replay = commandOf(location, { LOCKSTEP_REPLAY: files.trace });
   const trace = new OutputFile(resolve(HERE, files.trace));
@@ -48,7 +50,7 @@ export function reportCounterexample<D, T extends ProcessTypes>(
     reported = reportedRun(spec(input), { ...reportOptions, name: location.test, files, replay }, writer);
     if (!isSameRun(result, reported.result)) throw new Error(differenceOf('a run', result, reported.result));
     writer.finish(reported.result);
-    setAside(resolve(HERE, dirname(files.trace)), new ProtectedFiles([], HERE));
+    setAside(resolve(HERE, directory), new ProtectedFiles([], HERE));
     trace.finish();
   } catch (error) {
     trace.abandon();

@@ -47,14 +47,17 @@ export function generatedSubject<D, T extends ProcessTypes>(
     doubts: [...optionDoubts(given, OWN_OPTIONS), ...arbitraryDoubts(given.of), ...doubtsOf(given)],
     run(seed) {
       const input = valueOf(seed).value;
-      const built = spec(input);
+      const built = spec(inputUse.watched(input));
+      if (!('families' in Object(built)))
+        throw new TypeError('gate: spec must return a RunSpec, and cannot be async');
       const observer = specObserver(built, given.exercise !== undefined);
       showNextRun();
       const result = watchedRun({ ...built, watch: [built.watch ?? [], observer.watches].flat() });
-      const { obligations = [] } = observer.findings(result);
+      const { obligations = [], ...findings } = observer.findings(result);
       const all = [...obligations, ...inputUse.add(input, built, result.hash)];
-      return { result, obligations: all, seed: built.seed, checked: propertiesOf(built) };
+      return { result, ...findings, obligations: all, seed: built.seed, checked: propertiesOf(built) };
     },
+    warnings: () => inputUse.warnings(),
     repeat: (seed) => repeatLater(() => spec(valueOf(seed).value), stackInFiles),
     report(seed, failed, position) {
       const value = valueOf(seed);

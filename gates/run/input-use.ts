@@ -1,15 +1,40 @@
 import { isDeepStrictEqual } from 'node:util';
 import { traceLine } from '../../sim/index.ts';
 import type { FaultPlan, ObligationResult, ProcessTypes, RunSpec } from '../../sim/index.ts';
+import { spanDoubts } from '../plan/arbitrary-doubts.ts';
 
 /** Observes whether what fast-check draws reaches the runs. A gate's function `spec` can drop it by mistake. */
 export class InputUse {
   private first: { readonly input: unknown; readonly run: string } | null = null;
   private hasVaried = false;
+  /** Whether some run has read each key of the drawn records. */
+  private readonly isRead = new Map<string, boolean>();
+
+  /** Returns a copy of a drawn record that notes which keys are read. Any other value is returned as it is. */
+  watched<D>(input: D): D {
+    // fast-check's records have no prototype.
+    if (typeof input !== 'object' || input === null || Object.getPrototypeOf(input) !== null) return input;
+    const copy = Object.create(null) as D & object;
+    for (const [key, value] of Object.entries<unknown>(input as Record<string, unknown>)) {
+      this.isRead.set(key, this.isRead.get(key) === true);
+      const get = (): unknown => (this.isRead.set(key, true), value);
+      const set = (other: unknown): unknown =>
+        Object.defineProperty(copy, key, { value: other, writable: true });
+      Object.defineProperty(copy, key, { get, set, enumerable: true, configurable: true });
+    }
+    return copy;
+  }
+
+  /** Returns a warning for each key that no run has read. */
+  warnings(): readonly string[] {
+    return [...this.isRead].flatMap(([key, isRead]) =>
+      isRead ? [] : `spec never reads the drawn key '${key}'`,
+    );
+  }
 
   /** Returns the obligations that the run of an input meets or misses. `hash` is that of its events. */
   add<T extends ProcessTypes>(input: unknown, spec: RunSpec<T>, hash: string): readonly ObligationResult[] {
-    return [...this.variation(input, `${spec.seed} ${hash}`), ...planUse(input, spec.plan)];
+    return [...this.variation(input, `${spec.seed} ${hash}`), ...planUse(input, spec)];
   }
 
   private variation(input: unknown, run: string): readonly ObligationResult[] {
@@ -30,9 +55,13 @@ export class InputUse {
 }
 
 /** Looks for the drawn faults in the plan of the run. `spec` may have changed either their times or their targets. */
-function planUse(input: unknown, used: FaultPlan): readonly ObligationResult[] {
+function planUse(
+  input: unknown,
+  { plan: used, span }: Pick<RunSpec<ProcessTypes>, 'plan' | 'span'>,
+): readonly ObligationResult[] {
   const parts: readonly unknown[] = [input, ...Object.values<unknown>({ ...(input as object) })];
-  const drawn = parts.filter(isPlan).flatMap(({ faults }) => faults);
+  const plans = parts.filter(isPlan);
+  const drawn = plans.flatMap(({ faults }) => faults);
   if (drawn.length === 0) return [];
   const marksOf = ({ at, fault }: FaultPlan['faults'][number]): string[] => [
     traceLine({ fault }),
@@ -42,7 +71,10 @@ function planUse(input: unknown, used: FaultPlan): readonly ObligationResult[] {
   const marks = new Set(used.faults.flatMap(marksOf));
   const isMet = drawn.flatMap(marksOf).some((mark) => marks.has(mark));
   const remedy = 'Put the drawn plan into what spec returns.';
-  return [{ id: 'the drawn plan', isMet, reason: 'because no run has any of its faults', remedy }];
+  return [
+    { id: 'the drawn plan', isMet, reason: 'because no run has any of its faults', remedy },
+    ...spanDoubts(plans[0], span),
+  ];
 }
 
 function isPlan(value: unknown): value is Pick<FaultPlan, 'faults'> {

@@ -7,8 +7,7 @@ import type { TestLocation } from '../test-location.ts';
 import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
-import { printable } from '../../reports/index.ts';
-import { THE_FIX, formatUndecided, runVerdict } from '../../reports/index.ts';
+import { THE_FIX, formatUndecided, printable, runVerdict } from '../../reports/index.ts';
 import { doubt } from '../../sim/property/obligations.ts';
 import type { GateReplay } from '../loop/subject.ts';
 
@@ -43,7 +42,6 @@ export function replayOf<D, T extends ProcessTypes>(
   const again = reportedRun(spec(input), {
     ...reportOptions,
     name: scenario,
-
     files: { trace: file },
     replay,
     rerun: null,

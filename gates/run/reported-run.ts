@@ -35,10 +35,10 @@ export interface ReportedRun {
 /** Repeats a failing run, and reports the events that led to the violation. `sink` receives every event. */
 export function reportedRun<T extends ProcessTypes>(
   spec: RunSpec<T>,
-  reportOptions: ReportOptions,
+  { name, vocabulary, ...links }: ReportOptions,
   sink?: TraceSink,
 ): ReportedRun {
-  const timeline = new FailureTimeline(reportOptions.vocabulary ?? vocabularyOf(spec.words), spec.plan);
+  const timeline = new FailureTimeline(vocabulary ?? vocabularyOf(spec.words), spec.plan);
   const world = createWorld({
     ...spec,
     trace: {
@@ -54,7 +54,11 @@ export function reportedRun<T extends ProcessTypes>(
   const result = world.result();
   if (result.violation === null) return { result, lines: [], summary: [] };
   const context = timeline.context(result.violation, finalNodeStates(world.view, result.violation));
-  const report = reportOf(spec, result, realMs, reportOptions);
+  const { seed, plan, system, families } = spec;
+  const nodes = system.nodes.filter(({ group }) => group === 'member').length;
+  const clients = system.nodes.length - nodes;
+  const properties = families.flatMap((family) => family.properties);
+  const report = { ...links, scenario: name, seed, nodes, clients, plan, properties, result, realMs };
   return {
     result,
     lines: failureReport(report, context, plainPaint),
@@ -62,28 +66,5 @@ export function reportedRun<T extends ProcessTypes>(
     summary: failureSummary(report, context, plainPaint).map((line) =>
       line.replace(/^ {2}replay {3}/, '  replay it'),
     ),
-  };
-}
-
-function reportOf<T extends ProcessTypes>(
-  spec: RunSpec<T>,
-  result: RunResult,
-  realMs: number,
-  reportOptions: ReportOptions,
-): RunReport {
-  const { nodes } = spec.system;
-  const members = nodes.filter(({ group }) => group === 'member').length;
-  return {
-    scenario: reportOptions.name,
-    seed: spec.seed,
-    nodes: members,
-    clients: nodes.length - members,
-    plan: spec.plan,
-    properties: spec.families.flatMap(({ properties }) => properties),
-    result,
-    realMs,
-    rerun: reportOptions.rerun,
-    replay: reportOptions.replay,
-    files: reportOptions.files,
   };
 }

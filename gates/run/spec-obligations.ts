@@ -2,6 +2,7 @@ import { obligationObserver } from '../../runner/run/obligation-observer.ts';
 import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { ObligationResult, ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
+import type { ObservedSpec } from '../../sim/results/system-run.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 
 /** The properties that Lockstep adds by itself. They show nothing of what a gate was written for. */
@@ -20,16 +21,20 @@ export function propertiesOf<T extends ProcessTypes>(spec: RunSpec<T>): readonly
   return [...BUILT_IN, ...all.filter(({ id }) => spec.properties?.includes(id) !== false)];
 }
 
-/** Returns the observer of a generated spec's obligations. A gate's option `exercise` replaces those about properties. */
-export function specObserver<T extends ProcessTypes>(spec: RunSpec<T>, hasExercise: boolean): RunObserver<T> {
+/** Returns the observer of a spec's findings and obligations. A gate's option `exercise` replaces the obligations about properties. */
+export function specObserver<T extends ProcessTypes>(
+  spec: ObservedSpec<T>,
+  hasExercise: boolean,
+): RunObserver<T> {
   const checked = propertiesOf(spec);
   const chosen = hasExercise ? [] : checked.filter(({ id }) => !AUTOMATIC.has(id));
   const expected = chosen.filter(({ id }) => !OF_CLUSTER.has(id)).map(({ id }) => id);
   const observer = obligationObserver<T>({ expected, faults: 'some' }, spec);
   // A defined system has this property if it has requests, even if a generated plan has replaced them with none.
   const hasRequests = spec.plan.requests.length > 0 || checked.some(({ id }) => id === REQUESTS_DELIVERED);
+  const own = spec.observe?.();
   return {
-    watches: observer.watches,
+    watches: [...observer.watches, ...(own?.watches ?? [])],
     findings(result) {
       const reached = new Set(
         result.properties.filter(({ exercised, isWaived }) => exercised > 0 || isWaived).map(({ id }) => id),
@@ -48,6 +53,7 @@ export function specObserver<T extends ProcessTypes>(spec: RunSpec<T>, hasExerci
       };
       const { obligations = [] } = observer.findings(result);
       return {
+        ...own?.findings(result),
         obligations: [
           ...(chosen.length > 0 ? [ofProperties] : []),
           ...(hasRequests ? [ofRequests] : []),

@@ -8,6 +8,11 @@ import { xorshift128plus } from 'pure-rand/generator/xorshift128plus';
 
 type Source = ReturnType<typeof xorshift128plus>;
 
+/** Whether a value is an arbitrary, of any copy of fast-check. */
+export function isArbitrary(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && 'generate' in value && 'shrink' in value;
+}
+
 /** Yields the values of an arbitrary for a 32-bit seed, without end. As in fast-check, early ones are more often extreme. */
 export function* drawnValues<D>(arbitrary: fc.Arbitrary<D>, seed: number): Generator<fc.Value<D>, never> {
   const source = xorshift128plus(seed);

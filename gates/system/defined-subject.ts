@@ -11,10 +11,9 @@ import { scenarioObligations } from '../../runner/system/scenario-obligations.ts
 import { formOf, observerOf } from '../../runner/system/system-run.ts';
 import { ImpureProcessError, withoutRestarts } from '../../sim/index.ts';
 import type { DefinedSystem, SystemInput } from '../../sim/index.ts';
+import { NO_CHANGES } from './system-subject.ts';
 import type { DrawnInputs, SystemSubject, GateTest } from './system-subject.ts';
 import { resultOf, specOf, withinTest } from './test-system.ts';
-
-const UNCHANGED = { nodes: null, durationMicros: null, config: null, properties: null };
 
 /**
  * Wraps a system that a test has defined or imported in the interface through which a gate runs, reports and
@@ -32,7 +31,7 @@ export async function definedSubject(
   const obligations = scenarioObligations(
     form.plainest,
     drawn ? 'drawn' : 'user',
-    UNCHANGED,
+    NO_CHANGES,
     form,
     properties,
   );
@@ -46,6 +45,7 @@ export async function definedSubject(
     decidingOutcome(await observe(input), (omitted) =>
       drawn === undefined && mayOmitRestarts(system) ? observe(withoutRestarts(input, omitted)) : undefined,
     );
+  const withRunner = () => import('./module-of.ts');
   return {
     properties,
     required: obligations.required,
@@ -70,17 +70,9 @@ export async function definedSubject(
         throw error instanceof ImpureProcessError ? faultOf(error, stackInFiles) : error;
       }
     },
-    async report(seed, failed, position) {
-      const { reportOfDefined } = await import('./module-of.ts');
-      return `${await reportOfDefined(system, seed, failed, test, drawn)}\n\n${position}.`;
-    },
-    async campaign(seed) {
-      const { campaignOfDefined } = await import('./module-of.ts');
-      return campaignOfDefined(system, seed, test.location, drawn);
-    },
-    async replay(trace) {
-      const { replayOfDefined } = await import('./module-of.ts');
-      return replayOfDefined(system, trace, test);
-    },
+    report: async (seed, failed, position) =>
+      `${await (await withRunner()).reportOfDefined(system, seed, failed, test, drawn)}\n\n${position}.`,
+    campaign: async (seed) => (await withRunner()).campaignOfDefined(system, seed, test.location, drawn),
+    replay: async (trace) => (await withRunner()).replayOfDefined(system, trace, test),
   };
 }

@@ -13,8 +13,8 @@ import type {
 } from '../../sim/index.ts';
 import { drawingSeed } from '../environment-overrides.ts';
 import { doubt } from '../../sim/property/obligations.ts';
-import { arbitraryDoubts } from '../plan/arbitrary-doubts.ts';
-import { drawnValues, smallerValues } from '../shrink/drawn-values.ts';
+import { arbitraryDoubts, spanDoubts } from '../plan/arbitrary-doubts.ts';
+import { drawnValues, isArbitrary, smallerValues } from '../shrink/drawn-values.ts';
 import { sortByTime } from '../shrink/simpler-plan.ts';
 import type { DrawnInputs } from './system-subject.ts';
 import { resultOf } from './test-system.ts';
@@ -62,14 +62,18 @@ export function drawnInputs(system: DefinedSystem | string, of: unknown): DrawnI
     throw new TypeError(
       'gate: the option of needs a system of your own nodes. For others, use gate({ of, spec }).',
     );
-  if (typeof of !== 'object' || of === null || !('generate' in of))
+  if (!isArbitrary(of))
     throw new TypeError('gate: of must be an arbitrary, such as fc.record({ plan: faultPlans(…) })');
   const arbitrary = of as fc.Arbitrary<DrawnParts>;
   const valueOf = (seed: Seed): fc.Value<DrawnParts> =>
     drawnValues(arbitrary, drawingSeed('', String(seed))).next().value;
   return {
     inputOf: (seed) => inputWith(system, seed, valueOf(seed).value),
-    doubts: [...arbitraryDoubts(arbitrary), ...emptyPlanDoubts((seed) => valueOf(seed).value)],
+    doubts: [
+      ...arbitraryDoubts(arbitrary),
+      ...spanDoubts({ ...valueOf(1).value }.plan, system.generate(1).span),
+      ...emptyPlanDoubts((seed) => valueOf(seed).value),
+    ],
     async shrink(seed, failed, limitMs) {
       const end = performance.now() + (limitMs ?? Infinity) / 2;
       const first = valueOf(seed);

@@ -22,7 +22,7 @@ import { RunBudget } from '../loop/run-budget.ts';
 import { codeDigest } from './code-digest.ts';
 import { DEFAULT_OPTIONS } from './run-in-test.ts';
 import type { SystemSubject } from './system-subject.ts';
-import { TestMessage, testHost } from './test-host.ts';
+import { TestMessage, testHost, textOf } from './test-host.ts';
 import type { GateTerms } from '../loop/gate-loop.ts';
 import { doubt } from '../../sim/property/obligations.ts';
 
@@ -128,6 +128,6 @@ async function runCampaignShard(
     return message.text();
   } catch (error) {
     if (!(error instanceof CommandError) || error.kind === 'internal') throw error;
-    return [error.line(), ...error.notes].join('\n');
+    return textOf(error);
   }
 }

@@ -8,19 +8,13 @@ import { failureMessage, runSeed } from '../../runner/seed/run-seed.ts';
 import type { SeedResult } from '../../runner/seed/run-seed.ts';
 import { announceFailure } from '../announce-failure.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
+import { NO_CHANGES } from './system-subject.ts';
 import type { GateTest } from './system-subject.ts';
 import { TestMessage, testHost } from './test-host.ts';
 import type { GateReplay } from '../loop/subject.ts';
 
 /** The options of a run that a gate does not change. */
-export const DEFAULT_OPTIONS = {
-  nodes: null,
-  durationMicros: null,
-  config: null,
-  properties: null,
-  mutant: null,
-  shrinkMs: null,
-} as const;
+export const DEFAULT_OPTIONS = { ...NO_CHANGES, mutant: null, shrinkMs: null } as const;
 
 /** Runs and shrinks a failing seed, writes its files into the test's folder, and returns the test's message. */
 export async function runInTest(

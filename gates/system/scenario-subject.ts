@@ -12,9 +12,9 @@ import type { Outcome, PreparedRun } from '../../runner/backend/simulation-backe
 import { checkFix } from '../../runner/fix/check-fix.ts';
 import type { TestLocation } from '../test-location.ts';
 import { replayInTest, runInTest } from './run-in-test.ts';
-import { yieldNow } from './system-subject.ts';
+import { NO_CHANGES } from './system-subject.ts';
 import type { SystemSubject, GateTest } from './system-subject.ts';
-import { testHost } from './test-host.ts';
+import { testHost, yieldNow } from './test-host.ts';
 
 /**
  * Opens a scenario, given by its name or path, and wraps it in the interface through which a gate runs,
@@ -26,8 +26,7 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Sy
   const { location, failure } = test;
   const nameOrPath = besideTest(named, location) ?? named;
   const backend = await createBackend(testHost()).backendFor(nameOrPath, null);
-  const changes = { nodes: null, durationMicros: null, config: null, properties: null };
-  const opened = backend.open(nameOrPath, changes);
+  const opened = backend.open(nameOrPath, NO_CHANGES);
   const { stored } = opened;
   return {
     properties: opened.properties,

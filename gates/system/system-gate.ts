@@ -13,6 +13,7 @@ import type { GateTest } from './system-subject.ts';
 import { optionDoubts } from '../loop/option-doubts.ts';
 import { gateLoop } from '../loop/gate-loop.ts';
 import { runLater } from '../loop/task.ts';
+import { textOf } from './test-host.ts';
 
 /** Options of a {@link gate} over a system or a scenario. */
 export interface SystemGate {
@@ -61,26 +62,13 @@ export function gateTest(
   };
 }
 
-/**
- * Executes a gate's runs, or the requested replay. Returns the test's error message, or null if the gate
- * passes.
- */
-export async function runGate(
-  ...gate: [
-    system: DefinedSystem | string,
-    options: SystemGate,
-    overrides: EnvironmentOverrides,
-    location: TestLocation,
-  ]
-): Promise<string | null> {
-  try {
-    return await withNeutralLocale(() => runGateSeeds(...gate));
-  } catch (error) {
+/** Executes a gate's runs, or the requested replay. Returns the test's error message, or null if the gate passes. */
+export function runGate(...gate: Parameters<typeof runGateSeeds>): Promise<string | null> {
+  return withNeutralLocale(() => runGateSeeds(...gate)).catch((error: unknown) => {
     // The error for an invalid system needs no stack trace.
-    if (error instanceof CommandError && error.position !== null)
-      return [error.line(), ...error.notes].join('\n');
+    if (error instanceof CommandError && error.position !== null) return textOf(error);
     throw error;
-  }
+  });
 }
 
 function failureOptionsOf(options: SystemGate): GateTest['failure'] {

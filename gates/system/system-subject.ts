@@ -34,9 +34,5 @@ export interface CampaignSubject extends Pick<SimulationBackend, 'open'> {
   readonly gate?: GateCommand;
 }
 
-/** Yields to the event loop, so that vitest does not consider the test to be hanging. */
-export function yieldNow(): Promise<void> {
-  return new Promise((resolve) => {
-    setImmediate(resolve);
-  });
-}
+/** A gate has none of the command's options that change a scenario. */
+export const NO_CHANGES = { nodes: null, durationMicros: null, config: null, properties: null } as const;

@@ -1,5 +1,6 @@
 import { paintFor, printable, printableInColour } from '../../reports/index.ts';
 import type { GateCommand, Paint } from '../../reports/index.ts';
+import type { CommandError } from '../../runner/host/command-error.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import type { Host } from '../../runner/host/host.ts';
 import { NO_PROGRESS } from '../../runner/host/progress.ts';
@@ -19,6 +20,16 @@ export class TestMessage {
     const text = this.lines.join('\n');
     return (this.paint.red('') === '' ? printable(text) : printableInColour(text)).trimEnd();
   }
+}
+
+/** Returns what the command prints for an error. */
+export function textOf(error: CommandError): string {
+  return [error.line(), ...error.notes].join('\n');
+}
+
+/** Yields to the event loop, so that vitest does not consider the test to be hanging. */
+export function yieldNow(): Promise<void> {
+  return new Promise((resolve) => setImmediate(resolve));
 }
 
 /** The host of the runner within a test. Notes are added to `message`. `gate` is given if only the test can repeat the runs. */
@@ -42,7 +53,7 @@ export function testHost(message = new TestMessage(), gate?: GateCommand): Host 
     processors: 1,
     clock: () => performance.now(),
     drawSeed: () => Math.floor(Math.random() * 2 ** 31),
-    yieldNow: () => new Promise((resolve) => setImmediate(resolve)),
+    yieldNow,
     // Ctrl-C stops vitest itself.
     onInterrupt: () => () => undefined,
   };

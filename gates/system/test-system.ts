@@ -9,7 +9,7 @@ import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec, SystemInput } from '../../sim/index.ts';
 import type { TestLocation } from '../test-location.ts';
-import { yieldNow } from './system-subject.ts';
+import { yieldNow } from './test-host.ts';
 
 /** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */
 export function withinTest(system: DefinedSystem, { file }: TestLocation, digest: string): LoadedSystem {

@@ -57,6 +57,11 @@ export interface RunObserver<T extends ProcessTypes> {
   findings(result: RunResult): RunFindings;
 }
 
+/** A spec that a system has built. It carries the observer of the system's findings, for callers that have only the spec. */
+export interface ObservedSpec<T extends ProcessTypes> extends RunSpec<T> {
+  readonly observe?: () => RunObserver<T>;
+}
+
 /** The content of a run's report apart from the verdict. */
 export interface RunFindings {
   /** The system's own part of the report, such as what operators would have seen. */

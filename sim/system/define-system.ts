@@ -274,6 +274,8 @@ export function defineSystem(
           allProperties().map(({ id }) => id),
         );
   if (headlineError !== null) throw new TypeError(`defineSystem: ${headlineError}`);
+  const observe = (input: SystemInput): RunObserver<ProcessTypes> =>
+    findingsObserver((view) => definition.findings?.(view, input.settings ?? {}));
   return {
     nodes: names,
     ...(standard.cluster !== null && { symbols: standard.cluster.symbols }),
@@ -323,9 +325,7 @@ export function defineSystem(
     ...(objectives !== undefined && { objectives }),
     ...(scenarios !== undefined && { scenarios }),
     ...(knownBugs !== undefined && { knownBugs: { folder: knownBugs, families: {} } }),
-    ...(definition.findings !== undefined && {
-      observe: (input) => findingsObserver((view) => definition.findings?.(view, input.settings ?? {})),
-    }),
+    ...(definition.findings !== undefined && { observe }),
     obligations: (input, result) =>
       definitionObligations({ chaos, hasClientsWithoutRequests }, input, result),
     generate,
@@ -345,7 +345,8 @@ export function defineSystem(
         const requests = sampleRequests.length > 0 || plan.requests.length > 0 ? plan.requests : null;
         families.push(objectiveFamily(inputObjectives, clientTerms ?? ANY_CLIENT, requests));
       }
-      const spec = { ...input, system: system.systemFor(input), families };
+      const observed = definition.findings !== undefined && { observe: () => observe(input) };
+      const spec = { ...input, system: system.systemFor(input), families, ...observed };
       return quick ? spec : strictly(spec);
     },
   };
