@@ -32,14 +32,20 @@ export function checklistEntries(
   ];
 }
 
-function textOf({ title, status, figure, violations }: ChecklistRow): string {
+function textOf({ title, property, status, figure, violations, supports }: ChecklistRow): string {
   if (status === 'held' || status === 'undecided') return figure;
   if (status === 'not-exercised') return figure === '' ? 'not exercised' : figure;
   const runs = formatCount(
     violations.reduce((sum, each) => sum + each.runs, 0),
     'run',
   );
-  const [first, ...others] = violations.map(({ property }) => property);
-  if (first === undefined || first === title) return `violated in ${runs}`;
-  return `violated in ${runs}: ${first}${others.length === 0 ? '' : ` and ${others.length} more`}`;
+  const subject = title === property ? '' : `: ${property}`;
+  return [`violated in ${runs}${subject}`, ...(supports === undefined ? [] : [formatSupport(supports)])].join(
+    '; ',
+  );
+}
+
+/** Names the headline that a violated property supports. */
+export function formatSupport(title: string): string {
+  return `supports "${inlineText(title)}"`;
 }

@@ -3,7 +3,7 @@ import { BUILT_IN, always, summarise, withHeadlines } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import { checklistLines } from '../terminal/checklist-lines.ts';
 import { plainPaint } from '../terminal/paint.ts';
-import { checklistOf } from './checklist.ts';
+import { checklistOf, crossOf } from './checklist.ts';
 import type { CheckedResults } from './checklist.ts';
 
 const info = (id: string): PropertyInfo => ({ id, sentence: '', requirements: [], kind: 'always' });
@@ -92,16 +92,39 @@ describe('the checklist', () => {
     expect(checklist(few).others).toEqual({ held: 2, notExercised: 0 });
   });
 
-  it('marks a headline as violated if a related property or an invariant that protects it is violated', () => {
+  it('gives a violated property that supports a headline its own row, and leaves the headline undecided', () => {
     const violations = [
       { property: 'one-grant' },
       { property: 'rule-3', protects: 'in-time' },
       { property: 'one-grant' },
     ];
     expect(checklist(ALL, { violations }).rows).toMatchObject([
-      { title: 'lock', status: 'violated', figure: '', violations: [{ property: 'one-grant', runs: 2 }] },
-      { title: 'waits', status: 'violated', violations: [{ property: 'rule-3', runs: 1 }] },
+      { title: 'lock', status: 'undecided', violations: [] },
+      { title: 'waits', status: 'undecided', violations: [] },
+      {
+        title: 'one-grant',
+        status: 'violated',
+        supports: 'lock',
+        violations: [{ property: 'one-grant', runs: 2 }],
+      },
+      {
+        title: 'rule-3',
+        status: 'violated',
+        supports: 'waits',
+        violations: [{ property: 'rule-3', runs: 1 }],
+      },
     ]);
+  });
+
+  it('crosses out exactly the violated property, whichever that is and whatever it protects', () => {
+    for (const { id: property } of INFOS)
+      for (const protects of [undefined, 'one-owner', 'in-time', 'one-grant']) {
+        const violation = { property, ...(protects && { protects }) };
+        const crossed = checklist(ALL, { violations: [violation] }).rows.filter(
+          ({ status }) => status === 'violated',
+        );
+        expect(crossed).toMatchObject([{ property, title: crossOf(violation, INFOS).title }]);
+      }
   });
 
   it('gives any other violated property a row', () => {

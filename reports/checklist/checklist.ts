@@ -20,7 +20,7 @@ export interface Checklist {
   readonly others: { readonly held: number; readonly notExercised: number };
 }
 
-/** One row of a checklist: either a headline, which groups related properties, or a single property. */
+/** One row of a checklist: either a headline, which stands for its main property, or another property. */
 export interface ChecklistRow {
   readonly title: string;
   /** The id of the row's property. For a headline, it is the id of the main property. */
@@ -32,6 +32,8 @@ export interface ChecklistRow {
   readonly exemption?: string;
   /** Ids of the violated properties, each with the number of runs that violated it. */
   readonly violations: readonly { readonly property: string; readonly runs: number }[];
+  /** For a violated property that has no headline of its own: the title of the headline that it supports, if any. */
+  readonly supports?: string;
   /** The headline's measure, and the property's upper bound on it, in the measure's unit. */
   readonly measure?: string;
   readonly limit?: number;
@@ -67,7 +69,9 @@ export function checklistOf(checked: CheckedResults): Checklist {
   const titles = new Set(headlines.map(({ title }) => title));
   const infos = new Map(checked.infos.map((info) => [info.id, info]));
   const isUnderHeadline = (id: string): boolean => titles.has(infos.get(id)?.headline?.title ?? '');
-  const violations = checked.violations.filter((each) => !titles.has(headlineOf(each, checked.infos) ?? ''));
+  const violations = checked.violations.filter(
+    (each) => !headlines.some((row) => row.property === each.property),
+  );
   const violated = new Set(violations.map(({ property }) => property));
   const own = checked.results.filter(
     ({ id }) => !isUnderHeadline(id) && !BUILT_IN.some((info) => info.id === id),
@@ -84,9 +88,10 @@ export function checklistOf(checked: CheckedResults): Checklist {
     ...headlines,
     ...checked.results
       .filter(({ id, status }) => violated.has(id) || (listed.has(id) && status !== 'violated'))
-      .map((result) => propertyRow(result, infos.get(result.id), violations, checked.measures)),
+      .map((result) => propertyRow(result, infos.get(result.id), violations, checked.measures))
+      .map((row) => withSupported(row, checked)),
   ];
-  const rows = plainRows.map((row) => withExcuses(row, checked));
+  const rows = plainRows.map((row) => withExcuses(row, checked)).map((row) => withDoubt(row, checked));
   const shown = new Set(rows.map(({ property }) => property));
   const others = checked.results.filter(({ id, kind }) => kind !== 'sometimes' && !shown.has(id));
   const countOf = (wanted: Result['status']): number =>
@@ -131,8 +136,36 @@ function withExcuses(row: ChecklistRow, { infos, results, measures }: CheckedRes
   return { ...row, figure, status: open.length > 0 ? 'undecided' : row.status };
 }
 
-/** Returns the title of the checklist headline that a violation belongs to, or undefined if there is none. */
-export function headlineOf(
+/** Takes the tick from a headline if a property that supports it is violated. That run has ended before it could tell. */
+function withDoubt(row: ChecklistRow, { violations, infos }: CheckedResults): ChecklistRow {
+  if (row.status !== 'held' || violations.every((each) => crossOf(each, infos).supports !== row.title))
+    return row;
+  return { ...row, status: 'undecided', figure: 'undecided: a supporting property is violated' };
+}
+
+/** Adds to the row of a violated property the headline that all its violations support, if there is one. */
+function withSupported(row: ChecklistRow, { violations, infos }: CheckedResults): ChecklistRow {
+  const own = violations.filter(({ property }) => property === row.property);
+  const [supports, ...others] = new Set(own.map((violation) => headlineOf(violation, infos)));
+  return supports === undefined || others.length > 0 ? row : { ...row, supports };
+}
+
+/**
+ * Returns what gets the cross for a violation: the title of a headline if its main property is violated, and otherwise
+ * the property itself, with the headline that it supports.
+ */
+export function crossOf(
+  violation: Pick<Violation, 'property' | 'protects'>,
+  infos: readonly PropertyInfo[],
+): Pick<ChecklistRow, 'title' | 'supports'> {
+  const { headline } = infos.find(({ id }) => id === violation.property) ?? {};
+  if (headline?.kind === 'main') return { title: headline.title };
+  const supports = headlineOf(violation, infos);
+  return { title: violation.property, ...(supports !== undefined && { supports }) };
+}
+
+/** Returns the title of the headline whose main property a violated one is or supports, or undefined if there is none. */
+function headlineOf(
   { property, protects }: Pick<Violation, 'property' | 'protects'>,
   infos: readonly PropertyInfo[],
 ): string | undefined {
@@ -166,7 +199,7 @@ function headlineRows({
         title: title === info.id ? titleOf(info) : title,
         property: result.id,
         figure: '',
-        violations: countByProperty(violations.filter((violation) => headlineOf(violation, infos) === title)),
+        violations: countByProperty(violations.filter(({ property }) => property === result.id)),
         ...(measure !== undefined && { measure }),
         ...(limit !== undefined && { limit }),
       };

@@ -78,7 +78,7 @@ export interface PageWait {
 /** A violation as the HTML report shows it. */
 export interface PageViolation {
   readonly property: string;
-  /** The title of the checklist headline that the violation belongs to, if any. */
+  /** The title of the checklist headline whose main property is violated, if any. */
   readonly headline?: string;
   /** The description of the violated property. */
   readonly sentence: string;

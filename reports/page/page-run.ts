@@ -6,7 +6,7 @@ import type { RunReport } from '../run/run-report.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
 import { formatActivity, formatDrawnFeatures, formatDurations } from '../text/totals.ts';
 import { checklistEntries } from '../checklist/checklist-entries.ts';
-import { headlineOf } from '../checklist/checklist.ts';
+import { crossOf } from '../checklist/checklist.ts';
 import { formatInjected } from '../checklist/injected.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { runClientLines } from '../terminal/client-lines.ts';
@@ -113,10 +113,10 @@ function violationOf({ result, properties }: PagedRun, event: number): PageViola
   if (violation === null) return null;
   const { property, node, others } = violation;
   const versions = formatVersions(violation);
-  const headline = headlineOf(violation, properties);
+  const { title } = crossOf(violation, properties);
   return {
     property,
-    ...(headline !== undefined && { headline }),
+    ...(title !== property && { headline: title }),
     sentence: properties.find(({ id }) => id === property)?.sentence ?? '',
     ...violationTexts(violation),
     ...(versions !== null && { versions }),

@@ -18,10 +18,10 @@ it('aligns titles of up to 40 characters, and keeps each line within 80 columns'
 });
 
 it.each([
-  ['a', '2 runs'],
-  ['b', '2 runs: b'],
-  ['bcd', '6 runs: b and 2 more'],
-])('sums up the violations of the properties %s', (ids, text) => {
-  const violations = [...ids].map((property) => ({ property, runs: 2 }));
-  expect(linesOf({ status: 'violated', title: 'a', violations })).toEqual([`  ✗ a  violated in ${text}`]);
+  [{ title: 'a', property: 'a' }, '2 runs'],
+  [{ title: 'a', property: 'b' }, '2 runs: b'],
+  [{ title: 'a', property: 'a', supports: 'single leader' }, '2 runs; supports "single leader"'],
+])('sums up the violations of the row %j', (row, text) => {
+  const violations = [{ property: row.property, runs: 2 }];
+  expect(linesOf({ ...row, status: 'violated', violations })).toEqual([`  ✗ a  violated in ${text}`]);
 });

@@ -1,5 +1,6 @@
 import type { Violation } from '../../sim/index.ts';
-import { headlineOf } from '../checklist/checklist.ts';
+import { formatSupport } from '../checklist/checklist-entries.ts';
+import { crossOf } from '../checklist/checklist.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { replayCommand, seedText } from '../seed.ts';
@@ -46,9 +47,12 @@ export function failureSummary(
   return firstScreen({ linesAbove, head, violation, sentence, waitingFor, chain, foot }, paint);
 }
 
-/** Returns the line that names the checklist headline of a violation, or no line if it has none. */
+/** Returns the line with the cross of a violation. A system without headlines gets none, since it would repeat the heading. */
 export function failedHeadline(violation: Violation, { properties }: RunReport, paint: Paint): string[] {
-  return optionalLine(headlineOf(violation, properties)).map((title) => `  ${paint.red('✗')} ${title}`);
+  if (properties.every((info) => info.headline === undefined && info.uncheckedHeadlines === undefined))
+    return [];
+  const { title, supports } = crossOf(violation, properties);
+  return [`  ${paint.red('✗')} ${title}${supports === undefined ? '' : `  ${formatSupport(supports)}`}`];
 }
 
 /** The command that replays a trace, where there is one. */

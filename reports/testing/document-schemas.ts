@@ -78,6 +78,7 @@ const checklist = z.array(
     status: z.enum([...status.options, 'undecided']),
     figure: z.string(),
     exemption: z.string().optional(),
+    supports: z.string().optional(),
     violations: z.array(z.strictObject({ property: z.string(), runs: z.int().min(1) })),
     measure: z.string().optional(),
     limit: z.number().optional(),

@@ -3,7 +3,7 @@ import type { DeclaredProperty, Subject } from './declaration.ts';
 import { PACE_PROPERTIES } from './guarantees/pace/properties.ts';
 import { ACCEPTS_WORK } from './guarantees/recovery/accepts-work.ts';
 
-/** A line of a summary. It also fails when another property with the same subject does. */
+/** A line of a summary. The other properties with the same subject support it. */
 interface ClusterHeadline extends Omit<Headline, 'related'> {
   readonly subject: Subject;
 }

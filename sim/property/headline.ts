@@ -42,8 +42,8 @@ export interface Headline {
   /** The id of a `sometimes` property that must have been seen, or else the headline is reported as not exercised. */
   readonly situation?: string;
   /**
-   * The ids of supporting properties. If one is violated, the headline fails too. An entry can have a
-   * `figure`, whose text is added to the headline if that property was exercised.
+   * The ids of supporting properties. If one is violated, it gets its own line, which names the headline. An entry can
+   * have a `figure`, whose text is added to the headline if that property was exercised.
    */
   readonly related?: readonly (string | { readonly property: string; readonly figure: string })[];
 }

@@ -3,7 +3,7 @@ import type { PropertyInfo } from '../../../sim/index.ts';
 import { count, formatCount } from '../../../sim/format/text/number-format.ts';
 import type { CampaignSummary } from '../../campaign/campaign-summary.ts';
 import type { CampaignFailure } from '../../campaign/failure-list.ts';
-import { headlineOf } from '../../checklist/checklist.ts';
+import { crossOf } from '../../checklist/checklist.ts';
 import { runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';
 import { shrunkLine } from '../../terminal/shrunk-tables.ts';
@@ -34,8 +34,8 @@ export function failureCards(
     const { seed, shrunk } = alike.find((failure) => failure.shrunk !== undefined) ?? first;
     const links = alike.slice(0, MAX_SEED_LINKS).map((failure) => seedLink(failure, linkTo));
     const more = times > links.length ? [`and ${count(times - links.length)} more`] : [];
-    const headline = headlineOf(first.violation, properties);
-    const title = headline === undefined ? property : `${headline} › ${property}`;
+    const { title: crossed } = crossOf(first.violation, properties);
+    const title = crossed === property ? property : `${crossed} › ${property}`;
     return [
       '<article>',
       `<h3>${escapeHtml(title)} <small>${formatCount(times, 'failure')}</small></h3>`,

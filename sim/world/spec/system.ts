@@ -102,7 +102,7 @@ export interface System<T extends ProcessTypes> {
   readonly stateParts?: StateParts<T>;
   /**
    * Returns the id of the property that a timer or a kind of message helps to guarantee. If such events cause
-   * an event storm, summaries show that property's headline as failed.
+   * an event storm, summaries name that property's headline beside it.
    */
   propertyServedBy?(subject: string): string | undefined;
   /**

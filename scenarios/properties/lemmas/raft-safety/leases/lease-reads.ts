@@ -67,17 +67,17 @@ export class LeaseReads {
         : quorumSentAt(before, before.role, input, now);
     const until = before.role.leaseForfeited || sentAt < 0 ? -1 : sentAt + after.fixed.lease;
     const name = this.safety.name(node);
-    if (now < until) {
-      if (after.fixed.options.reads === 'lease') return;
+    if (after.fixed.options.reads !== 'lease') {
       this.safety.violate(
         'reads-by-lease',
         node,
-        `${name} serves a read by its lease, although reads are set to read-index.`,
-        'a round that a quorum has acknowledged since',
-        'none',
+        `${name} accepts a read without starting a round of messages, although reads are set to read-index.`,
+        'a new round, which a quorum must acknowledge',
+        'no new round',
       );
       return;
     }
+    if (now < until) return;
     this.safety.violate(
       'reads-by-lease',
       node,
