@@ -5,7 +5,7 @@ import {
   minuteAndSecond,
   percentage,
 } from '../../sim/format/text/number-format.ts';
-import { formatOutageFault } from '../../sim/index.ts';
+import { formatSecond } from '../../sim/service/outage-fault.ts';
 import type { Micros, Outage, RunAccount, ServedOperations, ServiceLevel } from '../../sim/index.ts';
 import type { Recovery } from '../../sim/results/outage.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
@@ -56,22 +56,21 @@ export function clientLines(
   ];
 }
 
-/** Formats a recovery time with its fault: `slowest recovery 2.3 s, after crash db at 0:05`. */
-export function formatRecovery({ fault: name, at, length, isComplete }: Recovery): string {
+/** Formats a recovery time with its start: `slowest recovery 2.3 s, after the end of a fault at 0:05`. */
+export function formatRecovery({ from, length, isComplete }: Recovery): string {
   const time = `${isComplete ? '' : 'over '}${durationOfMicros(length)}`;
-  return `slowest recovery ${time}, after ${formatOutageFault({ name, at })}`;
+  return `slowest recovery ${time}, after the end of a fault at ${formatSecond(from)}`;
 }
 
 /**
- * The fault before an outage, and how long the outage outlasted it. The line follows one that names the outage. It is
- * omitted if the slowest `recovery` is from the same fault.
+ * Says how long an outage has outlasted the faults. It names none, because only `explain` finds the cause. The line follows
+ * one that names the outage, and is omitted if the slowest `recovery` is from the same fault.
  */
 export function outageFaultLines(outage: Outage | undefined, recovery: Recovery | undefined): string[] {
   const { fault } = outage ?? {};
   if (fault === undefined || (fault.name === recovery?.fault && fault.at === recovery.at)) return [];
-  const name = formatOutageFault(fault);
-  if (fault.outlastedBy === 0) return [`during a fault: ${name}`];
-  return [`${durationOfMicros(fault.outlastedBy)} of it after the last fault had ended: ${name}`];
+  if (fault.outlastedBy === 0) return ['during a fault'];
+  return [`${durationOfMicros(fault.outlastedBy)} of it while no fault was active`];
 }
 
 /** Formats a table of the requests and latencies of each client, if there are several. */

@@ -137,21 +137,21 @@ it.each<[Objectives, Call[], string | null, ScriptedRun?]>([
   [
     { outage: 10 },
     [[5, 50]],
-    '15: no client for 10 µs, from 5: a waited, during a fault: isolate z at 0:00',
+    '15: no client for 10 µs, from 5: a waited, during a fault',
     { faults: [cut(1, 90)] },
   ],
   [
     { outage: 10 },
     [[5, 50]],
-    '15: no client for 10 µs, from 5: a waited, for 7 µs after the last fault had ended: isolate z at 0:00',
+    '15: no client for 10 µs, from 5: a waited, for 7 µs while no fault was active',
     { faults: [cut(1, 7)] },
   ],
   [{ recovery: 10 }, [[5, 15]], null, { faults: [cut(1, 9)] }],
-  [{ recovery: 10 }, [[5, 16]], '21: 11 µs after isolate z at 0:00', { faults: [cut(1, 9)] }],
+  [{ recovery: 10 }, [[5, 16]], '21: 11 µs after the end of a fault at 0:00', { faults: [cut(1, 9)] }],
   [
     { recovery: 10 },
     [[5, 20, 'refused']],
-    '1000: at least 15 µs after isolate z at 0:00',
+    '1000: at least 15 µs after the end of a fault at 0:00',
     { faults: [cut(1, 9)] },
   ],
 ])('checks %j against the calls %j', (objectives, calls, miss, setup) => {

@@ -141,7 +141,7 @@ export class ObjectiveReport {
   reportMiss(
     waits: readonly ClientWait[],
     since: Micros,
-    detail: Pick<ViolationDetail, 'message' | 'expected' | 'seen' | 'cause'>,
+    detail: Pick<ViolationDetail, 'message' | 'expected' | 'seen' | 'cause' | 'since'>,
   ): void {
     const shown = waits.toSorted((a, b) => this.lengthOf(b) - this.lengthOf(a)).slice(0, MAX_NAMED);
     const [node = null, ...others] = clientsOf(shown);

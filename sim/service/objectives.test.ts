@@ -131,7 +131,7 @@ describe('a service-level objective', () => {
       atMicros: 14 * SECOND,
       node: 'ann',
       others: ['bob'],
-      seen: 'no client for 3000000 µs, from 0:11.000000: ann and bob waited, during a fault: crash desk at 0:10',
+      seen: 'no client for 3000000 µs, from 0:11.000000: ann and bob waited, during a fault',
     });
   });
 
@@ -140,7 +140,7 @@ describe('a service-level objective', () => {
     expect(violationIn({ recovery: '3s' }, [1, -31, -35, 36], [crash(10, 20)])).toMatchObject({
       property: 'objective-recovery',
       atMicros: 36 * SECOND + 2000,
-      seen: '4104000 µs after crash desk at 0:10',
+      seen: '4104000 µs after the end of a fault at 0:30',
     });
   });
 

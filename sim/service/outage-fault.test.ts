@@ -46,7 +46,7 @@ it('a warning describes the worst of the outages that outlasted their faults by 
   });
   expect(slowRecoveries([outage(9.9), { from: 0, length: 60 * SECOND }])).toEqual([]);
   expect(slowRecoveries([outage(10), outage(23.5)])).toMatchObject([
-    { text: 'an outage went on for 23 s after the last fault had ended: crash db at 0:05', times: 2 },
+    { text: 'an outage that began at 0:00 went on for 23 s while no fault was active', times: 2 },
   ]);
 });
 

@@ -42,25 +42,30 @@ export function faultBefore(outage: Span, periods: readonly FaultPeriod[]): Outa
   return closest && { name: closest.name, at: closest.from, outlastedBy: 0 };
 }
 
+/** Formats a time of the run in whole seconds: `0:05`. */
+export function formatSecond(at: Micros): string {
+  return moment(at).replace(/\..*/, '');
+}
+
 /** Formats a fault with its time: `crash stock at 0:05`. */
 export function formatOutageFault({ name, at }: Pick<OutageFault, 'name' | 'at'>): string {
-  return `${name} at ${moment(at).replace(/\..*/, '')}`;
+  return `${name} at ${formatSecond(at)}`;
 }
 
 /**
- * Returns a warning if any outage continued long after its fault had ended. The warning describes the worst
- * one.
+ * Returns a warning if any outage continued long after all faults had ended. The warning describes the worst one. It names
+ * no fault, because the latest need not be the cause.
  */
 export function slowRecoveries(outages: readonly Outage[]): readonly Finding[] {
   // Noticing a silent connection takes a heartbeat's timeout by design. That fault has its own warning.
-  const faults = outages.flatMap(({ fault }) =>
+  const slow = outages.flatMap(({ from, fault }) =>
     fault !== undefined && fault.outlastedBy >= MIN_SLOW_RECOVERY && !fault.name.startsWith('blackhole ')
-      ? [fault]
+      ? [{ from, outlastedBy: fault.outlastedBy }]
       : [],
   );
-  const [worst] = faults.sort((a, b) => b.outlastedBy - a.outlastedBy);
+  const [worst] = slow.sort((a, b) => b.outlastedBy - a.outlastedBy);
   if (worst === undefined) return [];
   const seconds = Math.floor(worst.outlastedBy / SECOND);
-  const text = `an outage went on for ${seconds} s after the last fault had ended: ${formatOutageFault(worst)}`;
-  return [{ kind: SLOW_RECOVERY, subjects: [], text, times: faults.length }];
+  const text = `an outage that began at ${formatSecond(worst.from)} went on for ${seconds} s while no fault was active`;
+  return [{ kind: SLOW_RECOVERY, subjects: [], text, times: slow.length }];
 }

@@ -4,7 +4,7 @@ import type { OutageFault } from '../results/outage.ts';
 import { isPending, outagesIn } from './client-waits.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
-import { faultBefore, formatOutageFault } from './outage-fault.ts';
+import { faultBefore } from './outage-fault.ts';
 import type { ClientWait } from '../results/client-wait.ts';
 
 /**
@@ -88,6 +88,7 @@ export class OutageWatch implements ObjectiveWatch {
       const unserved = this.recent.filter(({ isServed, until }) => !isServed && until > from);
       report.reportMiss(unserved, from, {
         message: 'An outage lasted too long.',
+        since: from,
         expected: `some client is served within ${maxOutage} µs`,
         seen: `no client for ${now - from} µs, from ${moment(from)}: ${report.formatClients(unserved)} waited${formatFault(faultBefore({ from, until: now }, this.faults))}`,
       });
@@ -97,8 +98,7 @@ export class OutageWatch implements ObjectiveWatch {
 
 function formatFault(fault: OutageFault | undefined): string {
   if (fault === undefined) return '';
-  const name = formatOutageFault(fault);
   return fault.outlastedBy === 0
-    ? `, during a fault: ${name}`
-    : `, for ${fault.outlastedBy} µs after the last fault had ended: ${name}`;
+    ? ', during a fault'
+    : `, for ${fault.outlastedBy} µs while no fault was active`;
 }

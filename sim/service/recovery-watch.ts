@@ -1,7 +1,7 @@
 import type { Micros } from '../clock/micros.ts';
 import type { FaultPeriod } from './fault-periods.ts';
 import type { ObjectiveReport, ObjectiveWatch } from './objective-report.ts';
-import { formatOutageFault } from './outage-fault.ts';
+import { formatSecond } from './outage-fault.ts';
 import { recoveriesOf, waitsDuring } from './recoveries.ts';
 
 /**
@@ -20,12 +20,12 @@ export function recoveryWatch(
     if (recoveries.length > 0) report.exercise();
     const slow = recoveries.find(({ length }) => length > maxRecovery);
     if (slow === undefined) return;
-    const { fault: name, at, from, length, isComplete } = slow;
+    const { from, length, isComplete } = slow;
     const waits = waitsDuring(all, from, report.now).filter((wait) => wait.from <= from + length);
     report.reportMiss(waits.length > 0 ? waits : waitsDuring(all, from, report.now), from, {
       message: 'The recovery from a fault took too long.',
       expected: `a request is served within ${maxRecovery} µs after a fault has ended`,
-      seen: `${isComplete ? '' : 'at least '}${length} µs after ${formatOutageFault({ name, at })}`,
+      seen: `${isComplete ? '' : 'at least '}${length} µs after the end of a fault at ${formatSecond(from)}`,
     });
   };
   return {
@@ -39,7 +39,7 @@ export function recoveryWatch(
       const open = recoveriesOf(report.waits.all, report.now, faults).at(-1);
       if (open !== undefined && servedAt < open.from && open.length >= report.minOpenWait)
         report.reportOpen(
-          `no request had been served for ${open.length} µs after ${formatOutageFault({ name: open.fault, at: open.at })}`,
+          `no request had been served for ${open.length} µs after the end of a fault at ${formatSecond(open.from)}`,
         );
     },
   };
