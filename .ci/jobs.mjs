@@ -414,6 +414,12 @@ export const LONG = [
       ),
   },
   {
+    name: 'report-scores',
+    covers:
+      "how often a known bug's first screen names the changed file and function, and that its cross is right",
+    tasks: () => [task('report scores', 'npm run score-reports', 1500)],
+  },
+  {
     name: 'compatibility-rest',
     covers: 'all other files *.long.test.ts, and the arm64 builds of the C libraries',
     debian: [...LONG_TOOLS, 'gcc-aarch64-linux-gnu', 'libc6-dev-arm64-cross'],

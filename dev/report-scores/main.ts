@@ -1,0 +1,97 @@
+import { availableParallelism } from 'node:os';
+import { Command, Option } from 'commander';
+import { positive } from '../mutations/positive.ts';
+import { bugOfPatch, categoryOf, knownBugs } from './bugs.ts';
+import type { Bug, Category } from './bugs.ts';
+import { firstFailure } from './first-screen.ts';
+import { scoreOf } from './score.ts';
+import type { Score } from './score.ts';
+
+/* Scores the first screens of failures against the lines that their bugs change. CONTRIBUTING.md describes it. */
+
+const CATEGORIES = ['liveness', 'safety'] as const;
+
+/** The least shares of the known bugs' screens that name the changed file, and the changed function. */
+const FLOORS: Readonly<Record<Category, { readonly file: number; readonly function: number }>> = {
+  liveness: { file: 0.5, function: 0.3 },
+  safety: { file: 0.5, function: 0.3 },
+};
+
+const command = new Command('score-reports')
+  .argument(
+    '[patch...]',
+    'files with the output of git diff, each with one bug in core/. Default: the known bugs',
+  )
+  .option('--scenario <name>', 'the scenario for the patches', 'chaos')
+  .option('--properties <selection>', 'the properties for the patches', 'not conformance')
+  .option('--seeds <range>', 'the seeds that may find each bug', '1..5')
+  .addOption(new Option('--category <name>', 'only the known bugs of one category').choices(CATEGORIES))
+  .option('--count <number>', 'a sample of this many known bugs of each category', positive)
+  .option('--seed <text>', 'decides the sample', '1')
+  .option('--only <id...>', 'only these known bugs')
+  .option('--shrink', 'scores the screen of the shrunk run')
+  .option('--print', 'prints each screen')
+  .option('--jobs <number>', 'the number of processes', positive, availableParallelism())
+  .parse();
+const options = command.opts<{
+  scenario: string;
+  properties: string;
+  seeds: string;
+  category?: Category;
+  count?: number;
+  seed: string;
+  only?: string[];
+  shrink?: true;
+  print?: true;
+  jobs: number;
+}>();
+
+const { scenario, properties } = options;
+const bugs: readonly Bug[] =
+  command.args.length > 0
+    ? command.args.map((file) => bugOfPatch(file, { scenario, properties }))
+    : CATEGORIES.filter((category) => category === (options.category ?? category)).flatMap((category) =>
+        knownBugs(category, options.seed)
+          .filter(({ name }) => options.only?.includes(name) ?? true)
+          .slice(0, options.count),
+      );
+
+const print = (line: string): void => void process.stdout.write(`${line}\n`);
+const scores: Record<Category, Score[]> = { liveness: [], safety: [] };
+const pending = bugs.values();
+await Promise.all(
+  Array.from({ length: options.jobs }, async () => {
+    for (const bug of pending) {
+      const failure = await firstFailure(bug, { seeds: options.seeds, shrinks: options.shrink === true });
+      if (failure === null) {
+        print(`${bug.name}: no seed of ${options.seeds} fails`);
+        continue;
+      }
+      const score = scoreOf(bug, failure);
+      scores[categoryOf(failure.property)].push(score);
+      const places = `file ${score.file ?? '-'}, function ${score.function ?? '-'}`;
+      const cross = score.hasRightCross ? '' : ', WRONG CROSS';
+      print(`${bug.name}: seed ${failure.seed} violates ${failure.property}; ${places}${cross}`);
+      if (options.print === true) print(failure.output);
+    }
+  }),
+);
+
+// A sample is too small to be held to the floors.
+const isWhole = command.args.length === 0 && options.count === undefined && options.only === undefined;
+for (const category of CATEGORIES) {
+  const all = scores[category];
+  const [files, functions] = [
+    all.filter(({ file }) => file !== null),
+    all.filter((each) => each.function !== null),
+  ];
+  const wrong = all.filter(({ hasRightCross }) => !hasRightCross);
+  print(
+    `${category}: of ${all.length} screens, ${files.length} name the file, ${functions.length} the function, and ${wrong.length} have a wrong cross`,
+  );
+  const floor = FLOORS[category];
+  const isLow = files.length < floor.file * all.length || functions.length < floor.function * all.length;
+  if (isWhole && isLow)
+    print(`${category}: below the floors of ${100 * floor.file} % and ${100 * floor.function} %`);
+  if (wrong.length > 0 || (isWhole && isLow)) process.exitCode = 1;
+}
