@@ -31,6 +31,8 @@ export { formatStates } from './campaign/campaign-coverage.ts';
 export type { Checklist, ChecklistRow } from './checklist/checklist.ts';
 export type { FailureKind } from './campaign/failure-list.ts';
 export type { FailureContext } from './failure/failure-timeline.ts';
+export type { WaitClue, WaitEntry } from './failure/wait-clue.ts';
+export { isRelevantDivergence } from './failure/nearest-pass.ts';
 export type { NearestPass } from './failure/nearest-pass.ts';
 export { missedDeadline } from './failure/missed-deadline.ts';
 export { SubsystemHistory } from './failure/subsystem-history.ts';

@@ -149,8 +149,8 @@ export interface CampaignFailure {
   readonly skipped: number;
   readonly files: RunFiles;
   /**
-   * The causal chain from a fault to the violation. Absent if the failure's files were not written, and in
-   * records of older releases.
+   * The causal chain from a fault to the violation. Only a campaign's first failure has it, unless its files
+   * were not written.
    */
   readonly chain?: readonly ChainStep[];
   /** The result of shrinking the failure. Absent if shrinking was not attempted or did not succeed. */

@@ -7,6 +7,7 @@ import { canOverlap } from './same-resource.ts';
 import type { FieldChange } from './subsystem-history.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf, isNote, hasNote, lostBy, nodeOf, senderOf, sinceOf, usedBy } from './trace-fields.ts';
+import type { WaitClue } from './wait-clue.ts';
 
 /** One step of the causal chain from a fault to a violation, as reports show it. */
 export interface ChainStep {
@@ -32,6 +33,8 @@ export interface ChainStep {
   readonly states?: readonly NodeFieldList[];
   /** The source lines behind the whole chain, the most relevant first. Only the last step has them. */
   readonly code?: readonly CodeLine[];
+  /** Where the wait got stuck, if the violation is something that never happened. They replace `code`. */
+  readonly waitClues?: readonly WaitClue[];
 }
 
 /** A source line that a step of a causal chain has executed. `at` and `node` identify the step. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { DescribedEvent } from './described-event.ts';
-import { differenceOf } from './nearest-pass.ts';
+import { differenceOf, isRelevantDivergence } from './nearest-pass.ts';
 
 const step = (node: string | null, words: string, at = 1): DescribedEvent => ({
   n: 1,
@@ -38,3 +38,11 @@ it.each([
     expect(differenceOf({ event, instead })).toEqual(expected);
   },
 );
+
+it.each([
+  ['a step of the chain', step('a', 'receives vote'), [{ n: 1 }], true],
+  ['a fault', step(null, 'FAULT crash a'), [{ n: 7 }], true],
+  ['a step outside the chain', step('a', 'receives hello'), [{ n: 7 }], false],
+])('takes a divergence for relevant only on evidence (case: %s)', (_title, event, chain, expected) => {
+  expect(isRelevantDivergence({ event, instead: step('b', 'saves') }, chain)).toBe(expected);
+});

@@ -1,3 +1,4 @@
+import type { ChainStep } from './chain-steps.ts';
 import type { DescribedEvent } from './described-event.ts';
 
 const NOTHING_MORE = 'does nothing more';
@@ -8,6 +9,17 @@ export interface NearestPass {
   readonly event: DescribedEvent;
   /** The event that the passing run has at that point. */
   readonly instead: DescribedEvent;
+}
+
+/**
+ * Whether there is evidence that a divergence matters to the failure: its event is a step of the causal chain, or a fault
+ * without which the other run passes. Any other event is merely the first to be shifted by some change.
+ */
+export function isRelevantDivergence(
+  { event }: NearestPass,
+  chain: readonly Pick<ChainStep, 'n'>[],
+): boolean {
+  return event.words.startsWith('FAULT ') || chain.some(({ n }) => n === event.n);
 }
 
 /**

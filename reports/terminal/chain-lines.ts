@@ -1,5 +1,6 @@
 import { formatCount, moment } from '../../sim/format/text/number-format.ts';
 import type { ChainStep, CodeLine, NodeFieldList } from '../failure/chain-steps.ts';
+import type { WaitClue } from '../failure/wait-clue.ts';
 import { codeLines } from './code-lines.ts';
 import type { Cell } from './columns.ts';
 import { TERMINAL_WIDTH, columns } from './columns.ts';
@@ -7,6 +8,7 @@ import type { Paint } from './paint.ts';
 import { stateLines } from './state-lines.ts';
 import { stepLines } from './step-lines.ts';
 import type { StepForm } from './step-lines.ts';
+import { waitLines, withFewerEntries } from './wait-lines.ts';
 
 /** What is shown of a chain. */
 interface Layout {
@@ -14,6 +16,7 @@ interface Layout {
   readonly omitted: ReadonlySet<ChainStep>;
   readonly states: readonly NodeFieldList[];
   readonly code: readonly CodeLine[];
+  readonly clues: readonly WaitClue[];
 }
 
 /** The number of source lines, and of steps beside those of the plan, that stay until little else is left. */
@@ -50,14 +53,14 @@ export function chainLines(
     });
   const known: Partial<Record<StepForm, Cell[][][]>> = {};
   let [rows, below]: [Cell[][], string[]] = [[], []];
-  for (const { form, omitted, states, code } of layoutsOf(chain)) {
+  for (const { form, omitted, states, code, clues } of layoutsOf(chain)) {
     const gap = chain.findIndex((step) => omitted.has(step));
     const all = (known[form] ??= rowsIn(form));
     rows = chain.flatMap((step, i) => {
       if (i === gap) return [['', '', `… ${formatCount(omitted.size, 'more step')}`]];
       return omitted.has(step) ? [] : (all[i] ?? []);
     });
-    below = [...stateLines(states, paint), ...codeLines(code, paint, chain.at(-1)?.isDeadline)];
+    below = [...stateLines(states, paint), ...codeLines(code, paint), ...waitLines(clues, paint)];
     if (rows.length + below.length <= maxLines) break;
   }
   return [...columns(COLUMNS, rows, paint.bold), ...below];
@@ -65,8 +68,8 @@ export function chainLines(
 
 /** Yields the layouts of a chain from the whole to the shortest, each of which gives up the least useful part. */
 function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
-  const { states = [], code = [] } = chain.at(-1) ?? {};
-  let layout: Layout = { form: 'whole', omitted: new Set(), states, code };
+  const { states = [], code = [], waitClues: clues = [] } = chain.at(-1) ?? {};
+  let layout: Layout = { form: 'whole', omitted: new Set(), states, code, clues };
   const change = (part: Partial<Layout>): Layout => (layout = { ...layout, ...part });
   // The step that ran the most relevant source line stays as long as the evidence does.
   const rankOf = (step: ChainStep): number =>
@@ -92,6 +95,8 @@ function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
   yield change({ code: code.slice(0, 1) });
   yield* omitUntil(optional.length);
   yield change({ form: 'bare' });
+  for (let count = clues.flatMap(({ entries }) => entries).length - 1; count >= 0; count -= 1)
+    yield change({ clues: withFewerEntries(clues, count) });
   yield change({ code: [] });
   yield change({ states: [] });
 }

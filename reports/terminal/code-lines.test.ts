@@ -19,12 +19,3 @@ it('names the function of a line', () => {
   const code = [{ at: 0, node: 'a', file: 'a.ts', line: 1, inFunction: 'vote', action: 'saves' }];
   expect(codeLines(code, plainPaint).at(-1)).toBe('  0:00.000000  a  a.ts:1  vote() saves');
 });
-
-it('does not call code relevant if the failure is something that never happened', () => {
-  const [, title] = codeLines(
-    [{ at: 0, node: 'a', file: 'a.ts', line: 1, action: 'saves' }],
-    plainPaint,
-    true,
-  );
-  expect(title).toContain('the step that is missing may belong elsewhere');
-});

@@ -3,26 +3,32 @@ import type { CodeLine } from '../failure/chain-steps.ts';
 import { TERMINAL_WIDTH, truncate } from './columns.ts';
 import type { Paint } from './paint.ts';
 
-/**
- * The source lines behind a causal chain, after an empty line. A location is never wrapped, so that it can be clicked.
- * `isOverdue` says that the failure is something that never happened, whose code cannot be among the lines that ran.
- */
-export function codeLines(code: readonly CodeLine[], paint: Paint, isOverdue = false): string[] {
+/** The source lines behind a causal chain, after an empty line. */
+export function codeLines(code: readonly CodeLine[], paint: Paint): string[] {
   if (code.length === 0) return [];
   const nameWidth = Math.max(...code.map(({ node }) => node.length));
-  const rows = code.flatMap(({ at, node, file, line, inFunction, action }) => {
-    const [time, location] = [moment(at), `${file}:${line}`];
-    const text = inFunction === undefined ? action : `${inFunction}() ${action}`.trimEnd();
-    const indent = ' '.repeat(`  ${time}  `.length + nameWidth + 2);
-    const start = `  ${paint.dim(time)}  ${node.padEnd(nameWidth)}  ${location}`;
-    return `${indent}${location}  ${text}`.length <= TERMINAL_WIDTH
-      ? [`${start}  ${text}`]
-      : [start, truncate(`${indent}  ${text}`, TERMINAL_WIDTH)];
+  const rows = code.flatMap((line) => {
+    const time = moment(line.at);
+    const start = `  ${paint.dim(time)}  ${line.node.padEnd(nameWidth)}  `;
+    return locationLines(line, start, ' '.repeat(`  ${time}  `.length + nameWidth + 2));
   });
-  const title = isOverdue
-    ? 'Code that ran before the wait; the step that is missing may belong elsewhere'
-    : 'Code that ran in these steps, most relevant first';
-  return ['', `  ${paint.bold(title)}`, ...rows];
+  return ['', `  ${paint.bold('Code that ran in these steps, most relevant first')}`, ...rows];
+}
+
+/**
+ * Formats a source line with what it did, after `start`. `indent` is as wide as that. The location is never wrapped, so that
+ * it can be clicked.
+ */
+export function locationLines(
+  { file, line, inFunction, action }: Pick<CodeLine, 'file' | 'line' | 'inFunction' | 'action'>,
+  start: string,
+  indent: string,
+): string[] {
+  const location = `${file}:${line}`;
+  const text = inFunction === undefined ? action : `${inFunction}() ${action}`.trimEnd();
+  return `${indent}${location}  ${text}`.length <= TERMINAL_WIDTH
+    ? [`${start}${location}  ${text}`]
+    : [`${start}${location}`, truncate(`${indent}  ${text}`, TERMINAL_WIDTH)];
 }
 
 /** The whole stacks behind those source lines that have one, in the order of time and after an empty line. */

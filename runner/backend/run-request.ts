@@ -84,6 +84,8 @@ export interface CampaignRequest extends RunOptions {
   readonly untilFailure?: boolean;
   /** Whether to write an HTML report of the whole campaign. Default: false. */
   readonly page?: boolean;
+  /** Whether the output names the files of only the first failure, so that no others are written. Default: false. */
+  readonly namesOneFailure?: boolean;
   /** The shard of a larger campaign that these seeds form. Absent if they are the whole campaign. */
   readonly shard?: Shard;
   /**

@@ -198,7 +198,7 @@ export interface PreparedRun {
   /**
    * Executes the run, and reports every event and every line of the trace, including header and footer. With
    * `records`, all states are kept for the HTML report. `explainMs` limits the time for analysing a
-   * violation, and defaults to 30 seconds.
+   * violation, and defaults to 30 seconds. If the run's violation is given as `brief`, no further run analyses it.
    */
   trace(
     onLine: (line: string) => void,
@@ -206,6 +206,7 @@ export interface PreparedRun {
     yieldNow: YieldNow,
     records?: boolean,
     explainMs?: number,
+    brief?: Violation,
   ): Promise<TracedOutcome>;
   /**
    * Executes the run, but with new random choices from one of its events on. Returns whether it fails with

@@ -1,6 +1,6 @@
 import type { ProcessTypes, Subsystem } from '../../sim/index.ts';
 import type { NamedOutbox } from '../../sim/process/process.ts';
-import { kindOfPayload } from '../../sim/values/payloads.ts';
+import { nameOfPayload, payloadAction } from './payload-name.ts';
 import { valueAt, withWatchedReads } from '../../sim/values/watched-reads.ts';
 import type { SourceLine, SourceOf } from './source-lines.ts';
 import type { TakenStep } from './taken-steps.ts';
@@ -19,12 +19,20 @@ export interface ExecutedLine extends SourceLine {
 interface Effect {
   readonly action: string;
   readonly isInSubsystem: boolean;
-  /** The lines of its stack trace, the innermost first. */
-  readonly frames: readonly string[];
+  /** The lines of its stack trace that are code under test, the innermost first. */
+  readonly lines: readonly SourceLine[];
 }
 
-/** The source line of each position in the code that has read a value. Undefined if it is not code under test. */
-export type KnownReaders = Map<string, SourceLine | undefined>;
+/** The source lines of each series of calls that has read a value or caused an effect. */
+export type KnownCallers = Map<string, readonly SourceLine[]>;
+
+/** Finds the source lines of a stack trace: that of the calls to a function, up to a limit, or that of an error. */
+interface Locator {
+  ofCallers(callee: (...args: never[]) => unknown, limit: number): readonly SourceLine[];
+  ofError(error: Error): readonly SourceLine[];
+}
+
+const NO_LOCATOR: Locator = { ofCallers: () => [], ofError: () => [] };
 
 const MAX_FRAMES = 40;
 
@@ -40,36 +48,43 @@ const MAX_READS = 5_000;
 /**
  * Repeats a step, and returns the lines that caused its effects or read its state and input. The reads matter because
  * many bugs omit an effect, or are in a function that has returned before the effect. Calls for the same code can share
- * `readers`.
+ * `known`. With `isScalarsOnly`, it leaves out the reads of objects, which are two thirds of all.
  */
 export function executedLines(
   step: TakenStep,
   subsystem: Subsystem | undefined,
   sourceOf: SourceOf,
-  readers: KnownReaders = new Map(),
+  known: KnownCallers = new Map(),
+  isScalarsOnly = false,
 ): readonly ExecutedLine[] {
   const linesOf = (frames: readonly string[]): SourceLine[] =>
     frames.flatMap((frame) => sourceOf(frame) ?? []);
-  const { effects, after } = repeatStep(step, step, subsystem);
-  const causes = effects.flatMap(({ action, isInSubsystem, frames }) =>
-    linesOf(frames).map((line, depth): ExecutedLine => {
+  const locator: Locator = {
+    ofCallers(callee, limit) {
+      const position = positionOfCallers(callee, limit);
+      if (!known.has(position)) known.set(position, linesOf(callersOf(callee, limit)));
+      return known.get(position) ?? [];
+    },
+    ofError: (error) => linesOf(framesOf(error)),
+  };
+  const { effects, after } = repeatStep(step, step, locator, subsystem);
+  const causes = effects.flatMap(({ action, isInSubsystem, lines }) =>
+    lines.map((line, depth): ExecutedLine => {
       return { ...line, action, role: isInSubsystem && depth < CAUSING_FRAMES ? 'effect' : 'context' };
     }),
   );
 
   const reads: ExecutedLine[] = [];
   const watched = withWatchedReads({ state: step.state, input: step.input }, (path, value, trap) => {
-    if (reads.length === MAX_READS) return;
-    const position = positionOfCallers(trap, READING_FRAMES);
-    if (!readers.has(position)) readers.set(position, linesOf(callersOf(trap, READING_FRAMES))[0]);
-    const line = readers.get(position);
-    if (line === undefined) return;
     const isScalar = typeof value !== 'object' || value === null;
+    if (reads.length === MAX_READS || (isScalarsOnly && !isScalar)) return;
+    const [line] = locator.ofCallers(trap, READING_FRAMES);
+    if (line === undefined) return;
     const isDecision = isScalar && (path[0] === 'input' || valueAt(after, path.slice(1)) !== value);
     reads.push({ ...line, action: `reads ${fieldName(path)}`, role: isDecision ? 'decision' : 'context' });
   });
   // Code that compares a watched value with a constant by identity, or clones it, can take another path.
-  const isFaithful = actionsOf(repeatStep(step, watched).effects) === actionsOf(effects);
+  const isFaithful = actionsOf(repeatStep(step, watched, NO_LOCATOR).effects) === actionsOf(effects);
   // The last read comes first, because it is the closest to an early return.
   return isFaithful ? [...causes, ...reads.reverse()] : causes;
 }
@@ -77,15 +92,15 @@ export function executedLines(
 function repeatStep(
   step: TakenStep,
   { state, input }: Pick<TakenStep, 'state' | 'input'>,
+  locator: Locator,
   subsystem?: Subsystem,
 ): { readonly effects: readonly Effect[]; readonly after: unknown } {
   const effects: Effect[] = [];
   const add = (action: string, isInSubsystem = true): void => {
-    effects.push({ action, isInSubsystem, frames: callersOf(add, MAX_FRAMES) });
+    effects.push({ action, isInSubsystem, lines: locator.ofCallers(add, MAX_FRAMES) });
   };
   const addPayload = (verb: string, payload: unknown): void => {
-    const kind = kindOfPayload(payload);
-    add(`${verb} ${kind === 'message' ? 'a message' : kind}`, subsystem?.includes(payload));
+    add(payloadAction(verb, nameOfPayload(payload)), subsystem?.includes(payload));
   };
   const addTimer = (verb: string, timer: number | string): void => {
     const name = typeof timer === 'string' ? timer : String(step.timers[timer]);
@@ -103,8 +118,8 @@ function repeatStep(
   try {
     return { effects, after: step.repeat(state, input, out) };
   } catch (error) {
-    const frames = error instanceof Error ? framesOf(error) : [];
-    return { effects: [...effects, { action: 'throws', isInSubsystem: true, frames }], after: state };
+    const lines = error instanceof Error ? locator.ofError(error) : [];
+    return { effects: [...effects, { action: 'throws', isInSubsystem: true, lines }], after: state };
   }
 }
 
@@ -147,10 +162,7 @@ function actionsOf(effects: readonly Effect[]): string {
 
 /** The last two names of a path, such as `progress[2].match`. */
 function fieldName(path: readonly string[]): string {
-  return path
-    .join('.')
-    .replace(/\.(\d+)(?=\.|$)/g, '[$1]')
-    .split('.')
-    .slice(-2)
-    .join('.');
+  const names: string[] = [];
+  for (const key of path) names.push(names.length > 0 && /^\d+$/.test(key) ? `${names.pop()}[${key}]` : key);
+  return names.slice(-2).join('.');
 }

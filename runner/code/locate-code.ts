@@ -4,11 +4,12 @@ import type { PreparedRun, TracedOutcome } from '../backend/simulation-backend.t
 import { invisibly } from '../debug/visible-run.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { executedLines } from './executed-lines.ts';
-import type { ExecutedLine, KnownReaders } from './executed-lines.ts';
+import type { ExecutedLine, KnownCallers } from './executed-lines.ts';
 import { rankLines } from './rank-lines.ts';
 import { linesOfStacks } from './stack-lines.ts';
 import { takenSteps } from './taken-steps.ts';
 import type { TakenStep } from './taken-steps.ts';
+import { explainWait } from './wait/explain-wait.ts';
 import { isRunaway } from '../run/endless-steps.ts';
 
 /** The number of most important steps that are executed again. Each takes a stack trace at every read. */
@@ -22,12 +23,12 @@ interface Failure {
 }
 
 /**
- * Adds to a failure's causal chain the source lines behind its steps. The steps of pure processes are executed again for
+ * Adds to a failure's causal chain the source lines behind its steps, or the clues to where its wait got stuck. The steps of pure processes are executed again for
  * that, and Go programs have recorded their stacks.
  */
 export async function withCode(
   context: FailureContext,
-  { code }: Pick<PreparedRun, 'code'>,
+  { code, properties }: Pick<PreparedRun, 'code' | 'properties'>,
   { violation, subsystem, stacks = new Map() }: Failure,
   yieldNow: YieldNow,
 ): Promise<FailureContext> {
@@ -37,17 +38,33 @@ export async function withCode(
   const withLines = (lines: readonly CodeLine[]): FailureContext =>
     lines.length === 0 ? context : { ...context, chain: chain.with(-1, { ...last, code: lines }) };
   if (code === undefined) return withLines(linesOfStacks(chain, stacks));
-  const { ofChain, samples } = await takenSteps(code.spec(), chain, violation.event, yieldNow);
   const sourceOf = code.sources();
-  const readers: KnownReaders = new Map();
-  const linesOf = (step: TakenStep): readonly ExecutedLine[] =>
-    invisibly(() => executedLines(step, subsystem, sourceOf, readers));
+  const known: KnownCallers = new Map();
+  const linesOf = (step: TakenStep, isScalarsOnly = false): readonly ExecutedLine[] =>
+    invisibly(() => executedLines(step, subsystem, sourceOf, known, isScalarsOnly));
+  const isWaitedFor = violation.evidence !== undefined || chain.some(({ isDeadline }) => isDeadline === true);
+  const kind = properties.find(({ id }) => id === violation.property)?.kind;
+  if (
+    violation.since !== undefined ||
+    violation.request !== undefined ||
+    (kind === 'eventually' && isWaitedFor)
+  ) {
+    const waitClues = await explainWait(
+      { spec: code.spec(), violation, subsystem, linesOf: (step) => linesOf(step, true) },
+      yieldNow,
+    );
+    return waitClues.length === 0 ? context : { ...context, chain: chain.with(-1, { ...last, waitClues }) };
+  }
+  const { ofChain, samples } = await takenSteps(code.spec(), chain, violation.event, yieldNow);
   const steps = chain.flatMap((entry) => {
     const step = ofChain.get(entry);
     if (step === undefined || (entry.rank ?? 0) >= MAX_STEPS) return [];
     const lines = linesOf(step);
     return [{ at: entry.at, node: step.node, isEvidence: entry.isEvidence === true, lines }];
   });
-  const lines = rankLines(steps, samples.map(linesOf));
+  const lines = rankLines(
+    steps,
+    samples.map((step) => linesOf(step)),
+  );
   return withLines(lines);
 }

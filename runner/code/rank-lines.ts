@@ -75,7 +75,8 @@ function scoredLines(
     });
 }
 
-function locationOf({ file, line }: ExecutedLine): string {
+/** Identifies a line: `vote.ts:12`. */
+export function locationOf({ file, line }: ExecutedLine): string {
   return `${file}:${line}`;
 }
 

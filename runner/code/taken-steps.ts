@@ -1,8 +1,8 @@
 import type { ChainStep } from '../../reports/index.ts';
 import { createWorld, withProcesses } from '../../sim/index.ts';
-import type { Input, Process, ProcessTypes, RunSpec, Watch } from '../../sim/index.ts';
+import type { Input, Outbox, Process, ProcessTypes, RunSpec, Watch, World } from '../../sim/index.ts';
 import type { NamedOutbox } from '../../sim/process/process.ts';
-import { kindOfPayload } from '../../sim/values/payloads.ts';
+import { nameOfPayload } from './payload-name.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from '../run/run-world.ts';
 
@@ -42,42 +42,55 @@ export async function takenSteps(
   // The entry of a step that saves has the number of the later event in which a save ends.
   const watch: Watch<ProcessTypes> = (view) => ({ onDurable: (node) => collect(view.name(node)) });
 
-  const recorded = (process: Process<ProcessTypes>, node: string): Process<ProcessTypes> => {
+  const system = withObservedSteps(spec.system, (step, cause, out, perform) => {
+    samples.set(cause, step);
+    latest.set(step.node, step);
+    collect(step.node);
+    return perform(out);
+  });
+  const world = createWorld({ ...spec, families: [], properties: [], watch, system });
+  await runUntil(world, last, yieldNow);
+  return { ofChain, samples: [...samples.values()] };
+}
+
+/** Surrounds a step. `cause` is the kind of its input. It must call `perform` once, and return the resulting state. */
+type StepObserver = (
+  step: TakenStep,
+  cause: string,
+  out: Outbox<ProcessTypes>,
+  perform: (out: Outbox<ProcessTypes>) => unknown,
+) => unknown;
+
+/** Returns a system of pure processes whose steps and starts all pass through an observer. */
+export function withObservedSteps(
+  system: RunSpec<ProcessTypes>['system'],
+  observe: StepObserver,
+): RunSpec<ProcessTypes>['system'] {
+  const observed = (process: Process<ProcessTypes>, node: string): Process<ProcessTypes> => {
     const { timers } = process;
-    const record = (cause: string, state: unknown, input: unknown, repeat: TakenStep['repeat']): void => {
-      const step = { node, timers, state, input, repeat };
-      samples.set(cause, step);
-      latest.set(node, step);
-      collect(node);
-    };
     return {
       timers,
       start(self, disk, incarnation, now, out) {
-        record('start', disk, null, (read: typeof disk, _, to) =>
-          process.start(self, read, incarnation, now, to),
-        );
-        return process.start(self, disk, incarnation, now, out);
+        const repeat = (read: typeof disk, _: unknown, to: typeof out): unknown =>
+          process.start(self, read, incarnation, now, to);
+        const step = { node, timers, state: disk, input: null, repeat };
+        return observe(step, 'start', out, (to) => repeat(disk, null, to));
       },
       step(state, input, now, out) {
-        record(causeOf(input, timers), state, input, (from, read: typeof input, to) =>
-          process.step(from, read, now, to),
-        );
-        return process.step(state, input, now, out);
+        const repeat = (from: unknown, read: typeof input, to: typeof out): unknown =>
+          process.step(from, read, now, to);
+        const step = { node, timers, state, input, repeat };
+        return observe(step, causeOf(input, timers), out, (to) => repeat(state, input, to));
       },
     };
   };
+  const nodes = system.nodes.map((node) => withProcesses(node, (process) => observed(process, node.name)));
+  return { ...system, nodes };
+}
 
-  const nodes = spec.system.nodes.map((node) =>
-    withProcesses(node, (process) => recorded(process, node.name)),
-  );
-  const world = createWorld({
-    ...spec,
-    families: [],
-    properties: [],
-    watch,
-    system: { ...spec.system, nodes },
-  });
-  await inSlices(
+/** Steps a world of pure processes until it has handled event `last`, or its run is over. */
+export function runUntil(world: World<ProcessTypes>, last: number, yieldNow: YieldNow): Promise<void> {
+  return inSlices(
     {
       view: world.view,
       unsettled: false,
@@ -87,16 +100,15 @@ export async function takenSteps(
     },
     yieldNow,
   );
-  return { ofChain, samples: [...samples.values()] };
 }
 
 /** The kind of an input, such as `vote` or `election timer`. */
 function causeOf(input: Input<ProcessTypes>, timers: readonly string[]): string {
   switch (input.kind) {
     case 'receive':
-      return kindOfPayload(input.message);
+      return nameOfPayload(input.message);
     case 'request':
-      return `${kindOfPayload(input.body)} request`;
+      return `${nameOfPayload(input.body)} request`;
     case 'timer':
       return `${timers[input.timer]} timer`;
   }

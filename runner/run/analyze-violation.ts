@@ -16,16 +16,16 @@ interface Observed<T extends ProcessTypes> {
   readonly states?: SubsystemStates | null;
 }
 
-/** Analyses a violation by repeating its run. The parts for which `yieldNow` leaves no time stay unknown. */
+/** Analyses a violation by repeating its run. The parts for which `yieldNow` leaves no time stay unknown, and so do all if it is null. */
 export async function analyzeViolation<T extends ProcessTypes>(
   run: Pick<SystemRun<T>, 'scenario' | 'spec'>,
   violation: Violation,
   { reported, last, states = null }: Observed<T>,
-  yieldNow: YieldNow,
+  yieldNow: YieldNow | null,
 ): Promise<ViolationAnalysis> {
-  let isOver = false;
+  let isOver = yieldNow === null;
   const yieldOrExpire: YieldNow = async (position) => {
-    await yieldNow(position).catch((error: unknown) => {
+    await yieldNow?.(position).catch((error: unknown) => {
       isOver ||= error instanceof OutOfTime;
       throw error;
     });

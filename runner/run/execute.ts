@@ -14,6 +14,7 @@ import {
   evidenceIn,
   FailureTimeline,
   failureReport,
+  isRelevantDivergence,
   pageFile,
   pageRunOf,
   plainPaint,
@@ -40,6 +41,9 @@ import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-
 import { viewerCode } from './viewer-code.ts';
 import { endsWorse } from './without-restarts.ts';
 
+const BRIEF_NOTE =
+  'This report is brief. Run the seed alone for the whole causal chain and its source lines.';
+
 /** A finished run, with its report. */
 export interface ExecutedRun {
   readonly prepared: PreparedRun;
@@ -48,6 +52,8 @@ export interface ExecutedRun {
   /** The waits of clients up to the planned end of the run, if known. */
   readonly waits?: Outcome['waits'];
   readonly reached?: Outcome['reached'];
+  /** Set if a variant is reported in place of the seed's own run. */
+  readonly isVariant?: true;
   /**
    * The explanation of the violation. Null if there was none, if its files were not wanted, or if Ctrl-C came
    * first.
@@ -86,6 +92,8 @@ export interface Execution {
   readonly nearestPass?: NearestPass;
   /** The time limit for analysing a violation, in milliseconds. Default: 30 seconds. */
   readonly explainMs?: number;
+  /** Set if a violation is explained from its traced run alone, without the reruns that find its evidence and source lines. */
+  readonly isBrief?: true;
   /** Whether the report includes what operators would have seen. */
   readonly watched: boolean;
   /** Yields to the event loop during the run, so that Ctrl-C is noticed. */
@@ -111,7 +119,7 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const realMs = host.clock() - start;
   const { result, observations, reached } = outcome;
   const preferred = await preferredRun(prepared, outcome, execution);
-  if (preferred !== null) return execute(() => preferred, execution);
+  if (preferred !== null) return { ...(await execute(() => preferred, execution)), isVariant: true };
   const report = { ...reportOf(prepared, outcome, realMs, execution), files: traced?.files ?? {} };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
@@ -139,35 +147,39 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
  */
 export async function repeatWithFiles(
   prepare: () => PreparedRun,
-  { result, realMs }: Pick<RunReport, 'result' | 'realMs'>,
+  { result, realMs, isVariant }: Pick<RunReport, 'result' | 'realMs'> & Pick<ExecutedRun, 'isVariant'>,
   execution: Execution,
 ): Promise<FailureFiles> {
   const whole = await guarded(execution, () => Promise.resolve(prepare()));
-  // The result may be that of a variant.
-  const hasVariants = whole.withoutRules !== undefined || whole.withoutRestarts !== undefined;
-  const first = hasVariants ? await guarded(execution, () => whole.run(execution.yieldNow)) : null;
-  const prepared = (first && (await preferredRun(whole, first, execution))) ?? whole;
+  const first = isVariant === true ? await guarded(execution, () => whole.run(execution.yieldNow)) : null;
+  const prepared = (first && variantOf(whole, first)) ?? whole;
   const before = reportOf(prepared, { result }, realMs, execution);
   const { report, context } = await writeFailureFiles(before, prepared, execution, null);
-  return { ...report.files, chain: context.chain };
+  return execution.isBrief === true ? report.files : { ...report.files, chain: context.chain };
 }
 
-/**
- * Returns the variant of a run that is reported in its place, if that fails or ends worse. After the violation of a conformance
- * rule, it is the run without such rules. After a pass, it is the run without the restarts that may have hidden a bug.
- */
+/** Returns the variant of a run that is reported in its place, because it fails or ends worse. */
 async function preferredRun(
   prepared: PreparedRun,
   first: Outcome,
   execution: Execution,
 ): Promise<PreparedRun | null> {
-  const { violation } = first.result;
-  const variant = violation
-    ? prepared.withoutRules?.(violation)
-    : first.repairingRestarts && prepared.withoutRestarts?.(first.repairingRestarts);
-  if (!variant) return null;
+  const variant = variantOf(prepared, first);
+  if (variant === null) return null;
   const second = await guarded(execution, () => variant.run(execution.yieldNow));
   return second.result.violation !== null || endsWorse(second, first) ? variant : null;
+}
+
+/**
+ * Returns the variant of a run, if it has one. After the violation of a conformance rule, it is the run without such rules.
+ * After a pass, it is the run without the restarts that may have hidden a bug.
+ */
+function variantOf(
+  prepared: PreparedRun,
+  { result: { violation }, repairingRestarts }: Outcome,
+): PreparedRun | null {
+  if (violation !== null) return prepared.withoutRules?.(violation) ?? null;
+  return (repairingRestarts && prepared.withoutRestarts?.(repairingRestarts)) ?? null;
 }
 
 function reportOf(
@@ -213,9 +225,10 @@ async function writeFailureFiles(
     const failed = traced ?? (await tracedRun(prepared, execution, report.result));
     const explained = failed.timeline.context(violation, failed.nodeStates, failed.analysis);
     const subject = { violation, subsystem: failed.analysis.states?.subsystem, stacks: failed.stacks };
-    const context = await guarded(execution, () =>
-      withCode(explained, prepared, subject, execution.yieldNow),
-    );
+    const context =
+      execution.isBrief === true
+        ? explained
+        : await guarded(execution, () => withCode(explained, prepared, subject, execution.yieldNow));
     const path = fileOf(prepared, execution, 'report.txt');
     const { gate } = execution.host;
     const replay = gate === undefined ? undefined : replayRunCommand(failed.files.trace, gate);
@@ -226,7 +239,8 @@ async function writeFailureFiles(
       files: { ...failed.files, report: path },
       ...(replay === undefined ? {} : { replay }),
     };
-    const text = printableFile([...failureReport(whole, context, plainPaint), '', buildName(execution.host)]);
+    const ending = [...(execution.isBrief === true ? [BRIEF_NOTE] : []), buildName(execution.host)];
+    const text = printableFile([...failureReport(whole, context, plainPaint), '', ...ending]);
     writeFileWhole(resolve(execution.host.directory, path), text);
     const files = { ...whole.files, ...(await writePage(whole, context, failed, execution)) };
     return { report: { ...whole, files }, context };
@@ -254,7 +268,10 @@ async function writePage(
   const page = joins ?? fileOf(report, execution, 'report.html');
   const path = resolve(host.directory, page);
   const paged = pageRunOf(report, context, joins === undefined ? 'found' : 'shrunk');
-  const run = nearestPass === undefined ? paged : { ...paged, nearestPass };
+  const run =
+    nearestPass !== undefined && isRelevantDivergence(nearestPass, context?.chain ?? [])
+      ? { ...paged, nearestPass }
+      : paged;
   const text =
     joins === undefined || !existsSync(path)
       ? withBuild(pageFile(await viewerCode(), run, recorded), buildName(host))
@@ -305,8 +322,9 @@ async function tracedRun(
     const onEvent = (event: TraceEvent): void => {
       timeline.add(event);
     };
+    const brief = execution.isBrief === true ? (before?.violation ?? undefined) : undefined;
     const outcome = await guarded(execution, () =>
-      prepared.trace(onLine, onEvent, execution.yieldNow, true, execution.explainMs),
+      prepared.trace(onLine, onEvent, execution.yieldNow, true, execution.explainMs, brief),
     );
     if (before !== undefined) {
       await expectSame(execution, before, outcome.result, () => causesOfNondeterminism(prepared));

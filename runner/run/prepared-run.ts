@@ -10,6 +10,7 @@ import {
 import { BranchedRun, TRACE_SCHEMA, createWorld, isSettling, kindOfFailure } from '../../sim/index.ts';
 import type {
   ProcessTypes,
+  Subsystem,
   SystemRun,
   TraceEvent,
   TraceHeader,
@@ -60,11 +61,13 @@ export function preparedRun<T extends ProcessTypes>(
     system: { kind: 'built-in' },
     experiments: null,
     run: untracedRun(run, guarded),
-    trace: (onLine, onEvent, yieldNow, records = false, explainMs = MAX_EXPLANATION_MS) =>
+    trace: (onLine, onEvent, yieldNow, records = false, explainMs = MAX_EXPLANATION_MS, brief) =>
       guarded(async () => {
         const header = headerOf(run, host);
         const reported = new ReportedEvents<T>(formatters);
-        const states = await subsystemHistory(run, yieldNow);
+        const subsystem =
+          brief === undefined ? await violatedSubsystem(run, yieldNow) : formatters?.subsystem?.(brief);
+        const states = subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
         const recorder = records ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
         let last: TraceEvent | null = null;
@@ -96,7 +99,12 @@ export function preparedRun<T extends ProcessTypes>(
                     states?.subsystem.state === undefined
                       ? valuesRead(run.spec().families, violation, world.view)
                       : [],
-                  ...(await analyzeViolation(run, violation, { reported, last, states }, yieldWithinLimit)),
+                  ...(await analyzeViolation(
+                    run,
+                    violation,
+                    { reported, last, states },
+                    brief === undefined ? yieldWithinLimit : null,
+                  )),
                 },
           ...(recorder === null ? {} : { recorded: recorder.finish() }),
         };
@@ -113,12 +121,12 @@ export function preparedRun<T extends ProcessTypes>(
   };
 }
 
-/** Returns an observer of the subsystem that the violated property reads, or null. A fast untraced run finds the violation. */
-async function subsystemHistory<T extends ProcessTypes>(
+/** Returns the subsystem that the violated property reads, if the system names one. A fast untraced run finds the violation. */
+async function violatedSubsystem<T extends ProcessTypes>(
   run: SystemRun<T>,
   yieldNow: YieldNow,
-): Promise<SubsystemHistory<T> | null> {
-  if (run.words?.subsystem === undefined) return null;
+): Promise<Subsystem | undefined> {
+  if (run.words?.subsystem === undefined) return undefined;
   const lastStep: { before: unknown; after: unknown } = { before: undefined, after: undefined };
   const watch: Watch<T> = () => ({
     onStep(_node, before, after) {
@@ -130,10 +138,9 @@ async function subsystemHistory<T extends ProcessTypes>(
   const world = createWorld({ ...spec, watch });
   await inSlices(world, yieldNow);
   const { violation } = world.result();
-  if (violation === null) return null;
+  if (violation === null) return undefined;
   const read = readsOfInvariant(spec.families, violation, world.view);
-  const subsystem = run.words.subsystem(violation, lastStep, read);
-  return subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
+  return run.words.subsystem(violation, lastStep, read);
 }
 
 function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDigest }: Host): TraceHeader {

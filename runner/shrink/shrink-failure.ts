@@ -1,6 +1,6 @@
 import { basename, resolve } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
-import { runDirectory, scenarioCommand } from '../../reports/index.ts';
+import { isRelevantDivergence, runDirectory, scenarioCommand } from '../../reports/index.ts';
 import type { RunReport, Seed, ShrunkReport } from '../../reports/index.ts';
 import type { RunOptions } from '../backend/run-request.ts';
 import type { OpenScenario, PreparedRun } from '../backend/simulation-backend.ts';
@@ -121,7 +121,8 @@ export async function writeShrunk(
   writeFileWhole(resolve(host.directory, file), smallest.text);
   const bug = options.mutant === null ? [] : ['--mutant', options.mutant];
   const rerun = ['--scenario', file, ...bug];
-  const { seed, nearestPass, ending, realMs } = smallest;
+  const { nearestPass, ...found } = smallest;
+  const { seed, ending, realMs } = found;
   const prepared = await preparedOf(file);
   // After Ctrl-C the user is waiting for the command to end, so skip the analysis.
   const leftMs =
@@ -149,12 +150,14 @@ export async function writeShrunk(
   }).finally(() => {
     progress.end();
   });
+  const chain = context?.chain ?? [];
   return {
-    ...smallest,
+    ...found,
+    ...(nearestPass !== undefined && isRelevantDivergence(nearestPass, chain) && { nearestPass }),
     text: withoutOrigin(smallest.text),
     // The shrinker's runs are not observed, so only this one has clues.
     violation: report.result.violation ?? smallest.violation,
-    chain: context?.chain ?? [],
+    chain,
     rerun:
       host.gate === undefined && HOLDS_SEED.test(smallest.text)
         ? scenarioCommand(rerun)

@@ -102,7 +102,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
   };
   const experiments = experimentsOf(loaded, recipe);
   const code = {
-    spec: () => system.build(input, true),
+    spec: () => withSelection(withRuledOut(system.build(input, true), recipe.ruledOut), recipe.selected),
     sources: () => sourceMapper(loaded.stackOf, host.directory),
   };
   if (loaded.isShipped === true) {
@@ -254,12 +254,16 @@ export function specOf(
     isShipped === true
       ? spec
       : withStoppableSteps(withErrorLocations(quick ? spec : strictRun(spec), stackOf), locateLoop);
-  if (selected === null) return own;
+  return withSelection(own, selected);
+}
+
+function withSelection(spec: RunSpec<ProcessTypes>, selected: RunRecipe['selected']): RunSpec<ProcessTypes> {
+  if (selected === null) return spec;
   // A scenario may name properties that do not apply to the nodes that its seed has generated.
   const known = new Set(
     [BUILT_IN, ...spec.families.map(({ properties }) => properties)].flat().map(({ id }) => id),
   );
-  return { ...own, properties: selected.filter((id) => known.has(id)) };
+  return { ...spec, properties: selected.filter((id) => known.has(id)) };
 }
 
 function programSupportOf({ programSupport }: LoadedSystem): ProgramSupport {

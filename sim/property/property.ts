@@ -257,7 +257,7 @@ export interface ViolationDetail {
   readonly cause?: string;
   /**
    * The id of the more important property that the violated one helps to guarantee, if any. Summaries then
-   * show that property's headline as failed.
+   * name that property's headline beside the violated one.
    */
   readonly protects?: string;
   /** A hint for the fix, if the configuration made the violation inevitable. */
@@ -273,6 +273,8 @@ export interface ViolationDetail {
   readonly subject?: readonly string[];
   /** For a missed deadline: the true time at which its clock started. Reports mark the event at that time. */
   readonly since?: Micros;
+  /** The id of the request with which the wait began, as `onRequest` has it. Reports show what followed from it. */
+  readonly request?: number;
   /** Observations that may explain the violation. A replay does not compare them. */
   readonly clues?: readonly Clue[];
   /**

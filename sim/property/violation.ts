@@ -33,6 +33,8 @@ export interface Violation {
   readonly subject?: readonly string[];
   /** For a missed deadline: the true time at which its clock started, if the property states it. */
   readonly since?: Micros;
+  /** The id of the request with which the wait began, if the property names one. */
+  readonly request?: number;
   /** The version that each upgradable node was running, by name. */
   readonly versions?: Readonly<Record<string, VersionState>>;
   /** Other observations that may explain the violation. */

@@ -30,7 +30,7 @@ function failingWith(details: object) {
   return { families: [family] };
 }
 
-it.each<keyof Violation>(['cause', 'remedy', 'pattern', 'protects', 'since'])(
+it.each<keyof Violation>(['cause', 'remedy', 'pattern', 'protects', 'since', 'request'])(
   'compares the %s of a violation only if the trace has it',
   (field) => {
     const divergence = (recorded: object, now: object) => {

@@ -163,7 +163,7 @@ function textOf(value: unknown): string {
  * them.
  */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
-  const { cause, remedy: hint, pattern, protects, since, evidence, ...common } = violation;
+  const { cause, remedy: hint, pattern, protects, since, request, evidence, ...common } = violation;
   return {
     ...common,
     ...(cause === undefined || recorded?.cause === undefined ? {} : { cause }),
@@ -172,5 +172,6 @@ function asRecorded(violation: Violation, recorded: Violation | null): Violation
     ...(protects === undefined || recorded?.protects === undefined ? {} : { protects }),
     ...(evidence === undefined || recorded?.evidence === undefined ? {} : { evidence }),
     ...(since === undefined || recorded?.since === undefined ? {} : { since }),
+    ...(request === undefined || recorded?.request === undefined ? {} : { request }),
   };
 }

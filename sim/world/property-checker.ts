@@ -230,6 +230,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(detail.evidence === undefined ? {} : { evidence: detail.evidence }),
       ...(detail.subject === undefined ? {} : { subject: detail.subject }),
       ...(detail.since === undefined ? {} : { since: detail.since }),
+      ...(detail.request === undefined ? {} : { request: detail.request }),
       ...(versions.length === 0 ? {} : { versions: Object.fromEntries(versions) }),
       ...(clues.length > 0 && { clues }),
     };

@@ -37,7 +37,7 @@ export async function executeCampaign(
   };
   const sourceFor = queue && ((course: RunningCampaign) => runsByWorkers(course, queue, backend));
   const { summary, rerun, isCutShort, record, shardFile, coverage } = await runCampaign(
-    request,
+    { ...request, namesOneFailure: !namesFurtherFailures(request, show) },
     host,
     backend,
     listener,
@@ -54,6 +54,11 @@ export async function executeCampaign(
     if (shard !== undefined && shardFile !== null) show.lines(['', shardLine(shard, shardFile)]);
   }
   return isCutShort ? EXIT.interrupted : exitCodeOfVerdict(campaignVerdict(summary), show.requiresComplete);
+}
+
+/** Whether some output names the files of failures other than the one that the summary shows. */
+function namesFurtherFailures({ junit, page, shard }: CampaignCommand, { json, verbose }: Printer): boolean {
+  return json || verbose || junit !== null || page === true || shard !== undefined;
 }
 
 /** The action for a range of seeds or a time limit, which runs a campaign. */

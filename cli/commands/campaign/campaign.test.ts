@@ -102,9 +102,32 @@ describe('a campaign', () => {
     expect(sandbox.stdout).toMatch(
       /ctrl3 +receives vote-response[^]* report +reports\/out\/calm-2\/report.txt\n +run +npm run sim -- --seed 2 --scenario calm --nodes 3\n +replay +npm run sim -- replay reports\/out\/calm-2\/trace.jsonl\n\n +✗ one-leader-per-term /,
     );
-    expect(existsSync(join(sandbox.directory, 'reports/out/calm-10/trace.jsonl'))).toBe(true);
-    expect(existsSync(join(sandbox.directory, 'reports/out/calm-12'))).toBe(false);
   });
+
+  it.each([
+    [[], [2]],
+    [['--json'], [2, 4, 6, 8, 10]],
+    [['--verbose'], [2, 4, 6, 8, 10]],
+    [
+      ['--junit', 'junit.xml'],
+      [2, 4, 6, 8, 10],
+    ],
+  ])(
+    'with %j, writes the files of the failures %j, and the full report of the first alone',
+    async (options, seeds) => {
+      bench.outcome = (seed) => resultOf(seed, Number(seed) % 2 === 0);
+      await run('--seeds', '1..20', '--scenario', 'calm', ...options);
+      const reportOf = (seed: number): string =>
+        join(sandbox.directory, `reports/out/calm-${seed}/report.txt`);
+      const written = Array.from({ length: 20 }, (_, at) => at + 1).filter((seed) =>
+        existsSync(reportOf(seed)),
+      );
+      const full = written.filter(
+        (seed) => !readFileSync(reportOf(seed), 'utf8').includes('This report is brief'),
+      );
+      expect({ written, full }).toEqual({ written: seeds, full: [2] });
+    },
+  );
 
   it('has every property and more seeds in tables with --verbose, and the summary below them', async () => {
     bench.outcome = (seed) => resultOf(seed, Number(seed) % 2 === 0);

@@ -27,7 +27,9 @@ export async function withFailureFiles(
   const failures: CampaignFailure[] = [];
   for (const failure of summary.failures)
     failures.push(
-      wanted.has(failure) && !interrupt.pressed() ? await withFiles(failure, setup, pool) : failure,
+      wanted.has(failure) && !interrupt.pressed()
+        ? await withFiles(failure, setup, pool, failures.length > 0)
+        : failure,
     );
   return { ...summary, failures };
 }
@@ -36,6 +38,7 @@ async function withFiles(
   failure: CampaignFailure,
   { scenario }: CampaignSetup,
   pool: WorkerPool,
+  isBrief: boolean,
 ): Promise<CampaignFailure> {
   const { seed, events } = failure;
   if (typeof seed !== 'number') return failure;
@@ -50,7 +53,7 @@ async function withFiles(
       `seed ${seed} of ${scenario} gave different results on two machines: violated after ${events} events on a worker, and ${violation === null ? 'passed' : 'violated'} after ${eventsHere} here`,
     );
   try {
-    const { chain, ...files } = await pool.files(run);
+    const { chain, ...files } = await pool.files(run, isBrief);
     return { ...failure, files, ...(chain === undefined ? {} : { chain }) };
   } catch (error) {
     if (error instanceof CommandError && error.kind === 'interrupted') return failure;

@@ -86,7 +86,7 @@ function mergedCampaign(
     return {
       ...rest,
       files: hasFiles ? failure.files : {},
-      ...(hasFiles && chain !== undefined ? { chain } : {}),
+      ...(tally.failures === 0 && chain !== undefined ? { chain } : {}),
     };
   };
   for (const { state, hashes } of parts) tally.append(state, hashes, adopt);

@@ -32,7 +32,7 @@ interface Results {
 
 type Task =
   | { readonly kind: 'runs'; readonly range: SeedRange }
-  | { readonly kind: 'files'; readonly run: CompletedRun }
+  | { readonly kind: 'files'; readonly run: CompletedRun; readonly isBrief: boolean }
   | { readonly kind: 'part'; readonly range: SeedRange }
   | { readonly kind: 'smallest'; readonly failure: ShrinkTask };
 
@@ -49,7 +49,7 @@ export const CAMPAIGN_JOB: ThreadJob<CampaignSetup, Task, Results[keyof Results]
     const tasks = new WorkerTasks(setup, host, system, yieldNow);
     const ranges = new RangeRunner(setup, tasks, host);
     return async (task) => {
-      if (task.kind === 'files') return tasks.files(task.run);
+      if (task.kind === 'files') return tasks.files(task.run, task.isBrief);
       if (task.kind === 'smallest') return tasks.smallest(task.failure, isStopped);
       if (isStopped()) throw new CommandError('interrupted', 'interrupted before the run');
       if (task.kind === 'part') return ranges.part(task.range);
@@ -82,7 +82,8 @@ export async function campaignThreads(
         return { runs: [], fault: asCommandError(error) };
       }
     },
-    files: (failed) => run({ kind: 'files', run: failed }, `the report of seed ${failed.seed}`),
+    files: (failed, isBrief = false) =>
+      run({ kind: 'files', run: failed, isBrief }, `the report of seed ${failed.seed}`),
     part: (range) => run({ kind: 'part', range }, `seeds ${range.from}..${range.to}`),
     smallest: (failure) => run({ kind: 'smallest', failure }, `shrinking seed ${failure.seed}`),
     stop: () => pool.stop(STOP_GRACE_MS),

@@ -71,18 +71,20 @@ export async function runsByThreads(
 }
 
 /**
- * Writes the files that explain a run's violation, and returns their paths. Returns null if Ctrl-C came
- * first.
+ * Writes the files that explain a run's violation, and returns their paths. Only the first failure, which the summary
+ * shows, is analysed in full. Returns null if Ctrl-C came first.
  */
 async function filesOf(
   run: CompletedRun,
-  { tally }: RunningCampaign,
+  { tally, request }: RunningCampaign,
   pool: WorkerPool,
 ): Promise<FailureFiles | null> {
   const { violation } = run.result;
+  const isShown = tally.failures === 0;
   if (violation === null || !deservesFiles(violation, tally)) return {};
+  if (!isShown && request.namesOneFailure === true) return {};
   try {
-    return await pool.files(run);
+    return await pool.files(run, !isShown);
   } catch (error) {
     if (error instanceof CommandError && error.kind === 'interrupted') return null;
     throw error;

@@ -25,7 +25,7 @@ export function singleThreadPool(
       }
       return tasks.runs(range);
     },
-    files: (run) => tasks.files(run),
+    files: (run, isBrief) => tasks.files(run, isBrief),
     // Each run checks for Ctrl-C itself.
     stop: () => undefined,
     close: () => Promise.resolve(),

@@ -41,6 +41,8 @@ export interface CompletedRun extends RunEvidence {
   readonly result: RunResult;
   readonly observations: Outcome['observations'];
   readonly reached?: Outcome['reached'];
+  /** Set if the result is that of a variant of the seed's own run. */
+  readonly isVariant?: true;
   /** The number of faults in the run's plan. */
   readonly faults: number;
   /** The number of faults and requests that were skipped. */
@@ -85,11 +87,11 @@ export interface WorkerPool {
   /** Executes the runs of a range. It never throws. */
   runs(range: SeedRange): Promise<CompletedRange>;
   /**
-   * Repeats a failed run, and writes its trace and its report.
+   * Repeats a failed run, and writes its trace and its report. A brief report takes no further run, and gives no chain.
    *
    * @throws {CommandError} as `execute` does
    */
-  files(run: CompletedRun): Promise<FailureFiles>;
+  files(run: CompletedRun, isBrief?: boolean): Promise<FailureFiles>;
   /** Makes all running tasks end soon with an error of kind `interrupted`. */
   stop(): void;
   /** Releases the workers. Call it when all tasks are done. */

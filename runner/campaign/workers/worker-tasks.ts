@@ -61,8 +61,9 @@ export class WorkerTasks {
   }
 
   /** See {@link WorkerPool.files}. */
-  async files({ seed, result, realMs }: CompletedRun): Promise<FailureFiles> {
-    return repeatWithFiles(() => this.scenario.prepare(seed), { result, realMs }, this.execution(seed));
+  async files(run: CompletedRun, isBrief = false): Promise<FailureFiles> {
+    const execution = { ...this.execution(run.seed), ...(isBrief && { isBrief }) };
+    return repeatWithFiles(() => this.scenario.prepare(run.seed), run, execution);
   }
 
   /**
@@ -87,7 +88,7 @@ export class WorkerTasks {
 
   private async run(seed: number): Promise<CompletedRun> {
     const executed = await execute(() => this.scenario.prepare(seed, true), this.execution(seed));
-    const { report, observations, reached } = executed;
+    const { report, observations, reached, isVariant } = executed;
     const { plan, result, realMs } = report;
     const inputs = this.scenario.inputs();
     return {
@@ -95,6 +96,7 @@ export class WorkerTasks {
       result,
       observations,
       ...(reached && { reached }),
+      ...(isVariant && { isVariant }),
       faults: plan.faults.length,
       skipped: plan.skipped?.length ?? 0,
       ...evidenceIn(report),

@@ -113,6 +113,7 @@ class CatchUpMonitor implements ClusterMonitor {
       expected: `a commit index above ${commit}: the leader had committed up to ${leaderCommit}`,
       seen: `commit index ${member.commit}, a log up to ${lastIndexOf(member.durable.log)}`,
       others: [leader],
+      since: this.sampledAt,
     });
   }
 

@@ -154,6 +154,8 @@ export class ResponseDeadlines {
       node: request.node,
       message: `${view.name(request.node)} has left a request (${request.kind}) unanswered for ${this.bound} µs, although it is running and nothing has changed.`,
       expected: 'a response or a refusal',
+      since: request.since,
+      request: request.id,
       seen:
         state === undefined
           ? 'nothing'

@@ -139,6 +139,7 @@ class FailureDetectionMonitor implements ClusterMonitor {
         message: `${view.name(observer)} still considers ${view.name(node)} alive, although that node has been down for too long.`,
         expected: `dead, or forgotten, within ${this.bound} µs`,
         seen: `refutation ${refutation}, not dead`,
+        since: belief.since,
       });
       return;
     }

@@ -108,6 +108,7 @@ class GossipMonitor implements ClusterMonitor {
         this.report.violate('gossip-spreads', {
           node: observer,
           others: [node],
+          since: view.now - this.bound,
           message: `${view.name(observer)} does not know ${view.name(node)} as alive at its address, although nothing has changed for ${this.bound} µs.`,
           expected: `alive at ${address}, in cluster ${other.cluster}`,
           seen:

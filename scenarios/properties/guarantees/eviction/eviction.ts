@@ -201,6 +201,7 @@ class EvictionMonitor implements ClusterMonitor {
       message: `${this.view.name(leader)} leads with a lease but has not removed ${this.view.name(member.id)}, from which it has heard nothing for ${String(silentFor)} µs.`,
       expected: `a removal within ${String(this.policy.after)} µs and the bound`,
       seen: 'a configuration with that member',
+      since: this.view.now - silentFor,
     });
   }
 

@@ -139,6 +139,7 @@ export class JoinDeadlines {
         expected: `a response within ${this.timeout} µs`,
         seen: 'none',
         since: requestedAt,
+        request: id,
       });
     }
     for (const [node, current] of this.steps.entries()) {
@@ -156,7 +157,7 @@ export class JoinDeadlines {
     node: number,
     target: number,
     what: string,
-    detail: Pick<ViolationDetail, 'expected' | 'seen' | 'since'>,
+    detail: Pick<ViolationDetail, 'expected' | 'seen' | 'since' | 'request'>,
   ): void {
     const message = `${this.view.name(node)} ${what}.`;
     this.report.violate('join-bounded', { node, others: [target], message, ...detail });

@@ -150,6 +150,7 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
         message: `${view.name(node)} is not served after the ${change.cause} of ${view.name(change.oldLeader)}, although ${view.name(this.leader)} leads.`,
         expected: `a served operation within ${durationOfMicros(deadline - from)}`,
         seen: 'none',
+        since: from,
       });
     }
   }

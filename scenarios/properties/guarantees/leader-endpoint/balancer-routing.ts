@@ -119,6 +119,7 @@ export class BalancerRouting {
       `still sends requests to ${this.view.name(node)}, which has long been unable to return 200`,
       `only to nodes able to return 200 ${bound} µs ago`,
       seen,
+      unable,
     );
   }
 
@@ -168,10 +169,11 @@ export class BalancerRouting {
       `has not marked ${this.view.name(node)} up, although it has long been able to return 200`,
       expected,
       `down, although it has been able to return 200 for ${able} µs`,
+      able,
     );
   }
 
-  private violate(node: number, what: string, expected: string, seen: string): void {
+  private violate(node: number, what: string, expected: string, seen: string, waited: Micros): void {
     const { view, balancer } = this;
     this.report.violate('balancer-follows', {
       node: balancer,
@@ -179,6 +181,7 @@ export class BalancerRouting {
       message: `${view.name(balancer)} ${what}.`,
       expected,
       seen,
+      since: Math.max(0, view.now - waited),
     });
   }
 }

@@ -193,6 +193,7 @@ class LoneRequestMonitor implements ClusterMonitor {
       expected: lone.expected,
       seen: reason === '' ? seen : `${seen}: ${reason}`,
       since: lone.since,
+      ...(lone.id !== null && { request: lone.id }),
     });
   }
 

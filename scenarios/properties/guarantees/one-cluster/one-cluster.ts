@@ -215,6 +215,7 @@ class OneClusterMonitor implements ClusterMonitor {
         message: `${view.name(node)} belongs to no cluster, although all controllers can exchange messages and nothing has changed for ${String(this.bound)} µs.${this.tooFewHint()}`,
         expected: 'a member of the cluster',
         seen: state.cluster === 0 ? 'a blank node' : 'bound, and not a member',
+        since,
       });
       return;
     }
@@ -245,6 +246,7 @@ class OneClusterMonitor implements ClusterMonitor {
       message: `No cluster is bootstrapped, although ${String(initialMembers.length)} nodes have found and reached each other for ${String(this.bound)} µs.`,
       expected: 'a cluster',
       seen: 'blank nodes',
+      since: this.checkedPeriod,
     });
   }
 

@@ -98,7 +98,10 @@ class OperatingMonitor implements ClusterMonitor {
    * The pending requests by id, each with the recipient's local time by which it must respond. A node that
    * stops is exempt.
    */
-  private readonly pending = new Map<number, PendingOperation & { deadline: Micros }>();
+  private readonly pending = new Map<
+    number,
+    PendingOperation & { readonly since: Micros; deadline: Micros }
+  >();
 
   constructor(context: ClusterContext, controller: ControllerLayerSettings, view: View, report: Reporter) {
     this.view = view;
@@ -141,6 +144,7 @@ class OperatingMonitor implements ClusterMonitor {
       indexAtRequest: this.configurations.latest,
       leaderAtRequest: this.leaders.terms.get(this.leaders.highestTerm) ?? -1,
       termAtRequest: this.leaders.highestTerm,
+      since: this.view.now,
       deadline: this.deadlines.after(node, this.timeout),
     });
   }
@@ -163,8 +167,8 @@ class OperatingMonitor implements ClusterMonitor {
 
   onWake(): void {
     const { view } = this;
-    for (const operation of this.pending.values()) {
-      const { node, verb, deadline } = operation;
+    for (const [request, operation] of this.pending) {
+      const { node, verb, since, deadline } = operation;
       if (!this.deadlines.isMissed(node, deadline)) continue;
       operation.deadline = Infinity;
       this.report.violate('wish-answered', {
@@ -172,6 +176,8 @@ class OperatingMonitor implements ClusterMonitor {
         message: `${view.name(node)} has not responded to an operator's request: ${formatCommand(verb, view)}.`,
         expected: `a response within ${this.timeout} µs`,
         seen: 'none',
+        since,
+        request,
       });
     }
   }

@@ -280,6 +280,7 @@ class PreferredLeaderMonitor implements ClusterMonitor {
         message: `${view.name(node)} has led for ${view.now - since} µs while nothing changed, although ${view.name(other)} is preferred and reachable.`,
         expected: `a transfer within ${this.boundOf(node)} µs`,
         seen: 'none',
+        since,
       });
       return;
     }

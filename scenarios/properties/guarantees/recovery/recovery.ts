@@ -231,6 +231,7 @@ class RecoveryMonitor implements ClusterMonitor {
       message: `The cluster has not recovered ${view.now - view.recoveryFrom} µs after the last fault.`,
       expected: 'a settled cluster, and clients that are served',
       seen: reasons.map(({ what }) => what).join('; '),
+      since: view.recoveryFrom,
       subject: reasons.flatMap(({ nodes }) => nodes.map((node) => view.name(node))),
       ...(reasons[0] === undefined ? {} : { cause: reasons[0].what }),
     });

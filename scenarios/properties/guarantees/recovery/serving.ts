@@ -218,6 +218,7 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
       message: `No client has been served for ${this.waited} µs of waiting, although no fault is active and a majority is running.${this.obstacleHints()}`,
       expected: `an operation served within ${this.bound} µs of waiting`,
       seen: `${failures} failed operations: ${reasons.join(', ')}`,
+      since: this.view.now - this.waited,
       ...this.timeoutHint(),
     });
   }
@@ -254,6 +255,7 @@ class ServingMonitor implements ClusterMonitor, RequestListener {
         'The cluster can never serve again: the nodes that are left are not a majority of the voters in their configuration, so none of them can become leader.',
       expected: 'a majority of the voters, with their disks',
       seen: `${this.failedSince + this.pending} failed operations since everything was repaired`,
+      since: view.recoveryFrom,
       cause: this.diagnosis.cause(),
     });
     return true;

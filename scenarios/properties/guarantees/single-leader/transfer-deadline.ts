@@ -176,6 +176,8 @@ export class TransferDeadline {
         ? `${view.name(node)} has still not ended the transfer to ${view.name(transfer.target)} that it started in term ${each.term}.`
         : `${view.name(node)} has not responded to the request for the transfer that it started in term ${each.term}.`,
       expected: `an end within the election timeout of ${this.timeout} µs`,
+      since: each.beganAt,
+      ...(isResponseOwed && { request: each.request }),
       seen: `${isOngoing ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no response'}, as ${state.role.kind} in term ${state.durable.term}`,
     });
   }

@@ -1,0 +1,17 @@
+import { kindOfPayload } from '../../sim/values/payloads.ts';
+
+/** The name of a payload that has no kind. */
+export const UNNAMED = 'message';
+
+/** Names the kind of a message, request, response or note: by its field `kind` or `type`, or by itself if it is one word. */
+export function nameOfPayload(payload: unknown): string {
+  const kind = kindOfPayload(payload);
+  if (kind !== UNNAMED) return kind;
+  const word = typeof payload === 'object' && payload !== null && 'type' in payload ? payload.type : payload;
+  return typeof word === 'string' && /^[a-z][a-z_-]{0,30}$/i.test(word) ? word : UNNAMED;
+}
+
+/** Describes the sending or logging of a payload with this name: `sends vote`. */
+export function payloadAction(verb: string, name: string): string {
+  return `${verb} ${name === UNNAMED ? 'a message' : name}`;
+}

@@ -1,0 +1,88 @@
+import { groupBy } from '../../../sim/values/group-by.ts';
+import type { ExecutedLine } from '../executed-lines.ts';
+import { locationOf } from '../rank-lines.ts';
+import type { SourceLine } from '../source-lines.ts';
+import { actionsOf } from './step-log.ts';
+import type { LoggedStep } from './step-log.ts';
+import type { Wait } from './wait.ts';
+
+/** A line that steps with more than this share of the other kinds of input execute too is plumbing, such as a dispatcher. */
+const MAX_SHARE = 0.08;
+
+/** The maximum number of kinds of input that are compared. */
+const MAX_CAUSES = 40;
+
+/** The lines of one step with a kind of input. */
+interface Sample {
+  readonly cause: string;
+  readonly locations: ReadonlySet<string>;
+}
+
+/** Finds the line at which a step has done something, or has decided not to. */
+export class DecidingLines {
+  private readonly wait: Wait;
+  private samples: readonly Sample[] | undefined;
+
+  constructor(wait: Wait) {
+    this.wait = wait;
+  }
+
+  /** Returns the line that has caused an effect of a step. It skips the wrappers through which all such effects pass. */
+  ofEffect(step: LoggedStep, action: string): ExecutedLine | undefined {
+    return this.leastCommon(
+      step,
+      this.wait.linesOf(step).filter((line) => line.action === action),
+    )[0];
+  }
+
+  /**
+   * Returns the last line of a step before it has ended without an effect. If the `model` has had that effect for the same
+   * kind of input, it is in the innermost function on the way to the effect that the step has entered too.
+   */
+  ofOmission(
+    step: LoggedStep,
+    model?: { readonly step: LoggedStep; readonly action: string },
+  ): ExecutedLine | undefined {
+    const reads = this.wait.linesOf(step).filter(({ action }) => action.startsWith('reads '));
+    const lastFirst = this.leastCommon(step, reads);
+    const frames =
+      model === undefined
+        ? []
+        : this.wait.linesOf(model.step).filter(({ action }) => action === model.action);
+    const [shared] = frames.flatMap((frame) =>
+      lastFirst.filter((line) => functionOf(line) === functionOf(frame) && line.line <= frame.line),
+    );
+    return shared ?? lastFirst[0];
+  }
+
+  /** Returns those of a step's lines that steps with other kinds of input hardly execute, or else the least. */
+  private leastCommon({ cause }: LoggedStep, lines: readonly ExecutedLine[]): readonly ExecutedLine[] {
+    const { steps, linesOf } = this.wait;
+    this.samples ??= groupBy(steps.toReversed(), (step) => step.cause)
+      .slice(0, MAX_CAUSES)
+      .map(([step]) => ({ cause: step.cause, locations: new Set(linesOf(step).map(locationOf)) }));
+    const others = this.samples.filter((each) => each.cause !== cause);
+    const counts = lines.map(
+      (line) => others.filter(({ locations }) => locations.has(locationOf(line))).length,
+    );
+    const limit = Math.max(MAX_SHARE * others.length, Math.min(...counts));
+    return lines.filter((_, at) => (counts[at] ?? 0) <= limit);
+  }
+}
+
+/** Returns the latest step with the same kind of input as another that has had an effect which that one lacks. */
+export function modelFor(
+  { steps }: Wait,
+  step: LoggedStep,
+): { readonly step: LoggedStep; readonly action: string } | undefined {
+  const own = actionsOf(step.effects);
+  const missingIn = ({ effects }: LoggedStep): string | undefined =>
+    actionsOf(effects).find((action) => !own.includes(action) && /^(?:sends|responds|sets)/.test(action));
+  const model = steps.findLast((each) => each.cause === step.cause && missingIn(each) !== undefined);
+  return model && { step: model, action: missingIn(model) ?? '' };
+}
+
+/** Identifies the function of a line. An anonymous function is known only by the line. */
+export function functionOf({ file, inFunction, line }: SourceLine): string {
+  return `${file} ${inFunction ?? line}`;
+}

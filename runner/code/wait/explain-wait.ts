@@ -1,0 +1,69 @@
+import type { WaitClue } from '../../../reports/index.ts';
+import { moment } from '../../../sim/format/text/number-format.ts';
+import type { ProcessTypes, RunSpec, Subsystem, Violation } from '../../../sim/index.ts';
+import type { YieldNow } from '../../host/slices.ts';
+import type { ExecutedLine } from '../executed-lines.ts';
+import type { TakenStep } from '../taken-steps.ts';
+import { DecidingLines } from './deciding-line.ts';
+import { rareEntries } from './rare-code.ts';
+import { requestEntries } from './request-branches.ts';
+import { logSteps } from './step-log.ts';
+import { streamEntries } from './stopped-streams.ts';
+import type { Wait } from './wait.ts';
+
+/** The maximum number of source lines in all clues. */
+const MAX_LINES = 5;
+
+/** A violation by something that never happened, in a run of pure processes. */
+interface MissedWait {
+  readonly spec: RunSpec<ProcessTypes>;
+  readonly violation: Violation;
+  readonly subsystem: Subsystem | undefined;
+  readonly linesOf: (step: TakenStep) => readonly ExecutedLine[];
+}
+
+/**
+ * Finds the clues to where a wait got stuck: the branches of its request, or else the timers and messages that have stopped,
+ * and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
+ */
+export async function explainWait(
+  { spec, violation, subsystem, linesOf }: MissedWait,
+  yieldNow: YieldNow,
+): Promise<readonly WaitClue[]> {
+  const log = await logSteps(spec, violation, yieldNow);
+  if (log === null) return [];
+  const { request } = log;
+  const { node, others, subject = [], atMicros: until } = violation;
+  const names = new Set(spec.system.nodes.map(({ name }) => name));
+  const known = new Map<TakenStep, readonly ExecutedLine[]>();
+  const wait: Wait = {
+    ...log,
+    // A property without a clock of its own waits from the end of the faults.
+    since: request?.at ?? violation.since ?? (spec.span.chaos < until ? spec.span.chaos : 0),
+    until,
+    nodes: [node ?? [], others, subject].flat().filter((name) => names.has(name)),
+    subsystem,
+    linesOf(step) {
+      if (!known.has(step)) known.set(step, linesOf(step));
+      return known.get(step) ?? [];
+    },
+  };
+  const lines = new DecidingLines(wait);
+  const exact =
+    request === null
+      ? { title: 'Timers and messages that have stopped', entries: streamEntries(wait, lines) }
+      : {
+          title: `Where the ${request.cause} to ${request.node} at ${moment(request.at)} ended`,
+          entries: requestEntries(wait, request, lines),
+        };
+  const { property, message, expected, seen } = violation;
+  const located = exact.entries.filter(({ line }) => line !== undefined).length;
+  const rare = {
+    title: 'Code that ran during the wait, and rarely otherwise',
+    entries: rareEntries(wait, [property, message, expected, seen].join(' '), exact.entries).slice(
+      0,
+      MAX_LINES - located,
+    ),
+  };
+  return [exact, rare].filter(({ entries }) => entries.length > 0);
+}

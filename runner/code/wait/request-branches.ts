@@ -1,0 +1,134 @@
+import type { WaitEntry } from '../../../reports/index.ts';
+import { groupBy } from '../../../sim/values/group-by.ts';
+import { UNNAMED } from '../payload-name.ts';
+import { modelFor } from './deciding-line.ts';
+import type { DecidingLines } from './deciding-line.ts';
+import { actionOf } from './step-log.ts';
+import type { LoggedEffect, LoggedStep } from './step-log.ts';
+import { isInputInScope } from './wait.ts';
+import type { Wait } from './wait.ts';
+
+/** A step that a request has caused. */
+interface CausedStep {
+  readonly step: LoggedStep;
+  /** The steps from the request up to this one. */
+  readonly path: readonly LoggedStep[];
+  /** The effects that have caused a further step, or would have if they had not repeated the path. */
+  readonly followed: Set<LoggedEffect>;
+}
+
+/** The end of a branch. */
+interface BranchEnd extends Pick<CausedStep, 'step' | 'path'> {
+  readonly outcome: string;
+  /** The effect with which it ends. Absent if the step has none that leads on. */
+  readonly effect?: LoggedEffect;
+}
+
+const MAX_BRANCHES = 3;
+
+/** The number of latest inputs that the description of a branch names. */
+const INPUTS_NAMED = 3;
+
+/**
+ * Follows a request forwards, through the messages that its steps send and the timers that they start. A timer that was
+ * already running belongs to something else. A branch is not followed once it repeats a step of its own path.
+ */
+function causedBy(request: LoggedStep, steps: readonly LoggedStep[]): readonly CausedStep[] {
+  const caused: CausedStep[] = [];
+  const running = new Set<string>();
+  const timers = new Map<string, { readonly by: CausedStep; readonly effect: LoggedEffect }>();
+  const inFlight: { readonly by: CausedStep; readonly effect: Extract<LoggedEffect, { kind: 'sends' }> }[] =
+    [];
+  const triggerOf = ({
+    node,
+    from,
+    input,
+    cause,
+  }: LoggedStep): { by: CausedStep; effect: LoggedEffect } | undefined => {
+    const { kind, message, body } = (input ?? {}) as Readonly<Record<string, unknown>>;
+    if (kind === 'timer') return timers.get(`${node} ${cause}`);
+    const at = inFlight.findIndex(
+      ({ by, effect }) =>
+        effect.to === node &&
+        (kind === 'request' ? effect.payload === body : by.step.node === from && effect.payload === message),
+    );
+    return at === -1 ? undefined : inFlight.splice(at, 1)[0];
+  };
+  for (const step of steps) {
+    const { node } = step;
+    const trigger = step.input === null ? undefined : triggerOf(step);
+    trigger?.by.followed.add(trigger.effect);
+    const before = step === request ? [] : trigger?.by.path;
+    const own = before && { step, path: [...before, step], followed: new Set<LoggedEffect>() };
+    const isRepeated =
+      before?.some((each) => each.node === node && each.signature === step.signature) === true;
+    const by = isRepeated ? undefined : own;
+    if (own !== undefined) caused.push(own);
+    // A start has lost all timers of its node, and a timer that fires has ended.
+    const ended = step.input === null ? step.timers.map((name) => `${name} timer`) : [step.cause];
+    for (const cause of ended) {
+      running.delete(`${node} ${cause}`);
+      timers.delete(`${node} ${cause}`);
+    }
+    for (const effect of step.effects) {
+      const key = `${node} ${effect.name} timer`;
+      if (effect.kind === 'sends' && by !== undefined) inFlight.push({ by, effect });
+      if (effect.kind === 'sets timer' && by !== undefined && !running.has(key))
+        timers.set(key, { by, effect });
+      if (effect.kind === 'sets timer') running.add(key);
+      if (effect.kind !== 'clears timer') continue;
+      running.delete(key);
+      timers.delete(key);
+    }
+  }
+  return caused;
+}
+
+/** Returns the ends of the branches among the steps that a request has caused. */
+function branchEnds(caused: readonly CausedStep[]): readonly BranchEnd[] {
+  return caused.flatMap(({ step, path, followed }): readonly BranchEnd[] => {
+    const { effects, node, signature } = step;
+    if (path.slice(0, -1).some((each) => each.node === node && each.signature === signature))
+      return [{ step, path, outcome: 'repeats an earlier step' }];
+    const ends = effects.flatMap((effect): readonly BranchEnd[] => {
+      if (effect.kind === 'responds')
+        return [{ step, path, effect, outcome: `responds ${nameOf(effect)}`.trimEnd() }];
+      if (effect.kind !== 'sends' || followed.has(effect)) return [];
+      return [{ step, path, effect, outcome: `${actionOf(effect)}, which ${effect.to} does not receive` }];
+    });
+    if (ends.length > 0 || followed.size > 0) return ends;
+    const isIdle = effects.length === 0 && step.after === step.state;
+    return [{ step, path, outcome: isIdle ? 'no effect' : 'sends nothing' }];
+  });
+}
+
+/** Describes where the branches of a request have ended, the most unusual end first. */
+export function requestEntries(wait: Wait, request: LoggedStep, lines: DecidingLines): readonly WaitEntry[] {
+  const counts = new Map(
+    groupBy(wait.steps, ({ signature }) => signature).map((all) => [all[0].signature, all.length]),
+  );
+  // Routine ends, such as an acknowledgement that changes nothing, occur all over the run.
+  const weightOf = ({ step, path }: BranchEnd): number =>
+    ((isInputInScope(wait, step) ? 4 : 1) * Math.sqrt(path.length)) / (counts.get(step.signature) ?? 1);
+  const ends = branchEnds(causedBy(request, wait.steps)).toSorted((a, b) => weightOf(b) - weightOf(a));
+  return groupBy(ends, ({ step, effect }) => `${step.cause} ${effect === undefined ? '' : actionOf(effect)}`)
+    .slice(0, MAX_BRANCHES)
+    .map(([{ step, path, outcome, effect }]) => {
+      const inputs = path.map(({ cause }) => cause);
+      const named = inputs.length > INPUTS_NAMED ? ['…', ...inputs.slice(-INPUTS_NAMED)] : inputs;
+      const line =
+        effect === undefined
+          ? lines.ofOmission(step, modelFor(wait, step))
+          : lines.ofEffect(step, actionOf(effect));
+      return {
+        at: step.at,
+        node: step.node,
+        text: `${named.join(' → ')}: ${outcome}`,
+        ...(line && { line }),
+      };
+    });
+}
+
+function nameOf({ name }: LoggedEffect): string {
+  return name === UNNAMED ? '' : name;
+}

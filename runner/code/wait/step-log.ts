@@ -1,0 +1,174 @@
+import { createWorld } from '../../../sim/index.ts';
+import type { Micros, ProcessTypes, RunSpec, Violation } from '../../../sim/index.ts';
+import type { NamedOutbox } from '../../../sim/process/process.ts';
+import { nameOfPayload, payloadAction } from '../payload-name.ts';
+import type { YieldNow } from '../../host/slices.ts';
+import { runUntil, withObservedSteps } from '../taken-steps.ts';
+import type { TakenStep } from '../taken-steps.ts';
+
+/** An effect of a step. */
+export type LoggedEffect =
+  | { readonly kind: 'sends'; readonly name: string; readonly to: string; readonly payload: unknown }
+  | { readonly kind: 'responds'; readonly name: string; readonly request: number; readonly payload: unknown }
+  | { readonly kind: 'logs'; readonly name: string; readonly payload: unknown }
+  | { readonly kind: 'sets timer' | 'clears timer' | 'saves' | 'halts'; readonly name: string };
+
+/** A step of a run, with what it has done. */
+export interface LoggedStep extends TakenStep {
+  /** The number of its event. */
+  readonly n: number;
+  readonly at: Micros;
+  /** The kind of its input, such as `vote` or `election timer`. */
+  readonly cause: string;
+  /** The sender of its message. Null for any other input. */
+  readonly from: string | null;
+  readonly effects: readonly LoggedEffect[];
+  readonly after: unknown;
+  /** Equal for steps with the same kinds of input and effects that change the same parts of the state. They mostly run the same code. */
+  readonly signature: string;
+}
+
+/** The steps of a run up to its violation. */
+export interface StepLog {
+  /** In their order. Of old steps, it has only the last few with each node and signature. */
+  readonly steps: readonly LoggedStep[];
+  /** The step that has received the request with which the wait began, if there is one. */
+  readonly request: LoggedStep | null;
+  /** The nodes that are running at the end. */
+  readonly running: ReadonlySet<string>;
+}
+
+/** The number of latest steps that are all kept. Each holds on to a state of its node. */
+const STEPS_KEPT = 30_000;
+
+/** The number of older steps that are kept for each node and signature. */
+const OLD_STEPS_KEPT = 3;
+
+/** The number of steps after the wait's request that are all kept. */
+const FOLLOWING_STEPS_KEPT = 10_000;
+
+/** The depth down to which a signature names the changed parts of a state. */
+const CHANGE_DEPTH = 3;
+
+/** Reruns a run of pure processes up to its violation, and logs its steps. Returns null if the rerun ends earlier. */
+export async function logSteps(
+  spec: RunSpec<ProcessTypes>,
+  { event: last, request: id, evidence = [] }: Violation,
+  yieldNow: YieldNow,
+): Promise<StepLog | null> {
+  let steps: LoggedStep[] = [];
+  let limit = 2 * STEPS_KEPT;
+  let request: LoggedStep | null = null;
+  const system = withObservedSteps(spec.system, (taken, cause, out, perform) => {
+    const { view } = world;
+    const effects: LoggedEffect[] = [];
+    const after = perform(loggingOutbox(out, taken.timers, (node) => view.name(node), effects));
+    const input = taken.input as { readonly kind: string; readonly from: number; readonly id: number } | null;
+    const step = {
+      ...taken,
+      n: view.events,
+      at: view.now,
+      cause,
+      from: input?.kind === 'receive' ? view.name(input.from) : null,
+      effects,
+      after,
+      signature: `${cause}: ${actionsOf(effects).join()}; ${input === null ? '' : changedParts(taken.state, after)}`,
+    };
+    // A property that cites the arrival of a request has been waiting for it.
+    if (input?.kind === 'request' && (id === undefined ? evidence.includes(step.n) : input.id === id))
+      request ??= step;
+    if (steps.push(step) === limit) {
+      steps = thinned(steps, request);
+      limit = steps.length + STEPS_KEPT;
+    }
+    return after;
+  });
+  // Properties can prolong a recovery, and send requests in it. Any other run is the same without them, and much faster.
+  const checks = spec.span.maxRecovery === undefined ? { families: [], properties: [] } : {};
+  const world = createWorld({ ...spec, ...checks, system });
+  await runUntil(world, last, yieldNow);
+  const { view } = world;
+  if (view.events < last) return null;
+  const running = spec.system.nodes.flatMap(({ name }, node) => (view.isUp(node) ? [name] : []));
+  return { steps, request, running: new Set(running) };
+}
+
+/** Names an effect as `executedLines` does, such as `sends vote`. */
+export function actionOf({ kind, name }: LoggedEffect): string {
+  if (kind === 'sends' || kind === 'logs') return payloadAction(kind, name);
+  return kind === 'responds' || name === '' ? kind : `${kind} ${name}`;
+}
+
+/** The distinct actions of a step, in their order. */
+export function actionsOf(effects: readonly LoggedEffect[]): readonly string[] {
+  return [...new Set(effects.map(actionOf))];
+}
+
+function loggingOutbox(
+  out: NamedOutbox<ProcessTypes>,
+  timers: readonly string[],
+  nameOf: (node: number) => string,
+  effects: LoggedEffect[],
+): NamedOutbox<ProcessTypes> {
+  const timerName = (timer: number | string): string =>
+    typeof timer === 'string' ? timer : String(timers[timer]);
+  return {
+    send(to, payload) {
+      out.send(to, payload);
+      effects.push({ kind: 'sends', name: nameOfPayload(payload), to: nameOf(to), payload });
+    },
+    respond(request, payload) {
+      out.respond(request, payload);
+      effects.push({ kind: 'responds', name: nameOfPayload(payload), request, payload });
+    },
+    note(payload) {
+      out.note(payload);
+      effects.push({ kind: 'logs', name: nameOfPayload(payload), payload });
+    },
+    save(durable) {
+      out.save(durable);
+      effects.push({ kind: 'saves', name: '' });
+    },
+    halt(reason) {
+      out.halt(reason);
+      effects.push({ kind: 'halts', name: '' });
+    },
+    setTimer(timer, min, max) {
+      out.setTimer(timer, min, max);
+      effects.push({ kind: 'sets timer', name: timerName(timer) });
+    },
+    clearTimer(timer) {
+      out.clearTimer(timer);
+      effects.push({ kind: 'clears timer', name: timerName(timer) });
+    },
+  };
+}
+
+/** Names the fields in which two states differ. States share their unchanged parts, so this visits little. */
+function changedParts(before: unknown, after: unknown, depth = CHANGE_DEPTH): string {
+  if (before === after) return '';
+  if (depth === 0 || !isRecord(before) || !isRecord(after)) return '*';
+  let parts = '';
+  for (const key of Object.keys(after))
+    if (before[key] !== after[key]) parts += `${key}(${changedParts(before[key], after[key], depth - 1)})`;
+  // The keys of a map are data, such as the ids of jobs.
+  return parts.replace(/\d+/g, '');
+}
+
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function thinned(steps: readonly LoggedStep[], request: LoggedStep | null): LoggedStep[] {
+  const start = request === null ? Infinity : steps.indexOf(request);
+  const counts = new Map<string, number>();
+  const isKept = ({ node, signature }: LoggedStep, fromEnd: number): boolean => {
+    const at = steps.length - 1 - fromEnd;
+    if (fromEnd < STEPS_KEPT || (at >= start && at <= start + FOLLOWING_STEPS_KEPT)) return true;
+    const key = `${node} ${signature}`;
+    const count = (counts.get(key) ?? 0) + 1;
+    counts.set(key, count);
+    return count <= OLD_STEPS_KEPT;
+  };
+  return steps.toReversed().filter(isKept).reverse();
+}

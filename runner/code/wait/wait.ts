@@ -1,0 +1,52 @@
+import { isDeepStrictEqual } from 'node:util';
+import { SECOND } from '../../../sim/index.ts';
+import type { Micros, Subsystem } from '../../../sim/index.ts';
+import type { ExecutedLine } from '../executed-lines.ts';
+import type { LoggedEffect, LoggedStep, StepLog } from './step-log.ts';
+
+/** A wait that has ended in a violation, with all that its clues are made from. */
+export interface Wait extends StepLog {
+  /** The true times at which it began and ended. */
+  readonly since: Micros;
+  readonly until: Micros;
+  /** The nodes that the violation names. Empty if it concerns all. */
+  readonly nodes: readonly string[];
+  /** The part of the system that the property reads. Undefined for the whole system. */
+  readonly subsystem: Subsystem | undefined;
+  /** Executes a step again, and returns its lines. */
+  readonly linesOf: (step: LoggedStep) => readonly ExecutedLine[];
+}
+
+/** The time before a wait that counts as a part of it. The step that makes something due often precedes the property's clock. */
+const LEAD = 2 * SECOND;
+
+/** Whether a step belongs to the wait. A wait with a request has no earlier step. */
+export function isRecent({ since, request }: Wait, { at, n }: LoggedStep): boolean {
+  return request === null ? at >= since - LEAD : n >= request.n;
+}
+
+/** Whether the violation concerns a node. */
+export function isInvolved({ nodes }: Wait, node: string): boolean {
+  return nodes.length === 0 || nodes.includes(node);
+}
+
+/** Whether an effect belongs to the subsystem of a wait. */
+export function isEffectInScope({ subsystem }: Wait, effect: LoggedEffect): boolean {
+  if (subsystem === undefined) return true;
+  return 'payload' in effect ? subsystem.includes(effect.payload) : subsystem.timers.includes(effect.name);
+}
+
+/** Whether the input of a step belongs to the subsystem of a wait. */
+export function isInputInScope({ subsystem }: Wait, { input, cause }: LoggedStep): boolean {
+  if (subsystem === undefined || input === null) return true;
+  const { kind, message, body } = input as Readonly<Record<string, unknown>>;
+  if (kind === 'timer') return subsystem.timers.some((timer) => cause === `${timer} timer`);
+  return subsystem.includes(kind === 'request' ? body : message);
+}
+
+/** Whether the input of a step, one of its effects or a field that it has changed belongs to the subsystem of a wait. */
+export function isInScope(wait: Wait, step: LoggedStep): boolean {
+  if (isInputInScope(wait, step) || step.effects.some((effect) => isEffectInScope(wait, effect))) return true;
+  const [before, after] = [step.state, step.after].map((state) => wait.subsystem?.state?.(state, String));
+  return !isDeepStrictEqual(before, after);
+}
