@@ -167,7 +167,9 @@ function timeoutOf(ended: EndedTest): TestOutcome {
   );
   const omitted = own.length - shown.length;
   const notes = [
-    ...(omitted === 0 ? [] : [`… ${formatCount(omitted, 'other goroutine')}, waiting as without this hang`]),
+    ...(omitted === 0
+      ? []
+      : [`… ${formatCount(omitted, 'other goroutine')}, at places that are usual without a hang`]),
     ...(ended.hadLateTimers ? [LATE_TIMERS] : []),
   ];
   // The test's own goroutines come first.
