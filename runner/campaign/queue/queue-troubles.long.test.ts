@@ -19,7 +19,8 @@ interface TroubledServer {
 
 /** The troubles after which the campaign may end with an error, each with the cause that it must then name. */
 const CAUSES: Record<string, RegExp | undefined> = {
-  revoke: /NOPERM|permission denied|can't run this command/,
+  // PostgreSQL skips a schema of the search path that the user may not use, so it reports a missing table.
+  revoke: /NOPERM|permission denied|can't run this command|does not exist.+user that may create the schema/,
   changePassword: /WRONGPASS|not permitted to log in/,
 };
 
