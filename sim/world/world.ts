@@ -68,6 +68,88 @@ export interface RunningStep {
 
 /** A simulation run in progress, which the caller advances event by event with {@link World.step}. */
 export class World<T extends ProcessTypes> {
+  /** Handles one event. Returns false, having done nothing, when the run is over. */
+  step(): boolean {
+    const { world, checker } = this;
+    if (this.dispatcher.isUnsettled) throw new Error(PROGRAMS_ARE_ASYNC);
+    while (!this.isOver) {
+      // Inputs that waited in an inbox go first, because they arrived before anything in the queue.
+      if (!this.dispatcher.takeWaiting()) {
+        const event = world.queue.pop();
+        if ((event === null || event.time > this.end) && !this.prolong(event?.time ?? Infinity)) return false;
+        if (event === null || event.time > this.end) {
+          this.finish(this.order === undefined ? this.end : world.now);
+          return false;
+        }
+        if (event.time > world.now) {
+          // Time is about to advance, so run the stall checks and wake-ups that are due before the event.
+          if (this.stallWatch.dueAt < event.time && this.checkForStall(event.time)) return false;
+          if (checker.nextWake < event.time && !this.wakeUntil(event.time - 1)) return false;
+          world.now = event.time;
+        }
+        // A stale or queued event is not a step.
+        if (!this.dispatch(event)) continue;
+      }
+      if (!this.dispatcher.isUnsettled) this.afterEvent();
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Passes an event to its handler, which then owns it: the handler releases it to the pool or queues it
+   * again. Returns whether the event counts as a step, in which case the handler has called
+   * `WorldState.handle`.
+   */
+  private dispatch(event: WorldEvent<T>): boolean {
+    switch (event.kind) {
+      case MESSAGE:
+      case CLIENT_REQUEST:
+        return this.dispatcher.arrive(event);
+      case TIMER:
+        return this.dispatcher.timerDue(event);
+      case DURABLE:
+        return this.executor.saveDone(event);
+      case START:
+        return this.dispatcher.powerOn(event);
+      case FAULT:
+        return this.injectPlanned(event);
+      case FAULT_END:
+        return this.injector.end(event);
+      case FLAP:
+        return this.injector.flap(event);
+      case PLAN_REQUEST:
+        return this.sendPlannedRequest(event);
+      case RESUME:
+        return this.injector.resume(event);
+      case RECOVERY:
+        this.injector.recover(event);
+        return true;
+      case PROBES:
+        this.probes.send(event, this.additions);
+        return false;
+      case ACCEPTANCE:
+        this.end = Math.max(this.end, this.acceptance?.resume(event) ?? 0);
+        this.isOver = this.checker.endsRun;
+        return false;
+      case OUTDATED:
+        this.world.pool.release(event);
+        return false;
+      default:
+        throw new Error(`unknown event ${event.kind}`);
+    }
+  }
+
+  /** Runs the checks that follow every event, once all its effects have been performed. */
+  private afterEvent(): void {
+    const { world, checker } = this;
+    this.waits.checkConditions();
+    if (world.events >= this.stormWatch.dueAt) this.checkForStorm(this.stormWatch);
+    if (world.events >= this.timerLoopWatch.dueAt) this.checkForStorm(this.timerLoopWatch);
+    const stopped = world.recorder !== null && !world.recorder.end();
+    if (stopped || checker.endsRun) this.isOver = true;
+  }
+
   /** The read-only view of the whole simulation that monitors get. */
   readonly view: WorldView<T>;
   readonly additions: Additions<T>;
@@ -212,34 +294,6 @@ export class World<T extends ProcessTypes> {
     return this.world.machines.find(({ name }) => name === node)?.program ?? null;
   }
 
-  /** Handles one event. Returns false, having done nothing, when the run is over. */
-  step(): boolean {
-    const { world, checker } = this;
-    if (this.dispatcher.isUnsettled) throw new Error(PROGRAMS_ARE_ASYNC);
-    while (!this.isOver) {
-      // Inputs that waited in an inbox go first, because they arrived before anything in the queue.
-      if (!this.dispatcher.takeWaiting()) {
-        const event = world.queue.pop();
-        if ((event === null || event.time > this.end) && !this.prolong(event?.time ?? Infinity)) return false;
-        if (event === null || event.time > this.end) {
-          this.finish(this.order === undefined ? this.end : world.now);
-          return false;
-        }
-        if (event.time > world.now) {
-          // Time is about to advance, so run the stall checks and wake-ups that are due before the event.
-          if (this.stallWatch.dueAt < event.time && this.checkForStall(event.time)) return false;
-          if (checker.nextWake < event.time && !this.wakeUntil(event.time - 1)) return false;
-          world.now = event.time;
-        }
-        // A stale or queued event is not a step.
-        if (!this.dispatch(event)) continue;
-      }
-      if (!this.dispatcher.isUnsettled) this.afterEvent();
-      return true;
-    }
-    return false;
-  }
-
   /**
    * Reseeds all random streams, so that the run diverges from here. `kept` selects the items of the plan that
    * continue, and all other faults end now. Without `kept`, active faults run their course and no further
@@ -255,16 +309,6 @@ export class World<T extends ProcessTypes> {
   settle(): void {
     this.dispatcher.settle();
     this.afterEvent();
-  }
-
-  /** Runs the checks that follow every event, once all its effects have been performed. */
-  private afterEvent(): void {
-    const { world, checker } = this;
-    this.waits.checkConditions();
-    if (world.events >= this.stormWatch.dueAt) this.checkForStorm(this.stormWatch);
-    if (world.events >= this.timerLoopWatch.dueAt) this.checkForStorm(this.timerLoopWatch);
-    const stopped = world.recorder !== null && !world.recorder.end();
-    if (stopped || checker.endsRun) this.isOver = true;
   }
 
   /** Returns the result so far. It is final once {@link World.step} has returned false. */
@@ -295,50 +339,6 @@ export class World<T extends ProcessTypes> {
    */
   observations(): ReadonlyMap<string, readonly number[]> {
     return this.checker.observed;
-  }
-
-  /**
-   * Passes an event to its handler, which then owns it: the handler releases it to the pool or queues it
-   * again. Returns whether the event counts as a step, in which case the handler has called
-   * `WorldState.handle`.
-   */
-  private dispatch(event: WorldEvent<T>): boolean {
-    switch (event.kind) {
-      case MESSAGE:
-      case CLIENT_REQUEST:
-        return this.dispatcher.arrive(event);
-      case TIMER:
-        return this.dispatcher.timerDue(event);
-      case DURABLE:
-        return this.executor.saveDone(event);
-      case START:
-        return this.dispatcher.powerOn(event);
-      case FAULT:
-        return this.injectPlanned(event);
-      case FAULT_END:
-        return this.injector.end(event);
-      case FLAP:
-        return this.injector.flap(event);
-      case PLAN_REQUEST:
-        return this.sendPlannedRequest(event);
-      case RESUME:
-        return this.injector.resume(event);
-      case RECOVERY:
-        this.injector.recover(event);
-        return true;
-      case PROBES:
-        this.probes.send(event, this.additions);
-        return false;
-      case ACCEPTANCE:
-        this.end = Math.max(this.end, this.acceptance?.resume(event) ?? 0);
-        this.isOver = this.checker.endsRun;
-        return false;
-      case OUTDATED:
-        this.world.pool.release(event);
-        return false;
-      default:
-        throw new Error(`unknown event ${event.kind}`);
-    }
   }
 
   private injectPlanned(event: WorldEvent<T>): boolean {
