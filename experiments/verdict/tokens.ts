@@ -48,5 +48,5 @@ export function isIssuedToken({ kind, data, table }: Difference, { changes, bodi
         /^"?-?\d+(?:\.\d+)?"?$/.test(JSON.stringify(value)) && !NUMBER_COLUMN.test(toSnakeCase(column)),
     );
   const rows = changes.flatMap((change) => (change.table === table ? change.added : []));
-  return rows.every((row) => Object.values(row).some(isReturnedOnce) && !hasAmount(row));
+  return rows.length > 0 && rows.every((row) => Object.values(row).some(isReturnedOnce) && !hasAmount(row));
 }
