@@ -139,7 +139,7 @@ const SIM_LAYERS = [
   ...['property', 'world/spec', 'world/state', 'world/network', 'world/nodes', 'world/limits'],
   ...['world/faults', 'world/events', 'world', 'fidelity', 'trace', 'branch', 'witness', 'acceptance'],
   ...['results', 'released', 'service', 'input', 'invariants', 'shrink', 'search', 'explain', 'consensus'],
-  ...['system/definition', 'system/generate', 'system'],
+  ...['system/definition', 'system/audit', 'system/generate', 'system'],
 ].map((folder) => `sim/${folder}`);
 
 /** The files in which every run must be determined by its seed alone. */

@@ -81,13 +81,13 @@ function client(name: string): NodeDefinition {
   const process: Process<Client> = {
     timers: ['ask'],
     start(_self, _disk, _incarnation, _now, out) {
-      out.setTimer('ask', 0, SECOND);
+      out.setTimer('ask', '0s', '1s');
       return { heldUntil: 0 };
     },
     step(state, input, now, out) {
       if (input.kind === 'timer') {
         out.send(KEEPER, { kind: 'ask', client: name, askedAt: now });
-        out.setTimer('ask', 100 * MILLISECOND, SECOND);
+        out.setTimer('ask', '100ms', '1s');
         return state;
       }
       if (input.kind === 'receive' && input.message.kind === 'granted')

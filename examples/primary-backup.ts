@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND, always, defineSystem } from 'lockstep';
+import { MILLISECOND, always, defineSystem } from 'lockstep';
 import type { DefinedSystem, Micros, NodeIndex, Process } from 'lockstep';
 
 /*
@@ -118,17 +118,17 @@ function backup(savesFirst: boolean): Process<Backup> {
 const client: Process<Client> = {
   timers: ['again'],
   start(_self, _disk, _incarnation, _now, out) {
-    out.setTimer('again', 0, SECOND);
+    out.setTimer('again', '0s', '1s');
     return { value: 0 };
   },
   step(state, input, _now, out) {
     if (input.kind === 'receive') {
       if (input.message.value !== state.value + 1) return state;
-      out.setTimer('again', 0, SECOND);
+      out.setTimer('again', '0s', '1s');
       return { value: state.value + 1 };
     }
     out.send(PRIMARY, { kind: 'write', value: state.value + 1 });
-    out.setTimer('again', SECOND, SECOND);
+    out.setTimer('again', '1s', '1s');
     return state;
   },
 };

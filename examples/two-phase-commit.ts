@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND, always, defineSystem } from 'lockstep';
+import { always, defineSystem } from 'lockstep';
 import type { DefinedSystem, NodeIndex, Process } from 'lockstep';
 
 /*
@@ -94,7 +94,7 @@ const coordinator: Process<Coordinator> = {
     if (input.kind === 'request') {
       if (voting !== null) return state;
       for (const to of PARTICIPANTS) out.send(to, { kind: 'prepare', transaction: next });
-      out.setTimer('give-up', SECOND, SECOND);
+      out.setTimer('give-up', '1s', '1s');
       return { ...state, voting: { request: input.id, yes: [] } };
     }
     const { from, message } = input;
@@ -118,7 +118,7 @@ function participant(impatient: boolean): Process<Participant> {
     timers: ['outcome-missing'],
     start(_self, disk, _incarnation, _now, out) {
       if (disk.kind !== 'durable') return { outcomes: [], prepared: null };
-      if (disk.durable.prepared !== null) out.setTimer('outcome-missing', SECOND, 2 * SECOND);
+      if (disk.durable.prepared !== null) out.setTimer('outcome-missing', '1s', '2s');
       return disk.durable;
     },
     step(state, input, _now, out) {
@@ -132,7 +132,7 @@ function participant(impatient: boolean): Process<Participant> {
         // The bug: after voting yes, a participant must not decide the outcome without the coordinator.
         if (impatient) return keep({ outcomes: withOutcome(outcomes, prepared, 'aborted'), prepared: null });
         out.send(COORDINATOR, { kind: 'ask-outcome', transaction: prepared });
-        out.setTimer('outcome-missing', SECOND, 2 * SECOND);
+        out.setTimer('outcome-missing', '1s', '2s');
         return state;
       }
       if (input.kind !== 'receive') return state;
@@ -150,7 +150,7 @@ function participant(impatient: boolean): Process<Participant> {
         ? keep({ outcomes, prepared: transaction })
         : keep({ outcomes: withOutcome(outcomes, transaction, 'aborted'), prepared });
       out.send(COORDINATOR, { kind: 'vote', transaction, yes });
-      if (yes) out.setTimer('outcome-missing', SECOND, 2 * SECOND);
+      if (yes) out.setTimer('outcome-missing', '1s', '2s');
       return next;
     },
   };
@@ -159,13 +159,13 @@ function participant(impatient: boolean): Process<Participant> {
 const client: Process<Client> = {
   timers: ['begin'],
   start(_self, _disk, _incarnation, _now, out) {
-    out.setTimer('begin', 0, SECOND);
+    out.setTimer('begin', '0s', '1s');
     return { outcomes: [] };
   },
   step(state, input, _now, out) {
     if (input.kind === 'timer') {
       out.send(COORDINATOR, { kind: 'begin' });
-      out.setTimer('begin', 100 * MILLISECOND, SECOND);
+      out.setTimer('begin', '100ms', '1s');
     }
     if (input.kind !== 'receive' || input.message.kind !== 'answer') return state;
     const { transaction, outcome } = input.message;

@@ -14,7 +14,7 @@
  */
 
 // Time.
-export type { Micros } from '../sim/index.ts';
+export type { Duration, Micros } from '../sim/index.ts';
 export { MILLISECOND, MINUTE, SECOND } from '../sim/index.ts';
 
 // Pure processes.
@@ -129,6 +129,7 @@ export { linearizable } from '../programs/properties/linearizable.ts';
 
 // Runs.
 export { runSystem } from '../programs/runtime/run-system.ts';
+export type { JudgedResult } from '../programs/runtime/judged-run.ts';
 
 // Ready-made properties.
 export { inTheEnd } from '../programs/properties/recovery/in-the-end.ts';

@@ -1,13 +1,17 @@
 // Time.
 export type { Micros } from './clock/micros.ts';
+export type { Duration } from './clock/duration.ts';
 export { MILLISECOND, MINUTE, SECOND } from './clock/micros.ts';
 export {
   DURATION_PATTERN,
   HOUR,
   LONGEST_DURATION,
   formatDuration,
+  microsOf,
+  microsOfText,
   moment,
   parseDuration,
+  readDuration,
 } from './clock/duration.ts';
 
 // The inputs of a run: processes, plans and systems.

@@ -68,8 +68,8 @@ export default defineSystem({
   nodes: {
     db: postgres({ migrate: { command: 'npm run migration:run && npm run seed', envFile, env } }),
     mail: smtpService(),
-    // Remove \`restart\` if a crash should fail the run, also while a database is down.
-    service: program('npm run dev', { envFile, env, restart: '1s' }),
+    // Remove \`tolerate\` if a crash should fail the run even while a database is down.
+    service: program('npm run dev', { envFile, env, tolerate: [/connect|ECONN|EPIPE|ETIMEDOUT/i] }),
     client: httpClient(),
   },
   requests: { client: [{ url: 'http://service:8000/' }] },

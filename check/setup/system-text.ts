@@ -66,8 +66,8 @@ export function systemText({
     ...(start === null
       ? []
       : [
-          '    // Remove `restart` if a crash should fail the run, also while a database is down.',
-          `    service: program(${quoted(start)}, { ${shared}, restart: '1s' }),`,
+          '    // Remove `tolerate` if a crash should fail the run even while a database is down.',
+          `    service: program(${quoted(start)}, { ${shared}, tolerate: [/connect|ECONN|EPIPE|ETIMEDOUT/i] }),`,
         ]),
     '    client: httpClient(),',
     '  },',

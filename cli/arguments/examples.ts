@@ -10,8 +10,8 @@ Examples:
   npm run sim -- init                              create an example of a protocol`);
 
 /** The last lines of `--help`. */
-export const MORE_HELP = `The command "help run" prints all options of runs and campaigns, and the exit codes.
-"help COMMAND" prints those of a command. The manual starts at docs/README.md.`;
+export const MORE_HELP =
+  '"help run" and "help COMMAND" print all options. The manual starts at docs/README.md.';
 
 /** The examples and exit codes that follow the options in `help run`. */
 export const EXAMPLES = withActualCommand(`Examples:
@@ -21,7 +21,7 @@ export const EXAMPLES = withActualCommand(`Examples:
                                                    cores; the result is the same with --jobs 1
   npm run sim -- --seeds 1..2000 --resume          resume after Ctrl-C
   npm run sim -- --for 10m --scenario membership   as many runs as fit in ten minutes, from seed 1
-  npm run sim -- --until-covered --for 10m --scenario swarm
+  npm run sim -- --until-reached --for 10m --scenario swarm
                                                    stop once every coverage state is seen (kind
                                                    sometimes in list properties)
   npm run sim -- --seed 1 --scenario slow-network --config ctrl1.yaml

@@ -1,18 +1,18 @@
 import { Help, Option } from 'commander';
 import type { Command, HelpConfiguration } from 'commander';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { COMMON_OPTIONS } from '../options/run-options.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { EXAMPLES, MAIN_USES, MORE_HELP } from './examples.ts';
-import { SUBCOMMAND_NAMES } from './subcommands.ts';
+import { SUBCOMMAND_NAMES, TASKS } from './subcommands.ts';
 
 /** The words after `help` that select the options of runs and campaigns, which have no subcommand. */
 const RUN_TOPICS = ['run', 'campaign'];
 
 const STYLE: HelpConfiguration = { styleTitle: (title) => `\u001b[1m${title}\u001b[22m` };
 
-/** Configures `--help`, which fits on one screen: three examples, the common options and the commands. */
+/** Configures `--help`, which fits on one screen: three examples, the common options and the commands by task. */
 export function configureOverview(program: Command, subcommands: readonly Subcommand[]): void {
   program.description(MAIN_USES).configureHelp({
     ...STYLE,
@@ -23,7 +23,11 @@ export function configureOverview(program: Command, subcommands: readonly Subcom
       // The other options are hidden only here, because the parser suggests only visible ones for a misspelt option.
       helper.visibleOptions = ({ options }) =>
         options.filter((each) => each.helpGroupHeading === COMMON_OPTIONS);
-      return `${Help.prototype.formatHelp.call(this, command, helper)}\n${MORE_HELP}\n`;
+      // One screen has no room for empty lines after the usage, or between the groups of commands.
+      const lines = Help.prototype.formatHelp.call(this, command, helper).split('\n');
+      const isGap = (line: string, at: number): boolean =>
+        line === '' && (at === 1 || TASKS.slice(1).some((task) => lines[at + 1]?.includes(task)));
+      return `${lines.filter((line, at) => !isGap(line, at)).join('\n')}\n${MORE_HELP}\n`;
     },
   });
 }

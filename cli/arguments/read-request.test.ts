@@ -157,6 +157,7 @@ describe('the options of a campaign', () => {
 
   it('take --until-covered, with a bound', () => {
     const covering = { ...campaign, untilCovered: true };
+    expect(request('--until-reached')).toEqual({ ...covering, to: 1000 });
     expect(request('--until-covered')).toEqual({ ...covering, to: 1000 });
     expect(request('--until-covered', '--seeds', '3..9')).toEqual({ ...covering, from: 3, to: 9 });
     expect(request('--until-covered', '--for', '10m')).toEqual({ ...covering, forMs: 600_000 });
@@ -375,7 +376,7 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['reply', 'x'], /^unknown command 'reply': did you mean replay\?$/],
     [
       ['42'],
-      /^unknown command '42': commands are init, check, go, list, explore, try, check-history, mutants, replay, .*, ctl, replay-recording; .* --seed 42/,
+      /^unknown command '42': commands are init, check, go, list, explore, try, check-history, mutants, merge, worker, replay, .*, ctl, replay-recording; .* --seed 42/,
     ],
     [['./x.yaml', '--seed', '1'], /^unknown command '.\/x.yaml': .*did you mean --scenario .\/x.yaml\?$/],
     [['x.yml'], /did you mean --scenario x.yml\?$/],

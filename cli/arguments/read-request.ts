@@ -17,6 +17,7 @@ import type { RawOptions } from '../options/raw-options.ts';
 import { repeatableOption, runOptions } from '../options/run-options.ts';
 import { runOrCampaign } from '../options/run-or-campaign.ts';
 import { comparisonOf } from '../options/comparison.ts';
+import { taskOf } from './subcommands.ts';
 
 /**
  * The result of parsing the arguments: a request to execute, or the help or version text. `json` says whether
@@ -124,7 +125,7 @@ function addSubcommand(
   take: (parsed: ParsedRequest) => void,
 ): void {
   const { name, about, positionals = [], options = [], repeatable = [], accepts } = subcommand;
-  const command = program.command(name).description(about);
+  const command = program.command(name).description(about).helpGroup(taskOf(name));
   for (const argument of positionals) command.argument(...argument);
   for (const option of options) command.option(...option);
   for (const option of repeatable) command.addOption(repeatableOption(...option));

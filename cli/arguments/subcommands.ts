@@ -1,31 +1,47 @@
 import type { Subcommand } from '../subcommand.ts';
 
-/** The function that loads each subcommand, by name. The most common ones come first. */
-const LOADERS: Readonly<Record<string, () => Promise<Subcommand>>> = {
-  // Commands that set up and run tests.
-  init: async () => (await import('../commands/init/write-starter-files.ts')).INIT,
-  check: async () => (await import('../commands/check-command.ts')).CHECK,
-  go: async () => (await import('../commands/go-test/go-test-command.ts')).GO_TEST,
-  list: async () => (await import('../commands/list.ts')).LIST,
-  explore: async () => (await import('../commands/explore/explore-command.ts')).EXPLORE,
-  try: async () => (await import('../commands/try/try-package.ts')).TRY,
-  'check-history': async () => (await import('../commands/history/check-history.ts')).CHECK_HISTORY,
-  mutants: async () => (await import('../commands/mutants/find-mutants.ts')).MUTANTS,
-  // Commands that examine a failure.
-  replay: async () => (await import('../commands/replay/replay-command.ts')).REPLAY,
-  show: async () => (await import('../commands/replay/show-trace.ts')).SHOW,
-  why: async () => (await import('../commands/replay/why-command.ts')).WHY,
-  explain: async () => (await import('../commands/explain/explain-command.ts')).EXPLAIN,
-  // Commands for campaigns on several machines.
-  merge: async () => (await import('../commands/campaign/merge-command.ts')).MERGE,
-  worker: async () => (await import('../commands/campaign/worker-command.ts')).WORKER,
-  // Commands for controllers on real machines.
-  'check-config': async () => (await import('../commands/check-config.ts')).CHECK_CONFIG,
-  cluster: async () => (await import('../commands/live/run-cluster.ts')).CLUSTER,
-  controller: async () => (await import('../commands/live/run-controller.ts')).CONTROLLER,
-  ctl: async () => (await import('../commands/live/controller-request.ts')).CTL,
-  'replay-recording': async () => (await import('../commands/live/replay-recordings.ts')).REPLAY_RECORDING,
+type Loaders = Readonly<Record<string, () => Promise<Subcommand>>>;
+
+/** The function that loads each subcommand, by the task under which the help lists it, and by name. */
+const BY_TASK: Readonly<Record<string, Loaders>> = {
+  'Set up and run tests:': {
+    init: async () => (await import('../commands/init/write-starter-files.ts')).INIT,
+    check: async () => (await import('../commands/check-command.ts')).CHECK,
+    go: async () => (await import('../commands/go-test/go-test-command.ts')).GO_TEST,
+    list: async () => (await import('../commands/list.ts')).LIST,
+    explore: async () => (await import('../commands/explore/explore-command.ts')).EXPLORE,
+    try: async () => (await import('../commands/try/try-package.ts')).TRY,
+    'check-history': async () => (await import('../commands/history/check-history.ts')).CHECK_HISTORY,
+    mutants: async () => (await import('../commands/mutants/find-mutants.ts')).MUTANTS,
+    merge: async () => (await import('../commands/campaign/merge-command.ts')).MERGE,
+    worker: async () => (await import('../commands/campaign/worker-command.ts')).WORKER,
+  },
+  'Examine a failure:': {
+    replay: async () => (await import('../commands/replay/replay-command.ts')).REPLAY,
+    show: async () => (await import('../commands/replay/show-trace.ts')).SHOW,
+    why: async () => (await import('../commands/replay/why-command.ts')).WHY,
+    explain: async () => (await import('../commands/explain/explain-command.ts')).EXPLAIN,
+  },
+  'Operate real controllers:': {
+    'check-config': async () => (await import('../commands/check-config.ts')).CHECK_CONFIG,
+    cluster: async () => (await import('../commands/live/run-cluster.ts')).CLUSTER,
+    controller: async () => (await import('../commands/live/run-controller.ts')).CONTROLLER,
+    ctl: async () => (await import('../commands/live/controller-request.ts')).CTL,
+    'replay-recording': async () => (await import('../commands/live/replay-recordings.ts')).REPLAY_RECORDING,
+  },
 };
+
+const LOADERS: Loaders = Object.fromEntries(
+  Object.values(BY_TASK).flatMap((loaders) => Object.entries(loaders)),
+);
+
+/** The headings of the tasks, in the order of the help. */
+export const TASKS: readonly string[] = Object.keys(BY_TASK);
+
+/** Returns the heading under which the help lists a subcommand. */
+export function taskOf(name: string): string {
+  return Object.entries(BY_TASK).find(([, loaders]) => name in loaders)?.[0] ?? 'Commands:';
+}
 
 /** The names of all subcommands, in the order of the help. */
 export const SUBCOMMAND_NAMES: readonly string[] = Object.keys(LOADERS);

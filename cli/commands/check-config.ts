@@ -36,6 +36,7 @@ export function checkConfig(
       schema: 1,
       file,
       verdict: resultOf(verdict, show.requiresComplete) === 'passed' ? 'sound' : 'incomplete',
+      outcome: verdict.outcome,
       complete: verdict.isComplete,
       settings,
       ...(start && { start: { outcome: start.outcome, reasons: start.reasons } }),

@@ -20,6 +20,7 @@ export interface RawOptions {
   readonly for?: string;
   readonly jobs?: string;
   readonly resume?: true;
+  readonly untilReached?: true;
   readonly untilCovered?: true;
   readonly untilFailure?: true;
   readonly untilSure?: string;

@@ -71,9 +71,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         `a campaign that ends at the first failure (default: --seeds ${DEFAULT_SEEDS})`,
       ),
       new Option(
-        '--until-covered',
+        '--until-reached',
         `a campaign that ends once every coverage state is seen (default: --seeds ${DEFAULT_SEEDS})`,
       ),
+      new Option('--until-covered', 'deprecated: the same as --until-reached'),
       new Option(
         '--until-sure <K/N>',
         'a campaign that shows with 95 % confidence whether a failure seen in K of N seeds is fixed',

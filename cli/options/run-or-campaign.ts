@@ -31,7 +31,7 @@ import {
 const MAX_NODES = 101;
 
 /**
- * The default seed range of a campaign that runs until a condition is met, such as `--until-covered`. It
+ * The default seed range of a campaign that runs until a condition is met, such as `--until-reached`. It
  * bounds the campaign, because the condition may never be met.
  */
 export const DEFAULT_SEEDS = '1..1000';
@@ -94,7 +94,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     forMs,
     jobs,
     resume: raw.resume === true,
-    untilCovered: raw.untilCovered === true,
+    untilCovered: raw.untilReached === true || raw.untilCovered === true,
     ...(raw.untilFailure === true ? { untilFailure: true } : {}),
     ...(raw.report === true ? { page: true } : {}),
     ...options,
@@ -125,6 +125,7 @@ export function sharedOptionsOf(raw: RawOptions): RunOptions & ShowOptions & Jun
 /** Returns the option, if any, that can end a campaign before its last seed. */
 function openEndOf(raw: RawOptions): string | undefined {
   if (raw.for !== undefined) return '--for';
+  if (raw.untilReached === true) return '--until-reached';
   if (raw.untilCovered === true) return '--until-covered';
   return raw.untilFailure === true ? '--until-failure' : undefined;
 }

@@ -59,7 +59,7 @@ function shortened(argv: readonly string[]): string[] {
     const before = argv[at - 1];
     if ([word, before].some((each) => ['--for', '--duration', '--jobs', '--until-sure'].includes(each ?? '')))
       return [];
-    if (word === '--until-covered' || word === '--no-shrink' || word === '--keep') return [];
+    if (word === '--until-reached' || word === '--no-shrink' || word === '--keep') return [];
     if (before === '--shard') return ['1/1'];
     return before === '--seeds' ? [word.replace(/^(\d+)\.\..*/, '$1..$1')] : [word];
   });

@@ -1,4 +1,4 @@
-import { SECOND, always, defineSystem, httpClient, paymentService, program } from 'lockstep';
+import { always, defineSystem, httpClient, paymentService, program } from 'lockstep';
 import type { DefinedSystem, PaymentState } from 'lockstep';
 
 interface Shop {
@@ -19,7 +19,7 @@ export function checkout(bug: 'no-key' | 'repeated-webhook' | 'none'): DefinedSy
     requests: { ann: [{ url: 'http://shop:8080/orders', json: { item: 'lamp' }, timeout: 20_000 }] },
     // The shop keeps its state only in memory, so crashes are excluded.
     faults: ['partition', 'pause'],
-    chaos: 15 * SECOND,
+    duration: '15s',
     properties: [
       always<PaymentState>('each order is charged once', (world) => {
         const order = repeatedIn(

@@ -1,4 +1,4 @@
-import { MILLISECOND, SECOND, always, defineSystem } from 'lockstep';
+import { SECOND, always, defineSystem } from 'lockstep';
 import type { Micros, Process, RunFinder, WorldView } from 'lockstep';
 
 /*
@@ -114,8 +114,8 @@ export default defineSystem({
     members: { kind: 'count', from: 1, to: 9, default: [3, 5], summary: 'How many nodes vote.' },
     patience: {
       kind: 'duration',
-      from: 10 * MILLISECOND,
-      default: SECOND,
+      from: '10ms',
+      default: '1s',
       summary: 'How long a node waits for a leader.',
     },
   },

@@ -26,7 +26,7 @@ const CONSENSUS: Consensus = {
   role: ({ role }: Member) => role,
   term: ({ term }: Member) => term,
   applied: ({ applied }: Member) => applied,
-  electionTimeout: SECOND,
+  electionTimeout: '1s',
   // No client reads this key. It is in the range of their watches, which expect an event for each revision.
   write: (serial) => ({
     url: 'http://localhost:2379/v3/kv/put',

@@ -17,7 +17,7 @@ export function replicatedShop({ synchronous }: { readonly synchronous: boolean 
       bob: httpClient(),
     },
     requests: { ann: order('ann'), bob: order('bob') },
-    chaos: 12 * SECOND,
+    duration: '12s',
     generate: (random) => ({
       faults: [
         { at: random.int(2 * SECOND, 6 * SECOND), fault: { kind: 'crash', node: 'db', for: 5 * SECOND } },

@@ -1,4 +1,4 @@
-import { SECOND, defineSystem, goProgram, linearizableStore } from 'lockstep';
+import { defineSystem, goProgram, linearizableStore } from 'lockstep';
 import type { DefinedSystem, HttpResponse, ProgramNode } from 'lockstep';
 
 /** The first three are the initial voters, and the last is a spare. */
@@ -47,7 +47,7 @@ export function raftStore({ fastPath, folder = './store' }: Options): DefinedSys
       vote: ({ vote, term }: Member) => (vote?.term === term ? vote?.candidate : null),
       log: ({ log }: Member) => log,
       configuration: ({ configuration }: Member) => configuration,
-      electionTimeout: 5 * SECOND,
+      electionTimeout: '5s',
       write: (serial) => ({ method: 'PUT', url: `${STORE}/serial?value=${serial}` }),
       operations: {
         addVoter: (name) => post(`add-voter?member=${name}`),
@@ -63,7 +63,7 @@ export function raftStore({ fastPath, folder = './store' }: Options): DefinedSys
     },
     network: { latency: '50ms..200ms', loss: 0, duplicate: 0, order: 'fifo' },
     isServed: (response) => (response as HttpResponse).status === 200,
-    recovery: 5 * SECOND,
+    recovery: '5s',
     properties: [
       linearizableStore({
         write: { url: `${STORE}/{key}?value={value}`, method: 'PUT' },

@@ -1,4 +1,4 @@
-import { SECOND, always, defineSystem } from 'lockstep';
+import { always, defineSystem } from 'lockstep';
 import type { StateView } from 'lockstep';
 import { client } from './client.ts';
 import { REPLICAS, leads, replica } from './replica.ts';
@@ -50,7 +50,7 @@ export default defineSystem({
     client2: { process: client, group: 'client' },
   },
   requests: { client1: ['write'], client2: ['write'] },
-  chaos: 20 * SECOND,
+  duration: '20s',
   // The protocol tolerates one failure at a time. A replica counts as failed until it has recovered.
   atMost: { down: 1 },
   isRecovering: (state: Replica) => state.phase.status === 'recovering',

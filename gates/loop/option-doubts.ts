@@ -1,4 +1,4 @@
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import type { ObligationResult } from '../../sim/index.ts';
 import { doubt } from '../../sim/property/obligations.ts';
 

@@ -1,7 +1,7 @@
 import type * as fc from 'fast-check';
 import type { Micros, ObligationResult, RunSpan } from '../../sim/index.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { doubt, unitDoubts } from '../../sim/property/obligations.ts';
+import { doubt, unitDoubts, unitHint } from '../../sim/property/obligations.ts';
 import { unknownOptions } from '../loop/option-doubts.ts';
 import { drawnValues } from '../shrink/drawn-values.ts';
 
@@ -42,7 +42,7 @@ export function spanDoubts(plan: object | undefined, { chaos }: RunSpan): readon
   const span = (plan && SPANS.get(plan)) ?? chaos;
   if (span >= MIN_SPAN_SHARE * chaos) return [];
   const reason = `because its option span covers only the first ${formatDuration(span)} of the run`;
-  return [doubt('faultPlans', reason, 'Times are in microseconds.')];
+  return [doubt('faultPlans', reason, unitHint(span))];
 }
 
 /** Marks an arbitrary that ignores or misreads one of its options. `name` is the function that has made it. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
-import { FAULT_KINDS, SECOND } from '../../sim/index.ts';
+import { FAULT_KINDS, SECOND, microsOf } from '../../sim/index.ts';
 import type { FaultPlan, TimedFault, TimedRequest } from '../../sim/index.ts';
 import { SPANS, withOptionDoubts } from './arbitrary-doubts.ts';
 import { faultOf } from './faults.ts';
@@ -15,7 +15,7 @@ import { anchorsIn, injectionTimes } from './fault-times.ts';
  * Shrinks to fewer faults and requests, then to simpler and shorter ones at round times.
  *
  * ```ts
- * const plans = faultPlans({ nodes: ['a', 'b', 'c'], span: 20 * SECOND, kinds: ['crash', 'isolate'] });
+ * const plans = faultPlans({ nodes: ['a', 'b', 'c'], span: '20s', kinds: ['crash', 'isolate'] });
  * ```
  */
 export function faultPlans(
@@ -50,13 +50,14 @@ function swarm(settings: FaultSettings): fc.Arbitrary<readonly TimedFault[]> {
 function faultSettingsOf(options: FaultPlanOptions): FaultSettings {
   if (options.nodes.length === 0) throw new Error('faultPlans: there must be at least one node');
   return {
-    timeout: SECOND,
     favourites: [],
-    near: [],
     messageKinds: [],
     kinds: FAULT_KINDS,
     driftPpm: 500,
     atMost: 12,
     ...options,
+    span: microsOf('faultPlans: span', options.span),
+    timeout: microsOf('faultPlans: timeout', options.timeout ?? SECOND),
+    near: (options.near ?? []).map((time) => microsOf('faultPlans: near', time)),
   };
 }

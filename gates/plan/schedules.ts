@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
-import type { Micros, NodeRef, TimedRequest } from '../../sim/index.ts';
+import type { Micros, NodeRef, TimedRequest, Duration } from '../../sim/index.ts';
 import { sortByTime } from '../shrink/simpler-plan.ts';
 import { withOptionDoubts } from './arbitrary-doubts.ts';
+import { microsOf } from '../../sim/index.ts';
 
 /** Options of {@link schedules}. */
 export interface ScheduleOptions {
@@ -10,8 +11,8 @@ export interface ScheduleOptions {
   readonly nodes: readonly NodeRef[];
   /** Arbitrary of request bodies: JSON that {@link System.translate} reads. */
   readonly bodies: fc.Arbitrary<unknown>;
-  /** Requests start before this time, in microseconds. */
-  readonly span: Micros;
+  /** Requests start before this time. A number is in microseconds. */
+  readonly span: Micros | Duration;
   /** Max requests. Default: 30. */
   readonly atMost?: number;
 }
@@ -21,7 +22,8 @@ export interface ScheduleOptions {
  * requests; bodies do not shrink.
  */
 export function schedules(options: ScheduleOptions): fc.Arbitrary<readonly TimedRequest[]> {
-  const { nodes, bodies, span, atMost = 30 } = options;
+  const { nodes, bodies, atMost = 30 } = options;
+  const span = microsOf('schedules: span', options.span);
   checkPeer(PEERS.arbitraries);
   const time = fc.integer({ min: 0, max: span - 1 });
   const moments = fc.noShrink(fc.array(time, { maxLength: 4, size: 'max' }));

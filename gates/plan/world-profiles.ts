@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import { shrunkBy } from '../shrink/shrunk-by.ts';
-import { MILLISECOND, calmerProfiles } from '../../sim/index.ts';
+import { MILLISECOND, calmerProfiles, microsOf } from '../../sim/index.ts';
 import type {
   ClockProfile,
   DiskProfile,
@@ -9,13 +9,14 @@ import type {
   MicrosRange,
   NetworkProfile,
   WorldProfile,
+  Duration,
 } from '../../sim/index.ts';
 import { withOptionDoubts } from './arbitrary-doubts.ts';
 
-/** Upper bounds for generated networks, disks and clocks. Times are in microseconds. */
+/** Upper bounds for generated networks, disks and clocks. A time is text, such as `'50ms'`, or a number of microseconds. */
 export interface WorldOptions {
   /** Max message latency. Default: 200 ms. */
-  readonly latency?: Micros;
+  readonly latency?: Micros | Duration;
   /** Max fraction of lost messages. Default: 0.05. */
   readonly loss?: number;
   /** Max fraction of duplicated messages. Default: 0.05. */
@@ -23,7 +24,7 @@ export interface WorldOptions {
   /** Whether messages can be reordered. Default: true. */
   readonly reorder?: boolean;
   /** Max latency of a save. Default: 10 ms. */
-  readonly diskLatency?: Micros;
+  readonly diskLatency?: Micros | Duration;
   /** Max clock drift, in parts per million. Default: 200. */
   readonly driftPpm?: number;
 }
@@ -33,7 +34,7 @@ export function networkProfiles(options: WorldOptions = {}): fc.Arbitrary<Networ
   const { latency = 200 * MILLISECOND, loss = 0.05, duplicate = 0.05, reorder = true } = options;
   checkPeer(PEERS.arbitraries);
   return fc.record({
-    latency: withOptionDoubts('the profile', options, delays(latency)),
+    latency: withOptionDoubts('the profile', options, delays(microsOf('latency', latency))),
     loss: rates(loss),
     duplicate: rates(duplicate),
     order: reorder ? fc.constantFrom('fifo' as const, 'any' as const) : fc.constant('fifo' as const),
@@ -48,7 +49,7 @@ export function diskProfiles(options: WorldOptions = {}): fc.Arbitrary<DiskProfi
     latency: fc.oneof(
       { withCrossShrink: true },
       fc.constant<MicrosRange>([0, 0]),
-      withOptionDoubts('the profile', options, delays(diskLatency)),
+      withOptionDoubts('the profile', options, delays(microsOf('diskLatency', diskLatency))),
     ),
   });
 }

@@ -36,6 +36,8 @@ export interface Explored {
   readonly states: number;
   /** All paths of up to this many steps were checked. */
   readonly depth: number;
+  /** The ids of the properties that only seeds check. With `requireComplete`, the option `properties` must leave them out. */
+  readonly unchecked: readonly string[];
 }
 
 /**
@@ -109,8 +111,12 @@ async function runSearch(
   };
   const report = await runner.explore(request, testHost(message, subject.gate), subject);
   const { isComplete, states, depth: reached } = report.progress;
-  if (resultOf(searchVerdict(report), requireComplete) === 'passed')
-    return { isComplete, states, depth: reached };
+  const { unchecked } = report;
+  if (resultOf(searchVerdict(report), requireComplete) === 'passed') {
+    if (unchecked.length > 0)
+      console.warn(`explore: INCOMPLETE, because only seeds check ${unchecked.join(', ')}`);
+    return { isComplete, states, depth: reached, unchecked };
+  }
   message.add(searchSummary(report, message.paint));
   return message.text();
 }

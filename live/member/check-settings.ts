@@ -9,11 +9,16 @@ import { StateFileError } from '../storage/state-file-error.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import { MEMBER_DEFAULTS } from './member-defaults.ts';
 import { RaftError } from './raft-error.ts';
-import type { AnyMemberSettings } from './raft-member.ts';
+import type { AnyMemberSettings, RaftOverrides } from './raft-member.ts';
+import { MILLISECOND, formatDuration, readDuration } from '../../sim/index.ts';
+import type { Micros } from '../../sim/index.ts';
+import { unitHint } from '../../sim/property/obligations.ts';
 
 /** A member's settings after validation, with defaults applied. */
 export interface CheckedSettings {
   readonly options: RaftOptions;
+  /** The timeout of requests, in milliseconds. */
+  readonly timeout: number;
   /** The address of each member by name, in the form that members exchange. */
   readonly addresses: ReadonlyMap<string, string>;
   readonly listen: HostAndPort;
@@ -25,10 +30,10 @@ export interface CheckedSettings {
  * @throws {RaftError} with a message that says what to change
  */
 export function validateSettings<M extends MachineTypes>(
-  { machine, members, learners = [], listen, raft, join = false }: AnyMemberSettings<M>,
+  { machine, members, learners = [], listen, raft, join = false, timeout = '10s' }: AnyMemberSettings<M>,
   name: string,
 ): CheckedSettings {
-  const options = { ...MEMBER_DEFAULTS, ...raft };
+  const options = raftOptionsOf(raft);
   const errors = optionErrors(options);
   if (errors.length > 0) throw cannotStart(`raft: ${errors.join('; ')}`);
   if (!('initial' in machine)) {
@@ -65,7 +70,34 @@ export function validateSettings<M extends MachineTypes>(
     parseHostAndPort(address, `members.${each}`);
     return [each, `tls:${address}`] as const;
   });
-  return { options, addresses: new Map(addresses), listen: parseHostAndPort(listen ?? own, 'listen') };
+  const timeoutMs = typeof timeout === 'number' ? timeout : timeOf('timeout', timeout) / MILLISECOND;
+  return {
+    options,
+    timeout: timeoutMs,
+    addresses: new Map(addresses),
+    listen: parseHostAndPort(listen ?? own, 'listen'),
+  };
+}
+
+/** Applies the defaults, and warns of a timeout that was probably meant in milliseconds. */
+function raftOptionsOf(overrides: RaftOverrides = {}): RaftOptions {
+  const parsed = Object.entries(overrides).map(([name, value]) => {
+    if (!/(?:Interval|Timeout|Delay)$/.test(name)) return [name, value] as const;
+    if (typeof value === 'string') return [name, timeOf(`raft.${name}`, value)] as const;
+    if (name.endsWith('Timeout') && typeof value === 'number' && value > 0 && value < MIN_PLAUSIBLE_TIMEOUT)
+      process.emitWarning(`startMember: raft.${name} is only ${formatDuration(value)}. ${unitHint(value)}`);
+    return [name, value] as const;
+  });
+  return { ...MEMBER_DEFAULTS, ...Object.fromEntries(parsed) };
+}
+
+/** No real network and disk allow a shorter timeout. */
+const MIN_PLAUSIBLE_TIMEOUT = 20 * MILLISECOND;
+
+function timeOf(setting: string, text: string): Micros {
+  const micros = readDuration(text);
+  if (micros === null) throw cannotStart(`${setting} has to be a duration, such as '3s', and is '${text}'`);
+  return micros;
 }
 
 /** Creates the `CANNOT_START` error for a member that cannot start. */

@@ -1,6 +1,7 @@
 import type { Machine, MachineTypes, RaftOptions } from '../../core/raft/index.ts';
 import type { StreamingMachine, StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import type { NodeStatus } from '../metrics/controller-monitor.ts';
+import type { Duration } from '../../sim/index.ts';
 
 /** Settings of {@link startMember}. */
 export interface MemberSettings<M extends MachineTypes> {
@@ -31,15 +32,22 @@ export interface MemberSettings<M extends MachineTypes> {
   readonly learners?: readonly string[];
   /** Listen address, such as `0.0.0.0:7000`. Default: its address in `members`. */
   readonly listen?: string;
-  /** Timeout of `propose` and `read`, including retries, in milliseconds. Default: 10,000. */
-  readonly timeout?: number;
+  /** Timeout of `propose` and `read`, including retries. A number is in milliseconds. Default: `'10s'`. */
+  readonly timeout?: Duration | number;
   /** Called when the leader changes, with its name, or with null if there is none. */
   readonly onLeader?: (leader: string | null) => void;
   /** Receives log lines about the members' releases, refused or lost connections, certificates and the disk. Default: no logging. */
   readonly log?: (line: string) => void;
   /** Overrides of {@link MEMBER_DEFAULTS}. Must be the same on all members. */
-  readonly raft?: Partial<RaftOptions>;
+  readonly raft?: RaftOverrides;
 }
+
+/** Some {@link RaftOptions}. A time is text, such as `'3s'`, or a number of microseconds. */
+export type RaftOverrides = {
+  readonly [K in keyof RaftOptions]?: K extends `${string}${'Interval' | 'Timeout' | 'Delay'}`
+    ? RaftOptions[K] | Duration
+    : RaftOptions[K];
+};
 
 /** {@link MemberSettings} with a {@link StreamingMachine}, for a large state. */
 export interface StreamingMemberSettings<M extends StreamingMachineTypes> extends Omit<

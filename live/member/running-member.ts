@@ -47,8 +47,6 @@ import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member
 import { RequestQueues } from './request-queues.ts';
 import { watch } from './watch.ts';
 
-const TIMEOUT_MS = 10_000;
-
 /** How long a stopping member waits for its leadership transfer and pending requests, in milliseconds. */
 const HANDOVER_MS = 3_000;
 
@@ -96,6 +94,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   /** Settles `stopped`. Whichever of `stopGracefully` and `halt` sets `end` calls it, after closing. */
   private settle: { resolve(): void; reject(error: RaftError): void } = { resolve() {}, reject() {} };
 
+  private hasWarnedOfPromoted = false;
+
   constructor(settings: AnyMemberSettings<M>, checked: CheckedSettings, identity: LoadedIdentity) {
     this.settings = settings;
     this.checked = checked;
@@ -104,9 +104,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.stopped = new Promise((done, reject) => {
       this.settle = { resolve: done, reject };
     });
-    const { timeout = TIMEOUT_MS, log = () => {} } = settings;
+    const { log = () => {} } = settings;
+    const { addresses, options, timeout } = checked;
     this.timeout = timeout;
-    const { addresses, options } = checked;
     this.names = new MemberNames(addresses.keys(), (node) => this.folder?.addresses.get(node)?.id);
     this.splits = new SplitGuard({
       folder: resolve(settings.folder),
@@ -349,6 +349,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
 
   async promote(name: string): Promise<void> {
     await changeMember(this.beginOperation(), 'promote', name);
+    this.warnOfPromoted();
   }
 
   async demote(name: string): Promise<void> {
@@ -465,7 +466,18 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     if (leader === this.leader) return;
     this.leader = leader;
     this.requests.leaderChanged();
+    this.warnOfPromoted();
     this.settings.onLeader?.(leader);
+  }
+
+  /** A member that loses its folder takes its role, and that of the others, from `learners` again. */
+  private warnOfPromoted(): void {
+    const name = this.settings.learners?.find((each) => this.voters.includes(each));
+    if (name === undefined || this.hasWarnedOfPromoted) return;
+    this.hasWarnedOfPromoted = true;
+    process.emitWarning(
+      `startMember: ${name} is a voter now: remove it from the option learners on all members`,
+    );
   }
 
   private halt(reason: string): void {

@@ -1,4 +1,4 @@
-import { editDistance } from '../../sim/format/yaml/closest-match.ts';
+import { editDistance } from '../../sim/values/closest-match.ts';
 import type { BadRequest } from './bad-request.ts';
 
 /** The query parameters of the API, each with the other names that a caller may take it to have. */

@@ -40,7 +40,7 @@ export function migration(path: string, options: MigrationOptions = {}): Program
     const code =
       database === null
         ? loadProgramCode(real, { namedIn: dirname(real), patched })
-        : sqlMigrator(await newFiles(real, earlier), database);
+        : sqlMigrator(await newFiles(real, earlier), database, earlier !== undefined);
     return withNext(IDLE, { code: runUntilSuccess(code), isMigration: true });
   };
   const invocation = { file, args, env, envFiles: [envFile].flat().reverse(), files, restart: '1s' } as const;

@@ -10,6 +10,9 @@ import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Dialect } from './dialect.ts';
 import { mariadbDialect } from './mariadb-dialect.ts';
 import { postgresDialect } from './postgres-dialect.ts';
+import { recordObligation } from '../properties/audit/node-obligations.ts';
+import { doubt, warning } from '../../sim/property/obligations.ts';
+import type { ObligationResult } from '../../sim/index.ts';
 
 /** The connection parameters of the database that a migration changes. */
 export interface DatabaseTarget {
@@ -58,7 +61,11 @@ export function parseDatabaseUrl(url = ''): DatabaseTarget {
  * Creates the code of a program that applies SQL files to a database. It skips files that are part of the
  * database's schema or were applied by an earlier attempt.
  */
-export function sqlMigrator(files: readonly SchemaFile[], database: DatabaseTarget): Code {
+export function sqlMigrator(
+  files: readonly SchemaFile[],
+  database: DatabaseTarget,
+  isUpgrade: boolean,
+): Code {
   const hash = createHash('sha256');
   for (const { up } of files) hash.update(up);
   return {
@@ -71,16 +78,20 @@ export function sqlMigrator(files: readonly SchemaFile[], database: DatabaseTarg
       const server = node < 0 ? undefined : kernel.out.peer?.(node).process;
       const inSchema = server !== undefined && isProgram(server) ? (server.schemaFiles?.() ?? []) : [];
       program.hasLoaded = true;
-      attemptMigration(program, database, () =>
-        queries(
-          files.filter(({ file }) => !inSchema.includes(file)),
-          program.name,
-          database,
-        ),
-      );
+      const pending = files.filter(({ file }) => !inSchema.includes(file));
+      if (pending.length === 0) recordObligation((name) => idleMigration(name, isUpgrade));
+      attemptMigration(program, database, () => queries(pending, program.name, database));
       return {};
     },
   };
+}
+
+/** A release need not have a new migration. Without an earlier release, the node never had anything to apply. */
+function idleMigration(node: string, isUpgrade: boolean): ObligationResult {
+  const id = `the migration ${node}`;
+  if (isUpgrade) return warning(id, 'has no file that the earlier release lacks');
+  const remedy = "Pass --upgrade-from, or leave the new files out of the database's schema.";
+  return doubt(id, "because the database's schema has already applied all of its files", remedy);
 }
 
 /**

@@ -7,8 +7,7 @@ import { pathOf } from '../runtime/program-options.ts';
 import type { ProgramOptions } from '../runtime/program-options.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import { folderInStack } from '../runtime/program.ts';
-import { restartDelay } from '../runtime/restart.ts';
-import { checkTolerated } from '../runtime/tolerated-errors.ts';
+import { restartOptionsOf } from '../runtime/restart.ts';
 import { buildGoPackage } from './compile/build.ts';
 import { hasAssertions } from './process/assertions.ts';
 import { processesOf } from './process/processes.ts';
@@ -17,7 +16,7 @@ import { ReachedCode } from './process/reached-code.ts';
 /** Options of {@link goProgram}. */
 export interface GoProgramOptions extends Pick<
   ProgramOptions,
-  'args' | 'env' | 'files' | 'restart' | 'tolerate'
+  'args' | 'env' | 'files' | 'restartAfter' | 'restart' | 'tolerate'
 > {
   /**
    * Maps what the program has reported to the JSON that properties read with `world.state(name)`. Each line of
@@ -40,8 +39,17 @@ export interface GoProgramOptions extends Pick<
 export function goProgram(folder: string, options: GoProgramOptions = {}): ProgramProcess {
   if (typeof folder !== 'string' || folder === '')
     throw new TypeError("goProgram: name the folder of a package main: goProgram('./cmd/server')");
-  expectKnown('goProgram', options, ['args', 'env', 'files', 'state', 'coverage', 'restart', 'tolerate']);
-  const { args = [], env = {}, files = {}, coverage = [], state, restart } = options;
+  expectKnown('goProgram', options, [
+    'args',
+    'env',
+    'files',
+    'state',
+    'coverage',
+    'restartAfter',
+    'restart',
+    'tolerate',
+  ]);
+  const { args = [], env = {}, files = {}, coverage = [], state } = options;
   if (!Array.isArray(args) || args.some((each) => typeof each !== 'string'))
     throw new TypeError("goProgram: args must be a list of strings, such as ['-port', '8080']");
   if (!Array.isArray(coverage) || coverage.some((each) => typeof each !== 'string'))
@@ -50,8 +58,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
     );
   if (state !== undefined && typeof state !== 'function')
     throw new TypeError('goProgram: state must be a function, such as (reported) => reported');
-  restartDelay(restart);
-  checkTolerated('goProgram', options.tolerate);
+  const restartOptions = restartOptionsOf('goProgram', options);
 
   const calledHere = new Error('called here');
   let code: GoCode | undefined;
@@ -59,7 +66,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
     (code = await codeOf(pathOf(folder, folderOf(calledHere)), coverage));
   const process = createProgramProcess(
     load,
-    { file: `/${basename(folder)}`, args, env, files, restart, tolerate: options.tolerate },
+    { file: `/${basename(folder)}`, args, env, files, ...restartOptions },
     state === undefined ? null : ({ exports }) => state(exports as never),
   );
   return {

@@ -90,7 +90,7 @@ describe('answersInTheEnd', () => {
       });
       const { violation } = await observedRun(system);
       expect(violation?.message).toBe('A request that succeeded before no longer succeeds.');
-      expect(violation?.remedy).toContain(`quiet: '${longer}'`);
+      expect(violation?.remedy).toContain(`recoversWithin: '${longer}'`);
     },
   );
 
@@ -102,7 +102,7 @@ describe('answersInTheEnd', () => {
     const system = defineSystem({ ...slowsDown, chaos: 10 * SECOND, properties: [property()] });
     const { violation } = await observedRun(system);
     expect(violation?.seen).toContain('no answer within 5000 ms');
-    expect(violation?.remedy).toContain('timeout: 15000');
+    expect(violation?.remedy).toContain("timeout: '15s'");
   });
 
   it('does not mistake TCP backoff after a long partition for a hang', async () => {

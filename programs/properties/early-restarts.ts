@@ -1,7 +1,8 @@
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { SECOND, faultKey } from '../../sim/index.ts';
-import type { Fault, Finding, Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
+import type { Fault, Finding, Micros, ProcessTypes, RunObserver, ObligationResult } from '../../sim/index.ts';
 import { runsAfter } from '../runtime/termination.ts';
+import { doubt } from '../../sim/property/obligations.ts';
 
 /** A restart that comes up to this long before the crash's `for` is over counts as what the scenario says. */
 const TOLERANCE = SECOND / 10;
@@ -12,6 +13,7 @@ const TOLERANCE = SECOND / 10;
  */
 export function earlyRestarts(): RunObserver<ProcessTypes> {
   const found: Finding[] = [];
+  const obligations: ObligationResult[] = [];
   return {
     watches: [
       (view) => {
@@ -34,6 +36,11 @@ export function earlyRestarts(): RunObserver<ProcessTypes> {
             signalled.delete(name);
             if (crash === undefined || view.now + TOLERANCE >= crash.at + (crash.fault.for ?? Infinity))
               return;
+            if (crash.fault.for !== undefined) {
+              const id = `the outage of ${name} for ${durationOfMicros(crash.fault.for)}`;
+              const reason = `because a program restarts by itself after ${crash.fault.signal}`;
+              obligations.push(doubt(id, reason, 'To keep it down, add `stays: down` to the crash.'));
+            }
             found.push({
               kind: 'early-restart',
               subjects: [name],
@@ -46,6 +53,6 @@ export function earlyRestarts(): RunObserver<ProcessTypes> {
       },
     ],
     findings: ({ violation }) =>
-      violation === null && found.length > 0 ? { findings: found.slice(0, 1) } : {},
+      violation === null && found.length > 0 ? { findings: found.slice(0, 1), obligations } : {},
   };
 }

@@ -4,6 +4,9 @@ import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
+import { programOf } from '../runtime/program-states.ts';
+import { isServiceFault } from '../services/service-faults.ts';
+import { isProgrammingError } from './tolerated-exits.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 type LastError = NonNullable<ProgramRecord['lastError']>;
@@ -14,8 +17,13 @@ interface Exits {
   readonly key: string;
   readonly times: number;
   readonly isUncaught: boolean;
+  /** Whether only the option `restart` has kept one of them from failing the run, and no fault explains it. */
+  readonly isUnexplained: boolean;
   readonly error: LastError;
 }
+
+const UNEXPLAINED_EXIT =
+  'No fault explains this, but the option restart accepts every error. To fail such runs, replace it with restartAfter and tolerate.';
 
 const ASSERTION = /\bassert|\binvariant\b/i;
 
@@ -37,6 +45,7 @@ export function programRecords(): RunObserver<ProcessTypes> {
   /** The exits by node and error. */
   const exits = new Map<string, Exits>();
   const tail = new LogTail();
+  let hasFault = false;
   return {
     watches: [
       (view) => {
@@ -49,7 +58,9 @@ export function programRecords(): RunObserver<ProcessTypes> {
         return {
           parts: [tail],
           onStart: recordStart,
+          onFault: () => void (hasFault = true),
           onNote(node, observed) {
+            hasFault ||= isServiceFault(observed);
             const note = observed as LogNote | EndNote | StartNote | null;
             if (note?.kind === 'start') recordStart(node);
             if (note?.kind === 'log' && note.level === 'error') logged.set(node, note.text);
@@ -63,8 +74,20 @@ export function programRecords(): RunObserver<ProcessTypes> {
             const key = keyOf(error);
             const times = (exits.get(`${node} ${key}`)?.times ?? 0) + 1;
             const isUncaught = note.error !== null;
+            const { restart, tolerate } = programOf(view.state(node))?.invocation ?? {};
+            const isBlanket = isUncaught && typeof restart === 'string' && tolerate === undefined;
+            const isUnexplained =
+              exits.get(`${node} ${key}`)?.isUnexplained === true ||
+              (isBlanket && (!hasFault || isProgrammingError(error.message)));
             if (times > 1 || exits.size < MAX_DISTINCT_ERRORS || ASSERTION.test(error.message))
-              exits.set(`${node} ${key}`, { node: record.node, key, times, isUncaught, error });
+              exits.set(`${node} ${key}`, {
+                node: record.node,
+                key,
+                times,
+                isUncaught,
+                isUnexplained,
+                error,
+              });
           },
         };
       },
@@ -96,6 +119,7 @@ function findingsOf(all: readonly Exits[]): readonly Finding[] {
         key,
         subjects: [node],
         text: `${node} ${formatExits(exits)}: ${error.message}${error.place === null ? '' : ` (${error.place})`}`,
+        ...(exits.isUnexplained && { remedy: UNEXPLAINED_EXIT }),
         ...(isUncaught && { times }),
         ...(isAssertion(exits) && { isAssertion: true }),
       };

@@ -265,7 +265,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
       sharesFiles: program.kernel.sharesFiles,
       count: 0,
       identical: 0,
-      delay: restartDelay(program.invocation.restart) ?? 0,
+      delay: restartDelay(program.invocation) ?? 0,
       last: exit,
       event: events,
     });

@@ -19,11 +19,16 @@ export const FAULTY_START = defineExcuse({
 const PROGRAMMING_ERROR =
   /^(?:TypeError: (?!fetch failed|terminated)|ReferenceError: |AssertionError\b|panic: runtime error: )/;
 
+/** Whether the text of an uncaught error shows faulty code. */
+export function isProgrammingError(error: string): boolean {
+  return PROGRAMMING_ERROR.test(error);
+}
+
 /** Returns the reason why an uncaught error has not failed the run. `Termination` decides that. */
 export function excuseOfExit(
   { restart, tolerate }: Pick<Invocation, 'restart' | 'tolerate'>,
   error: string,
 ): Excuse {
   if (restart !== undefined || tolerate !== undefined) return DECLARED_EXIT;
-  return PROGRAMMING_ERROR.test(error) ? FAULTY_START : FAILED_START;
+  return isProgrammingError(error) ? FAULTY_START : FAILED_START;
 }

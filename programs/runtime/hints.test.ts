@@ -25,7 +25,7 @@ it('hints at a listener or a supervisor for an unhandled error event', () => {
     return undefined;
   };
   const ofQueue = hintFor(thrownBy(new Queue(), 'Error: read ECONNRESET\n    at queue.ts:3:1'));
-  expect(ofQueue).toMatch(/the event 'error' of a Queue: add on\('error', …\) to it\..*restart: '1s'/);
+  expect(ofQueue).toMatch(/the event 'error' of a Queue: add on\('error', …\) to it\..*tolerate: /);
   const ofPool = hintFor(
     thrownBy(new Queue(), 'Error\n    at Client.end (/app/node_modules/pg/lib/client.js:9:1)'),
   );

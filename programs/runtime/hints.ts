@@ -38,5 +38,5 @@ function hintForUnhandledErrorEvent(error: unknown): string | undefined {
   const listeners = /node_modules[\\/]pg(-pool)?[\\/]/.test(error.stack ?? '')
     ? "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use"
     : "on('error', …) to it";
-  return `nothing listens for the event 'error' of a ${name}: add ${listeners}. If a supervisor restarts the program after such an error, declare that in the system: program(…, { restart: '1s' })`;
+  return `nothing listens for the event 'error' of a ${name}: add ${listeners}. If a supervisor restarts the program after such an error, declare that in the system: program(…, { tolerate: ['a part of its message'] })`;
 }

@@ -2,9 +2,11 @@ import type { ProcessTypes, SettlingProcess, WithServiceFaults, Process } from '
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { CodeMeter } from './code-meter.ts';
 import { isSettling } from '../../sim/index.ts';
+import type { WithAudit } from '../../sim/system/audit/audited-run.ts';
 
 /** A node that runs a program, a server or a mock: the result of `program`, `postgres`, `httpService` and the like. */
-export interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<WithServiceFaults> {
+export interface ProgramProcess
+  extends SettlingProcess<ProcessTypes>, Partial<WithServiceFaults>, Partial<WithAudit> {
   /** The initial files of a shared disk. Other processes do not have this field. */
   readonly sharedFiles?: InitialFiles;
   /**

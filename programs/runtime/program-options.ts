@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
-import type { Duration } from './duration.ts';
+import type { Duration } from '../../sim/index.ts';
 
 /** Options of {@link program}. */
 export interface ProgramOptions {
@@ -38,14 +38,16 @@ export interface ProgramOptions {
   readonly files?: InitialFiles;
   /** Files with environment variables, as for `node --env-file`: a later file overrides an earlier one, and `env` overrides both. */
   readonly envFile?: string | readonly string[];
+  /** Delay before a restart after an exit with an error or a signal. Default: `'1s'`. */
+  readonly restartAfter?: Duration;
   /**
-   * Delay before a restart after an exit with an error or a signal; `false` disables restarts. Default: `'1s'`. An
-   * uncaught error violates `no-crash` unless a delay is set explicitly.
+   * `false` disables restarts. A duration is like {@link ProgramOptions.restartAfter}, but also accepts every uncaught
+   * error, unless `tolerate` is given.
    */
   readonly restart?: Duration | false;
   /**
    * The uncaught errors that are expected, as parts or patterns of their message or code, or of a cause's:
-   * `['ECONNREFUSED', /terminat/]`. All others violate `no-crash`, whatever `restart` says.
+   * `['ECONNREFUSED', /terminat/]`. All others violate `no-crash`.
    */
   readonly tolerate?: readonly (string | RegExp)[];
   /**

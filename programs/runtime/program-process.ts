@@ -43,6 +43,7 @@ import { withRestartOfAll } from './windows/restart-all.ts';
 import { withStallsUnderLoad } from './windows/stalls-under-load.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
 import { callbackFailure } from './host-failure.ts';
+import { programAudit } from '../properties/audit/program-audit.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';
@@ -178,6 +179,7 @@ export function createProgramProcess(
     operationIn,
     requestProperties: responseProperties,
     defaultProperties,
+    audit: programAudit,
     serviceFaults: {
       withConnectionFaults,
       withStartupFaults,

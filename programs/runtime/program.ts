@@ -5,9 +5,8 @@ import type { EarlierRelease, FolderOf, ProgramProcess, PatchedFiles } from './l
 import { validateMounts } from '../os/machines/mounts.ts';
 import { createProgramProcess } from './program-process.ts';
 import { programCode } from './start/program-code.ts';
-import { restartDelay } from './restart.ts';
+import { restartOptionsOf } from './restart.ts';
 import type { RunningProgram } from './running-program.ts';
-import { checkTolerated } from './tolerated-errors.ts';
 import { programsRestart } from '../properties/programs-restart.ts';
 import { program as current } from './current.ts';
 import { expectKnown } from './expect-known.ts';
@@ -46,6 +45,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     'envFile',
     'state',
     'files',
+    'restartAfter',
     'restart',
     'tolerate',
     'machine',
@@ -73,9 +73,8 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     throw new TypeError("program: cwd must be a folder of the project, such as '.'");
   if (next !== undefined && typeof next !== 'string')
     throw new TypeError("program: next must be the file of the next version, such as './next/server.ts'");
-  const { args = [], env = {}, envFile = [], files = {}, restart, state, machine, mounts = {} } = options;
-  restartDelay(restart);
-  checkTolerated('program', options.tolerate);
+  const { args = [], env = {}, envFile = [], files = {}, state, machine, mounts = {} } = options;
+  const restartOptions = restartOptionsOf('program', options);
   if (machine !== undefined && (typeof machine !== 'string' || machine === ''))
     throw new TypeError("program: machine must be a name, such as 'host'");
   const placement = {
@@ -98,8 +97,7 @@ export function program(file: string, options: ProgramOptions = {}): ProgramProc
     env,
     envFiles: [envFile].flat().reverse(),
     files,
-    restart,
-    tolerate: options.tolerate,
+    ...restartOptions,
     ...placement,
   };
   const call: ProgramCall = { entry: file, options, folder: undefined };

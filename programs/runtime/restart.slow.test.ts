@@ -73,7 +73,7 @@ describe('a program that exits', () => {
   });
 
   it('rejects an invalid restart delay', () => {
-    expect(() => program('../testing/watcher.ts', { restart: '0s' })).toThrow(/'0s' is not a restart delay/);
+    expect(() => program('../testing/watcher.ts', { restart: '1' })).toThrow('restart must be a duration');
   });
 });
 

@@ -1,8 +1,8 @@
 import type { EventEmitter } from 'node:events';
 import type { Writable, Readable } from 'node:stream';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
-import type { Restart } from './restart.ts';
 import type { ToleratedErrors } from './tolerated-errors.ts';
+import type { Duration } from '../../sim/index.ts';
 
 /** The startup parameters of a program. */
 export interface Invocation {
@@ -15,7 +15,8 @@ export interface Invocation {
   readonly envFiles?: readonly string[];
   /** The files on the program's disk at its first start. */
   readonly files: InitialFiles;
-  readonly restart?: Restart;
+  readonly restart?: Duration | false | undefined;
+  readonly restartAfter?: Duration | undefined;
   readonly tolerate?: ToleratedErrors | undefined;
   /**
    * The process id, if it is already assigned, as for a child process. A worker thread has the `pid` of its

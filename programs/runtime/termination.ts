@@ -7,9 +7,9 @@ import type { Files } from '../os/disk/files.ts';
 import { isFailedStart } from './failed-start.ts';
 import type { Kernel } from './kernel.ts';
 import { log } from './log.ts';
-import type { Invocation, SimulatedProcess } from './simulated-process.ts';
+import type { SimulatedProcess } from './simulated-process.ts';
 import { restartDelay } from './restart.ts';
-import type { Restart } from './restart.ts';
+import type { RestartOptions } from './restart.ts';
 import { NON_TERMINATING_SIGNALS, SIGNAL_NUMBERS, isSignal } from './signals.ts';
 import { isTolerated } from './tolerated-errors.ts';
 import { hostFailureOf } from './host-failure.ts';
@@ -88,8 +88,7 @@ export class Termination {
   isRestartDue = false;
   private readonly kernel: Kernel;
   private readonly files: Files;
-  private readonly restart: Restart;
-  private readonly tolerate: Invocation['tolerate'];
+  private readonly options: RestartOptions;
   /** Whether the `exit` event has been emitted. */
   isExiting = false;
   /** Whether the program is being stopped so that its other version can start. */
@@ -112,14 +111,13 @@ export class Termination {
   constructor(
     kernel: Kernel,
     files: Files,
-    { restart, tolerate }: Pick<Invocation, 'restart' | 'tolerate'>,
+    options: RestartOptions,
     ended: ((ending: ExitStatus) => void) | null = null,
   ) {
     this.ended = ended;
     this.kernel = kernel;
     this.files = files;
-    this.restart = restart;
-    this.tolerate = tolerate;
+    this.options = options;
   }
 
   /** Handles an uncaught error. `promise` is the rejected promise, or null for an exception. */
@@ -158,10 +156,11 @@ export class Termination {
     this.exit(process, code);
   }
 
-  /** Whether an uncaught error does not fail the run. An explicit restart delay alone allows every one. */
+  /** Whether an uncaught error does not fail the run. A delay in the option `restart` alone allows every one. */
   private expects(error: unknown): boolean {
-    if (this.tolerate !== undefined) return isTolerated(error, this.tolerate);
-    return this.restart === undefined ? isFailedStart(this.kernel) : this.restart !== false;
+    const { restart, tolerate } = this.options;
+    if (tolerate !== undefined) return isTolerated(error, tolerate);
+    return restart === undefined ? isFailedStart(this.kernel) : restart !== false;
   }
 
   /**
@@ -297,8 +296,8 @@ export class Termination {
     this.kernel.end();
     this.files.disk.handOver(this.kernel, this.kernel);
     // A program that is replaced by its other version must start again even if restarts are disabled.
-    const restart = this.isReplaced && this.restart === false ? undefined : this.restart;
-    const delay = code === 0 && signal === null ? null : restartDelay(restart);
+    const options = this.isReplaced && this.options.restart === false ? {} : this.options;
+    const delay = code === 0 && signal === null ? null : restartDelay(options);
     if (delay === null) return;
     this.kernel.after(delay, () => {
       this.isRestartDue ||= !this.isHeld;

@@ -1,18 +1,26 @@
-import { HiddenState, MILLISECOND, UnseenState } from '../../sim/index.ts';
-import type { Fault, Micros, Version, VersionState } from '../../sim/index.ts';
+import {
+  HiddenState,
+  MILLISECOND,
+  UnseenState,
+  microsOfText,
+  microsOf,
+  formatDuration,
+} from '../../sim/index.ts';
+import type { Fault, Micros, Version, VersionState, Duration } from '../../sim/index.ts';
 import { isStepOf, program } from '../runtime/current.ts';
-import { parseDurationMicros } from '../runtime/duration.ts';
-import type { Duration } from '../runtime/duration.ts';
 import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import { fetch, timeoutSignal } from '../node/http/fetch.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Signal } from '../runtime/signals.ts';
 import type { ScriptRun } from './script-run.ts';
-import type { FetchOptions, Group, HttpAnswer, ScriptWorld } from './script-world.ts';
+import type { FetchOptions, Group, HttpAnswer, ScriptWorld, ScriptFault } from './script-world.ts';
+import { warning } from '../../sim/property/obligations.ts';
 
 /** The interval at which a condition that a script waits for is polled. */
 const POLL_MICROS = 10 * MILLISECOND;
 const DEFAULT_TIMEOUT = '30s';
+/** From this number on, the argument of `sleep` is probably a multiple of `MILLISECOND`. */
+const IMPLAUSIBLE_SLEEP = 100 * MILLISECOND;
 
 /** Implements {@link ScriptWorld} for a script that runs as a program on its own node. */
 export class RunningScript implements ScriptWorld {
@@ -56,10 +64,11 @@ export class RunningScript implements ScriptWorld {
   async fetch(url: string, options: FetchOptions = {}): Promise<HttpAnswer> {
     this.checkStep('world.fetch');
     const { timeout = DEFAULT_TIMEOUT, ...request } = options;
+    const limit = microsOfText('world.fetch: timeout', timeout, 1);
     // Each request uses its own connection, so that one that a fault has broken cannot affect the next
     // request.
     const headers = { ...request.headers, connection: 'close' };
-    return fetch(url, { ...request, headers, signal: timeoutSignal(microsFrom(timeout) / MILLISECOND) });
+    return fetch(url, { ...request, headers, signal: timeoutSignal(limit / MILLISECOND) });
   }
 
   async call(node: string, name: string, ...values: readonly unknown[]): Promise<unknown> {
@@ -75,12 +84,18 @@ export class RunningScript implements ScriptWorld {
 
   async sleep(time: Duration | number): Promise<void> {
     this.checkStep('world.sleep');
-    await this.wait(typeof time === 'number' ? time * MILLISECOND : microsFrom(time));
+    if (typeof time === 'number' && time >= IMPLAUSIBLE_SLEEP && time % MILLISECOND === 0) {
+      const remedy = `A number counts milliseconds. Did you mean '${formatDuration(time)}'?`;
+      this.run.doubts.push(
+        warning(`world.sleep(${time})`, `sleeps for ${formatDuration(time * MILLISECOND)}`, remedy),
+      );
+    }
+    await this.wait(microsOf('the time of world.sleep', time, MILLISECOND));
   }
 
   async until(condition: () => unknown, timeout: Duration = DEFAULT_TIMEOUT): Promise<void> {
     this.checkStep('world.until');
-    const end = this.now + microsFrom(timeout);
+    const end = this.now + microsOfText('the timeout of world.until', timeout);
     for (;;) {
       let cause: unknown;
       try {
@@ -130,12 +145,12 @@ export class RunningScript implements ScriptWorld {
   }
 
   pause(node: string, time: Duration): Promise<void> {
-    return this.inject({ kind: 'pause', node, for: microsFrom(time) });
+    return this.inject({ kind: 'pause', node, for: microsOfText('the time of world.pause', time, 1) });
   }
 
-  async inject(fault: Fault): Promise<void> {
+  async inject(fault: ScriptFault): Promise<void> {
     this.checkStep('world.inject');
-    this.run.world.additions.fault(fault);
+    this.run.world.additions.fault(withMicros(fault));
     await this.wait(1);
   }
 
@@ -179,8 +194,14 @@ export class RunningScript implements ScriptWorld {
   }
 }
 
-function microsFrom(duration: Duration): Micros {
-  const micros = parseDurationMicros(duration);
-  if (micros === null) throw new TypeError(`'${duration}' is not a duration such as '500ms' or '3s'`);
-  return micros;
+/** The fields of faults that are durations or ranges of them. */
+const DURATION_FIELDS = ['for', 'up', 'down', 'latency'];
+
+function withMicros(fault: ScriptFault): Fault {
+  const fields = Object.entries(fault).map(([name, value]: [string, unknown]) => {
+    if (!DURATION_FIELDS.includes(name) || value === undefined) return [name, value];
+    const read = (time: unknown): Micros => microsOf(`world.inject: ${name}`, time);
+    return [name, Array.isArray(value) ? value.map(read) : read(value)];
+  });
+  return Object.fromEntries(fields) as Fault;
 }

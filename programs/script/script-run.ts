@@ -9,6 +9,7 @@ import type {
   RunResult,
   TraceSink,
   World,
+  ObligationResult,
 } from '../../sim/index.ts';
 import { databaseInvariants } from '../databases/shared/invariants.ts';
 import { loadCode } from '../runtime/load-programs.ts';
@@ -19,6 +20,8 @@ import type { UnsettledRun } from '../runtime/settle.ts';
 import { PendingCalls } from './pending-calls.ts';
 import type { CallOutcome } from './pending-calls.ts';
 import { LogCollector } from './logs.ts';
+import { auditOf } from '../../sim/results/audit.ts';
+import type { Audit } from '../../sim/results/audit.ts';
 
 /** The name of the node on which the script runs. */
 export const SCRIPT = 'test';
@@ -49,6 +52,9 @@ const scriptMachineIsUp = always(
 export class ScriptRun implements UnsettledRun {
   readonly world: World<ProcessTypes>;
   readonly system: DefinedSystem;
+  readonly audit: Audit;
+  /** What the script has done that it has probably not meant. */
+  readonly doubts: ObligationResult[] = [];
   readonly logs = new LogCollector();
   /** Whether the script has ended. `simulate.ts` sets it. */
   isOver = false;
@@ -77,11 +83,14 @@ export class ScriptRun implements UnsettledRun {
       properties: [scriptMachineIsUp, databaseInvariants, ...properties],
       faults: [],
       diskModel,
-      chaos: limit,
+      defaultProperties: false,
+      duration: `${limit}us`,
       recovery: 0,
     });
-    const spec = this.system.build(this.system.generate(seed), true);
-    this.world = createWorld({ ...spec, trace, watch: [() => this.calls, () => this.logs] });
+    const input = this.system.generate(seed);
+    this.audit = this.system.audit?.(input, { generatesFaults: false, requests: 'listed' }) ?? auditOf([]);
+    const watch = [() => this.calls, () => this.logs, ...(this.audit.watches ?? [])];
+    this.world = createWorld({ ...this.system.build(input, true), trace, watch });
   }
 
   get unsettled(): boolean {
@@ -104,7 +113,9 @@ export class ScriptRun implements UnsettledRun {
     return this.world.step();
   }
 
-  result(): RunResult {
+  /** Returns the result. If the script has succeeded, the properties first make their final checks. */
+  result(hasSucceeded: boolean): RunResult {
+    if (hasSucceeded) this.world.endNow();
     return this.world.result();
   }
 

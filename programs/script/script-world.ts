@@ -1,5 +1,4 @@
-import type { Fault, Micros } from '../../sim/index.ts';
-import type { Duration } from '../runtime/duration.ts';
+import type { Fault, Micros, Duration } from '../../sim/index.ts';
 import type { ProgramProcess } from '../runtime/loadable-process.ts';
 import type { Signal } from '../runtime/signals.ts';
 
@@ -21,6 +20,17 @@ export interface FetchOptions {
   /** The request's timeout on the virtual clock. Default: `'30s'`. */
   readonly timeout?: Duration;
 }
+
+/** A {@link Fault} whose durations can also be text. */
+export type ScriptFault = Fault | WithText<Fault>;
+
+type WithText<F> = {
+  readonly [K in keyof F]: K extends 'for' | 'up' | 'down'
+    ? F[K] | Duration
+    : K extends 'latency'
+      ? readonly [min: Micros | Duration, max: Micros | Duration]
+      : F[K];
+};
 
 /** One side of a partition: a node, or several. */
 export type Group = string | readonly string[];
@@ -61,8 +71,8 @@ export interface ScriptWorld {
   downgrade(node: string): Promise<void>;
   /** Pauses a node, as a long garbage collection does. */
   pause(node: string, time: Duration): Promise<void>;
-  /** Injects any other fault: `{ kind: 'slow', target: 'server', latency: [SECOND, 2 * SECOND] }`. */
-  inject(fault: Fault): Promise<void>;
+  /** Injects any other fault: `{ kind: 'slow', target: 'server', latency: ['1s', '2s'] }`. */
+  inject(fault: ScriptFault): Promise<void>;
   /** Returns the state that the node's `state` option computes, or undefined while the node is down. */
   state(node: string): unknown;
   /** The lines that a node's program has logged so far. */

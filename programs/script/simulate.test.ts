@@ -177,13 +177,13 @@ const idle = (): ProgramProcess => inlineProgram(() => ({ hang: () => new Promis
 
 it('rejects actions that cannot be performed', async () => {
   await expect(simulate(1, (world) => world.sleep(1), { timeout: 'soon' as never })).rejects.toThrow(
-    "timeout: 'soon' is not",
+    'timeout must be a duration',
   );
   await simulate(1, async (world) => {
     await world.start('a', idle());
     await expect(world.start('a', idle())).rejects.toThrow("a node named 'a' already exists");
     await expect(world.upgrade('a')).rejects.toThrow('a has one version');
-    await expect(world.sleep('soon' as never)).rejects.toThrow("'soon' is not a duration");
+    await expect(world.sleep('soon' as never)).rejects.toThrow('world.sleep must be a duration');
     await expect(simulate(1, () => world.sleep(1))).rejects.toThrow('a script cannot simulate another one');
     for (const [error, message] of [
       ['e', 'e'],

@@ -1,8 +1,6 @@
-import { DEFAULT_DISK_MODEL } from '../../sim/index.ts';
-import type { DiskModel, ProcessTypes, PropertyFamily, RunResult } from '../../sim/index.ts';
+import { DEFAULT_DISK_MODEL, microsOfText } from '../../sim/index.ts';
+import type { DiskModel, ProcessTypes, PropertyFamily, Duration, ObligationResult } from '../../sim/index.ts';
 import { isRunning } from '../runtime/current.ts';
-import { parseDurationMicros } from '../runtime/duration.ts';
-import type { Duration } from '../runtime/duration.ts';
 import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
 import { RunDriver } from '../runtime/settle.ts';
 import { buildFailureError } from './failure.ts';
@@ -11,16 +9,24 @@ import { RecordedEvents } from './recorded-events.ts';
 import { RunningScript } from './running-script.ts';
 import { ScriptRun } from './script-run.ts';
 import type { ScriptWorld } from './script-world.ts';
+import { doubt } from '../../sim/property/obligations.ts';
+import { allAudits, auditOf, withAudit } from '../../sim/results/audit.ts';
+import { judged } from '../runtime/judged-run.ts';
+import type { JudgedResult } from '../runtime/judged-run.ts';
 
 /** Options of {@link simulate}. */
 export interface SimulateOptions {
-  /** Invariants from `always`, checked after every event. Default: none. */
+  /** The properties to check. Those from `inTheEnd` are checked when the script ends. Default: none. */
   readonly properties?: readonly PropertyFamily<ProcessTypes>[];
   /** The maximum virtual duration of the script. Default: `'10min'`. */
   readonly timeout?: Duration;
   /** What a power loss can take from files. Default: `linux`. */
   readonly diskModel?: DiskModel;
+  /** Whether it rejects if a property is not exercised or a check is undecided. Default: false, and it only logs that. */
+  readonly requireComplete?: boolean;
 }
+
+const OPTIONS: readonly (keyof SimulateOptions)[] = ['properties', 'timeout', 'diskModel', 'requireComplete'];
 
 /** The most recently queued run. Runs with programs cannot overlap, so each waits for the previous one. */
 let last: Promise<unknown> = Promise.resolve();
@@ -42,7 +48,7 @@ export function simulate(
   seed: number | string,
   script: (world: ScriptWorld) => Promise<unknown>,
   options: SimulateOptions = {},
-): Promise<RunResult> {
+): Promise<JudgedResult> {
   const calledAt = new Error('called here');
   Error.captureStackTrace(calledAt, simulate);
   if (isRunning()) return Promise.reject(new Error('a script cannot simulate another one'));
@@ -54,11 +60,11 @@ export function simulate(
 async function runScript(
   seed: number | string,
   script: (world: ScriptWorld) => Promise<unknown>,
-  { properties = [], timeout = '10min', diskModel = DEFAULT_DISK_MODEL }: SimulateOptions,
+  options: SimulateOptions,
   calledAt: Error,
-): Promise<RunResult> {
-  const limit = parseDurationMicros(timeout);
-  if (limit === null) throw new TypeError(`timeout: '${timeout}' is not a duration such as '10min'`);
+): Promise<JudgedResult> {
+  const { properties = [], timeout = '10min', diskModel = DEFAULT_DISK_MODEL } = options;
+  const limit = microsOfText('simulate: timeout', timeout, 1);
   const trace = new RecordedEvents();
   const outcome: { failure: ScriptFailure | null } = { failure: 'unfinished' };
   const execute = async (): Promise<void> => {
@@ -81,9 +87,13 @@ async function runScript(
   } finally {
     driver.end();
   }
-  const result = run.result();
   const { failure } = outcome;
-  if (failure === null && result.violation === null) return result;
+  const result = run.result(failure === null);
+  if (failure === null && result.violation === null) {
+    const audit = allAudits([auditOf([...unknownOptions(options), ...run.doubts]), run.audit]);
+    const required = properties.flatMap((family) => family.properties.map(({ id }) => id));
+    return reported(judged(result, withAudit({}, audit, result), required), options, calledAt);
+  }
   throw buildFailureError(failure ?? 'unfinished', {
     seed,
     result,
@@ -91,4 +101,35 @@ async function runScript(
     labels: run.system.words ?? {},
     calledAt,
   });
+}
+
+/** Earlier releases have accepted an unknown option, so it is no error. */
+function unknownOptions(options: SimulateOptions): readonly ObligationResult[] {
+  return Object.keys(options)
+    .filter((name) => !OPTIONS.some((known) => known === name))
+    .map((name) =>
+      doubt('the script', `because simulate has no option '${name}'; available: ${OPTIONS.join(', ')}`),
+    );
+}
+
+/** Logs what speaks against a script's pass, or throws it if completeness is required. */
+function reported(
+  result: JudgedResult,
+  { requireComplete = false }: SimulateOptions,
+  calledAt: Error,
+): JudgedResult {
+  const lines = [
+    ...result.undecided.map((text) => `undecided: ${text}`),
+    ...result.warnings.map((text) => `warning: ${text}`),
+  ];
+  const text = [`simulate: the script ${result.complete ? 'has passed' : 'is incomplete'}`, ...lines].join(
+    '\n  ',
+  );
+  if (requireComplete && !result.complete) {
+    const error = new Error(text);
+    error.stack = calledAt.stack?.replace(calledAt.message, () => text) ?? text;
+    throw error;
+  }
+  if (lines.length > 0) console.warn(text);
+  return result;
 }

@@ -1,9 +1,7 @@
-import { streams } from '../../sim/index.ts';
+import { streams, microsOfText } from '../../sim/index.ts';
 import { Hosts } from '../os/tcp/service-hosts.ts';
 import type { Hosted } from '../os/tcp/service-hosts.ts';
 import { program as current } from '../runtime/current.ts';
-import { parseDurationMicros } from '../runtime/duration.ts';
-import type { Duration } from '../runtime/duration.ts';
 import type { FolderOf, ProgramProcess } from '../runtime/loadable-process.ts';
 import type { Code } from '../runtime/modules/code.ts';
 import { pathOf } from '../runtime/program-options.ts';
@@ -20,6 +18,7 @@ import type { ServiceFault } from './service-faults.ts';
 import { PLAIN_KEYS, Service } from './service.ts';
 import type { KeyRules, Refusal, ServiceDefinition } from './service.ts';
 import type { WebhookHeaders } from './webhooks.ts';
+import type { Duration } from '../../sim/index.ts';
 
 /** Options of every mock service. */
 export interface CommonServiceOptions {
@@ -27,7 +26,7 @@ export interface CommonServiceOptions {
   readonly host?: string | readonly string[];
   /** The faults that seeds may inject. Default: all. */
   readonly faults?: readonly ServiceFault[];
-  /** The earlier name of {@link faults}. */
+  /** @deprecated Use `faults`, which is the same. */
   readonly mishaps?: readonly ServiceFault[];
   /** Rate limit: further requests get 429 with `Retry-After`. Default: none. */
   readonly quota?: { readonly requests: number; readonly per: Duration };
@@ -99,7 +98,11 @@ export function serviceNode<State extends object>(
   let definition: ServiceDefinition<State>;
   try {
     hosts = new Hosts([host ?? []].flat());
-    definition = { ...definitionOf(options), keyRules: options.keyRules ?? PLAIN_KEYS };
+    definition = {
+      ...definitionOf(options),
+      keyRules: options.keyRules ?? PLAIN_KEYS,
+      expectsWebhooks: caller === 'httpService',
+    };
   } catch (error) {
     throw error instanceof TypeError ? new TypeError(`${caller}: ${error.message}`) : error;
   }
@@ -210,8 +213,8 @@ function quotaOf({
   requests,
   per,
 }: NonNullable<CommonServiceOptions['quota']>): ServiceDefinition<never>['quota'] {
-  const micros = parseDurationMicros(per);
-  if (micros === null || !Number.isInteger(requests) || requests < 1)
+  const micros = microsOfText('quota.per', per, 1);
+  if (!Number.isInteger(requests) || requests < 1)
     throw new TypeError("quota is written as { requests: 100, per: '1s' }");
   return { requests, per: micros };
 }

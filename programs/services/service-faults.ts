@@ -12,7 +12,7 @@ export const WEBHOOK_FAULTS = ['lateWebhook', 'repeatedWebhook', 'reorderedWebho
  */
 export type ServiceFault = (typeof REQUEST_FAULTS)[number] | (typeof WEBHOOK_FAULTS)[number];
 
-/** The earlier name of {@link ServiceFault}. */
+/** @deprecated Use `ServiceFault`, which is the same. */
 export type Mishap = ServiceFault;
 
 /** Every fault of a mock service. */
@@ -91,7 +91,7 @@ export class ServiceFaults {
   next<F extends ServiceFault>(among: readonly F[]): F | null {
     const at = this.forced.findIndex((fault) => among.includes(fault as F));
     if (at >= 0) return this.forced.splice(at, 1)[0] as F;
-    if (isRecovering()) return null;
+    if (isRecovering() || program().kernel.out.sparesMocks === true) return null;
     return among.find((fault) => this.random.chance(this.rates.get(fault) ?? 0)) ?? null;
   }
 }

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { ImpureProcessError, MILLISECOND, SECOND } from '../../sim/index.ts';
-import type { Micros, Stream } from '../../sim/index.ts';
+import type { Micros, Stream, ObligationResult } from '../../sim/index.ts';
 import { program } from '../runtime/current.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import { serializeResponse, parseBody } from './content.ts';
@@ -12,6 +12,8 @@ import { NotSimulated } from './not-simulated.ts';
 import type { Route, Router, ServiceAnswer, ServiceRequest } from './routes.ts';
 import { Webhooks } from './webhooks.ts';
 import type { WebhookHeaders } from './webhooks.ts';
+import { recordObligation } from '../properties/audit/node-obligations.ts';
+import { warning } from '../../sim/property/obligations.ts';
 
 /** The reason why a mock service rejects a request. */
 export interface Refusal {
@@ -25,6 +27,8 @@ export interface ServiceDefinition<State> {
   readonly state: State;
   readonly router: Router<State>;
   readonly faults: readonly ServiceFault[];
+  /** Whether the routes are the user's, whose events are meant to arrive. Default: false. */
+  readonly expectsWebhooks?: boolean;
   readonly quota: { readonly requests: number; readonly per: Micros } | null;
   /** Returns the lower-case name of a route's idempotency key header, or null if it has none. */
   readonly keyHeader: (method: string, path: string) => string | null;
@@ -259,12 +263,21 @@ export class Service<State> {
       webhook: (event, url) => {
         const to = url ?? this.definition.webhooks;
         if (to !== null) this.webhooks.add(to, event);
+        else if (this.definition.expectsWebhooks === true) recordObligation(droppedWebhooks);
       },
     });
     if (!isRouteResponse(response))
       throw new TypeError(`the route for ${name} must return { status, headers, body }, not a promise`);
     return serializeResponse(response);
   }
+}
+
+function droppedWebhooks(node: string): ObligationResult {
+  return warning(
+    `the webhooks of ${node}`,
+    'are dropped, because they have no URL',
+    "Give the mock the option 'webhooks'.",
+  );
 }
 
 /** Calls a route handler, and ends the run if the request has an unimplemented parameter. */

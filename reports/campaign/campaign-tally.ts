@@ -33,6 +33,7 @@ import { NO_TOTALS, addTotals, totalsOf, withSeed } from './run-totals.ts';
 import type { RunTotals } from './run-totals.ts';
 import { campaignResult } from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
+import { withUnmetObligations, withoutMetObligations } from './obligation-effects.ts';
 
 /** The data of one run that is added to a campaign's tally. */
 export interface TalliedRun extends RunEvidence {
@@ -277,8 +278,10 @@ export class CampaignTally {
 
   /** Summarises the runs so far. `realMs` is the wall-clock time since the campaign started. */
   summary(realMs: number, end: CampaignEnd = 'ended'): CampaignSummary {
-    const properties = this.byProperty.results(this.frame);
     const { evidence } = this.evidence;
+    // Another shard may meet what this one has not.
+    const obligations = this.frame.isPart === true ? [] : evidence.obligations;
+    const properties = withUnmetObligations(this.byProperty.results(this.frame), obligations);
     const vacuous = end === 'ended' && this.failed.count === 0 ? nothingTested(evidence) : [];
     const seconds = Math.max(realMs, 0.001) / 1000;
     const { scenario, from, to } = this.frame;
@@ -298,7 +301,7 @@ export class CampaignTally {
       end,
       vacuous,
       evidence,
-      attention: this.attention,
+      attention: withoutMetObligations(this.attention, evidence.obligations),
       properties,
       kinds: this.failed.kinds(),
       ...(this.frame.isPart === true && ({ isShard: true } as const)),

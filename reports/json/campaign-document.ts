@@ -32,6 +32,8 @@ export interface CampaignDocument extends Partial<RunTotals> {
   readonly seeds: { readonly from: number; readonly to: number; readonly done: number };
   /** The verdict over the seeds that have run, or `interrupted` if none has. It is `incomplete` only if completeness is required. */
   readonly verdict: Outcome;
+  /** The word at the head of the report, whether or not completeness is required. */
+  readonly outcome: Outcome;
   /** Whether all seeds have run, something was tested, and every check was decided. */
   readonly complete: boolean;
   /** A description of each undecided check. Absent if there is none. */
@@ -161,6 +163,7 @@ export function campaignDocument(summary: CampaignSummary, requiresComplete = fa
     scenario: summary.scenario,
     seeds: { from: summary.seeds.from, to: summary.seeds.to, done: summary.seeds.done },
     verdict: campaignResult(summary, requiresComplete),
+    outcome: campaignVerdict(summary).outcome,
     complete: campaignVerdict(summary).isComplete,
     ...undecidedField(campaignVerdict(summary)),
     ...(summary.end === 'ended' ? {} : { end: summary.end }),

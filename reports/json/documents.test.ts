@@ -33,7 +33,7 @@ describe('the JSON of a run', () => {
   it('has no optional field without a value', () => {
     const document = runDocument(passedReport);
     expect(Object.keys(document).join(' ')).toBe(
-      'schema scenario seed verdict complete virtualMs events hash nodes checklist properties measures plan files',
+      'schema scenario seed verdict outcome complete virtualMs events hash nodes checklist properties measures plan files',
     );
     expect(document.virtualMs).toBe(330_000);
     expect(document.plan).toStrictEqual({ faults: 1 });
@@ -141,7 +141,7 @@ describe('the JSON of a campaign', () => {
   it('has no optional field without a value', () => {
     const document = campaignDocument(summaryOf({}));
     expect(Object.keys(document).join(' ')).toBe(
-      'schema scenario seeds verdict complete hash eventsPerSecond virtualPerReal checklist properties failures measures',
+      'schema scenario seeds verdict outcome complete hash eventsPerSecond virtualPerReal checklist properties failures measures',
     );
     expect(document).toMatchObject({ eventsPerSecond: 116_049, virtualPerReal: 47.1 });
     expect(document.properties[0]).toStrictEqual({ ...passedResult.properties[0], runs: 1 });

@@ -29,6 +29,8 @@ export interface RunDocument extends Partial<RunTotals> {
   readonly seed: Seed;
   /** It is `passed` or `violated`, unless completeness is required. */
   readonly verdict: Outcome;
+  /** The word at the head of the report, whether or not completeness is required. */
+  readonly outcome: Outcome;
   /** Whether something was tested, and every check was decided. */
   readonly complete: boolean;
   /** A description of each undecided check. Absent if there is none. */
@@ -149,6 +151,7 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     scenario: report.scenario,
     seed: report.seed,
     verdict: requiresComplete ? resultOf(verdict, true) : result.verdict,
+    outcome: verdict.outcome,
     complete: verdict.isComplete,
     ...undecidedField(verdict),
     virtualMs: result.virtualMicros / 1000,

@@ -14,6 +14,8 @@ export interface SearchReport {
   readonly scenario: string;
   readonly seed: Seed;
   readonly bounds: Required<SearchBounds>;
+  /** Set if the system states that its network keeps the order of messages, which a search does not. */
+  readonly ignoresOrder?: boolean;
   /** Whether the system's `explore.within` excludes some states from the search. */
   readonly isNarrowed: boolean;
   /**
@@ -73,6 +75,7 @@ export function searchDocument(report: SearchReport): object {
         : ending === 'complete'
           ? ending
           : 'incomplete',
+    outcome: searchVerdict(report).outcome,
     complete: searchVerdict(report).isComplete,
     scenario,
     seed,
@@ -105,8 +108,8 @@ export function searchDocument(report: SearchReport): object {
   };
 }
 
-/** The verdict of a search. It is vacuous if an invariant had nothing to check, and incomplete if orders are left. */
-export function searchVerdict({ progress, failedSeed, ending }: SearchReport): Verdict {
+/** The verdict of a search. It is vacuous if an invariant had nothing to check, and incomplete if orders or properties are left. */
+export function searchVerdict({ progress, failedSeed, ending, unchecked }: SearchReport): Verdict {
   const isViolated = progress.found !== null || failedSeed !== null;
   const orders = {
     id: 'every order',
@@ -116,7 +119,10 @@ export function searchVerdict({ progress, failedSeed, ending }: SearchReport): V
     isRequired: false,
   };
   return verdictOf({
-    claims: [orders],
+    claims: [
+      orders,
+      ...unchecked.map((id) => ({ id, held: 0, violated: 0, undecided: 1, isRequired: false })),
+    ],
     untested: progress.neverExercised.map((id) => `${id} had nothing to check`),
     isCutShort: ending === 'interrupted',
     isSample: false,

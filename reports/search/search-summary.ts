@@ -15,6 +15,9 @@ const ONE_TIMING =
 /** The maximum number of names per list in the terminal. `--json` has all of them. */
 const MAX_NAMES = 12;
 
+const REORDERS =
+  "a search reorders messages, although the system states order: 'fifo'; if this path relies on that, only seeds can test the system";
+
 /** Formats the result of a search for the terminal. The first line alone gives the verdict. */
 export function searchSummary(report: SearchReport, paint: Paint): string[] {
   const { failure, progress, scenario } = report;
@@ -72,7 +75,7 @@ function verdictOf(report: SearchReport, paint: Paint): string {
   if (failedSeed !== null)
     return `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(failedSeed.property)}  ${scenario}, found by a seed, not by the search`;
   const ink =
-    neverExercised.length > 0 || neverReachedOf(report).length > 0 || ending !== 'complete'
+    neverExercised.length > 0 || neverReachedOf(report).length > 0 || !searchVerdict(report).isComplete
       ? paint.yellow
       : paint.green;
   const title = (text: string): string => paint.bold(ink(text));
@@ -80,7 +83,7 @@ function verdictOf(report: SearchReport, paint: Paint): string {
   if (ending === 'complete') {
     const bounds = reachedBoundsOf(report);
     const scope = bounds === '' ? ', and no bound reached' : ` with ${bounds}`;
-    return `${title(isVacuous ? 'VACUOUS' : 'COMPLETE')}  ${scenario}: ${formatCount(states, 'state')}, nothing found${scope}`;
+    return `${title(isVacuous ? 'VACUOUS' : report.unchecked.length > 0 ? 'INCOMPLETE' : 'COMPLETE')}  ${scenario}: ${formatCount(states, 'state')}, nothing found${scope}`;
   }
   const reach = states <= 1 && walks > 0 ? `in ${formatCount(walks, 'walk')}` : `up to depth ${depth}`;
   return `${title(isVacuous ? 'VACUOUS' : 'INCOMPLETE')}  ${scenario}: nothing found ${reach}`;
@@ -107,6 +110,7 @@ function factsOf(report: SearchReport): (readonly [string, string[]])[] {
       'bounds',
       formatBounds(report.bounds) + (report.isNarrowed ? "; only states within the system's limits" : ''),
     ],
+    ['network', report.ignoresOrder === true && report.failure !== null ? REORDERS : ''],
     ['limit hit', isComplete || report.failure !== null ? '' : reachedBoundsOf(report)],
     ...neverReachedOf(report).map((text, at) => [at === 0 ? 'unreached' : '', text] as const),
     ['clocks', readsClocks(report) && report.failure === null ? ONE_TIMING : ''],

@@ -119,9 +119,18 @@ function configurationClaims(
 }
 
 /** Returns the claims of the obligations that no run has met. Other shards may meet what one has not. */
-function obligationClaims({ evidence, isShard }: JudgedCampaign): readonly Claim[] {
+function obligationClaims({ evidence, isShard, seeds, kinds, properties }: JudgedCampaign): readonly Claim[] {
+  const isWhole = seeds.done > 1 && kinds.length === 0;
+  const undecided = properties.flatMap(({ id, undecidedRuns }) => (undecidedRuns === undefined ? [] : [id]));
   return (evidence?.obligations ?? [])
-    .filter(({ isMet, isFinal }) => !isMet && (isFinal === true || isShard !== true))
+    .filter(
+      ({ isMet, isFinal, isWarning }) =>
+        !isMet && isWarning !== true && (isFinal === true || isShard !== true),
+    )
+    .filter(
+      ({ needsCampaign, property = '' }) =>
+        (isWhole || needsCampaign !== true) && !undecided.includes(property),
+    )
     .map(({ id, reason, remedy, isRequired = false }) => ({
       id,
       held: 0,

@@ -246,7 +246,7 @@ function savedProgress(
   return null;
 }
 
-/** Rejects `--until-covered` for a scenario without coverage goals, since that campaign would never end. */
+/** Rejects `--until-reached` for a scenario without coverage goals, since that campaign would never end. */
 function expectSomethingToCover(
   { untilCovered, scenario }: CampaignRequest,
   { coverage }: CampaignTally,
@@ -254,7 +254,7 @@ function expectSomethingToCover(
   if (!untilCovered || coverage.wanted > 0) return;
   throw new CommandError(
     'usage',
-    `--until-covered: ${scenario} has no required property and no coverage state`,
+    `--until-reached: ${scenario} has no required property and no coverage state`,
   );
 }
 

@@ -72,6 +72,7 @@ export async function explore(
     memoryBytes: request.memoryBytes,
     ...outcome,
     isNarrowed: subject.defaults.within !== undefined,
+    ...(subject.statesFifo === true && { ignoresOrder: true }),
     checked,
     failedSeed: failed,
     neverReached:

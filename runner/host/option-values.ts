@@ -1,14 +1,6 @@
 import type { Micros } from '../../sim/index.ts';
 import { CommandError } from './command-error.ts';
-
-/** Microseconds in each unit that a duration may be written in. */
-const UNITS: Readonly<Record<string, number>> = {
-  us: 1,
-  ms: 1_000,
-  s: 1_000_000,
-  m: 60_000_000,
-  h: 3_600_000_000,
-};
+import { readDuration } from '../../sim/index.ts';
 
 /**
  * Matches leading and trailing white space and invisible characters, such as the carriage return in a list
@@ -23,10 +15,8 @@ export function trimInvisible(text: string): string {
 
 /** Parses a duration option, such as `90s`, into microseconds. */
 export function durationValue(option: string, text: string): Micros {
-  const match = /^(\d+(?:\.\d+)?)([a-zµ]+)$/i.exec(trimInvisible(text));
-  const unit = UNITS[match?.[2] ?? ''];
-  const micros = unit === undefined ? NaN : Math.round(Number(match?.[1]) * unit);
-  if (Number.isNaN(micros)) {
+  const micros = readDuration(trimInvisible(text));
+  if (micros === null) {
     throw new CommandError(
       'usage',
       `${option} takes a duration with its unit, such as 500ms, 90s, 10m or 2h, not '${text}'`,

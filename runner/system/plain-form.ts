@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import {
   BUILT_IN,
@@ -30,6 +30,8 @@ import { keepsStated } from './keeps-stated.ts';
 import { inputOf, objectivesIn, withAllGenerated, scenarioOf } from './scenario-input.ts';
 import { generates, jsonSchemaOf, parseSystemScenario, printSystemScenario } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
+import { WHOLE_DEFINITION } from '../../sim/property/obligations.ts';
+import { scenarioScope } from './scenario-scope.ts';
 
 /**
  * Returns the scenario form of an ordinary user's system: the keys that every system has, plus its own
@@ -98,6 +100,7 @@ export function plainForm(
         .map(({ id }) => id)
         .filter((id) => !notRequired.has(id));
     },
+    scopeOf: (scenario) => (scenario === plainest ? WHOLE_DEFINITION : scenarioScope(scenario, system)),
     inputOf(scenario, seed, { durationMicros }, quick = false) {
       const chaos = durationMicros ?? undefined;
       if (scenario === plainest) return generatedInput(loaded, seed, chaos, quick);

@@ -85,10 +85,14 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
   const random = streams(seed);
   const drawn = (key: string, ends: Range | undefined, kind?: 'share'): number =>
     ends === undefined ? 0 : drawnFrom(ends, random.stream(`generate/scenario/${key}`), kind);
-  const chaos = drawn('duration', scenario.duration) || SCENARIO_DEFAULTS.duration;
   const objectives = objectivesIn(scenario, system);
   const isGenerated = generate.length > 0 || system.settings !== undefined;
   const generatesAll = generate.includes(ALL);
+  // The times of listed items may need the default lengths of a scenario.
+  const hasSystemSpan =
+    generatesAll && faults.length + requests.length + (scenario.operations?.length ?? 0) === 0;
+  const chaos =
+    drawn('duration', scenario.duration) || (hasSystemSpan ? undefined : SCENARIO_DEFAULTS.duration);
   const stated = statedIn(withSettings, system);
   const generateInput = (): SystemInput =>
     generatesAll ? system.generate(seed, chaos, stated) : generateForFile(system, seed, chaos, stated);
@@ -135,8 +139,10 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
       ),
     },
     span: {
-      chaos: (whole?.span.chaos ?? chaos) + extraDurationOf(scenario, system),
-      recovery: scenario.recovery ?? SCENARIO_DEFAULTS.recovery,
+      ...(hasSystemSpan && scenario.recovery === undefined ? whole?.span : undefined),
+      chaos: (whole?.span.chaos ?? chaos ?? SCENARIO_DEFAULTS.duration) + extraDurationOf(scenario, system),
+      recovery:
+        scenario.recovery ?? (hasSystemSpan ? whole?.span.recovery : undefined) ?? SCENARIO_DEFAULTS.recovery,
       ...ifDefined('maxRecovery', scenario.maxRecovery),
       ...ifDefined('maxClockJump', scenario.maxClockJump),
     },

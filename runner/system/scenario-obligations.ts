@@ -16,7 +16,8 @@ export interface ScenarioObligations {
 
 /**
  * Derives the obligations from what the user has written: properties, objectives, faults and a configuration. Every
- * command and gate gets them from here. `checked` has the properties that the runs check.
+ * command and gate gets them from here. `checked` has the properties that the runs check. A substitute for the default
+ * scenario is complete only if it exercises what the default does.
  */
 export function scenarioObligations(
   scenario: CommonScenario,
@@ -24,6 +25,7 @@ export function scenarioObligations(
   changes: ScenarioChanges,
   form: AnyForm,
   checked: readonly PropertyInfo[],
+  isSubstitute = false,
 ): ScenarioObligations {
   const { config, keys = [], properties: named, requiresComplete = false } = changes;
   const infos = form.required(scenario, named).flatMap((id) => checked.find((each) => each.id === id) ?? []);
@@ -41,14 +43,21 @@ export function scenarioObligations(
   // The list of a built-in scenario is what its campaigns reach, which nobody has asked of a single seed.
   const ofOneRun = isOwn('exercise') || requiresComplete ? required : byOptions;
   const expected = idsOf(
-    ({ id, tier }) => config !== null && tier === 'documented' && !ofOneRun.includes(id),
+    ({ id, tier }) =>
+      (config !== null || (isSubstitute && requiresComplete)) &&
+      tier === 'documented' &&
+      !ofOneRun.includes(id),
   );
   const stated = isOwn('faults') ? listed(scenario, 'faults', 'fault') : new Set();
   const operations = listed(scenario, 'operations', 'body');
+  const scope = form.scopeOf?.(scenario);
+  // What a gate draws can replace the system's faults.
+  const definition = scope && source === 'drawn' ? { ...scope, generatesFaults: false } : scope;
   return {
     required,
     ofRun: ({ plan }) => ({
       required: ofOneRun,
+      ...(definition && { definition }),
       ...(expected.length > 0 && { expected }),
       ...(source === 'drawn' && { faults: 'some' }),
       ...(stated.size > 0 && {

@@ -1,6 +1,6 @@
 import { isMap } from 'yaml';
 import type { Document, Node } from 'yaml';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import type { AdjustedSetting, AnyForm, CommonScenario, ScenarioChoices } from '../../sim/index.ts';
 import type { KeyAdvice } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';

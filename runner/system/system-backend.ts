@@ -151,6 +151,7 @@ export function openSystem(
     { ...changes, properties: choice?.required ?? null },
     form,
     properties,
+    named.substitute !== undefined,
   );
   // An option changes only the keys that it names.
   const isNetworkPartial =

@@ -43,6 +43,7 @@ import { locateLoop } from '../run/endless-steps.ts';
 import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
+import { withAudit } from '../../sim/results/audit.ts';
 
 /** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
@@ -194,8 +195,9 @@ export function observerOf(
     ...(system.programs === undefined ? [] : programSupportOf(loaded).observers(isHandWritten)),
     ...(system.observe === undefined ? [] : [system.observe(input, whole)]),
   ];
+  const audit = obligations?.definition && system.audit?.(input, obligations.definition);
   return {
-    watches: observers.flatMap(({ watches }) => watches),
+    watches: [...observers.flatMap(({ watches }) => watches), ...(audit?.watches ?? [])],
     findings(result) {
       const reached = probes?.reached();
       const found = observers.map((observer) => observer.findings(result));
@@ -209,7 +211,7 @@ export function observerOf(
         ...found.flatMap((each) => each.obligations ?? []),
         ...(system.obligations?.(input, result) ?? []),
       ];
-      return Object.assign(
+      const all = Object.assign(
         { latency: input.profile.network.latency, duration: input.span.chaos },
         input.features && { features: input.features },
         ...found,
@@ -218,6 +220,7 @@ export function observerOf(
         findings.length > 0 && { findings },
         counts.length > 0 && { counts: Object.assign({}, ...counts) as RunCounts },
       ) as RunFindings;
+      return audit === undefined ? all : withAudit(all, audit, result);
     },
   };
 }

@@ -88,13 +88,9 @@ function discoverySchema(form: ValueSchemas) {
       optional(
         'dns',
         listOf(address, 'addresses', { max: 5, distinct: true }),
-        'DNS resolvers that are queried next. No effect in a simulation: its services are in discovery of the scenario.',
+        'No effect: a real controller contacts only its seeds, and a simulation has its DNS resolvers in discovery of the scenario.',
       ),
-      optional(
-        'registries',
-        listOf(address, 'addresses', { max: 5, distinct: true }),
-        'Registries that are queried next, and told where this controller is. No effect in a simulation, as dns.',
-      ),
+      optional('registries', listOf(address, 'addresses', { max: 5, distinct: true }), 'No effect, as dns.'),
       optional(
         'retry',
         record('the waits between two attempts: { min, max }', fieldsIn('discovery.retry', form)),

@@ -24,6 +24,11 @@ export function noteIgnoredKeys(root: Node, top: YamlLocation): void {
         .key('cluster')
         .ignore(found.key, `OpenZiti ignores ${name}: it reads ctrl.options.advertiseAddress`);
   }
+  for (const name of ['dns', 'registries']) {
+    const found = keyIn(keyIn(root, 'discovery')?.value, name);
+    if (found !== undefined)
+      top.key('discovery').ignore(found.key, `${name} has no effect: a controller contacts only its seeds`);
+  }
   for (const section of ['cluster', 'raft']) {
     for (const [name, right] of Object.entries(MISTAKEN)) {
       const found = keyIn(keyIn(root, section)?.value, name);

@@ -1,6 +1,6 @@
 import { isMap, isNode, isScalar, isSeq } from 'yaml';
 import type { Node } from 'yaml';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import type { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import { nearestAddress, SCHEMES } from './address-schema.ts';
 import { goDuration, goValueOf } from './go-value.ts';

@@ -3,7 +3,7 @@ import type { Node } from 'yaml';
 import { PEER, formatDuration, isParticipant, nodesOfFault, objectiveProperties } from '../../sim/index.ts';
 import type { PropertyInfo } from '../../sim/index.ts';
 import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import { YamlLocation } from '../../sim/format/yaml/yaml-location.ts';
 import type { NameReference } from '../../sim/format/yaml/yaml-location.ts';
 import { UNREADABLE } from '../../sim/format/yaml/schema.ts';

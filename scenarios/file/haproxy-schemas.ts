@@ -1,5 +1,5 @@
 import { HOUR, MILLISECOND } from '../../sim/index.ts';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import { writtenText } from '../../sim/format/yaml/yaml-location.ts';
 import { durationRange } from '../../sim/format/yaml/quantity.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';

@@ -1,4 +1,4 @@
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import { quoted } from './diagnostics.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import { FLAGS, OPTIONS_WITH_VALUE } from './keywords.ts';

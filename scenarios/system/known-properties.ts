@@ -1,4 +1,4 @@
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import { BUILT_IN, objectiveProperties, withHeadlines, worldFidelity } from '../../sim/index.ts';
 import type { Objectives, PropertyInfo, WorldProfile } from '../../sim/index.ts';
 import { DEFAULTS } from '../file/defaults.ts';

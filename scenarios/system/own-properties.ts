@@ -1,4 +1,4 @@
-import { SpecError, objectiveProperties, withKnownHooks } from '../../sim/index.ts';
+import { SpecError, objectiveProperties, withKnownHooks, microsOf } from '../../sim/index.ts';
 import type {
   DefinedSystem,
   FaultPlan,
@@ -9,6 +9,7 @@ import type {
   RunSpec,
   StateView,
   TimedRequest,
+  Duration,
 } from '../../sim/index.ts';
 import type { ControllerState } from '../../core/controller/index.ts';
 import { exactRange } from '../configuration/defaults.ts';
@@ -42,8 +43,8 @@ export interface PlannedRun {
   readonly nodes: number;
   /** The number of further controllers with blank disks, which a `start` fault powers on. Default: 0. */
   readonly spares?: number;
-  /** Duration of fault injection, in microseconds. The scenario's recovery follows. */
-  readonly duration: Micros;
+  /** Duration of fault injection, as text or in microseconds. The scenario's recovery follows. */
+  readonly duration: Micros | Duration;
   /** The faults, instead of the scenario's. The body of each request is an `OperatorAction`. */
   readonly plan: FaultPlan;
 }
@@ -142,7 +143,7 @@ export function plannedScenario(
     ...withSetting(base, ['chaos'], undefined),
     seed,
     cluster: { ...base.cluster, nodes: exactRange(nodes), spares: exactRange(spares) },
-    duration: exactRange(duration),
+    duration: exactRange(microsOf('duration', duration)),
     faults: actionsOf(plan),
   };
 }
@@ -159,7 +160,8 @@ export function actionsOf({ faults, requests }: FaultPlan): readonly ScenarioAct
 }
 
 function plannedInput(base: Scenario, run: PlannedRun): GeneratedRun {
-  const { seed, nodes, duration } = run;
+  const { seed, nodes } = run;
+  const duration = microsOf('duration', run.duration);
   const input = generateRun(plannedScenario(base, run), seed, { nodes, duration });
   const [skipped] = input.plan.skipped ?? [];
   if (skipped === undefined) return input;

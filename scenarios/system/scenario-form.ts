@@ -27,7 +27,7 @@ import { configurationOf, runInputOf } from '../trace/run-input.ts';
 import { configurationFiles } from './configuration-files.ts';
 import { reviewConfiguration } from './review-configuration.ts';
 import { VOCABULARY, propertiesOf, subjectOf, validatePropertyIds } from './known-properties.ts';
-import { closestMatch } from '../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../sim/values/closest-match.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
 import { requiredBy } from '../file/exercise.ts';

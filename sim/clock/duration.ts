@@ -43,6 +43,59 @@ export const DURATION_PATTERN = '\\+?((\\d+(\\.\\d*)?|\\.\\d+)(h|ms|m|s|us|Âµs|Î
  * and for a duration that is negative, finer than a microsecond or longer than {@link LONGEST_DURATION}.
  */
 export function parseDuration(text: string): Micros | null {
+  const scaled = scaledSumOf(text);
+  if (scaled === null || scaled % SCALED_MICRO !== 0n) return null;
+  const micros = Number(scaled / SCALED_MICRO);
+  return micros > LONGEST_DURATION ? null : micros;
+}
+
+/** A duration as text, with the units `h`, `m` or `min`, `s`, `ms` and `us`: `'500ms'`, `'90s'`, `'1m'`, `'1m30s'`. */
+export type Duration =
+  | `${number}${'us' | 'ms' | 's' | 'm' | 'min' | 'h'}`
+  | `${number}${'m' | 'min'}${number}s`
+  | `${number}h${number}${'m' | 'min'}`;
+
+/**
+ * Parses the text of any option or argument that is a duration, and rounds it to microseconds. Beside Go's notation, it
+ * accepts `min` and spaces. Returns null for any other value, including a number.
+ */
+export function readDuration(text: unknown): Micros | null {
+  if (typeof text !== 'string') return null;
+  const scaled = scaledSumOf(text.replace(/(?<!\d)\s+|\s+(?![\d.])/g, '').replace('min', 'm'));
+  const micros = scaled === null ? NaN : Number((scaled + SCALED_MICRO / 2n) / SCALED_MICRO);
+  return Number.isSafeInteger(micros) ? micros : null;
+}
+
+/** Reads a text or a whole number of microseconds. Returns null unless it is from `min` to {@link LONGEST_DURATION}. */
+export function durationOf(value: unknown, min: Micros = 1): Micros | null {
+  const micros = typeof value === 'number' ? value : (readDuration(value) ?? NaN);
+  return Number.isSafeInteger(micros) && micros >= min && micros <= LONGEST_DURATION ? micros : null;
+}
+
+/**
+ * Returns the microseconds of an option that takes only text.
+ *
+ * @throws {TypeError} that names the option, unless the text is a duration of at least `min`
+ */
+export function microsOfText(option: string, text: unknown, min: Micros = 0): Micros {
+  const micros = readDuration(text);
+  if (micros !== null && micros >= min) return micros;
+  const limit = min === 0 ? '' : min === 1 ? ' above zero,' : ` of at least ${formatDuration(min)},`;
+  const found = typeof text === 'string' ? `'${text}'` : String(text);
+  throw new TypeError(`${option} must be a duration${limit} such as '500ms', '90s' or '2m', and is ${found}`);
+}
+
+/**
+ * Returns the microseconds of an option that takes text, or a number in the given unit.
+ *
+ * @throws {TypeError} that names the option, if the value is neither
+ */
+export function microsOf(option: string, value: unknown, unit: Micros = 1): Micros {
+  return typeof value === 'number' ? value * unit : microsOfText(option, value);
+}
+
+/** Sums the components of a duration in Go's notation. Returns null if the text is invalid or negative. */
+function scaledSumOf(text: string): bigint | null {
   if (text.length > MAX_TEXT_LENGTH) return null;
   const negative = text.startsWith('-');
   let rest = /^[+-]/.test(text) ? text.slice(1) : text;
@@ -57,10 +110,7 @@ export function parseDuration(text: string): Micros | null {
     scaled += BigInt(whole + fraction.padEnd(MAX_TEXT_LENGTH, '0')) * (UNITS[name] ?? missing('unit'));
     rest = rest.slice(piece.length);
   }
-  if (scaled % SCALED_MICRO !== 0n) return null;
-  const micros = scaled / SCALED_MICRO;
-  if (micros > BigInt(LONGEST_DURATION) || (negative && micros > 0n)) return null;
-  return Number(micros);
+  return negative && scaled > 0n ? null : scaled;
 }
 
 /** Formats microseconds in Go's notation: `1m30s`, `1.5s`, `200ms`, `1.25ms`, `500us`, `0s`. */

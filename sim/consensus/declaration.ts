@@ -3,6 +3,8 @@ import type { Micros } from '../clock/micros.ts';
 import { entriesAsWritten } from '../values/as-written.ts';
 import { MEMBERSHIP_CHANGES, OPERATION_KINDS } from './operations.ts';
 import type { ConsensusOperations, OperationKind } from './operations.ts';
+import { durationOf } from '../clock/duration.ts';
+import type { Duration } from '../clock/duration.ts';
 
 /** A member's state, as `world.state(name)` gives it. Annotate the parameter to have TypeScript check it. */
 type MemberState = ReturnType<typeof JSON.parse>;
@@ -58,10 +60,10 @@ export interface Consensus {
     state: MemberState,
   ): { readonly voters: Names; readonly learners?: Names; readonly oldVoters?: Names } | null | undefined;
   /**
-   * The time without a leader after which a member starts an election, in microseconds. It paces the operations, and
-   * shortens the limits of waits. Default: a wait fails after 3 minutes.
+   * The time without a leader after which a member starts an election. It paces the operations, and shortens the limits
+   * of waits. A number is in microseconds. Default: a wait fails after 3 minutes.
    */
-  readonly electionTimeout?: Micros;
+  readonly electionTimeout?: Micros | Duration;
   /**
    * Returns the body of a request with which a leader commits a new entry. `serial` is unique within a run. Default: the
    * write of `linearizableStore`, or else the `requests` that all members have.
@@ -70,6 +72,9 @@ export interface Consensus {
   /** The operations with which seeds change the cluster. Default: none. */
   readonly operations?: ConsensusOperations;
 }
+
+/** A declaration whose election timeout has been parsed. */
+export type ParsedConsensus = Consensus & { readonly electionTimeout?: Micros };
 
 /** The fields that read a member's state. */
 export type Reading = Exclude<keyof Consensus, (typeof OTHER_FIELDS)[number]>;
@@ -111,8 +116,8 @@ export function validateConsensus(declared: unknown): string | null {
     if (given.get(name) !== undefined && given.get('applied') === undefined)
       return `consensus.${name} needs consensus.applied, which shows the entries that are committed`;
   const { electionTimeout = MIN_TIMEOUT, write, operations = {}, configuration } = declared as Consensus;
-  if (!Number.isInteger(electionTimeout) || electionTimeout < MIN_TIMEOUT || electionTimeout > MAX_TIMEOUT)
-    return 'consensus.electionTimeout must be from 10 ms to 10 min, in microseconds, such as 300 * MILLISECOND';
+  if ((durationOf(electionTimeout, MIN_TIMEOUT) ?? Infinity) > MAX_TIMEOUT)
+    return "consensus.electionTimeout must be from 10 ms to 10 min, such as '300ms'; a number is in microseconds";
   if (write !== undefined && typeof write !== 'function')
     return "consensus.write must be a function that returns a request, such as (serial) => ({ call: 'append', with: [serial] })";
   return validateOperations(operations, configuration !== undefined);

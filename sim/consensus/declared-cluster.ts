@@ -10,7 +10,7 @@ import { isSettling } from '../world/spec/settling-process.ts';
 import type { NodeSpec, System } from '../world/spec/system.ts';
 import { ClusterAcceptance } from './acceptance/cluster-acceptance.ts';
 import { withoutFaultSteps } from './acceptance/steps.ts';
-import type { Consensus } from './declaration.ts';
+import type { ParsedConsensus } from './declaration.ts';
 import { formatConfiguration } from './members/configuration.ts';
 import { MemberReader } from './members/member-reader.ts';
 import { ObservedCluster } from './members/observed-cluster.ts';
@@ -49,7 +49,7 @@ export class DeclaredCluster {
   private readonly observed = new WeakMap<WorldView<ProcessTypes>, ObservedCluster>();
 
   /** @throws {TypeError} if no node can be a member */
-  constructor(declared: Consensus, surroundings: Surroundings) {
+  constructor(declared: ParsedConsensus, surroundings: Surroundings) {
     const { nodes } = surroundings;
     this.names = nodes.map(({ name }) => name);
     const members = nodes.flatMap((node, index) => (isMember(node) ? [index] : []));

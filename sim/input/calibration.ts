@@ -53,5 +53,5 @@ export interface WriteGap {
   readonly times: number;
 }
 
-/** An alias of {@link ProgramProfile}, kept for compatibility. */
+/** @deprecated Use `ProgramProfile`, which is the same. */
 export type ProgramHabits = ProgramProfile;

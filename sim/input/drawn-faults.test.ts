@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { FAULT_KINDS } from '../faults/fault-table.ts';
-import { drawnFaults, hasPowerOutages, serviceFaults } from './drawn-faults.ts';
+import { drawnFaults, hasPattern, serviceFaults } from './drawn-faults.ts';
 import type { StatedFaults } from './drawn-faults.ts';
 
 it.each<[StatedFaults, string, string, boolean]>([
@@ -18,7 +18,7 @@ it.each<[StatedFaults, string, string, boolean]>([
 ])('derives the faults of programs and of services from %j', (stated, ofPrograms, ofServices, hasOutages) => {
   expect(serviceFaults(stated, false).join(' ')).toEqual(ofPrograms);
   expect(serviceFaults(stated, true).join(' ')).toEqual(ofServices);
-  expect(hasPowerOutages(stated)).toEqual(hasOutages);
+  expect(hasPattern(stated, 'powerOutage')).toEqual(hasOutages);
 });
 
 it('leaves out the kinds that other generators draw, and adds those that options imply', () => {

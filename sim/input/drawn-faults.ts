@@ -1,6 +1,7 @@
 import type { FaultKey } from '../faults/descriptor/fault-key.ts';
 import { FAULT_KEYS, FAULT_KINDS } from '../faults/fault-table.ts';
 import type { FaultLimits } from '../world/spec/fault-limits.ts';
+import { entriesAsWritten } from '../values/as-written.ts';
 
 /**
  * An entry of a system's option `faults`: a kind of fault, or one of two ways to aim faults. `clientCrash` crashes a node of
@@ -12,10 +13,28 @@ export type FaultOption = FaultKey | 'clientCrash' | 'startup';
 /**
  * A {@link FaultOption}, or a pattern of faults. `powerOutage` cuts the power of several machines with disks,
  * `restartAll` ends all instances of one program, and `pauseInCallback` pauses a Node program between two clock reads.
+ * `longOutage` takes a dependency down for up to six minutes, and `overload` pauses a server under a burst of requests.
  */
-export type StatedFault = FaultOption | 'powerOutage' | 'restartAll' | 'pauseInCallback';
+export type StatedFault = FaultOption | Pattern;
 
-const PATTERNS = ['powerOutage', 'restartAll', 'pauseInCallback'] as const;
+/** A pattern of faults. */
+export type Pattern = 'powerOutage' | 'restartAll' | 'pauseInCallback' | 'longOutage' | 'overload';
+
+/** Each pattern is a default, unless the system excludes it or one of the kinds that it is made of. */
+const PARTS_OF_PATTERNS: Readonly<Record<Pattern, readonly FaultOption[]>> = {
+  powerOutage: ['crash'],
+  restartAll: ['crash', 'kill'],
+  pauseInCallback: ['pause'],
+  // Without kills, it isolates the dependency.
+  longOutage: [],
+  overload: ['pause'],
+};
+
+const PATTERNS = entriesAsWritten(PARTS_OF_PATTERNS).map(([name]) => name as Pattern);
+
+function isPattern(kind: StatedFault): kind is Pattern {
+  return Object.hasOwn(PARTS_OF_PATTERNS, kind);
+}
 
 /** Every {@link StatedFault}, the default kinds first. */
 export const FAULT_OPTIONS: readonly StatedFault[] = [
@@ -71,25 +90,10 @@ export function namesFault(stated: StatedFaults = {}, kind: StatedFault): boolea
   return also.includes(kind) && !except.includes(kind);
 }
 
-/** Whether generated runs may have power outages. They are a default wherever crashes are. */
-export function hasPowerOutages(stated: StatedFaults = {}): boolean {
-  const isExcluded =
-    isList(stated) || stated.except?.some((kind) => kind === 'crash' || kind === 'powerOutage') === true;
-  return !isExcluded || namesFault(stated, 'powerOutage');
-}
-
-/** Whether generated runs may restart all instances of a program together. That is a default wherever kills are. */
-export function hasRestartsOfAll(stated: StatedFaults = {}): boolean {
-  const isExcluded =
-    isList(stated) || stated.except?.some((kind) => ['crash', 'kill', 'restartAll'].includes(kind)) === true;
-  return !isExcluded || namesFault(stated, 'restartAll');
-}
-
-/** Whether generated runs may pause a program within a callback. That is a default wherever pauses are. */
-export function hasPausesInCallbacks(stated: StatedFaults = {}): boolean {
-  const isExcluded =
-    isList(stated) || stated.except?.some((kind) => kind === 'pause' || kind === 'pauseInCallback') === true;
-  return !isExcluded || namesFault(stated, 'pauseInCallback');
+/** Whether generated runs may have a pattern of faults. */
+export function hasPattern(stated: StatedFaults = {}, pattern: Pattern): boolean {
+  const excludes = (kind: StatedFault): boolean => isList(stated) || stated.except?.includes(kind) === true;
+  return namesFault(stated, pattern) || ![pattern, ...PARTS_OF_PATTERNS[pattern]].some(excludes);
 }
 
 /** Returns the general kinds of fault that seeds draw from, without those that are specific to services. */
@@ -105,7 +109,7 @@ export function drawnFaults(
     : [...new Set([...FAULT_KINDS, ...also, ...forward])].filter((kind) => !except.includes(kind));
   const addsClients = clientsDown > 0 && ![...kinds, ...except].includes('clientCrash');
   const general = kinds
-    .filter((kind) => kind !== 'powerOutage' && kind !== 'restartAll' && kind !== 'pauseInCallback')
+    .filter((kind) => !isPattern(kind))
     .filter((kind) => !SERVICE_FAULTS.includes(kind) && !PROGRAM_FAULTS.includes(kind));
   return addsClients ? [...general, 'clientCrash'] : general;
 }

@@ -1,5 +1,7 @@
 import type { Stream } from '../random/stream.ts';
 import { entriesAsWritten } from '../values/as-written.ts';
+import { microsOf } from '../clock/duration.ts';
+import type { Duration } from '../clock/duration.ts';
 
 /** An inclusive range. */
 type Range = readonly [min: number, max: number];
@@ -42,7 +44,7 @@ export interface TextSetting extends SettingBase {
  * A custom key of a system's scenario files.
  *
  * ```ts
- * const lease: Setting = { kind: 'duration', default: 5 * SECOND, from: SECOND, summary: 'How long a lock is held.' };
+ * const replicas: Setting = { kind: 'count', default: 3, from: 1, summary: 'The number of replicas.' };
  * ```
  */
 export type Setting = NumberSetting | ChoiceSetting | FlagSetting | TextSetting;
@@ -50,14 +52,30 @@ export type Setting = NumberSetting | ChoiceSetting | FlagSetting | TextSetting;
 /** A system's settings by key. */
 export type Settings = Readonly<Record<string, Setting>>;
 
+/** A setting of the kind `duration`, whose times can also be text. */
+export interface DurationSetting extends SettingBase {
+  readonly kind: 'duration';
+  readonly default: Time | readonly [min: Time, max: Time];
+  readonly from?: Time;
+  readonly to?: Time;
+}
+
+type Time = number | Duration;
+
+/** {@link Settings} as a system declares them. */
+export type DeclaredSettings = Readonly<Record<string, Setting | DurationSetting>>;
+
 /** The value of each setting in one run. */
-export type SettingValues<S extends Settings = Settings> = {
+export type SettingValues<S extends DeclaredSettings = Settings> = {
   readonly [K in keyof S]: ValueOf<S[K]>;
 };
 
-type ValueOf<S extends Setting> = S extends { readonly kind: 'choice'; readonly of: readonly (infer W)[] }
+type ValueOf<S extends Setting | DurationSetting> = S extends {
+  readonly kind: 'choice';
+  readonly of: readonly (infer W)[];
+}
   ? W
-  : S extends NumberSetting
+  : S extends NumberSetting | DurationSetting
     ? number
     : S extends FlagSetting
       ? boolean
@@ -153,6 +171,26 @@ export function validateSettings(settings: unknown, taken: readonly string[]): s
     if (usual === undefined) return `settings.${name} must have a default`;
   }
   return null;
+}
+
+/**
+ * Returns valid settings with their durations in microseconds.
+ *
+ * @throws {TypeError} if a text is no duration
+ */
+export function parseSettings(declared: DeclaredSettings): Settings {
+  const parsed = entriesAsWritten(declared).map(([name, setting]): [string, Setting] => {
+    if (setting.kind !== 'duration') return [name, setting];
+    const { default: value, from, to, ...others } = setting;
+    const read = (time: Time): number => microsOf(`defineSystem: a time of settings.${name}`, time);
+    const limits = {
+      ...(from !== undefined && { from: read(from) }),
+      ...(to !== undefined && { to: read(to) }),
+    };
+    const usual = typeof value === 'object' ? ([read(value[0]), read(value[1])] as const) : read(value);
+    return [name, { ...others, ...limits, default: usual }];
+  });
+  return Object.fromEntries(parsed);
 }
 
 const KINDS: readonly Setting['kind'][] = ['count', 'duration', 'share', 'choice', 'flag', 'text'];

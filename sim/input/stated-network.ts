@@ -1,8 +1,9 @@
 import type { Micros } from '../clock/micros.ts';
 import type { MicrosRange } from '../plan/fault-plan.ts';
-import { durationOf, shareOf } from '../service/objectives.ts';
+import { shareOf } from '../service/objectives.ts';
 import { entriesAsWritten } from '../values/as-written.ts';
 import type { NetworkProfile, WorldProfile } from '../world/spec/system.ts';
+import { durationOf } from '../clock/duration.ts';
 
 /**
  * The network of a system in the absence of faults. Each seed chooses the fields that are left out.

@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import { expect, it } from 'vitest';
 import { always, defineSystem, run } from '../index.ts';
 import type { Process, ProcessTypes } from '../index.ts';
@@ -106,7 +107,8 @@ it.each<[(world: View) => boolean, object, number]>([
 
 it('reuses a result only for the same frozen state and the same nodes', () => {
   let calls = 0;
-  const { monitor, view } = checking(() => (calls += 1) > 0);
+  // The probes for absent fields get a proxy, and are no checks.
+  const { monitor, view } = checking((world) => (calls += Number(!types.isProxy(world))) > 0);
   const [frozen, open] = [Object.freeze({}), {}];
   const step = (before: unknown, after = before) => {
     monitor.onStep?.(0, before, after, null);

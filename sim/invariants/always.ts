@@ -12,6 +12,8 @@ import { stateViewOf } from './state-view.ts';
 import type { StateView } from './state-view.ts';
 import type { WorldView } from '../property/world-view.ts';
 import { HIDDEN_STATE, trackAccess } from './track-access.ts';
+import { AbsentFields } from './absent-fields.ts';
+import type { ObligationResult } from '../property/obligations.ts';
 
 /**
  * Details of an invariant violation, for the report.
@@ -115,11 +117,8 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
     invariant,
     properties: [{ id, sentence, requirements: [], kind: 'always' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, hasReadTime, onlyHidden, whyCannotFail } = conditionMonitor(
-        condition,
-        view,
-        () => report.exercise(id),
-      );
+      const { evaluate, responseHooks, hasReadTime, onlyHidden, whyCannotFail, noteStep, fieldObligations } =
+        conditionMonitor(condition, view, () => report.exercise(id));
       const check = (node: NodeIndex | null, before?: unknown, after?: unknown): void => {
         // A program keeps the same frozen state object while its visible state is unchanged.
         const violation = evaluate(node, before === after && Object.isFrozen(after) && after !== undefined);
@@ -131,8 +130,13 @@ export function always(sentence: string, stated: Invariant['holds'] | Invariant)
         const hidden = onlyHidden();
         if (hidden.length > 0) report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
         report.couldNotFail?.(id, whyCannotFail());
+        for (const each of fieldObligations()) report.obligation?.(each);
       };
-      return { onStep: check, onStop: check, onEnd, ...responseHooks(check) };
+      const onStep = (node: NodeIndex, before: unknown, after: unknown): void => {
+        noteStep(node, before, after);
+        check(node, before, after);
+      };
+      return { onStep, onStop: check, onEnd, ...responseHooks(check) };
     },
   };
 }
@@ -158,6 +162,10 @@ interface ConditionMonitor {
   readonly onlyHidden: () => readonly string[];
   /** Says why no evaluation so far could have failed, if that is evident. */
   readonly whyCannotFail: () => string | null;
+  /** Must be told of each step, for {@link ConditionMonitor.fieldObligations}. */
+  readonly noteStep: (node: NodeIndex, before: unknown, after: unknown) => void;
+  /** Says whether the fields that the condition reads exist. It is called at the end of the run. */
+  readonly fieldObligations: () => readonly ObligationResult[];
 }
 
 /** Prepares a condition for one run. `exercise` is called whenever the condition has something to check. */
@@ -174,12 +182,22 @@ export function conditionMonitor(
   let isMemoryLost = memory !== undefined;
   let nodeCount = -1;
   let result: unknown;
+  const absent = new AbsentFields(propertyIdOf(sentence));
+  /** Whether a step has changed the state of each node. */
+  const changed: boolean[] = [];
+  // The probe has a view of its own, so that its reads do not count as those of a check.
+  const probed = Object.assign(stateViewOf(view), { responses: responses.all });
+  const probe = (): void =>
+    (view.inspect ?? ((work) => work()))(() =>
+      absent.probe(probed, (world) => invariant.holds(world, remember?.(world, memory) ?? memory)),
+    );
   const evaluate = (node: NodeIndex | null, isSame = false): ViolationDetail | null => {
     // Reuse the last result if nothing has changed.
     if (!isSame || nodeCount !== view.nodeCount || seen.hasReadTime()) {
       if (remember !== undefined) memory = remember(seen.world, memory);
       isMemoryLost &&= memory === undefined;
       result = holds(seen.world);
+      if (absent.isDue()) probe();
     }
     nodeCount = view.nodeCount;
     if (result === null) return null;
@@ -251,6 +269,16 @@ export function conditionMonitor(
     evaluate,
     hasReadTime: seen.hasReadTime,
     onlyHidden: seen.onlyHidden,
+    noteStep(node, before, after) {
+      if (before !== undefined && before !== after) changed[node] = true;
+    },
+    fieldObligations() {
+      if (nodeCount >= 0) probe();
+      return [
+        ...absent.obligations(),
+        ...absent.activity((name) => changed[probed.nodes.indexOf(name)] === true),
+      ];
+    },
     whyCannotFail: () =>
       isMemoryLost ? 'because its function remember has never returned a value' : seen.whyNothingSeen(),
     responseHooks: (changed) =>

@@ -69,5 +69,5 @@ export class ResponseLog {
   }
 }
 
-/** An alias of {@link RequestWithResponse}, kept for compatibility. */
+/** @deprecated Use `RequestWithResponse`, which is the same. */
 export type AnsweredRequest<Response = unknown> = RequestWithResponse<Response>;

@@ -212,5 +212,5 @@ export interface SkippedItem {
   readonly why: 'absent' | 'late';
 }
 
-/** An alias of {@link FaultTrigger}, kept for compatibility. */
+/** @deprecated Use `FaultTrigger`, which is the same. */
 export type StrikePoint = FaultTrigger;

@@ -76,6 +76,8 @@ export interface HostServices<T extends ProcessTypes> {
    * All requests that the system's `requests` option declares, whether or not this run's plan contains them.
    */
   readonly statedRequests: readonly unknown[];
+  /** Whether the system has `faults: 'none'`, so that mock services draw no faults. */
+  readonly sparesMocks?: boolean;
   /** The timing of programs and their servers in this run. */
   readonly profile: ProgramTiming;
   /** Whether any fault has been injected in this run so far. */
@@ -167,5 +169,5 @@ export interface TracedAction {
   readonly stack?: readonly string[];
 }
 
-/** An alias of {@link TracedAction}, kept for compatibility. */
+/** @deprecated Use `TracedAction`, which is the same. */
 export type ToldAction = TracedAction;

@@ -1,4 +1,5 @@
 import type { Micros } from '../clock/micros.ts';
+import type { Duration } from '../clock/duration.ts';
 
 /** Index of a node in {@link System.nodes}, from 0. */
 export type NodeIndex = number;
@@ -104,7 +105,8 @@ export class HiddenState {
  * only once that save is durable. Timers are given by name or by index.
  */
 export interface NamedOutbox<T extends ProcessTypes> extends Outbox<T> {
-  setTimer(timer: number | string, min: Micros, max: Micros): void;
+  /** Starts or restarts a one-shot timer, which fires after a random delay from `min` to `max`. A number is in microseconds. */
+  setTimer(timer: number | string, min: Micros | Duration, max: Micros | Duration): void;
   clearTimer(timer: number | string): void;
 }
 

@@ -100,5 +100,5 @@ export interface StoryEntry {
 /** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */
 export type OperatorAnswers = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
 
-/** An alias of {@link ReportFormatters}, kept for compatibility. */
+/** @deprecated Use `ReportFormatters`, which is the same. */
 export type SystemWords = ReportFormatters;

@@ -30,6 +30,9 @@ export const UNDECIDED = 'undecided';
 /** The kind of the finding that the user's configuration has a defect, or is not simulated as it is stated. */
 export const UNUSED_CONFIGURATION = 'unused-configuration';
 
+/** The kind of the finding that an obligation which is only a warning is not met. Its `key` is the obligation's id. */
+export const UNMET_OBLIGATION = 'unmet-obligation';
+
 /** The kind of the finding that steps of a fixed order could not happen. */
 export const SKIPPED_STEPS = 'skipped-steps';
 

@@ -224,5 +224,5 @@ export class OrderSearch {
   }
 }
 
-/** An alias of {@link SearchParameters}, kept for compatibility. */
+/** @deprecated Use `SearchParameters`, which is the same. */
 export type SearchCourse = SearchParameters;

@@ -42,6 +42,8 @@ export interface SearchSubject {
   readonly invariants: readonly (Invariant & { readonly id: string })[];
   readonly faultModel: FaultModel;
   readonly defaults: SearchDefaults;
+  /** Whether the system states that its links keep the order of messages. Default: false. */
+  readonly statesFifo?: boolean;
   /**
    * The system's formatter `words.label`, which gives a node's state a short status such as `leader`.
    * Coverage reports list these labels.
@@ -107,5 +109,5 @@ export function isCount(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
 
-/** An alias of {@link validateBounds}, kept for compatibility. */
+/** @deprecated Use `validateBounds`, which is the same. */
 export const complaintAboutBounds = validateBounds;

@@ -154,5 +154,5 @@ export class SearchWorker {
   }
 }
 
-/** An alias of {@link SearchTaskResponse}, kept for compatibility. */
+/** @deprecated Use `SearchTaskResponse`, which is the same. */
 export type TaskAnswer = SearchTaskResponse;

@@ -1,4 +1,4 @@
-import { LONGEST_DURATION, parseDuration } from '../clock/duration.ts';
+import { durationOf } from '../clock/duration.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { PropertyInfo } from '../property/property.ts';
 import {
@@ -209,19 +209,4 @@ function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
 export function shareOf(value: unknown): number | null {
   if (typeof value === 'string') return parseShare(value.trim());
   return typeof value === 'number' && value >= 0 && value <= 1 ? value : null;
-}
-
-/**
- * Parses a duration of at least `min`, or returns null. It accepts minutes both as `min`, as in programs, and as `m`,
- * as in scenario files.
- */
-export function durationOf(value: unknown, min: Micros = 1): Micros | null {
-  const micros =
-    typeof value === 'string' ? parseDuration(value.replace(/\s+/g, '').replace('min', 'm')) : value;
-  return typeof micros === 'number' &&
-    Number.isSafeInteger(micros) &&
-    micros >= min &&
-    micros <= LONGEST_DURATION
-    ? micros
-    : null;
 }

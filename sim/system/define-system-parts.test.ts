@@ -28,7 +28,8 @@ it.each([
   [{ scenarios: 's' }, 'scenarios'],
   [{ knownBugs: 'k' }, 'knownBugs'],
   [{ findings: Object }, 'observe'],
-  [{ settings: {} }, 'settings nodesOf onBuild'],
+  [{ settings: {} }, ''],
+  [{ settings: { n: { kind: 'count', default: 1, summary: '' } } }, 'settings nodesOf onBuild'],
   [{ nodes: { a: scriptedProgram() } }, 'programs diskModel requests learn'],
   ...[{ isClient: true }, { isDatabase: true }].map(
     (role) =>

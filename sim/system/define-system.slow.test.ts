@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { SECOND, always, defineSystem, run } from '../index.ts';
 import type { Process, ProcessTypes, PropertyFamily, SystemDefinition } from '../index.ts';
@@ -64,6 +65,7 @@ describe('the input that a seed generates', () => {
 });
 
 it('re-evaluates an invariant only if a state or the time can have changed its result', () => {
+  // The probes for absent fields get a proxy, and are no checks.
   const asked = { states: 0, times: 0 };
   const still: Process<Echo> = { ...echo, step: (state) => state, start: () => Object.freeze({ heard: [] }) };
   const system = defineSystem({
@@ -72,12 +74,12 @@ it('re-evaluates an invariant only if a state or the time can have changed its r
     requests: { a: ['x', 'y', 'z'] },
     properties: [
       always('state', (world) => {
-        asked.states += 1;
+        asked.states += Number(!types.isProxy(world));
         return world.state('a') !== null;
       }),
-      always('time', ({ now }) => {
-        asked.times += 1;
-        return now >= 0;
+      always('time', (world) => {
+        asked.times += Number(!types.isProxy(world));
+        return world.now >= 0;
       }),
     ],
   });
@@ -180,11 +182,7 @@ it('rejects a monitor with an unknown hook', () => {
 describe('an invalid definition is rejected', () => {
   const good: SystemDefinition = { nodes: { a: echo }, properties: [fine] };
   it.each<[string, object, string]>([
-    [
-      'an unknown part',
-      { duration: 3 },
-      "there is no part 'duration' of a system; available: nodes, properties",
-    ],
+    ['an unknown part', { length: 3 }, "there is no part 'length' of a system; available: nodes, properties"],
     ['an unknown fault', { faults: ['crashes'] }, "there is no kind of fault 'crashes'; available: crash,"],
     ['no nodes', { nodes: {} }, 'nodes must name at least one node'],
     ['no process', { nodes: { a: {} } }, "the process of 'a' has no function start"],

@@ -1,6 +1,6 @@
-import { definitionObligations } from './definition/definition-obligations.ts';
+import { definitionAudit } from './audit/definition-audit.ts';
 import { HOUR } from '../clock/duration.ts';
-import { MINUTE, SECOND } from '../clock/micros.ts';
+import { MINUTE } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import { simplerClusterInputs } from '../consensus/acceptance/steps.ts';
 import { operationsOf } from '../consensus/declaration.ts';
@@ -12,23 +12,20 @@ import { mapNodes } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../input/calibration.ts';
 import {
   drawnFaults,
-  hasPausesInCallbacks,
-  hasPowerOutages,
-  hasRestartsOfAll,
+  hasPattern,
   isList,
   namesFault,
   serviceFaults,
   sparesClients,
 } from '../input/drawn-faults.ts';
 import { differingDefaults, settingsOf, smallerSettings } from '../input/settings.ts';
-import type { Settings, StatedSettings } from '../input/settings.ts';
-import { readNetwork, withNetwork } from '../input/stated-network.ts';
+import type { DeclaredSettings, Settings, StatedSettings } from '../input/settings.ts';
+import { withNetwork } from '../input/stated-network.ts';
 import type { SystemInput } from '../input/system-input.ts';
 import { isIntenseSeed, recoveryNeededBy, withWorkloads } from '../input/workload.ts';
 import { deliveryOfRequests } from '../invariants/delivery.ts';
 import { completionOfDeployment } from '../invariants/deployment-steps.ts';
 import { withKnownHooks } from '../invariants/known-hooks.ts';
-import { DEFAULT_DISK_MODEL } from '../process/disk-model.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import { BUILT_IN } from '../property/built-in.ts';
 import { withHeadlines } from '../property/headline.ts';
@@ -38,27 +35,24 @@ import { streams } from '../random/streams.ts';
 import type { RunObserver } from '../results/system-run.ts';
 import { ANY_CLIENT } from '../service/client-waits.ts';
 import { objectiveFamily } from '../service/objective-family.ts';
-import { objectiveProperties, objectivesOf, readObjectives } from '../service/objectives.ts';
+import { objectiveProperties } from '../service/objectives.ts';
 import { changeOf } from '../world/state/simulated-node.ts';
-import { checkSettings } from './definition/check-definition.ts';
+import { DEFAULT_DURATION, DEFAULT_RECOVERY, normalize } from './definition/normal-definition.ts';
 import { headlineReferenceError } from './definition/check-headlines.ts';
 import { createConfigurer } from './definition/configured-system.ts';
 import type { ConfiguredSystem } from './definition/configured-system.ts';
 import { CustomInputs } from './definition/custom-inputs.ts';
 import type { CommonScenario, SystemWithForm } from './definition/scenario-form.ts';
 import { strictly } from './definition/strict-run.ts';
-import type {
-  DefinedSystem,
-  RunFinder,
-  SystemParts,
-  SystemTemplate,
-} from './definition/system-definition.ts';
+import type { DefinedSystem, RunFinder, SystemParts } from './definition/system-definition.ts';
 import { withDeployment } from './generate/generate-deployment.ts';
 import { withEpisodes } from './generate/generate-episodes.ts';
 import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
+import type { Pattern } from '../input/drawn-faults.ts';
+import type { CheckedRequests, LiteralRequests } from './definition/checked-requests.ts';
 
 /** The longest time for which a run waits for programs to recover, unless the system states its `recovery`. */
 const MAX_RECOVERY = 60 * MINUTE;
@@ -81,22 +75,34 @@ const FOR_FILE = { calibration: null, isForFile: true };
  *
  * @throws {TypeError} if the definition is invalid
  */
-export function defineSystem<const S extends Settings = Settings>(parts: SystemParts<S>): DefinedSystem;
+export function defineSystem<
+  const S extends DeclaredSettings = Settings,
+  Nodes = unknown,
+  Requests extends LiteralRequests = LiteralRequests,
+>(
+  parts: SystemParts<S> & {
+    readonly nodes: Nodes;
+    readonly requests?: (Requests | object) & NoInfer<CheckedRequests<Nodes, Requests>>;
+  },
+): DefinedSystem;
 /** Defines a system with its own scenario file format. */
-export function defineSystem<T extends ProcessTypes, S extends CommonScenario, I extends SystemInput, C>(
+export function defineSystem<
+  T extends ProcessTypes,
+  S extends CommonScenario = never,
+  I extends SystemInput = SystemInput,
+  C = unknown,
+>(
   parts: SystemWithForm<T, S, I, C>,
+  // Without a form, this signature does not match in its number of arguments, so errors are about the first one alone.
+  ...none: [S] extends [never] ? [never] : []
 ): DefinedSystem;
 export function defineSystem(
   parts: SystemParts | SystemWithForm<ProcessTypes, CommonScenario, SystemInput, unknown>,
+  ..._none: readonly never[]
 ): DefinedSystem {
   if ('form' in parts) return systemWithForm(parts);
-  const definition = { ...parts, properties: parts.properties ?? [] } as SystemTemplate;
-  const { chaos = MINUTE, settings = {}, diskModel = DEFAULT_DISK_MODEL } = definition;
-  checkSettings(definition);
-  const read = readObjectives(definition.objectives ?? {});
-  if (typeof read === 'string') throw new TypeError(`defineSystem: ${read}`);
-  const objectives = objectivesOf(read);
-  const network = readNetwork(definition.network);
+  const definition = normalize(parts);
+  const { duration, settings = {}, diskModel, objectives, network } = definition;
   const configured = createConfigurer(definition);
   // The system when no setting is stated. A run gets its own from `configured(input.settings)`.
   const standard = configured(settingsOf(settings, {}, () => streams(0).stream('generate/settings')));
@@ -111,20 +117,27 @@ export function defineSystem(
   const generator = serviceFaultsOf(programs);
   let onBuild: ((nodes: ConfiguredSystem['specs']) => void) | null = null;
   let currentCalibration: Calibration | null = null;
+  // A system that has chosen another length or limit, or has objectives, has not planned for minutes of outage.
+  const lengthensOutages = (length: Micros): boolean =>
+    namesFault(definition.faults, 'longOutage') ||
+    (length === DEFAULT_DURATION &&
+      (definition.recovery === 'auto' || definition.recovery === DEFAULT_RECOVERY) &&
+      objectives === undefined);
   // Generates a seed's input in stages, each of which takes the result of the one before. A null
   // `calibration` skips `asService` and the stages of the startup. `isForFile` leaves out the defaults that
   // would change the plans of stored scenario files. `length` is that of the chaos phase, in microseconds.
   const draw = (
     { calibration, isForFile }: { readonly calibration: Calibration | null; readonly isForFile: boolean },
     seed: number | string,
-    length = chaos,
+    length = duration,
     stated: StatedSettings = {},
   ): SystemInput => {
     const random = streams(seed);
     const values = settingsOf(settings, stated, (name) => random.stream(`generate/settings/${name}`));
     const system = configured(values);
     const { names: nodes, members, clients, requests, properties } = system;
-    const recovery = Math.max(definition.recovery ?? 10 * SECOND, recoveryNeededBy(properties));
+    const shortest = definition.recovery === 'auto' ? DEFAULT_RECOVERY : definition.recovery;
+    const recovery = Math.max(shortest, recoveryNeededBy(properties));
     const wait =
       recovery === definition.recovery
         ? { maxRecovery: recovery }
@@ -148,7 +161,7 @@ export function defineSystem(
     const deployed = withDeployment(
       calibration === null ? drawn : asService(drawn, system, calibration),
       system,
-      faults,
+      definition.isFaultless ? ['upgrade'] : faults,
     );
     const withRequests = withWorkloads(deployed, properties, {
       nodes: system.nodes,
@@ -156,28 +169,29 @@ export function defineSystem(
       isIntense: !isForFile && isIntenseSeed(seed),
     });
     const { servers, databases } = system;
-    const restartsAll = isForFile
-      ? namesFault(definition.faults, 'restartAll')
-      : hasRestartsOfAll(definition.faults);
-    const pausesInCallbacks = isForFile
-      ? namesFault(definition.faults, 'pauseInCallback')
-      : hasPausesInCallbacks(definition.faults);
+    const has = (pattern: Pattern): boolean =>
+      (isForFile ? namesFault : hasPattern)(definition.faults, pattern);
     const ofService = {
       servers,
       databases,
       calibration,
       general: faults,
       connecting: known.connecting ?? [],
-      outageTargets: hasPowerOutages(definition.faults) ? [...known.syncing, ...(known.changing ?? [])] : [],
-      instances: restartsAll ? system.instances : [],
-      ...(pausesInCallbacks && { clockRereads: known.clockRereads }),
+      outageTargets: hasPattern(definition.faults, 'powerOutage')
+        ? [...known.syncing, ...(known.changing ?? [])]
+        : [],
+      instances: has('restartAll') ? system.instances : [],
+      ...(has('pauseInCallback') && { clockRereads: known.clockRereads }),
       delays: known.delays,
-      hasFinalFaults: !isForFile && !isList(definition.faults),
+      hasOverload: has('overload'),
+      hasLongOutages: has('longOutage'),
       // The members of a declared cluster get faults that are aimed at their roles.
       dependencies:
         system.cluster === null ? servers.filter((node) => known.dependencies?.includes(node)) : [],
-      mayKill: serviceFaults(definition.faults, true).includes('kill'),
-      mayLengthen: length === chaos && (definition.chaos ?? definition.recovery ?? objectives) === undefined,
+      mayKill:
+        serviceFaults(definition.faults, true).includes('kill') ||
+        namesFault(definition.faults, 'longOutage'),
+      mayLengthen: lengthensOutages(length),
       kinds: serviceFaults(definition.faults, calibration !== null),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };
@@ -202,7 +216,7 @@ export function defineSystem(
       kinds: faults,
       isListed: isList(definition.faults),
       hasPattern: lag !== null,
-      mayEndEarly: length === chaos,
+      mayEndEarly: length === duration,
     });
   };
   let isInFile = false;
@@ -221,8 +235,6 @@ export function defineSystem(
   const sampleRequests = PROBE_SEEDS.flatMap((seed) =>
     generate(seed).plan.requests.map(({ body }) => body),
   ).filter((body) => !isPlannedOperation(body));
-  const hasClientsWithoutRequests =
-    standard.clients.length > 0 && programs.length + sampleRequests.length === 0;
   const ofRequests =
     sampleRequests.length > 0
       ? [...(program?.requestProperties?.(sampleRequests) ?? []), deliveryOfRequests]
@@ -265,7 +277,7 @@ export function defineSystem(
     ...familiesOf(standard).flatMap(({ properties }) => properties),
     ...objectiveProperties(objectives ?? {}),
   ];
-  const headlines = withConsensusHeadlines(definition.consensus, definition.headlines ?? []);
+  const headlines = withConsensusHeadlines(definition.consensus, definition.headlines);
   const headlineError =
     headlines.length === 0
       ? null
@@ -320,14 +332,24 @@ export function defineSystem(
         isDefault: true,
         input: { ...input, settings: { ...input.settings, [values.setting]: values.value } },
       })),
-    ...(definition.network !== undefined && { network }),
+    ...(Object.keys(network).length > 0 && { network }),
     ...(clientTerms !== undefined && { clientTerms }),
     ...(objectives !== undefined && { objectives }),
     ...(scenarios !== undefined && { scenarios }),
     ...(knownBugs !== undefined && { knownBugs: { folder: knownBugs, families: {} } }),
     ...(definition.findings !== undefined && { observe }),
-    obligations: (input, result) =>
-      definitionObligations({ chaos, hasClientsWithoutRequests }, input, result),
+    audit(input, scope) {
+      const phase = input.span.chaos - (input.calibration?.start ?? 0);
+      return definitionAudit({
+        definition,
+        system: configured(input.settings),
+        input,
+        scope,
+        hasRequests: sampleRequests.length > 0,
+        // An outage may already have lengthened the run.
+        lengthensOutages: lengthensOutages(phase) || (phase > duration && lengthensOutages(duration)),
+      });
+    },
     generate,
     forFile,
     *simplify(input) {

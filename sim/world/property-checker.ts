@@ -24,6 +24,7 @@ import type { Probes } from './events/probes.ts';
 import { MeasureLog } from './measure-log.ts';
 import { PropertyTally } from './property-tally.ts';
 import { defineExcuse } from '../property/excuse.ts';
+import type { ObligationResult } from '../property/obligations.ts';
 
 /** A jump of the clocks can expire leases and data, on which other properties rely. */
 export const AFTER_CLOCK_JUMP = defineExcuse({
@@ -58,6 +59,8 @@ export class PropertyChecker<T extends ProcessTypes> {
   private lastJump: ClockJump | null = null;
   /** See {@link Reporter.neverStarts}. */
   neverStarted: string | null = null;
+  /** See {@link Reporter.obligation}. */
+  readonly obligations: ObligationResult[] = [];
 
   /**
    * `selected` lists the ids of the properties to check, or is undefined for all. An unknown id is an error.
@@ -267,6 +270,7 @@ export class PropertyChecker<T extends ProcessTypes> {
       couldNotFail: (property, reason) => {
         this.tallyOf(property).couldNotFail = reason;
       },
+      obligation: (result) => void this.obligations.push(result),
       excuse: (property, excuse, seen) => this.tallyOf(property).excuse(excuse, seen),
       undecided: (property, reason) => this.tallyOf(property).leaveUndecided(reason),
       exempt: (property, settings) => {

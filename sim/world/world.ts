@@ -202,6 +202,7 @@ export class World<T extends ProcessTypes> {
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
     outbox.peers = (node, other) => peerOf(world, network, node, other);
     outbox.statedRequests = spec.system.requests ?? [];
+    outbox.sparesMocks = spec.system.sparesMocks === true;
     outbox.profile = profile;
     outbox.followsFault = () => world.counts.faults.size > 0;
     outbox.isRecovering = () => world.now >= spec.span.chaos;
@@ -305,6 +306,11 @@ export class World<T extends ProcessTypes> {
     if (kept !== undefined) this.injector.endAllBut(kept.faults);
   }
 
+  /** Ends the run now, with the final checks of its monitors, unless it is over already. */
+  endNow(): void {
+    if (!this.isOver) this.finish(this.world.now);
+  }
+
   /** Completes a program's step, after all its promises have settled. */
   settle(): void {
     this.dispatcher.settle();
@@ -329,6 +335,7 @@ export class World<T extends ProcessTypes> {
       ...(this.stalled ? { stalled: true } : {}),
       ...(checker.neverStarted !== null && { neverStarted: checker.neverStarted }),
       ...(this.order?.skipped[0] !== undefined && { skippedSteps: this.order.skipped }),
+      ...(checker.obligations.length > 0 && { monitorObligations: checker.obligations }),
       waitingFor: this.waitingFor,
     };
   }

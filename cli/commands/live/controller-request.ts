@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { requestLocalController, writeNewFile } from '../../../live/index.ts';
 import { withActualCommand } from '../../../reports/index.ts';
 import { CommandError, messageOf, reasonOf } from '../../../runner/host/command-error.ts';
-import { closestMatch } from '../../../sim/format/yaml/closest-match.ts';
+import { closestMatch } from '../../../sim/values/closest-match.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';

@@ -18,6 +18,9 @@ import { RedisServerFactory } from './server.ts';
 import { readSnapshot } from './snapshot.ts';
 import { RedisTestServer } from './test-server.ts';
 import type { HasTestServer } from '../shared/contents/test-server.ts';
+import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import { warning } from '../../../sim/property/obligations.ts';
+import type { ObligationResult } from '../../../sim/index.ts';
 
 /** Options of {@link redis}. */
 export interface RedisOptions {
@@ -107,7 +110,10 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
       hasAssertions: false,
       start() {
         const program = current();
-        if (replicas || replicaOf !== undefined || isFollowed(program)) return nodes.start();
+        if (replicas || replicaOf !== undefined || isFollowed(program)) {
+          if (appendOnly === 'everysec') recordObligation(keepsUnsyncedData);
+          return nodes.start();
+        }
         program.release = () => {
           running.get(program.name)?.end();
           running.delete(program.name);
@@ -133,4 +139,13 @@ export function redis(options: RedisOptions = {}): ProgramProcess {
     isDatabase: true,
   };
   return node;
+}
+
+function keepsUnsyncedData(node: string): ObligationResult {
+  const reason = 'loses no unsynced data and gets no disk faults, because it takes part in replication';
+  return warning(
+    `the Redis ${node}`,
+    reason,
+    "To test appendOnly: 'everysec', also run the system without replicas.",
+  );
 }

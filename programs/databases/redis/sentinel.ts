@@ -1,6 +1,4 @@
 import { log } from '../../runtime/log.ts';
-import { parseDurationMicros } from '../../runtime/duration.ts';
-import type { Duration } from '../../runtime/duration.ts';
 import type { ProgramProcess } from '../../runtime/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
@@ -10,6 +8,8 @@ import { ServerNodes, addressOfNode } from '../shared/server/server-nodes.ts';
 import { nextRoundInput } from '../shared/server/server-process.ts';
 import { COMMON_SETTINGS, PORT, redisLauncher } from './replication.ts';
 import type { FollowsRedis } from './replication.ts';
+import type { Duration } from '../../../sim/index.ts';
+import { microsOfText } from '../../../sim/index.ts';
 
 /** Options of {@link redisSentinel}. */
 export interface RedisSentinelOptions {
@@ -36,9 +36,7 @@ function withNames(text: string, { kernel }: RunningProgram): string {
 }
 
 function milliseconds(option: string, duration: string): number {
-  const micros = parseDurationMicros(duration);
-  if (micros === null || micros < 1000)
-    throw new TypeError(`redisSentinel: ${option} must be a duration, such as '2s'`);
+  const micros = microsOfText(`redisSentinel: ${option}`, duration, 1000);
   return Math.round(micros / 1000);
 }
 

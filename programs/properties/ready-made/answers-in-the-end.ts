@@ -6,7 +6,7 @@ import { kindOf } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { QuietPeriod, REQUEST_WINDOW } from './timing.ts';
+import { QuietPeriod, REQUEST_WINDOW, DEADLINE_OPTIONS } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link answersInTheEnd}. */
@@ -27,9 +27,9 @@ export interface AnswersOptions extends QuietOptions {
  * @throws {TypeError} if the options are invalid
  */
 export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkload {
-  expectKnown('answersInTheEnd', options, ['ask', 'at', 'quiet']);
+  expectKnown('answersInTheEnd', options, ['ask', 'at', ...DEADLINE_OPTIONS]);
   const { ask, at } = options;
-  const quiet = new QuietPeriod('answersInTheEnd', options.quiet);
+  const quiet = new QuietPeriod('answersInTheEnd', options);
   const own = ask === undefined ? null : repeatedRequest('answersInTheEnd: ask', ask, at);
   const template = ask === undefined ? null : new RequestTemplate('answersInTheEnd: ask', ask, []);
   const workload: Workload = {

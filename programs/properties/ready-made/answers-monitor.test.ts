@@ -125,5 +125,5 @@ it.each([
     .exchange(ANN, PAGE)
     .at(40)
     .exchange(ANN, PAGE, { error: `no answer within ${ms} ms` });
-  expect(world.end().violation?.remedy?.includes('timeout: 15000')).toBe(isSuggested);
+  expect(world.end().violation?.remedy?.includes("timeout: '15s'")).toBe(isSuggested);
 });

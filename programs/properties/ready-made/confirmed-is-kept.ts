@@ -1,6 +1,4 @@
-import type { PropertyWithWorkload, ViolationDetail } from '../../../sim/index.ts';
-import { parseDurationMicros } from '../../runtime/duration.ts';
-import type { Duration } from '../../runtime/duration.ts';
+import type { PropertyWithWorkload, ViolationDetail, Duration } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { isServed } from '../responses.ts';
 import { LossWindow } from './loss-window.ts';
@@ -21,13 +19,13 @@ import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
-import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { recordFinding } from '../recovery/recovery-findings.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
 import { ExpiryProbe } from '../recovery/expiry-probe.ts';
-import { defineExcuse } from '../../../sim/index.ts';
+import { defineExcuse, microsOfText } from '../../../sim/index.ts';
 import { unexplainedFirst } from '../silent-connections.ts';
 
 /** Options of {@link confirmedIsKept}. */
@@ -79,17 +77,14 @@ function wasRead(reading: Operation): boolean {
  * @throws {TypeError} if the options are invalid
  */
 export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWorkload {
-  expectKnown('confirmedIsKept', options, ['write', 'read', 'at', 'quiet', 'inOrder', 'mayLose']);
-  const mayLose = options.mayLose === undefined ? null : parseDurationMicros(options.mayLose);
-  if (mayLose === null && options.mayLose !== undefined)
-    throw new TypeError(
-      `confirmedIsKept: mayLose must be a time such as '1s', and is ${JSON.stringify(options.mayLose)}`,
-    );
+  expectKnown('confirmedIsKept', options, ['write', 'read', 'at', ...DEADLINE_OPTIONS, 'inOrder', 'mayLose']);
+  const mayLose =
+    options.mayLose === undefined ? null : microsOfText('confirmedIsKept: mayLose', options.mayLose);
   const write = new RequestTemplate('confirmedIsKept: write', options.write, ['key', 'value']).expect(
     'value',
   );
   const read = new RequestTemplate('confirmedIsKept: read', options.read, ['key']);
-  const quiet = new QuietPeriod('confirmedIsKept', options.quiet);
+  const quiet = new QuietPeriod('confirmedIsKept', options);
   /** Whether `first`, if it took effect at all, certainly did so before `second`. */
   const precedes = (first: Operation, second: Operation): boolean =>
     (first.responseEvent < second.requestEvent && isAcknowledged(first)) ||
@@ -137,7 +132,14 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         oldestLoss = excuse.age;
         const reason = mayLose === null ? 'the store never syncs' : `mayLose is '${options.mayLose}'`;
         const text = `${CONFIRMED_IS_KEPT} tolerated the loss of a write from ${excuse.when}, because ${reason}`;
-        recordFinding(view, { kind: 'tolerated-loss', subjects: [], text });
+        const remedy =
+          "To fail such runs, give it mayLose: '0s'. To accept them, give it the time that may be lost.";
+        recordFinding(view, {
+          kind: 'tolerated-loss',
+          subjects: [],
+          text,
+          ...(mayLose === null && { remedy }),
+        });
       };
       const checkKey = (
         reading: Operation,

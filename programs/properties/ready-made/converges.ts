@@ -25,7 +25,7 @@ import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
 import type { StoreWorkloadOptions } from './store-workload.ts';
-import { QuietPeriod, QuietTimer } from './timing.ts';
+import { QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
@@ -68,7 +68,7 @@ const RETRIES = 2;
  * @throws {TypeError} if the options are invalid
  */
 export function converges(options: ConvergesOptions = {}): PropertyWithWorkload {
-  expectKnown('converges', options, ['write', 'read', 'at', 'quiet']);
+  expectKnown('converges', options, ['write', 'read', 'at', ...DEADLINE_OPTIONS]);
   const { at } = options;
   if (options.write !== undefined && options.read === undefined)
     throw new TypeError('converges: write needs a read');
@@ -80,7 +80,7 @@ export function converges(options: ConvergesOptions = {}): PropertyWithWorkload 
     options.read === undefined
       ? null
       : new RequestTemplate('converges: read', options.read, write === null ? [] : ['key']);
-  const quiet = new QuietPeriod('converges', options.quiet);
+  const quiet = new QuietPeriod('converges', options);
   const description =
     read === null
       ? "All nodes have the same state in the end, as exposed by the 'state' option of programs."

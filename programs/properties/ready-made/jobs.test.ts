@@ -24,7 +24,7 @@ describe('doneAtLeastOnce', () => {
         node: BOB,
         evidence: [6, 7, 12],
         remedy:
-          "If the system may take longer than 30s to recover, give the property more time, as with quiet: '2min'.",
+          "If the system may take longer than 30s to recover, give the property more time, as with recoversWithin: '2min'.",
       },
     });
   });

@@ -13,7 +13,7 @@ import {
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { QuietPeriod, QuietTimer, bursts } from './timing.ts';
+import { QuietPeriod, QuietTimer, bursts, DEADLINE_OPTIONS } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import { unexplainedFirst } from '../silent-connections.ts';
@@ -57,9 +57,9 @@ function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined)
  */
 export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
   const id = DONE_AT_LEAST_ONCE;
-  expectKnown('doneAtLeastOnce', options, ['submit', 'at', 'quiet']);
+  expectKnown('doneAtLeastOnce', options, ['submit', 'at', ...DEADLINE_OPTIONS]);
   const submit = new RequestTemplate('doneAtLeastOnce: submit', options.submit, ['job']).expect('job');
-  const quiet = new QuietPeriod('doneAtLeastOnce', options.quiet);
+  const quiet = new QuietPeriod('doneAtLeastOnce', options);
   return {
     name: id,
     properties: [
@@ -156,7 +156,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
  */
 export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithWorkload {
   const id = 'done-at-most-once';
-  expectKnown('doneAtMostOnce', options, ['submit', 'at', 'quiet']);
+  expectKnown('doneAtMostOnce', options, ['submit', 'at', ...DEADLINE_OPTIONS]);
   const submit =
     options.submit === undefined
       ? undefined
@@ -174,7 +174,7 @@ export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithW
     ],
     ...(submit !== undefined && { workload: jobWorkload(submit, options.at) }),
     // Allow time for a redelivery after the first attempt appears to have timed out.
-    recovery: new QuietPeriod('doneAtMostOnce', options.quiet).length,
+    recovery: new QuietPeriod('doneAtMostOnce', options).length,
     monitor(view, report) {
       const done = new Map<
         string,

@@ -123,6 +123,6 @@ describe('a store that syncs', () => {
 
 it('refuses a window that is no duration', () => {
   expect(() => confirmedIsKept({ write: 'set', read: 'get', mayLose: 1000 as never })).toThrow(
-    "mayLose must be a time such as '1s', and is 1000",
+    "mayLose must be a duration such as '500ms', '90s' or '2m', and is 1000",
   );
 });

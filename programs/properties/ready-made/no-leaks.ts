@@ -1,11 +1,17 @@
 import { formatCount } from '../../../sim/format/text/number-format.ts';
-import type { ProcessTypes, PropertyWithWorkload, WorldView } from '../../../sim/index.ts';
+import type {
+  ProcessTypes,
+  PropertyWithWorkload,
+  WorldView,
+  Micros,
+  ViolationDetail,
+} from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
-import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
-import type { QuietOptions } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
+import type { DeadlineOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
 import { sessionsOf } from '../../databases/shared/client-sessions.ts';
@@ -17,13 +23,16 @@ interface Leak extends Outstanding {
   readonly lasts: () => boolean;
 }
 
+/** The name of the two properties together. */
+export const NO_LEAKS = 'no-leaks';
+
 const TRANSACTION = 'no-leaked-transaction';
 const CONNECTION = 'no-leaked-connection';
 
 /**
  * Declares that, after the faults and a quiet period, no running client is idle in a database transaction,
- * and every connection is back in its pool. Supports the pools of pg, mysql2, knex and Sequelize, and of the
- * ORMs that use them.
+ * and every connection is back in its pool. A pool without waiting callers may keep one connection checked out, as a
+ * listener or an advisory lock needs. Supports the pools of pg, mysql2, knex and Sequelize, and of the ORMs that use them.
  *
  * ```ts
  * properties: [noLeaks()],
@@ -31,11 +40,11 @@ const CONNECTION = 'no-leaked-connection';
  *
  * @throws {TypeError} if the options are invalid
  */
-export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWithWorkload {
-  expectKnown('noLeaks', options, ['quiet']);
-  const quiet = new QuietPeriod('noLeaks', options.quiet);
+export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
+  expectKnown('noLeaks', options, [...DEADLINE_OPTIONS]);
+  const quiet = new QuietPeriod('noLeaks', options);
   return {
-    name: 'no-leaks',
+    name: NO_LEAKS,
     properties: [
       {
         id: TRANSACTION,
@@ -87,21 +96,39 @@ export function noLeaks(options: Pick<QuietOptions, 'quiet'> = {}): PropertyWith
             report.wakeAt(checkAt);
           }
           if (view.now < checkAt) return;
-          const idle = openSessions(view).filter(
-            ({ session, age, isOrphaned }) =>
-              session.activity === 'idle' && age >= quiet.length && !isOrphaned,
-          );
+          const idle = idleSessions(view, quiet.length);
           const hasTransactions = programs.some(
             (each) => sessionsOf(each)?.phases.has('transaction') === true,
           );
           check(TRANSACTION, hasTransactions, leakedTransactions(view, idle));
-          const unused = idle.filter((open) => !awaitsResponse(view, open) && !open.session.hasSessionState);
-          check(CONNECTION, pools.length > 0, leakedConnections(view, unused, closedBefore));
+          check(CONNECTION, pools.length > 0, leakedConnections(view, unusedAmong(view, idle), closedBefore));
         },
         overtime: (end) => Math.max(end, ...waits.map((wait) => wait.overtime(end))),
       };
     },
   };
+}
+
+/** Returns the leaks that show at this moment, without a quiet period or a wait, each with the id of its property. */
+export function evidentLeaks(view: View): readonly (readonly [id: string, leak: ViolationDetail])[] {
+  const { length, label } = new QuietPeriod('noLeaks');
+  const idle = idleSessions(view, length);
+  const describe = (id: string, leaks: readonly Leak[]) =>
+    leaks.filter(({ isOverdue }) => isOverdue).map((leak) => [id, leak.violation(label)] as const);
+  return [
+    ...describe(TRANSACTION, leakedTransactions(view, idle)),
+    ...describe(CONNECTION, leakedConnections(view, unusedAmong(view, idle), new Set())),
+  ];
+}
+
+function idleSessions(view: View, minAge: Micros): readonly OpenSession[] {
+  return openSessions(view).filter(
+    ({ session, age, isOrphaned }) => session.activity === 'idle' && age >= minAge && !isOrphaned,
+  );
+}
+
+function unusedAmong(view: View, idle: readonly OpenSession[]): readonly OpenSession[] {
+  return idle.filter((open) => !awaitsResponse(view, open) && !open.session.hasSessionState);
 }
 
 function leakedTransactions(view: View, idle: readonly OpenSession[]): readonly Leak[] {

@@ -5,7 +5,9 @@ import { eventsOf, formatOperation, kindOf, trackOperations } from './operations
 import type { Operation } from './operations.ts';
 import { defineExcuse } from '../../../sim/index.ts';
 
-const ID = 'no-server-errors';
+/** The id of the property. */
+export const NO_SERVER_ERRORS = 'no-server-errors';
+const ID = NO_SERVER_ERRORS;
 
 /** A fault explains the errors during it and soon after it, and those of a route that is still recovering from it. */
 export const AFTER_A_FAULT = defineExcuse({ effect: 'exempt', cause: 'after a fault' });

@@ -162,7 +162,7 @@ export function formatOperationRequest({ request }: Operation): string {
 export function timeoutHint(operation: Operation): string | null {
   const [, timeout] = /^no answer within (\d+) ms/.exec(outcomeOf(operation).error ?? '') ?? [];
   if (timeout === undefined || Number(timeout) >= SUGGESTED_TIMEOUT_MS) return null;
-  return `If a response may take longer than ${timeout} ms, give the request more time, as with timeout: ${SUGGESTED_TIMEOUT_MS}.`;
+  return `If a response may take longer than ${timeout} ms, give the request more time, as with timeout: '${SUGGESTED_TIMEOUT_MS / 1000}s'.`;
 }
 
 /** Returns the request and response events of the operations, as evidence for a report. */

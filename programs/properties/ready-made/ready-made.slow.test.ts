@@ -237,7 +237,7 @@ describe('the options of ready-made properties', () => {
       "write must have a placeholder '{value}'",
     ],
     [() => confirmedIsKept({ write: 'set' } as never), 'read must be the name of an exported function'],
-    [() => doneAtLeastOnce({ submit: 'add', quiet: '2m' as never }), "quiet must be a time such as '30s'"],
+    [() => doneAtLeastOnce({ submit: 'add', quiet: '2d' as never }), 'quiet must be a duration'],
     [() => oneOwner({ work: 'work' } as never), "there is no option 'work'; available: ask, at, atMost"],
     [() => converges({ write: 'set' }), 'write needs a read'],
     [

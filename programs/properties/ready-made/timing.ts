@@ -1,7 +1,13 @@
-import { MILLISECOND, MINUTE, SECOND } from '../../../sim/index.ts';
-import type { Micros, ProcessTypes, Reporter, Stream, WorkloadRun, WorldView } from '../../../sim/index.ts';
-import { parseDurationMicros } from '../../runtime/duration.ts';
-import type { Duration } from '../../runtime/duration.ts';
+import { MILLISECOND, MINUTE, SECOND, microsOfText } from '../../../sim/index.ts';
+import type {
+  Micros,
+  ProcessTypes,
+  Reporter,
+  Stream,
+  WorkloadRun,
+  WorldView,
+  Duration,
+} from '../../../sim/index.ts';
 
 /** Options of the ready-made properties that check a system after it has settled. */
 export interface QuietOptions {
@@ -14,8 +20,16 @@ export interface QuietOptions {
    * The time without faults and new requests within which the system must recover. By default, the check comes after
    * 30 s, and then waits for whatever can still expire.
    */
+  readonly recoversWithin?: Duration;
+  /** @deprecated Use `recoversWithin`, which means the same. */
   readonly quiet?: Duration;
 }
+
+/** The two names of a property's deadline. */
+export type DeadlineOptions = Pick<QuietOptions, 'recoversWithin' | 'quiet'>;
+
+/** The keys of {@link DeadlineOptions}. */
+export const DEADLINE_OPTIONS = ['recoversWithin', 'quiet'];
 
 /** The time over which the final requests of a run are spread, in microseconds. */
 export const REQUEST_WINDOW = 5 * SECOND;
@@ -37,20 +51,20 @@ export class QuietPeriod {
   readonly isStated: boolean;
 
   /**
-   * Parses the `quiet` option of the named property.
+   * Parses the deadline of the named property.
    *
    * @throws {TypeError} if it is not a duration
    */
-  constructor(property: string, stated?: Duration) {
-    const quiet = stated ?? '30s';
+  constructor(property: string, { recoversWithin, quiet }: DeadlineOptions = {}) {
+    if (recoversWithin !== undefined && quiet !== undefined)
+      throw new TypeError(`${property}: quiet is another name for recoversWithin: give only one of them`);
+    const stated = recoversWithin ?? quiet;
     this.isStated = stated !== undefined;
-    const length = parseDurationMicros(quiet);
-    if (length === null)
-      throw new TypeError(
-        `${property}: quiet must be a time such as '30s' or '2min', and is ${JSON.stringify(quiet)}`,
-      );
-    this.length = length;
-    this.label = quiet;
+    this.label = stated ?? '30s';
+    this.length = microsOfText(
+      `${property}: ${quiet === undefined ? 'recoversWithin' : 'quiet'}`,
+      this.label,
+    );
   }
 
   /**
@@ -72,7 +86,8 @@ export class QuietPeriod {
   /** The hint for a violation whose cause may be only a slow recovery. */
   get hint(): string {
     const minutes = Math.max(2, Math.ceil((4 * this.length) / MINUTE));
-    return `If the system may take longer than ${this.label} to recover, give the property more time, as with quiet: '${minutes}min'.`;
+    const cause = this.isStated ? "The property's deadline has ended the wait. " : '';
+    return `${cause}If the system may take longer than ${this.label} to recover, give the property more time, as with recoversWithin: '${minutes}min'.`;
   }
 }
 

@@ -10,7 +10,7 @@ import { ClockJumps } from './clock-jumps.ts';
 export const MAY_HAVE_EXPIRED = defineExcuse({
   effect: 'undecided',
   cause: 'after the clocks were moved ahead, by which data may have expired',
-  remedy: "To decide it, give the property a deadline, such as quiet: '2min'.",
+  remedy: "To decide it, give the property a deadline, such as recoversWithin: '2min'.",
 });
 
 /** The number of jumps, so that a store that needs several sweeps to drop a value gets them. */

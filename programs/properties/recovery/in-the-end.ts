@@ -36,13 +36,17 @@ export function inTheEnd(
     name: id,
     properties: [{ id, sentence: description, requirements: [], kind: 'eventually' }],
     monitor(view, report) {
-      const { evaluate, responseHooks, onlyHidden, whyCannotFail } = conditionMonitor(condition, view, () => {
-        const hidden = onlyHidden();
-        if (hidden.length === 0) report.exercise(id);
-        else report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
-        report.couldNotFail?.(id, whyCannotFail());
-      });
-      const hooks = responseHooks(() => {});
+      const { evaluate, responseHooks, onlyHidden, whyCannotFail, noteStep, fieldObligations } =
+        conditionMonitor(condition, view, () => {
+          const hidden = onlyHidden();
+          if (hidden.length === 0) report.exercise(id);
+          else report.excuse?.(id, HIDDEN_STATE, hidden.join(', '));
+          report.couldNotFail?.(id, whyCannotFail());
+        });
+      const hooks = { ...responseHooks(() => {}), onStep: noteStep };
+      const reportFields = (): void => {
+        for (const each of fieldObligations()) report.obligation?.(each);
+      };
       const { plannedEnd, latestEnd } = view;
       if (plannedEnd === undefined || latestEnd === undefined || latestEnd === plannedEnd)
         return {
@@ -50,6 +54,7 @@ export function inTheEnd(
           onEnd() {
             const violation = evaluate(null);
             if (violation !== null) report.violate(id, violation);
+            reportFields();
           },
         };
       const wait = new RecoveryWait(view, report, {
@@ -62,7 +67,12 @@ export function inTheEnd(
         },
       });
       wait.beginAt(plannedEnd);
-      return { ...hooks, onWake: () => wait.onWake(), overtime: (end) => wait.overtime(end) };
+      return {
+        ...hooks,
+        onEnd: reportFields,
+        onWake: () => wait.onWake(),
+        overtime: (end) => wait.overtime(end),
+      };
     },
   };
 }

@@ -122,7 +122,7 @@ describe('the wait for a recovery', () => {
     const nodes = { cache: redis(), app: app(`await new Promise((go) => setTimeout(go, 500)); ${lease}`) };
     const { violation } = await runOf({ ...asking(''), nodes, recovery: 62 * SECOND });
     expect(violation?.remedy).toMatch(
-      /the key "leader" in cache, which expires in 1 h 5\d min.*quiet: '121min'/,
+      /the key "leader" in cache, which expires in 1 h 5\d min.*recoversWithin: '121min'/,
     );
   });
 
@@ -143,7 +143,7 @@ describe('the wait for a recovery', () => {
   });
 
   it.each([
-    ['a stated quiet period', { properties: [answersInTheEnd({ ask: 'ask', quiet: '30s' })] }, {}],
+    ['a stated quiet period', { properties: [answersInTheEnd({ ask: 'ask', recoversWithin: '30s' })] }, {}],
     ['a stated recovery', { recovery: 70 * SECOND }, {}],
     ['an input without maxRecovery', {}, { span: { chaos: CHAOS, recovery: 70 * SECOND } }],
   ])('does not exceed %s', async (_name, parts, options) => {

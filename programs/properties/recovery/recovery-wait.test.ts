@@ -40,19 +40,19 @@ it.each<[string, (parts: ReturnType<typeof stuck>) => unknown, number, string?]>
     'not for a distant key',
     ({ db }) => (db.expireAt(5000), db.expireAt(7210)),
     15,
-    'The wait ended after 15 min 31 s, before a key in db, which expires in 1 h 44 min. To wait longer, give the system recovery: 121 * MINUTE.',
+    "The wait ended after 15 min 31 s, before a key in db, which expires in 1 h 44 min. To wait longer, give the system recovery: '121min'.",
   ],
   [
     'to its bound for a retransmission',
     ({ db }) => (db.kernel.ports.isBackingOff = true),
     60,
-    'The wait ended after 1 h, before a TCP retransmission of db. To wait longer, give the system recovery: 122 * MINUTE.',
+    "The wait ended after 1 h, before a TCP retransmission of db. To wait longer, give the system recovery: '122min'.",
   ],
   [
     'to its limit of events',
     ({ world, db }) => ((db.lateResponseAt = Infinity), (world.at(50).view.events += 50_000)),
     0,
-    'The wait ended at its limit of 50,000 events, before a backlog of requests in db. To wait longer, give the system recovery: 3 * MINUTE.',
+    "The wait ended at its limit of 50,000 events, before a backlog of requests in db. To wait longer, give the system recovery: '3min'.",
   ],
 ])('waits %s', (_name, history, minutes, hint) => {
   const parts = stuck();
@@ -72,9 +72,9 @@ it.each([
 });
 
 it('takes a stated quiet period as a deadline', () => {
-  expect(verdictOf(stuck({}, new QuietPeriod('it', '1min')).world)).toEqual([
+  expect(verdictOf(stuck({}, new QuietPeriod('it', { recoversWithin: '1min' })).world)).toEqual([
     0,
-    expect.stringContaining("quiet: '4min'"),
+    expect.stringContaining("recoversWithin: '4min'"),
   ]);
 });
 

@@ -354,8 +354,8 @@ export class RecoveryWait {
       Math.ceil(((expiry?.due ?? 2 * view.now) + this.jumps.total - view.recoveryFrom) / MINUTE) + 1;
     const setting =
       quiet === undefined
-        ? `the system recovery: ${minutes} * MINUTE`
-        : `the property quiet: '${minutes}min'`;
+        ? `the system recovery: '${minutes}min'`
+        : `the property recoversWithin: '${minutes}min'`;
     report.violate(id, withHint(violation, `The wait ${ending}. To wait longer, give ${setting}.`));
   }
 }

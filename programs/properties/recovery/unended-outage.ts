@@ -63,6 +63,7 @@ function outageOf(view: WorldView<ProcessTypes>, operations: readonly Operation[
     kind: UNENDED_OUTAGE,
     subjects: [view.name(last.node)],
     text: work === null ? text : `${text}; it may end after ${work}`,
-    remedy: 'Add the property answersInTheEnd(), which waits, and fails if it never ends.',
+    remedy:
+      'Add the property answersInTheEnd(), or defaultProperties: true, to wait and fail if it never ends.',
   };
 }

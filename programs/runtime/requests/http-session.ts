@@ -1,6 +1,9 @@
 import { CookieJar } from './cookie-jar.ts';
 import { EarlierResponses, fieldOf } from './earlier-responses.ts';
 import type { HttpRequest, HttpResponse } from './request-types.ts';
+import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import { warning } from '../../../sim/property/obligations.ts';
+import type { ObligationResult } from '../../../sim/index.ts';
 
 /** The options of `httpClient` that configure its session: cookies, login and headers. */
 export interface SessionOptions {
@@ -63,6 +66,8 @@ export class HttpSession {
    * first.
    */
   private login: Promise<HeaderMap> | null = null;
+  /** Whether the login has returned a token, and the option `headers` has replaced it with constants. */
+  private withholdsToken = false;
 
   constructor(options: SessionOptions, jar: CookieJar | null) {
     this.options = options;
@@ -86,7 +91,9 @@ export class HttpSession {
       throw error;
     });
     const response = await send(withHeaders(request, headers));
-    if (response.status === 401) forget();
+    if (response.status !== 401) return response;
+    forget();
+    if (this.withholdsToken && request.expectedStatus !== 401) recordObligation(withheldToken);
     return response;
   }
 
@@ -96,12 +103,24 @@ export class HttpSession {
     const field = TOKEN_FIELDS.find((each) => typeof fieldOf(body, each) === 'string');
     const headers =
       this.options.headers ?? (field === undefined ? {} : { authorization: `Bearer {${field}}` });
+    const stated = Object.values(this.options.headers ?? {});
+    this.withholdsToken =
+      field !== undefined && stated.length > 0 && !stated.some((value) => value.includes('{'));
     const fields = new EarlierResponses();
     fields.add(body);
     const missing = [...fields.valuesFor({ url: '', headers })].find(([, value]) => value === undefined);
     if (missing !== undefined) throw new Error(`the response of the login has no field '${missing[0]}'`);
     return fields.fill({ url: '', headers }).headers ?? {};
   }
+}
+
+function withheldToken(node: string): ObligationResult {
+  const remedy = "To send both, add a header such as authorization: 'Bearer {token}'.";
+  return warning(
+    `the client ${node}`,
+    "gets 401, and its option headers has replaced the login's token",
+    remedy,
+  );
 }
 
 /**

@@ -1,3 +1,5 @@
+import type { Duration } from '../../../sim/index.ts';
+
 /** A request of the plan to a program, as JSON: a function call or an HTTP request. */
 export type ProgramRequest = CallRequest | HttpRequest;
 
@@ -26,8 +28,8 @@ export interface HttpRequest {
   readonly json?: unknown;
   /** A body that is sent as it is. */
   readonly body?: string;
-  /** Timeout in milliseconds. Default: 5000. */
-  readonly timeout?: number;
+  /** The time after which the client gives up. A number is in milliseconds. Default: `'5s'`. */
+  readonly timeout?: Duration | number;
   /** For a request that is meant to be rejected: the only status that counts as its success, from 400 to 499. */
   readonly expectedStatus?: number;
   /**

@@ -32,7 +32,7 @@ it.each([
   [{ path: '/' }, 'must be { call: … } or { url: … }'],
   [{ call: 'f', from: 'ann' }, "no field 'from'; available: call, with, whenLoaded"],
   [{ url: '/', with: [] }, "no field 'with'"],
-  [{ url: '/', timeout: '1s' }, 'timeout must be a number'],
+  [{ url: '/', timeout: 'long' }, 'timeout must be a duration'],
 ])('rejects the request %j', async (request, message) => {
   await expect(execute(request)).rejects.toThrow(message);
 });

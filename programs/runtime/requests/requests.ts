@@ -16,6 +16,7 @@ import type { RunningProgram } from '../running-program.ts';
 import { openRequests } from './abandon.ts';
 import { earlierResponsesOf } from './earlier-responses.ts';
 import { TOO_MANY_CALLS, admitCall, closeCall } from './open-calls.ts';
+import { MILLISECOND, microsOfText } from '../../../sim/index.ts';
 
 const DEFAULT_TIMEOUT_MS = 5000;
 
@@ -92,8 +93,7 @@ function validateRequest(request: unknown): void {
   const unknown = Object.keys(request).find((part) => !Object.hasOwn(parts, part));
   if (unknown !== undefined)
     throw new TypeError(`a request has no field '${unknown}'; available: ${Object.keys(parts).join(', ')}`);
-  if (isFetch(request) && request.timeout !== undefined && typeof request.timeout !== 'number')
-    throw new TypeError(`timeout must be a number of milliseconds, not ${JSON.stringify(request.timeout)}`);
+  if (isFetch(request)) timeoutMsOf(request);
   const { expectedStatus = 400 } = isFetch(request) ? request : {};
   if (!Number.isInteger(expectedStatus) || expectedStatus < 400 || expectedStatus > 499)
     throw new TypeError(
@@ -127,7 +127,8 @@ function getExportedFunction(call: string): AnyFunction {
 }
 
 async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; body: unknown }> {
-  const { url, headers = {}, json, body, timeout = DEFAULT_TIMEOUT_MS } = request;
+  const { url, headers = {}, json, body } = request;
+  const timeout = timeoutMsOf(request);
   const controller = new AbortController();
   const timer = setTimeout(() => controller.abort(new Error(`no answer within ${timeout} ms`)), timeout);
   const open = openRequests.get().add(controller);
@@ -148,6 +149,10 @@ async function sendHttpRequest(request: HttpRequest): Promise<{ status: number; 
     timer.close();
     open.delete(controller);
   }
+}
+
+function timeoutMsOf({ timeout = DEFAULT_TIMEOUT_MS }: HttpRequest): number {
+  return typeof timeout === 'number' ? timeout : microsOfText('timeout', timeout, MILLISECOND) / MILLISECOND;
 }
 
 function methodOf({ method, json, body }: HttpRequest): string {

@@ -8,6 +8,7 @@ import { packageRootOf } from '../modules/project-layout.ts';
 import { pathOf } from '../program-options.ts';
 import type { ProgramOptions } from '../program-options.ts';
 import { resolveStart } from './start-command.ts';
+import { withSkippedSteps } from './skipped-steps.ts';
 
 /** Whether a string is a command rather than a path: it has several words, and no such file exists. */
 export function isCommand(text: string, folder: string | undefined): boolean {
@@ -54,7 +55,7 @@ export async function programCode(
     const envFiles = start.envFiles
       .filter((each) => !each.isOptional || exists(each.path))
       .map((each) => each.path);
-    return loadProgramCode(start.file, {
+    const code = loadProgramCode(start.file, {
       ...common,
       cwd: start.cwd,
       preloads: start.preloads,
@@ -62,9 +63,13 @@ export async function programCode(
       stripsTypes: start.stripsTypes === true,
       command: { args: start.args, env: start.env, envFiles },
     });
+    // An earlier release has been built for this campaign.
+    return startedIn === directory ? withSkippedSteps(code, start.file, start.skipped) : code;
   };
   const current = (text: string): Code =>
-    isCommand(text, folder) ? codeOfCommand(text, directory) : codeOfFile(pathOf(text, folder));
+    isCommand(text, folder)
+      ? codeOfCommand(text, directory)
+      : withSkippedSteps(codeOfFile(pathOf(text, folder)), pathOf(text, folder));
 
   await guardUnexported();
   const released = (await earlier?.program(path)) ?? null;

@@ -22,6 +22,8 @@ export interface ResolvedCommand extends NodeArguments {
   readonly stripsTypes?: true;
   /** The options of `node` that would change the program's behaviour, and have no effect here. Absent if there are none. */
   readonly ignoredFlags?: readonly string[];
+  /** The commands before `&&` and the `pre` scripts, which are not run. Absent if there are none. */
+  readonly skipped?: readonly string[];
   /** The variables that the command sets. */
   readonly env: Readonly<Record<string, string>>;
 }
@@ -303,6 +305,7 @@ function resolveNode(
     cwd,
     env,
     envFiles,
+    ...(skipped.length > 0 && { skipped }),
     ...(stripsTypes && { stripsTypes }),
     ...(ignoredFlags.length > 0 && { ignoredFlags }),
   };

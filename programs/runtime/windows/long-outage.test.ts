@@ -10,7 +10,7 @@ import {
 import type { ServiceChanges } from '../testing/service-inputs.ts';
 import { withLongOutage } from './long-outage.ts';
 
-const choices = { hasFinalFaults: true, chaos: 62 * SECOND } as const;
+const choices = { hasLongOutages: true, chaos: 62 * SECOND } as const;
 
 it('keeps a database stopped for over 20 s in a sixth of the seeds, and starts it before the faults end', () => {
   const plans = generatedFaults(withLongOutage, choices);
@@ -32,7 +32,7 @@ it('removes the later faults, but no step of a deployment', () => {
 });
 
 it.each<ServiceChanges>([
-  { hasFinalFaults: false },
+  { hasLongOutages: false },
   { kinds: ['reset'] },
   { databases: [] },
   { calibration: { starts: false } },

@@ -18,11 +18,11 @@ const ADDED_SECONDS = [60, 0, 130, 0, 60, 330];
  * kills, the dependency is isolated instead.
  */
 export function withLongOutage(input: SystemInput, choices: ServiceChoices): SystemInput {
-  const { calibration, databases, dependencies = [], general, kinds, hasFinalFaults } = choices;
+  const { calibration, databases, dependencies = [], general, kinds, hasLongOutages } = choices;
   const { mayKill = kinds.includes('kill'), mayLengthen = false } = choices;
   const { seed, span } = input;
   const phase = span.chaos - (calibration?.start ?? 0);
-  if (hasFinalFaults !== true || calibration?.starts === false || phase < SECOND) return input;
+  if (hasLongOutages !== true || calibration?.starts === false || phase < SECOND) return input;
   const stream = streams(seed).stream('generate/long-outage');
   if (!(mayKill || general.includes('isolate')) || !hasTurn('longOutage', seed, stream)) return input;
   const nodes = [...new Set([...databases, ...dependencies])];

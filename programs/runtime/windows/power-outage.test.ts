@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
 import type { ServiceChoices, SystemInput } from '../../../sim/index.ts';
-import { hasPowerOutages, serviceFaults } from '../../../sim/input/drawn-faults.ts';
+import { hasPattern, serviceFaults } from '../../../sim/input/drawn-faults.ts';
 import type { StatedFaults } from '../../../sim/input/drawn-faults.ts';
 import { withPowerOutage } from './power-outage.ts';
 import { generatedFaults, isolationAt, rangeOf } from '../testing/service-inputs.ts';
@@ -13,7 +13,7 @@ const CHAOS = 10 * SECOND;
 function outages(writing: readonly string[], stated: StatedFaults = {}, general = ['crash']) {
   const choices = {
     servers: ['a', 'b', 'c', 'app'],
-    outageTargets: hasPowerOutages(stated) ? writing : [],
+    outageTargets: hasPattern(stated, 'powerOutage') ? writing : [],
     kinds: serviceFaults(stated, false),
     general,
     calibration: null,

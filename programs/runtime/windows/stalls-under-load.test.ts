@@ -9,7 +9,7 @@ import { withStallsUnderLoad } from './stalls-under-load.ts';
 
 const work = { node: 'app', body: { call: 'work' } };
 const choices = {
-  hasFinalFaults: true,
+  hasOverload: true,
   chaos: 62 * SECOND,
   repeatable: [work],
   delays: [100 * MILLISECOND, 10 * SECOND],
@@ -40,14 +40,12 @@ it('repeats only a request that the fault phase has more than once', () => {
   expect(new Set(added.map(({ body }) => body))).toEqual(new Set([work.body]));
 });
 
-it.each<ServiceChanges>([
-  { hasFinalFaults: false },
-  { general: ['crash'] },
-  { repeatable: [] },
-  { chaos: 3 * SECOND, delays: [] },
-])('adds nothing with %j', (changes) => {
-  expect(generatedFaults(withStallsUnderLoad, { ...choices, ...changes })).toEqual([]);
-});
+it.each<ServiceChanges>([{ hasOverload: false }, { repeatable: [] }, { chaos: 3 * SECOND, delays: [] }])(
+  'adds nothing with %j',
+  (changes) => {
+    expect(generatedFaults(withStallsUnderLoad, { ...choices, ...changes })).toEqual([]);
+  },
+);
 
 /** A pool of one whose waiters time out. A faulty one leaves them in its queue, and later hands them the resource. */
 function pool(isFaulty: boolean, faults?: SystemParts['faults']) {

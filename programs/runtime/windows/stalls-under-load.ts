@@ -16,10 +16,10 @@ const CLIENT_TIMEOUT = 5 * SECOND;
  * while they wait in the queue of a pool or a lock, some of them just as their turn comes.
  */
 export function withStallsUnderLoad(input: SystemInput, choices: ServiceChoices): SystemInput {
-  const { calibration, databases, servers, general, delays = [], hasFinalFaults } = choices;
+  const { calibration, databases, servers, delays = [], hasOverload } = choices;
   const { seed, span } = input;
   const phase = span.chaos - (calibration?.start ?? 0);
-  if (hasFinalFaults !== true || calibration?.starts === false || !general.includes('pause')) return input;
+  if (hasOverload !== true || calibration?.starts === false) return input;
   const stream = streams(seed).stream('generate/stalls');
   if (servers.length === 0 || !hasTurn('stalls', seed, stream)) return input;
   const candidates = [...choices.repeatable, ...repeatedRequests(input)];

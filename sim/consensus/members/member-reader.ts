@@ -4,7 +4,7 @@ import { isMap } from '../../values/any-realm.ts';
 import { toPortable } from '../../values/portable-json.ts';
 import { thrownText } from '../../values/thrown-text.ts';
 import { SpecError } from '../../world/spec/spec-check.ts';
-import type { Consensus, Reading } from '../declaration.ts';
+import type { ParsedConsensus, Reading } from '../declaration.ts';
 import { configurationOf } from './configuration.ts';
 import type { Configuration } from './configuration.ts';
 
@@ -54,7 +54,7 @@ const SHOWN_LENGTH = 100;
 
 /** Applies a declaration to states, and validates what it returns. */
 export class MemberReader {
-  readonly declared: Consensus;
+  readonly declared: ParsedConsensus;
   /** The indexes of the cluster's members. */
   readonly members: readonly NodeIndex[];
   private readonly names: readonly string[];
@@ -62,7 +62,7 @@ export class MemberReader {
   private readonly known = new WeakMap<object, Member | null>();
 
   /** `names` has all nodes of the system, in order. */
-  constructor(declared: Consensus, names: readonly string[], members: readonly NodeIndex[]) {
+  constructor(declared: ParsedConsensus, names: readonly string[], members: readonly NodeIndex[]) {
     this.declared = declared;
     this.names = names;
     this.members = members;

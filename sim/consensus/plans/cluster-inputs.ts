@@ -3,7 +3,7 @@ import type { SystemInput } from '../../input/system-input.ts';
 import { SECOND } from '../../clock/micros.ts';
 import { withDrawnSteps, withoutFaultSteps } from '../acceptance/steps.ts';
 import { operationsOf } from '../declaration.ts';
-import type { Consensus } from '../declaration.ts';
+import type { ParsedConsensus } from '../declaration.ts';
 import { isPlannedOperation } from '../operations.ts';
 import { withAimedFaults } from './aimed-faults.ts';
 import { followingLeader } from './aimed-requests.ts';
@@ -37,7 +37,7 @@ export function aimedInput(
     declared,
     writes,
     ...receivers
-  }: Receivers & { readonly declared: Consensus; readonly writes: WriteSource | null },
+  }: Receivers & { readonly declared: ParsedConsensus; readonly writes: WriteSource | null },
   { kinds, isListed, hasPattern, mayEndEarly }: Latitude,
 ): SystemInput {
   const { members, requests } = receivers;

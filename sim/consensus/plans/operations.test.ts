@@ -101,7 +101,7 @@ it.each([
 
 it.each([
   [{ electionTimeout: 300 }, 'in microseconds'],
-  [{ electionTimeout: '5s' }, 'in microseconds'],
+  [{ electionTimeout: '5us' }, 'in microseconds'],
   [{ write: {} }, 'write must be a function'],
   [{ operations: [] }, 'operations must be an object'],
   [{ operations: { add: operations.remove } }, "no operation 'add'"],

@@ -5,13 +5,13 @@ import { defineSystem } from '../../system/define-system.ts';
 import type { SystemParts } from '../../system/definition/system-definition.ts';
 import { run } from '../../world/run.ts';
 import type { RunResult } from '../../world/spec/run-spec.ts';
-import type { Consensus } from '../declaration.ts';
+import type { ParsedConsensus } from '../declaration.ts';
 
 /** The fields that a member changes, by the second of the run. With `tells`, it sends a message to that node. */
 export type Timeline = Readonly<Record<number, Readonly<Record<string, unknown>>>>;
 
 /** The declaration that reads each field under its own name. */
-export const BY_NAME: Consensus = {
+export const BY_NAME: ParsedConsensus = {
   role: (state: { role: string }) => state.role,
   term: (state: { term: number }) => state.term,
   applied: (state: { applied: object }) => state.applied,

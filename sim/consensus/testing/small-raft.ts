@@ -1,6 +1,6 @@
 import { MILLISECOND } from '../../clock/micros.ts';
 import type { NamedOutbox, NamedProcess } from '../../process/process.ts';
-import type { Consensus } from '../declaration.ts';
+import type { ParsedConsensus } from '../declaration.ts';
 
 /** The mistakes that {@link smallRaft} can make. */
 export type RaftBug =
@@ -67,14 +67,14 @@ export const namesOf = (size: number): string[] =>
   Array.from({ length: size }, (_, node) => `raft${node + 1}`);
 
 /** The three fields that most users declare. */
-export const BASIC: Consensus = {
+export const BASIC: ParsedConsensus = {
   role: ({ role }: State) => role,
   term: ({ term }: State) => term,
   applied: ({ log, commit }: State) => log.slice(0, commit),
 };
 
 /** The declaration that adds the lemmas. */
-export const FULL: Consensus = {
+export const FULL: ParsedConsensus = {
   ...BASIC,
   vote: ({ vote }: State) => (vote === null ? null : `raft${vote + 1}`),
   log: ({ log }: State) => log,

@@ -9,17 +9,24 @@ import type { ReportFormatters } from '../../property/report-formatters.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import { validateBounds, isCount } from '../../search/search-subject.ts';
-import { objectiveProperties, readObjectives } from '../../service/objectives.ts';
-import type { StatedObjectives } from '../../service/objectives.ts';
+import { objectiveProperties } from '../../service/objectives.ts';
+import type { Objectives } from '../../service/objectives.ts';
 import { entriesAsWritten, looksLikeInteger } from '../../values/as-written.ts';
 import { findNonJson } from '../../values/plain-json.ts';
 import { FAULT_OPTIONS } from '../../input/drawn-faults.ts';
 import { headlineFormError } from './check-headlines.ts';
-import type { SystemDefinition, SystemTemplate } from './system-definition.ts';
+import type { SystemDefinition, SystemParts, SystemTemplate } from './system-definition.ts';
 import type { FaultLimits } from '../../world/spec/fault-limits.ts';
+import type { NormalDefinition } from './normal-definition.ts';
+import type { DeclaredSettings } from '../../input/settings.ts';
 
 /** A system definition in which the parts that depend on settings have been evaluated. */
-export type ResolvedDefinition = Omit<SystemDefinition, 'faults'> & Pick<SystemTemplate, 'faults'>;
+export type ResolvedDefinition = Omit<NormalDefinition, Evaluated> &
+  Required<Pick<SystemDefinition, Evaluated>>;
+
+type Evaluated = 'nodes' | 'properties' | 'requests';
+
+type StatedDefinition = SystemParts<DeclaredSettings>;
 
 const FUNCTION_OR_ABSENT: readonly string[] = ['undefined', 'function'];
 
@@ -28,6 +35,7 @@ const FORMATTER_KEYS: readonly (keyof ReportFormatters)[] = ['message', 'note', 
 const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   nodes: true,
   properties: true,
+  defaultProperties: true,
   consensus: true,
   headlines: true,
   requests: true,
@@ -37,6 +45,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   atMost: true,
   isRecovering: true,
   explore: true,
+  duration: true,
   chaos: true,
   recovery: true,
   generate: true,
@@ -59,23 +68,47 @@ const SCENARIO_KEYS = [
 ];
 
 /**
- * Validates the options that must be known before the other parts can be evaluated.
+ * Validates the options that do not depend on the nodes, as the user has written them.
  *
  * @throws {TypeError} with a one-sentence description of the error
  */
-export function checkSettings(definition: SystemTemplate): void {
-  const { settings, scenarios, knownBugs } = definition;
-  const error = settings === undefined ? null : validateSettings(settings, SCENARIO_KEYS);
+export function checkOptions(definition: StatedDefinition): void {
+  const error = validateOptions(definition);
   if (error !== null) throw new TypeError(`defineSystem: ${error}`);
-  if (!FUNCTION_OR_ABSENT.includes(typeof definition.findings))
-    throw new TypeError('defineSystem: findings must be a function');
-  for (const [part, folder] of [['scenarios', scenarios] as const, ['knownBugs', knownBugs] as const])
-    if (folder !== undefined && typeof folder !== 'string')
-      throw new TypeError(`defineSystem: ${part} must be the path of a folder`);
+}
+
+function validateOptions(definition: StatedDefinition): string | null {
+  // A misspelt option would otherwise be ignored, and the test would silently differ from its definition.
+  const unknown = Object.keys(definition)
+    .sort()
+    .find((name) => !Object.hasOwn(PARTS, name));
+  if (unknown !== undefined)
+    return `there is no part '${unknown}' of a system; available: ${Object.keys(PARTS).join(', ')}`;
+  const { settings, consensus, faults, diskModel, defaultProperties = 'auto' } = definition;
+  const hook = (['findings', 'generate', 'simplify', 'isRecovering', 'isServed'] as const).find(
+    (name) => !FUNCTION_OR_ABSENT.includes(typeof definition[name]),
+  );
+  if (hook !== undefined) return `${hook} must be a function`;
+  const folder = (['scenarios', 'knownBugs'] as const).find(
+    (name) => !['undefined', 'string'].includes(typeof definition[name]),
+  );
+  if (folder !== undefined) return `${folder} must be the path of a folder`;
+  if (diskModel !== undefined && !DISK_MODELS.includes(diskModel))
+    return `diskModel must be one of ${DISK_MODELS.join(', ')}`;
+  if (typeof defaultProperties !== 'boolean' && defaultProperties !== 'auto')
+    return "defaultProperties must be true, false or 'auto'";
+  if ((['duration', 'chaos'] as const).every((name) => definition[name] !== undefined))
+    return 'chaos is another name for duration: give only one of them';
+  return (
+    (settings === undefined ? null : validateSettings(settings, SCENARIO_KEYS)) ??
+    (consensus === undefined ? null : validateConsensus(consensus)) ??
+    (faults === 'none' ? null : validateFaults(faults ?? [])) ??
+    validateLimits(definition)
+  );
 }
 
 /**
- * Validates a system's definition, which may come from untyped JavaScript.
+ * Validates the nodes and what refers to them, which may come from untyped JavaScript.
  *
  * @throws {TypeError} with one sentence that describes the error and its fix
  */
@@ -85,13 +118,7 @@ export function checkDefinition(definition: ResolvedDefinition): void {
 }
 
 function validateDefinition(definition: ResolvedDefinition): string | null {
-  const { nodes, properties, requests = {}, words: formatters, objectives = {} } = definition;
-  // A misspelt option would otherwise be ignored, and the test would silently differ from its definition.
-  const unknown = Object.keys(definition)
-    .sort()
-    .find((name) => !Object.hasOwn(PARTS, name));
-  if (unknown !== undefined)
-    return `there is no part '${unknown}' of a system; available: ${Object.keys(PARTS).join(', ')}`;
+  const { nodes, properties, requests, words: formatters, objectives = {} } = definition;
   if (!isRecord(nodes) || Object.keys(nodes).length === 0) return 'nodes must name at least one node';
   const named = entriesAsWritten<unknown>(nodes);
   let stated = Object.keys(objectives).length + (definition.consensus === undefined ? 0 : 1);
@@ -113,7 +140,8 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
     if (nextError !== null) return nextError;
     for (const timer of process['timers']) timers.add(String(timer));
     machines.set(name, process['machine']);
-    if (typeof process['defaultProperties'] === 'function') stated += 1;
+    if (typeof process['defaultProperties'] === 'function' && definition.defaultProperties !== false)
+      stated += 1;
     if (Array.isArray(process['invariants'])) stated += process['invariants'].length;
   }
   for (const [name, machine] of machines)
@@ -121,19 +149,10 @@ function validateDefinition(definition: ResolvedDefinition): string | null {
       return `'${name}' is on the machine '${machine}', and the node '${machine}' is not: give both the same machine`;
   if (!Array.isArray(properties) || properties.length + stated === 0)
     return 'properties must contain at least one property, or objectives one objective: a run that checks nothing shows nothing';
-  const hook = (['generate', 'simplify', 'isRecovering'] as const).find(
-    (name) => !FUNCTION_OR_ABSENT.includes(typeof definition[name]),
-  );
-  if (hook !== undefined) return `${hook} must be a function`;
-  if (definition.diskModel !== undefined && !DISK_MODELS.includes(definition.diskModel))
-    return `diskModel must be one of ${DISK_MODELS.join(', ')}`;
   return (
-    (definition.consensus === undefined ? null : validateConsensus(definition.consensus)) ??
-    validateFaults(definition.faults ?? []) ??
-    validateLimits(definition) ??
-    validateExplore(definition.explore ?? {}, [...timers]) ??
+    validateExplore(definition.explore, [...timers]) ??
     validateProperties(properties, objectives) ??
-    headlineFormError(definition.headlines ?? []) ??
+    headlineFormError(definition.headlines) ??
     validateFormatters(formatters) ??
     validateDeployment(definition.deployment, [...machines.keys()]) ??
     validateRequests(
@@ -150,7 +169,7 @@ function validateFaults(faults: unknown): string | null {
     ...others
   } = isRecord(faults) && !Array.isArray(faults) ? faults : { also: faults };
   if (!Array.isArray(except) || !Array.isArray(also) || Object.keys(others).length > 0)
-    return 'faults must be a list of kinds of fault, or { except, also } with such lists';
+    return "faults must be a list of kinds of fault, { except, also } with such lists, or 'none'";
   const kinds = [except, also].flat().map(String);
   const invalid = kinds.find((kind) => !FAULT_OPTIONS.some((option) => option === kind));
   if (invalid === undefined) return null;
@@ -164,7 +183,7 @@ const LIMITS: readonly string[] = [
   'lostDisks',
 ] satisfies (keyof FaultLimits)[];
 
-function validateLimits({ atMost = {}, isRecovering }: ResolvedDefinition): string | null {
+function validateLimits({ atMost = {}, isRecovering }: StatedDefinition): string | null {
   if (!isRecord(atMost)) return 'atMost must be an object, such as { down: 1 }';
   for (const [name, limit] of entriesAsWritten<unknown>(atMost)) {
     if (!LIMITS.includes(name)) return `atMost has no limit '${name}'; available: ${LIMITS.join(', ')}`;
@@ -185,12 +204,9 @@ function validateExplore(explore: unknown, timers: readonly string[]): string | 
 
 function validateProperties(
   families: readonly PropertyFamily<ProcessTypes>[],
-  objectives: StatedObjectives,
+  objectives: Objectives,
 ): string | null {
-  const read = readObjectives(objectives);
-  const ids = new Set(
-    [...BUILT_IN, ...objectiveProperties(typeof read === 'string' ? {} : read)].map(({ id }) => id),
-  );
+  const ids = new Set([...BUILT_IN, ...objectiveProperties(objectives)].map(({ id }) => id));
   ids.add(REQUESTS_DELIVERED);
   for (const [at, family] of families.entries()) {
     if (!isRecord(family) || typeof family.monitor !== 'function')
@@ -207,7 +223,6 @@ function validateProperties(
 }
 
 function validateFormatters(formatters: unknown): string | null {
-  if (formatters === undefined) return null;
   if (!isRecord(formatters)) return 'words must be an object with functions: { message, note, state, label }';
   const invalid = FORMATTER_KEYS.find((name) => !FUNCTION_OR_ABSENT.includes(typeof formatters[name]));
   return invalid === undefined ? null : `words.${invalid} must be a function`;

@@ -4,11 +4,12 @@ import { scriptedProcess, scriptedProgram } from '../../testing/scripted-process
 import { specOf } from '../../testing/scripted-run.ts';
 import { createConfigurer } from './configured-system.ts';
 import type { SystemTemplate } from './system-definition.ts';
+import { normalize } from './normal-definition.ts';
 
 const [pure, program] = [scriptedProcess({}), scriptedProgram()];
 const fine = always('fine', () => true);
 const configured = (parts: Partial<SystemTemplate>) =>
-  createConfigurer({ nodes: { a: pure }, properties: [fine], ...parts })();
+  createConfigurer(normalize({ nodes: { a: pure }, properties: [fine], ...parts }))();
 
 it('sorts the nodes by their roles', () => {
   const system = configured({
@@ -31,13 +32,15 @@ it('sorts the nodes by their roles', () => {
 
 it('evaluates the first and the latest settings only once', () => {
   const seen: unknown[] = [];
-  const configure = createConfigurer({
-    properties: [fine],
-    nodes({ n }) {
-      seen.push(n);
-      return { a: pure };
-    },
-  });
+  const configure = createConfigurer(
+    normalize({
+      properties: [fine],
+      nodes({ n }) {
+        seen.push(n);
+        return { a: pure };
+      },
+    }),
+  );
   for (const n of [1, 2, 2, 1, 2, 3, 2]) configure({ n });
   expect(seen).toEqual([1, 2, 3, 2]);
 });

@@ -16,8 +16,9 @@ import type { NodeSpec, System } from '../../world/spec/system.ts';
 import { drawnFaults, sparesClients } from '../../input/drawn-faults.ts';
 import { checkDefinition } from './check-definition.ts';
 import type { ResolvedDefinition } from './check-definition.ts';
-import type { Given, SystemTemplate } from './system-definition.ts';
+import type { Given } from './system-definition.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
+import type { NormalDefinition } from './normal-definition.ts';
 
 /** The parts of a system, evaluated with the settings of one run. */
 export interface ConfiguredSystem {
@@ -38,6 +39,10 @@ export interface ConfiguredSystem {
   readonly cluster: DeclaredCluster | null;
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
   readonly properties: readonly PropertyFamily<ProcessTypes>[];
+  /** Those of the option `properties`. */
+  readonly listedProperties: readonly PropertyFamily<ProcessTypes>[];
+  /** The default properties that are not checked, and whose failures are warnings. */
+  readonly advisoryProperties: readonly PropertyFamily<ProcessTypes>[];
   /** The properties that the programs declared when the settings were evaluated. */
   readonly propertiesBeforeLoad: readonly PropertyFamily<ProcessTypes>[];
   systemFor(input: SystemInput): System<ProcessTypes>;
@@ -54,7 +59,7 @@ interface Configured {
  * Returns a function that evaluates a system's definition with the settings of a run. It caches the first
  * result, whose programs are loaded before any run, and the most recent one.
  */
-export function createConfigurer(definition: SystemTemplate): (values?: SettingValues) => ConfiguredSystem {
+export function createConfigurer(definition: NormalDefinition): (values?: SettingValues) => ConfiguredSystem {
   let last: Configured | null = null;
   let first: Configured | null = null;
   return (values = {}) => {
@@ -69,7 +74,7 @@ export function createConfigurer(definition: SystemTemplate): (values?: SettingV
           ...definition,
           nodes: given(definition.nodes),
           properties: given(definition.properties),
-          requests: given(definition.requests ?? {}),
+          requests: given(definition.requests),
         }),
       };
     }
@@ -80,7 +85,7 @@ export function createConfigurer(definition: SystemTemplate): (values?: SettingV
 
 function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
   checkDefinition(definition);
-  const { requests = {}, messageKinds = [] } = definition;
+  const { requests, messageKinds } = definition;
   const nodes = nodesOf(definition);
   const programs = nodes.map(({ process }) => process).filter((process) => isSettling(process));
   const databases = nodes
@@ -91,11 +96,15 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     definition.consensus === undefined
       ? null
       : new DeclaredCluster(definition.consensus, { nodes, requests, properties: definition.properties });
-  const own = declaresNoProperties(definition, programs)
-    ? (programs[0]?.defaultProperties?.({ requests: requestBodies, hasDatabase: databases.length > 0 }) ?? [])
-    : definition.properties;
+  const listed = definition.properties.map(({ name }) => name);
+  const defaults = (
+    programs[0]?.defaultProperties?.({ requests: requestBodies, hasDatabase: databases.length > 0 }) ?? []
+  ).filter(({ name }) => !listed.includes(name));
+  const { defaultProperties: choice } = definition;
+  const checksDefaults = choice === 'auto' ? declaresNoProperties(definition, programs) : choice;
+  const own = [...definition.properties, ...(checksDefaults ? defaults : [])];
   const properties = cluster === null ? own : cluster.withProperties(own);
-  const deployment = (definition.deployment ?? []).map((step) => [step].flat());
+  const deployment = definition.deployment.map((step) => [step].flat());
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
   return {
     nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
@@ -116,12 +125,16 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     cluster,
     requests,
     properties,
+    listedProperties: definition.properties,
+    // The members of a cluster refuse requests as a matter of course.
+    advisoryProperties: choice === 'auto' && !checksDefaults && cluster === null ? defaults : [],
     propertiesBeforeLoad: [...new Set(programs.flatMap((process) => process.properties?.() ?? []))],
     systemFor(input) {
       const system = {
         ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(input.plan)])]),
         ...(deployment.length > 0 && { deployment }),
         requests: requestBodies,
+        ...(definition.isFaultless && { sparesMocks: true }),
         sources: () => sourcesOf(definition),
         ...(definition.atMost !== undefined && { faultModel: faultModelOf(definition) }),
       };
@@ -154,7 +167,7 @@ function searchSubjectOf(
   definition: ResolvedDefinition,
   nodes: readonly NodeSpec<ProcessTypes>[],
 ): SearchSubject {
-  const { requests = {}, properties, explore = {}, words } = definition;
+  const { requests, properties, explore, words, network } = definition;
   const faults = drawnFaults(definition.faults, definition.atMost);
   const crashes = faults.includes('crash') || faults.includes('kill');
   const ofClients =
@@ -170,8 +183,9 @@ function searchSubjectOf(
       isInvariant(family) ? [{ ...family.invariant, id: family.name }] : [],
     ),
     faultModel: faultModelOf(definition),
-    defaults: explore,
-    ...(words?.label !== undefined && { label: (state) => words.label?.(state) }),
+    defaults: { ...(network.duplicate === 0 && { duplicates: 0 }), ...explore },
+    ...(network.order === 'fifo' && { statesFifo: true }),
+    ...(words.label !== undefined && { label: (state) => words.label?.(state) }),
   };
 }
 

@@ -9,10 +9,10 @@ import { DeepFreeze } from '../../values/deep-freeze.ts';
 import { findNonJson } from '../../values/plain-json.ts';
 import { SpecError, checkSpec } from '../../world/spec/spec-check.ts';
 import type { System } from '../../world/spec/system.ts';
-import type { SystemDefinition } from './system-definition.ts';
+import type { NormalDefinition } from './normal-definition.ts';
 import { isParticipant } from '../../plan/awaited-state.ts';
 
-type CustomFunctions = Pick<SystemDefinition, 'generate' | 'simplify'>;
+type CustomFunctions = Pick<NormalDefinition, 'generate' | 'simplify'>;
 
 /** Calls a system's custom `generate` and `simplify` functions, and validates their results. */
 export class CustomInputs {

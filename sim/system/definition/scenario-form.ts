@@ -11,6 +11,7 @@ import type { KnownBugs, NodeConfiguration, Reading, ScenarioChoices } from './s
 import type { RunObserver } from '../../results/system-run.ts';
 import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { Violation } from '../../property/violation.ts';
+import type { DefinitionScope } from '../../property/obligations.ts';
 
 /** The keys that the scenarios of all systems have. */
 export interface CommonScenario {
@@ -68,6 +69,8 @@ export interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C
    * selected, if any.
    */
   required(scenario: S, chosen: readonly string[] | null): readonly string[];
+  /** Returns how much of the system's definition a scenario leaves in force, or undefined if it imposes nothing. */
+  scopeOf?(scenario: S): DefinitionScope | undefined;
   /**
    * Generates the input of a run from a scenario and a seed. `quick` skips the check that the result depends
    * on the seed alone.

@@ -12,6 +12,7 @@ import { kindOfPayload } from '../../values/payloads.ts';
 import type { RunSpec } from '../../world/spec/run-spec.ts';
 import { withProcesses } from '../../world/spec/system.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
+import type { Duration } from '../../clock/duration.ts';
 
 /** A call of a nondeterministic function by a pure process. */
 export interface ImpureCall {
@@ -136,7 +137,7 @@ class FreezingOutbox<T extends ProcessTypes> implements NamedOutbox<T> {
     this.out.save(this.freeze.of(durable));
   }
 
-  setTimer(timer: number | string, min: number, max: number): void {
+  setTimer(timer: number | string, min: number | Duration, max: number | Duration): void {
     this.out.setTimer(timer, min, max);
   }
 

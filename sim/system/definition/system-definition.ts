@@ -1,11 +1,11 @@
-import type { ObligationResult } from '../../property/obligations.ts';
+import type { ObligationResult, DefinitionScope } from '../../property/obligations.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { Consensus } from '../../consensus/declaration.ts';
 import type { Variation } from '../../explain/variation.ts';
 import type { FaultName } from '../../faults/released-names.ts';
 import type { Calibration } from '../../input/calibration.ts';
 import type { InputParts } from '../../input/input-parts.ts';
-import type { SettingValues, Settings, StatedSettings } from '../../input/settings.ts';
+import type { DeclaredSettings, SettingValues, Settings, StatedSettings } from '../../input/settings.ts';
 import type { StatedNetwork } from '../../input/stated-network.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import type { DeploymentSteps } from '../../invariants/deployment-steps.ts';
@@ -29,6 +29,8 @@ import type { AnyForm } from './scenario-form.ts';
 import type { KnownBugs } from './system-module.ts';
 import type { FaultLimits } from '../../world/spec/fault-limits.ts';
 import type { ProgramProfile } from '../../input/calibration.ts';
+import type { Duration } from '../../clock/duration.ts';
+import type { Audit } from '../../results/audit.ts';
 
 /**
  * A node with options.
@@ -57,7 +59,7 @@ export interface NodeDefinition {
 type Nodes = Readonly<Record<string, Process<ProcessTypes> | NodeDefinition>>;
 
 /** A part of a system, or a function that derives it from the run's settings. */
-export type Given<S extends Settings, Part> = Part | ((settings: SettingValues<S>) => Part);
+export type Given<S extends DeclaredSettings, Part> = Part | ((settings: SettingValues<S>) => Part);
 
 /** A monitor that checks nothing, and returns its findings at the end of the run. */
 export interface RunFinder extends Monitor<ProcessTypes> {
@@ -66,11 +68,16 @@ export interface RunFinder extends Monitor<ProcessTypes> {
 }
 
 /** All options of a system. `nodes`, `properties` and `requests` can be functions of the run's settings. */
-export interface SystemTemplate<S extends Settings = Settings> {
+export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   /** The nodes by name. Processes address them by their index in this object, from 0. */
   readonly nodes: Given<S, Nodes>;
   /** The properties to check: invariants from `always`, ready-made properties, and monitors. */
   readonly properties: Given<S, readonly PropertyFamily<ProcessTypes>[]>;
+  /**
+   * Whether programs are also checked by `noServerErrors`, `answersInTheEnd` and `noLeaks`. With the default, `'auto'`, they
+   * are if the system has no property, invariant or objective. Otherwise, what these would find is only a warning.
+   */
+  readonly defaultProperties?: boolean | 'auto';
   /** Declares the members a consensus cluster. That adds its properties, and aims faults and requests by role. */
   readonly consensus?: Consensus;
   /** The properties that summaries lead with. Default: all of them, if they are few. */
@@ -84,9 +91,9 @@ export interface SystemTemplate<S extends Settings = Settings> {
   readonly deployment?: DeploymentSteps;
   /**
    * The kinds of fault to inject: a list, or `{ except, also }` to change the default kinds, which `docs/systems.md`
-   * lists.
+   * lists. `'none'` also makes the network reliable, and turns off rollbacks and the faults of mocks.
    */
-  readonly faults?: StatedFaults;
+  readonly faults?: StatedFaults | 'none';
   /** The network in the absence of faults, such as `{ latency: '50ms..200ms' }`. Default: each seed chooses one. */
   readonly network?: StatedNetwork;
   /** What a power loss can take from the files of programs. Default: `linux`. */
@@ -97,10 +104,15 @@ export interface SystemTemplate<S extends Settings = Settings> {
   isRecovering?(this: void, state: never): boolean;
   /** Default bounds for model checking; see `docs/explore.md`. */
   readonly explore?: SearchDefaults;
-  /** Duration of fault injection, in microseconds. Default: 1 minute. */
-  readonly chaos?: Micros;
-  /** Duration of the fault-free phase at the end, in microseconds. Default: 10 s, or longer if a property needs it. */
-  readonly recovery?: Micros;
+  /** The time in which faults are injected. A number is in microseconds. Default: `'1m'`. */
+  readonly duration?: Duration | Micros;
+  /** @deprecated Use `duration`, which means the same. */
+  readonly chaos?: Duration | Micros;
+  /**
+   * The time without faults at the end, within which the system must recover. A number is in microseconds. The default,
+   * `'auto'`, is 10 s or what the properties need, and lets a final check wait for programs that are still recovering.
+   */
+  readonly recovery?: Duration | Micros | 'auto';
   /**
    * Custom generator: the parts that it returns replace those of `input`. It must take all randomness from `random`.
    */
@@ -220,7 +232,9 @@ export interface DefinedSystem {
    * Creates the observer for {@link SystemTemplate.findings}. `whole` includes what is reported only for single runs.
    */
   observe?(input: SystemInput, whole: boolean): RunObserver<ProcessTypes>;
-  /** Says whether a run has done what the definition implies, such as that its clients send something. */
+  /** Creates the observer that says which of the things that the definition asks for take effect in a run. */
+  audit?(input: SystemInput, scope: DefinitionScope): Audit;
+  /** Returns further obligations of a run, for a system that wraps another. */
   obligations?(input: SystemInput, result: RunResult): readonly ObligationResult[];
   /** Classifies client requests and responses. Default: {@link ANY_CLIENT}. */
   readonly clientTerms?: ClientTerms;
@@ -254,8 +268,8 @@ export interface DefinedSystem {
 }
 
 /**
- * The argument of {@link defineSystem}. `properties` is optional beside `consensus`, and for programs: without any
- * property, invariant or objective, they get the default ones.
+ * The argument of {@link defineSystem}. `properties` is optional beside `consensus`, and for programs, which have
+ * default properties.
  */
-export type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>, 'properties'> &
+export type SystemParts<S extends DeclaredSettings = Settings> = Omit<SystemTemplate<S>, 'properties'> &
   Partial<Pick<SystemTemplate<S>, 'properties'>>;

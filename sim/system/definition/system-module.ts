@@ -187,5 +187,5 @@ export interface Reduction<T extends ProcessTypes, C> {
   fileOf(candidate: C): string | null;
 }
 
-/** An alias of {@link FileDiagnostic}, kept for compatibility. */
+/** @deprecated Use `FileDiagnostic`, which is the same. */
 export type FileMistake = FileDiagnostic;

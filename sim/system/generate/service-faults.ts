@@ -27,13 +27,15 @@ export interface ServiceChoices {
   readonly clockRereads?: ProgramProfile['clockRereads'];
   /** The delays of the programs' timers that may be timeouts. Default: none. */
   readonly delays?: readonly Micros[];
-  /** Whether the faults may end with stalls or a long outage. Those of a list or a scenario file do not. Default: false. */
-  readonly hasFinalFaults?: boolean;
+  /** Whether the faults may end with pauses under bursts of requests. Default: false. */
+  readonly hasOverload?: boolean;
+  /** Whether the faults may end with a long outage. Default: false. */
+  readonly hasLongOutages?: boolean;
   /** The servers that get long outages beside the databases, because programs depend on them. Default: none. */
   readonly dependencies?: readonly string[];
   /** Whether such an outage may stop its server. Default: whether `kinds` has `kill`. */
   readonly mayKill?: boolean;
-  /** Whether it may lengthen the fault phase, because the user has stated no times or objectives. Default: false. */
+  /** Whether it may lengthen the fault phase, to give it its full length. Default: false. */
   readonly mayLengthen?: boolean;
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];

@@ -7,6 +7,7 @@ import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../propert
 import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { Violation } from '../../property/violation.ts';
 import type { ExcusedChecks } from '../../property/excuse.ts';
+import type { ObligationResult } from '../../property/obligations.ts';
 
 /** Everything that determines a run. The same spec gives the same events on every machine. */
 export interface RunSpec<T extends ProcessTypes> {
@@ -104,6 +105,8 @@ export interface RunResult {
   readonly neverStarted?: string;
   /** Numbers of the steps of {@link RunSpec.order} that could not occur, from 1. */
   readonly skippedSteps?: readonly number[];
+  /** The obligations that monitors have derived, such as that a field which an invariant reads exists. Absent if there are none. */
+  readonly monitorObligations?: readonly ObligationResult[];
   /** What the system was still waiting for at the end; null if nothing, or unknown. */
   readonly waitingFor: string | null;
 }

@@ -85,6 +85,8 @@ export interface System<T extends ProcessTypes> {
   readonly deployment?: readonly (readonly string[])[];
   /** The requests from which plans are drawn, if known. Programs use them to tell which nodes are servers. */
   readonly requests?: readonly unknown[];
+  /** Whether mock services inject only the faults that a request forces. Default: false. */
+  readonly sparesMocks?: boolean;
   /** Kinds of message, request and response. Each kind has its own random streams on every link. */
   readonly messageKinds: readonly string[];
   /** Index in {@link messageKinds} of a payload's kind. */

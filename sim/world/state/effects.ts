@@ -13,6 +13,8 @@ import type { ArmedFault } from './simulated-node.ts';
 import type { Fault, SessionPhase } from '../../plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { WorldProfile } from '../spec/system.ts';
+import { microsOfText } from '../../clock/duration.ts';
+import type { Duration } from '../../clock/duration.ts';
 
 /** The opcodes of effects. They are small integers, so that the switch that performs them is fast. */
 export const SEND = 1;
@@ -181,6 +183,9 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, H
   /** Returns the condition of another node as seen from one node. Null if the outbox belongs to no world. */
   peers: ((node: NodeIndex, other: NodeIndex) => PeerCondition<T>) | null = null;
   statedRequests: readonly unknown[] = [];
+  sparesMocks = false;
+  /** The delays that processes have given as text. Parsing one takes longer than a step. */
+  private readonly delays = new Map<string, Micros>();
   profile: Partial<WorldProfile> = {};
   followsFault = (): boolean => false;
   isRecovering = (): boolean => false;
@@ -283,8 +288,10 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, H
     return due.fault.for;
   }
 
-  setTimer(timer: number | string, min: Micros, max: Micros): void {
+  setTimer(timer: number | string, from: Micros | Duration, to: Micros | Duration): void {
     const at = this.timerAt(timer, 'setTimer');
+    const min = typeof from === 'string' ? this.delayOf(from) : from;
+    const max = typeof to === 'string' ? this.delayOf(to) : to;
     if (!(min >= 0 && min <= max && Number.isSafeInteger(min) && Number.isSafeInteger(max))) {
       throw new Error(`setTimer: [${min}, ${max}] is not a range of whole microseconds`);
     }
@@ -293,6 +300,12 @@ export class RecordingOutbox<T extends ProcessTypes> implements HostOutbox<T>, H
 
   clearTimer(timer: number | string): void {
     this.list.addRange(CLEAR_TIMER, this.timerAt(timer, 'clearTimer'), 0, 0);
+  }
+
+  private delayOf(text: Duration): Micros {
+    const delay = this.delays.get(text) ?? microsOfText('the delay of setTimer', text);
+    this.delays.set(text, delay);
+    return delay;
   }
 
   private timerAt(timer: number | string, method: string): number {

@@ -1,5 +1,5 @@
-import { parseDurationMicros } from '../../../runtime/duration.ts';
-import type { Duration } from '../../../runtime/duration.ts';
+import type { Duration } from '../../../../sim/index.ts';
+import { microsOfText } from '../../../../sim/index.ts';
 
 /** The options of {@link postgres} for replication. */
 export interface PostgresReplicaOptions {
@@ -54,11 +54,7 @@ export function standbySettings(options: PostgresReplicaOptions): StandbySetting
   const misplaced = firstGiven(['database', 'schema', 'migrate', 'replicas']);
   if (misplaced !== undefined)
     throw new TypeError(`postgres: ${misplaced} is an option of the primary, not of its standby`);
-  const micros = (name: string, duration: string): number => {
-    const found = parseDurationMicros(duration);
-    if (found === null) throw new TypeError(`postgres: ${name} must be a duration, such as '2s'`);
-    return found;
-  };
+  const micros = (name: string, duration: string): number => microsOfText(`postgres: ${name}`, duration, 1);
   return {
     replicaOf,
     maxLag: micros('lag', lag),

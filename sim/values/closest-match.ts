@@ -1,4 +1,4 @@
-import { missing } from '../../errors/missing.ts';
+import { missing } from '../errors/missing.ts';
 
 /**
  * Returns the word that is closest to `written`, for a "did you mean" hint, or null if none is close. The

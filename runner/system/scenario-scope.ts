@@ -1,0 +1,46 @@
+import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
+import type { DefinedSystem, ObligationResult } from '../../sim/index.ts';
+import { warning } from '../../sim/property/obligations.ts';
+import type { DefinitionScope } from '../../sim/property/obligations.ts';
+import { ALL, generates } from './system-scenario.ts';
+import type { SystemScenario } from './system-scenario.ts';
+
+/**
+ * Returns how much of a system's definition a scenario file leaves in force. A shrunk scenario has dropped all that its
+ * failure does not need, so the definition imposes nothing on it.
+ */
+export function scenarioScope(scenario: SystemScenario, system: DefinedSystem): DefinitionScope | undefined {
+  if (storedFailure(scenario) !== null || scenario.steps !== undefined) return undefined;
+  const doubts = [...replacedNetwork(scenario, system), ...olderFaults(scenario, system)];
+  const isListed = scenario.requests !== undefined || scenario.operations !== undefined;
+  return {
+    generatesFaults: scenario.generate?.includes(ALL) === true,
+    requests: generates(scenario, 'requests') ? 'generated' : isListed ? 'listed' : 'omitted',
+    ...(doubts.length > 0 && { doubts }),
+  };
+}
+
+/** Stored files rely on it that their `network` replaces the system's. */
+function replacedNetwork({ network }: SystemScenario, system: DefinedSystem): readonly ObligationResult[] {
+  if (network === undefined) return [];
+  const { clientLatency, loss = 0, duplicate = 0, order = 'any' } = system.network ?? {};
+  const differs = {
+    clientLatency: clientLatency !== undefined,
+    loss: loss > 0,
+    duplicate: duplicate > 0,
+    order: order !== 'any',
+  };
+  const lost = Object.entries(differs).flatMap(([field, isStated]) =>
+    isStated && !(field in network) ? [field] : [],
+  );
+  if (lost.length === 0) return [];
+  const reason = `replaces the system's, and so drops its ${lost.join(' and ')}`;
+  return [warning("the scenario's network", reason, 'To keep a field, repeat it in the scenario.')];
+}
+
+/** Stored files rely on it that `generate: [faults]` never gains a kind of fault. */
+function olderFaults({ generate = [] }: SystemScenario, system: DefinedSystem): readonly ObligationResult[] {
+  if (system.service === undefined || generate.includes(ALL) || !generate.includes('faults')) return [];
+  const reason = 'leaves out the default faults of services, such as reset, terminate and longOutage';
+  return [warning('generate: [faults]', reason, 'To get them, write generate: [all].')];
+}

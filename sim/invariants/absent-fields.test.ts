@@ -1,0 +1,95 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { AbsentFields } from './absent-fields.ts';
+
+const GET = { url: 'http://app/' };
+const HTTP = { request: GET, response: { status: 200, body: { orderId: 1 }, method: 'GET', url: GET.url } };
+const MEMBER = Object.freeze({
+  term: 1,
+  leaderId: 2,
+  votes: { a: true },
+  stock: { key1: 1 },
+  log: [{ index: 1 }],
+});
+
+/** What an untyped condition takes the world for: any field of it leads to more fields. */
+interface Guess {
+  readonly [field: string]: Guess;
+}
+interface World {
+  readonly nodes: readonly string[];
+  readonly states?: unknown;
+  readonly responses: readonly Guess[];
+  state(node: string): Guess;
+}
+type Condition = (world: World) => unknown;
+
+/** Checks a condition against each state in turn, and returns the obligations that are not met. */
+function unmetBy(condition: Condition, states: readonly unknown[] = [MEMBER]) {
+  const fields = new AbsentFields('p');
+  for (const state of states)
+    if (fields.isDue()) fields.probe({ nodes: ['a', 'b'], state: () => state, responses: [HTTP] }, condition);
+  return fields.obligations().filter(({ isMet }) => !isMet);
+}
+
+it.each<[Condition, string]>([
+  [(world) => world.responses.map(({ response }) => response.json), 'response.body instead of response.json'],
+  [(world) => world.responses.map(({ response }) => response.ok), 'response.status instead of response.ok'],
+  [(world) => world.responses.map((entry) => entry.status), 'responses[].response.status instead of'],
+  [(world) => world.states, 'world.state instead of world.states'],
+])('leaves a property undecided that reads a field which cannot exist (%#)', (condition, hint) => {
+  expect(unmetBy(condition)).toMatchObject([
+    { property: 'p', remedy: expect.stringContaining(hint) as string },
+  ]);
+});
+
+it.each<[Condition, string]>([
+  [(world) => world.state('a').trem, 'state.term instead of state.trem'],
+  [(world) => [world.state('a').term, world.state('a').leader], 'state.leaderId instead of state.leader'],
+  [(world) => world.state('a').log[0].indx, 'state.log[].index instead of'],
+  [(world) => world.responses[0].response.body.orderID, 'response.body.orderId instead of'],
+])('warns of an absent field beside a similar one (%#)', (condition, hint) => {
+  expect(unmetBy(condition)).toMatchObject([
+    { isWarning: true, remedy: expect.stringContaining(hint) as string },
+  ]);
+});
+
+it('warns of a condition that reads only absent fields', () => {
+  expect(unmetBy((world) => world.state('a').role)).toMatchObject([
+    { id: 'each field that p reads', isWarning: true },
+  ]);
+});
+
+it.each<Condition>([
+  (world) => world.responses.every(({ response }) => response.error === undefined),
+  (world) => world.state('a').votes.b ?? world.state('a').stock.key2,
+  (world) => world.state('a').leader ?? world.state('a').leaderId,
+  (world) => [world.state('a').term, world.state('a').failure],
+  (world) => [JSON.stringify({ ...world.state('a') }), 'trem' in world.state('a')],
+])('accepts a valid test for absence (%#)', (condition) => {
+  expect(unmetBy(condition)).toEqual([]);
+});
+
+it('accepts a field that is present in any one check', () => {
+  const position = fc.integer({ min: 0, max: 99 });
+  fc.assert(
+    fc.property(position, (at) => {
+      const states = Array.from({ length: 100 }, (_, each) =>
+        each === at ? { ...MEMBER, leader: 1 } : MEMBER,
+      );
+      expect(unmetBy((world) => world.state('a').leader, states)).toEqual([]);
+    }),
+    { seed: 1, numRuns: 20 },
+  );
+});
+
+it('shows a probe the same data as the check', () => {
+  fc.assert(
+    fc.property(fc.jsonValue({ maxDepth: 3 }), (state) => {
+      let seen = '';
+      unmetBy((world) => (seen = JSON.stringify(world.state('a'))), [state]);
+      expect(seen).toBe(JSON.stringify(state));
+    }),
+    { seed: 1, numRuns: 50 },
+  );
+});

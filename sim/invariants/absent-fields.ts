@@ -1,0 +1,133 @@
+import type { ObligationResult } from '../property/obligations.ts';
+import { FieldReads } from './field-reads.ts';
+import type { FieldRead } from './field-reads.ts';
+
+/** The number of reads after which a run no longer probes each check of a suspect condition. */
+const MAX_COST = 50_000;
+
+/**
+ * Finds the fields that a condition reads although they never exist, such as misspelt ones, and a condition that sees
+ * nothing happen. It probes a sample of the
+ * checks, and every check while a field is suspect, so that a field which is only rare is not reported.
+ */
+export class AbsentFields {
+  private readonly property: string;
+  private readonly reads = new FieldReads();
+  private checks = 0;
+  private nextProbe = 1;
+  private hasSuspect = false;
+
+  constructor(property: string) {
+    this.property = property;
+  }
+
+  /** Counts a check, and returns whether to probe it. The sample thins out, so its size is logarithmic. */
+  isDue(): boolean {
+    this.checks += 1;
+    if (this.checks < this.nextProbe) return this.hasSuspect && this.reads.cost < MAX_COST;
+    this.nextProbe = 2 * this.checks;
+    return true;
+  }
+
+  /** See {@link FieldReads.probe}. */
+  probe<W extends { readonly nodes: readonly string[] }>(world: W, condition: (world: W) => unknown): void {
+    this.reads.probe(world, condition);
+    this.hasSuspect = this.suspects().length > 0;
+  }
+
+  /** Returns an obligation for each field that was read: that it exists in some check of the campaign. */
+  obligations(): readonly ObligationResult[] {
+    const present = [...this.reads.fields.values()].filter(({ isPresent }) => isPresent);
+    const met = present
+      .filter(({ origin }) => origin !== 'world' && origin !== 'entry')
+      .map((read) => this.subjectOf(read));
+    return [
+      ...[...met, ...(this.reads.hasSeenData ? [this.blindness] : [])].map((id) => ({
+        id,
+        isMet: true,
+        reason: '',
+      })),
+      ...this.suspects().map((read) => this.unmet(read)),
+    ];
+  }
+
+  /**
+   * Returns the obligation that the condition sees something happen in some run. Without that, its checks repeat the first
+   * one. `hasChanged` says whether a step has changed a node's state in this run.
+   */
+  activity(hasChanged: (node: string) => boolean): readonly ObligationResult[] {
+    const { fields, statesRead, hasSeenData } = this.reads;
+    const id = `the check of ${this.property}`;
+    if (this.checks === 0) return [];
+    if (fields.size === 0) {
+      const remedy =
+        'Take the states and responses from that argument, because variables outside it never change.';
+      return [{ id, isMet: false, reason: 'reads nothing from its argument', remedy, isWarning: true }];
+    }
+    const readsMore = ['responses', 'now', 'clock'].some((field) => fields.has(`world ${field}`));
+    if (readsMore || [...statesRead].some(hasChanged)) return [{ id, isMet: true, reason: '' }];
+    if (!hasSeenData) return [];
+    const reason = `reads only the state of ${[...statesRead].join(' and ')}, which no step has changed`;
+    return [
+      {
+        id,
+        isMet: false,
+        reason,
+        remedy: 'See whether the requests, messages and timers reach it.',
+        isWarning: true,
+      },
+    ];
+  }
+
+  /** A field is suspect if it cannot exist, if a similar one is never read, or if the condition has seen no data at all. */
+  private suspects(): readonly FieldRead[] {
+    const { fields, hasSeenData } = this.reads;
+    return [...fields.values()].filter(
+      (read) =>
+        !read.isPresent &&
+        (isFixed(read) || !hasSeenData || (read.similar !== null && !this.readsSimilar(read))),
+    );
+  }
+
+  /** The subject of the obligation that the condition sees any data. */
+  private get blindness(): string {
+    return `each field that ${this.property} reads`;
+  }
+
+  private readsSimilar({ origin, similar }: FieldRead): boolean {
+    return this.reads.fields.has(`${origin} ${similar ?? ''}`);
+  }
+
+  private subjectOf({ origin, field }: FieldRead): string {
+    return `the field '${field}' that ${this.property} reads in ${PLACES[origin]}`;
+  }
+
+  private unmet(read: FieldRead): ObligationResult {
+    const { path, field, similar } = read;
+    const id = this.subjectOf(read);
+    const hint =
+      similar === null ? {} : { remedy: `Did you mean ${path}.${similar} instead of ${path}.${field}?` };
+    // A condition that also reads the right field may only tolerate another shape.
+    if (isFixed(read) && !this.readsSimilar(read)) {
+      const reason = `because it reads ${path}.${field}, which cannot exist`;
+      return { id, isMet: false, reason, property: this.property, ...hint };
+    }
+    if (similar !== null || isFixed(read))
+      return { id, isMet: false, reason: 'is always absent', isWarning: true, ...hint };
+    const reason = `is always absent, such as ${path}.${field}`;
+    return { id: this.blindness, isMet: false, reason, isWarning: true };
+  }
+}
+
+const PLACES: Readonly<Record<FieldRead['origin'], string>> = {
+  world: 'its argument',
+  entry: 'world.responses',
+  outcome: 'a response',
+  state: 'a state',
+  data: 'the data of a request or response',
+};
+
+/** Whether Lockstep defines the object's fields. */
+function isFixed({ origin }: FieldRead): boolean {
+  return origin !== 'state' && origin !== 'data';
+}

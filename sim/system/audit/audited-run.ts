@@ -1,0 +1,24 @@
+import type { SystemInput } from '../../input/system-input.ts';
+import type { DefinitionScope } from '../../property/obligations.ts';
+import type { Audit } from '../../results/audit.ts';
+import type { ConfiguredSystem } from '../definition/configured-system.ts';
+import type { NormalDefinition } from '../definition/normal-definition.ts';
+
+/** One run, and the definition whose obligations it can meet. */
+export interface AuditedRun {
+  readonly definition: NormalDefinition;
+  /** The definition, evaluated with the run's settings. */
+  readonly system: ConfiguredSystem;
+  readonly input: SystemInput;
+  readonly scope: DefinitionScope;
+  /** Whether the system's seeds generate any requests. */
+  readonly hasRequests: boolean;
+  /** Whether a long outage makes the run longer, instead of being cut to fit it. */
+  readonly lengthensOutages: boolean;
+}
+
+/** A process that audits what only programs know, such as their records, builds and HTTP statuses. */
+export interface WithAudit {
+  /** It is called for one of the system's programs, and covers all of them. */
+  audit(this: void, run: AuditedRun): Audit;
+}

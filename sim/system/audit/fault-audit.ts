@@ -1,0 +1,195 @@
+import { formatDuration } from '../../clock/duration.ts';
+import { MILLISECOND, MINUTE } from '../../clock/micros.ts';
+import type { Micros } from '../../clock/micros.ts';
+import { faultKey } from '../../faults/descriptor/fault-key.ts';
+import { FAULT_OPTIONS, drawnFaults, namesFault } from '../../input/drawn-faults.ts';
+import type { StatedFault } from '../../input/drawn-faults.ts';
+import type { Fault } from '../../plan/fault-plan.ts';
+import { doubt, warning } from '../../property/obligations.ts';
+import type { ObligationResult } from '../../property/obligations.ts';
+import { auditOf } from '../../results/audit.ts';
+import type { Audit } from '../../results/audit.ts';
+import type { AuditedRun } from './audited-run.ts';
+
+/** What a kind of fault needs. `isPossible` is false only if the definition alone shows that it cannot occur. */
+interface Need {
+  readonly what: string;
+  readonly isPossible: (run: AuditedRun) => boolean;
+}
+
+const hasPrograms = ({ system }: AuditedRun): boolean => system.programs.length > 0;
+const hasServers = ({ system }: AuditedRun): boolean => system.servers.length > 0;
+
+const A_NODE: Need = { what: 'a node that it can hit within the limits of atMost', isPossible: () => true };
+const TWO_NODES: Need = { what: 'two nodes', isPossible: ({ system }) => system.names.length > 1 };
+const A_CONNECTION: Need = { what: 'a program with a TCP connection', isPossible: hasPrograms };
+const A_SERVER: Need = { what: 'a program that gets HTTP requests', isPossible: hasServers };
+
+/** The kinds after which a node is down. */
+const STOPPING: readonly StatedFault[] = [
+  'crash',
+  'kill',
+  'clientCrash',
+  'diskFull',
+  'diskWipe',
+  'diskCorrupt',
+];
+
+/** `upgrade` and `downgrade` have no need: they say how to deploy, and a system has two versions only in some campaigns. */
+const NEEDS: Readonly<Record<StatedFault, Need | null>> = {
+  crash: A_NODE,
+  kill: A_NODE,
+  pause: A_NODE,
+  suspend: A_NODE,
+  drift: A_NODE,
+  slow: A_NODE,
+  lossy: A_NODE,
+  duplicate: A_NODE,
+  flap: A_NODE,
+  diskSlow: A_NODE,
+  diskFull: A_NODE,
+  diskWipe: A_NODE,
+  diskCorrupt: A_NODE,
+  syncError: A_NODE,
+  partition: TWO_NODES,
+  isolate: TWO_NODES,
+  cut: TWO_NODES,
+  clog: TWO_NODES,
+  reset: A_CONNECTION,
+  blackhole: A_CONNECTION,
+  dns: { what: 'a program that is no database', isPossible: hasServers },
+  abandon: A_SERVER,
+  overload: A_SERVER,
+  startup: { what: 'a service, which is a system with a database or an HTTP client', isPossible: hasServers },
+  terminate: { what: 'a database', isPossible: ({ system }) => system.databases.length > 0 },
+  longOutage: { what: 'a node to which a program connects', isPossible: hasServers },
+  powerOutage: {
+    what: 'two programs that write files',
+    isPossible: ({ system }) => system.servers.length > 1,
+  },
+  restartAll: {
+    what: 'two nodes with the same program',
+    isPossible: ({ system }) => system.instances.length > 0,
+  },
+  pauseInCallback: {
+    what: 'a Node program that reads the clock twice in a callback',
+    isPossible: hasPrograms,
+  },
+  clientCrash: {
+    what: "a node of the group 'client'",
+    isPossible: ({ system }) => system.clients.length > 0,
+  },
+  start: {
+    what: 'a node with autostart: false',
+    isPossible: ({ system }) => system.specs.some(({ autostart }) => !autostart),
+  },
+  restart: {
+    what: "a node that is down. To stop a node and start it again, list 'crash'",
+    isPossible: ({ definition: { faults, atMost }, system }) =>
+      drawnFaults(faults, atMost).some((kind) => STOPPING.includes(kind)) || system.programs.length > 0,
+  },
+  heal: { what: 'another fault that it can end', isPossible: () => true },
+  upgrade: null,
+  downgrade: null,
+};
+
+/** From this duration on, half of a run is as long as the longest outage. */
+const ROOM_FOR_OUTAGES = 10 * MINUTE;
+
+/** Each kind of fault that the system names must be injected in some run. */
+export function faultAudit(run: AuditedRun): Audit {
+  if (!run.scope.generatesFaults) return auditOf([]);
+  const injected = new InjectedKinds(run);
+  return {
+    watches: [(view) => ({ onFault: (fault, ended) => void (ended || injected.add(fault, view.now)) })],
+    results: () => [
+      ...FAULT_OPTIONS.filter((kind) => namesFault(run.definition.faults, kind)).flatMap((kind) =>
+        obligationOf(kind, injected.kinds.has(kind), run),
+      ),
+      ...(injected.kinds.has('longOutage') ? shortenedOutage(run) : []),
+    ],
+  };
+}
+
+function obligationOf(kind: StatedFault, isMet: boolean, run: AuditedRun): readonly ObligationResult[] {
+  const need = NEEDS[kind];
+  if (need === null) return [];
+  const id = `the kind of fault '${kind}'`;
+  const remedy = `It needs ${need.what}.`;
+  // With other settings, or from a custom generator, another run may still get it.
+  const isFixed = run.definition.settings === undefined && run.definition.generate === undefined;
+  if (isMet || need.isPossible(run) || !isFixed) {
+    const reason = 'because no run has injected it';
+    return [
+      { id, isMet, reason, remedy: `${remedy} If the system has that, run more seeds.`, needsCampaign: true },
+    ];
+  }
+  return [doubt(id, 'because it cannot occur in this system', remedy)];
+}
+
+/** The length of an outage matters to a system that is required to recover from it. */
+function shortenedOutage({
+  definition,
+  system,
+  input,
+  lengthensOutages,
+}: AuditedRun): readonly ObligationResult[] {
+  const checksRecovery = system.properties.some(({ properties }) =>
+    properties.some(({ kind }) => kind === 'eventually'),
+  );
+  const hasDefaults = !Array.isArray(definition.faults) && system.cluster === null;
+  if (lengthensOutages || !checksRecovery || !hasDefaults || input.span.chaos >= ROOM_FOR_OUTAGES) return [];
+  const reason = `are shortened to fit into ${formatDuration(phaseOf(input))} of faults`;
+  return [
+    warning('the long outages', reason, "For up to six minutes, add faults: { also: ['longOutage'] }."),
+  ];
+}
+
+function phaseOf({ span, calibration }: AuditedRun['input']): Micros {
+  return span.chaos - (calibration?.start ?? 0);
+}
+
+/** A long outage takes at least this share of the time with faults. */
+const MIN_OUTAGE_SHARE = 1 / 3;
+
+/** The max time between an overload's pause and its burst of requests. */
+const BURST_OFFSET = 10 * MILLISECOND;
+
+/** Classifies the injected faults by the names that the option `faults` has for them, including patterns. */
+class InjectedKinds {
+  readonly kinds = new Set<StatedFault>();
+  private readonly run: AuditedRun;
+  private lastCrashAt = -1;
+
+  constructor(run: AuditedRun) {
+    this.run = run;
+  }
+
+  add(fault: Fault, now: Micros): void {
+    const { system, input, definition } = this.run;
+    const key = faultKey(fault);
+    const isCrash = fault.kind === 'crash';
+    const isJointCrash = isCrash && now === this.lastCrashAt;
+    const isLong = 'for' in fault && (fault.for ?? 0) >= MIN_OUTAGE_SHARE * Math.min(phaseOf(input), MINUTE);
+    const isInBurst = ({ at }: { readonly at: Micros }): boolean => Math.abs(at - now) <= BURST_OFFSET;
+    const matches: readonly (readonly [StatedFault, boolean])[] = [
+      [key, true],
+      ['kill', isCrash && (fault.signal === 'SIGKILL' || system.programs.length === 0)],
+      ['clientCrash', isCrash && system.clients.includes(fault.node)],
+      ['startup', now <= (input.calibration?.start ?? -1)],
+      ['powerOutage', isJointCrash && fault.signal === undefined && system.programs.length > 0],
+      ['restartAll', isJointCrash && fault.signal !== undefined],
+      ['pauseInCallback', fault.kind === 'pause' && fault.when?.on === 'clock'],
+      ['longOutage', isLong && isCrash && fault.stays === 'down'],
+      [
+        'overload',
+        key === 'pause' && namesFault(definition.faults, 'overload') && input.plan.requests.some(isInBurst),
+      ],
+      // Every fault ends, and every node that is down starts again, at the latest when the recovery begins.
+      ['heal', key !== 'heal'],
+      ['restart', STOPPING.includes(key)],
+    ];
+    for (const [kind, isMatch] of matches) if (isMatch) this.kinds.add(kind);
+    if (isCrash) this.lastCrashAt = now;
+  }
+}

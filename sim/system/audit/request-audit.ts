@@ -1,0 +1,59 @@
+import type { ObligationResult } from '../../property/obligations.ts';
+import { auditOf } from '../../results/audit.ts';
+import type { Audit } from '../../results/audit.ts';
+import { entriesAsWritten } from '../../values/as-written.ts';
+import type { AuditedRun } from './audited-run.ts';
+
+/** The max length of a request's text in a report. */
+const MAX_TEXT_LENGTH = 100;
+
+/** Each request of the option `requests` must be sent in some run, and a system with clients must send something. */
+export function requestAudit(run: AuditedRun): Audit {
+  const { definition, system, scope, hasRequests } = run;
+  if (hasRequests && scope.requests === 'omitted')
+    return oneOf(({ requests }) => requests > 0, {
+      id: "the system's requests",
+      reason: 'because the scenario sends none of them',
+      remedy: 'Add `generate: [requests]` to the scenario, or `requests: []` if it is meant to be idle.',
+    });
+  if (!hasRequests && system.clients.length > 0 && system.programs.length === 0)
+    return oneOf(({ requests, sent }) => requests + sent > 0, {
+      id: 'the clients',
+      reason: 'because no run had a request or a message',
+      remedy: "Give the system the option 'requests'.",
+    });
+  // A custom generator may replace the requests, and a function of the settings may give each run other ones.
+  const isListed = definition.generate === undefined && typeof definition.requests !== 'function';
+  return scope.requests === 'generated' && isListed ? eachRequest(run) : auditOf([]);
+}
+
+function oneOf(
+  isMet: (counts: { readonly requests: number; readonly sent: number }) => boolean,
+  obligation: Omit<ObligationResult, 'isMet'>,
+): Audit {
+  return { results: ({ counts }) => [{ ...obligation, isMet: isMet(counts) }] };
+}
+
+/** Requests are compared by their bodies, because a declared cluster sends them to its leader instead of the listed node. */
+function eachRequest({ system, input: { plan } }: AuditedRun): Audit {
+  const sent = new Set<unknown>();
+  return {
+    watches: [() => ({ onPlannedRequest: (position) => void sent.add(plan.requests[position]?.body) })],
+    results() {
+      const texts = new Set([...sent].map(textOf));
+      const listed = entriesAsWritten(system.requests).flatMap(([, bodies]) => bodies.map(textOf));
+      return [...new Set(listed)].map((text) => ({
+        id: `the request ${text}`,
+        isMet: texts.has(text),
+        reason: 'because no run has sent it',
+        remedy: 'Run more seeds.',
+        needsCampaign: true,
+      }));
+    },
+  };
+}
+
+function textOf(body: unknown): string {
+  const text = JSON.stringify(body ?? null);
+  return text.length <= MAX_TEXT_LENGTH ? text : `${text.slice(0, MAX_TEXT_LENGTH)}…`;
+}
