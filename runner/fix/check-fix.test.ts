@@ -36,6 +36,21 @@ it.each(Object.entries({ rejected, notExercised, neverStarted }))(
   },
 );
 
+it('a rare failure gets the nearby runs that confirm its fix, however long they are', async () => {
+  const long = { ...held(), events: 1_000_000 };
+  const prepare = () => ({
+    system: { kind: 'processes' },
+    plan: { faults: [] },
+    run: () => Promise.resolve({ result: long }),
+  });
+  const stored = { property: 'p', before: { failures: 1, runs: 140 }, nearby: { prepare } };
+  const origin = { original: { prepare }, variants: { prepare } };
+
+  const { report } = await checkFix({ ...stored, origin }, {}, () => Promise.resolve());
+
+  expect(report.runs).toBe(420);
+});
+
 it('only the nearby runs that decide the property count towards the number that confirms a fix', async () => {
   const text = await textOf((number) => (number <= 2 ? held() : notExercised()), { failures: 20, runs: 20 });
   expect(text).toMatch(/not reproduced in 6 nearby runs.* 4 did not decide p.*--nearby 9,/);

@@ -115,7 +115,10 @@ export async function checkFix<Runs extends AnyRuns>(
   const { property, before } = recorded;
   const usable = origin !== undefined && 'original' in origin ? origin : undefined;
   const isMeasured = usable?.variants !== undefined && before !== undefined;
-  const needed = isMeasured ? Math.max(before.runs, seedsToConfirm(before.failures, before.runs)) : Infinity;
+  const toConfirm = isMeasured ? seedsToConfirm(before.failures, before.runs) : Infinity;
+  const needed = Math.max(before?.runs ?? 0, toConfirm);
+  // These nearby runs are made whatever they cost, because a right fix would stay undecided without them.
+  const minNearby = toConfirm < Infinity && option.nearbyRuns === undefined ? toConfirm : 0;
   const results: Partial<Record<SeriesName, SeriesResult>> = {};
   for (const name of SERIES) {
     const series = name === 'nearby' ? nearby : usable?.[name];
@@ -128,7 +131,8 @@ export async function checkFix<Runs extends AnyRuns>(
       nodes: 0,
       hasTested: false,
     });
-    while (mayContinue(name, results, usable, option, needed)) {
+    const minRuns = name === 'nearby' ? minNearby : 0;
+    while (result.runs < minRuns || mayContinue(name, results, usable, option, needed)) {
       const violated = await addRun(result, series, property, yieldNow);
       // Nobody has shown that the system holds its other properties under other faults.
       const hasOtherFaults = isSharing(name) || name === 'newPlans';
@@ -176,26 +180,21 @@ function mayContinue(
   const runs = counted.reduce((sum, each) => sum + each.runs, 0);
   const events = counted.reduce((sum, each) => sum + each.events, 0);
   const kind = counted[0]?.last?.system.kind ?? 'processes';
-  const limit = limitOf(isSharing(name) ? 'addedFault' : name, kind, option, runs < needed ? needed : 0);
+  const limit = limitOf(isSharing(name) ? 'addedFault' : name, kind, option, runs < needed);
   return runs < share * limit.runs && events < share * limit.events;
 }
 
-/**
- * `needed` is the number of nearby runs that confirm a fix: infinite if it is unknown, and 0 once they are made. The
- * option scales all series.
- */
+/** `needsMore` says that the nearby runs are still too few to confirm a fix. The option scales all series. */
 function limitOf(
   name: keyof typeof OF_PROCESSES,
   kind: keyof typeof LIMITS,
   { nearbyRuns }: NearbyOption,
-  needed: number,
+  needsMore: boolean,
 ): Limit {
   const limit = LIMITS[kind][name];
   if (name === 'original') return limit;
-  if (nearbyRuns === undefined) {
-    if (name !== 'nearby' || needed === 0) return limit;
-    return { runs: needed === Infinity ? limit.runs : needed, events: MAX_NEARBY_EVENTS };
-  }
+  if (nearbyRuns === undefined)
+    return name === 'nearby' && needsMore ? { ...limit, events: MAX_NEARBY_EVENTS } : limit;
   if (name === 'nearby') return { runs: nearbyRuns, events: Infinity };
   const factor = nearbyRuns / NEARBY_RUNS;
   return { runs: factor * limit.runs, events: factor * limit.events };

@@ -28,6 +28,9 @@ const ROBUSTNESS_END = 0.85;
 const NEARBY_END = 0.88;
 const COMPARISON_END = 0.9;
 
+/** The nearby runs of a rare failure may exceed a budget of work, because no fix can be confirmed until one has failed. */
+const NEARBY_WORK_END = 1.25;
+
 /** The context in which a failure is shrunk. */
 interface ShrunkFrom {
   readonly scenario: OpenScenario;
@@ -59,14 +62,15 @@ export async function smallestRun(
   async function phase(
     end: number,
     work: (yieldNow: YieldNow) => Promise<void>,
+    workEnd = end,
   ): Promise<ShrunkReport['ending']> {
     let ending: ShrunkReport['ending'] = 'nothing-left';
     const yieldNow: YieldNow = async () => {
       await host.yieldNow();
       const [ofWork, ofTime] = [workShare(budget, shrinking.effort), elapsed() / budget.ms];
-      progress.update(stateOf(shrinking, Math.max(ofWork, ofTime)));
+      progress.update(stateOf(shrinking, Math.min(1, Math.max(ofWork, ofTime))));
       if (pressed()) ending = 'interrupted';
-      else if (ofWork >= end) ending = 'out-of-work';
+      else if (ofWork >= workEnd) ending = 'out-of-work';
       else if (ofTime >= end) ending = 'out-of-time';
       else return;
       throw new OutOfTime();
@@ -79,7 +83,7 @@ export async function smallestRun(
   try {
     ending = await phase(SHRINK_END, (yieldNow) => shrinking.reduce(yieldNow, helpers));
     await phase(ROBUSTNESS_END, (yieldNow) => shrinking.makeRobust(yieldNow, helpers));
-    await phase(NEARBY_END, (yieldNow) => shrinking.measureNearby(yieldNow, helpers));
+    await phase(NEARBY_END, (yieldNow) => shrinking.measureNearby(yieldNow, helpers), NEARBY_WORK_END);
   } finally {
     progress.end();
   }
