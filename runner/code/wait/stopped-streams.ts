@@ -14,6 +14,8 @@ interface StoppedStream {
   readonly last: LoggedStep;
   /** The step that has cleared the timer, or has had the usual input without the usual effect. */
   readonly stop: LoggedStep;
+  /** The share of the earlier steps with that input that have had the effect. */
+  readonly share: number;
   /** How unexpected the stop is, given what such inputs have caused before, in nats. */
   readonly surprise: number;
 }
@@ -22,6 +24,9 @@ const MAX_STREAMS = 3;
 
 /** A stop that is less unexpected than this is the usual course, such as the end of a timeout that fires once. */
 const MIN_SURPRISE = 1;
+
+/** A stream that has stopped before the wait is a clue only if at least this share of its inputs used to continue it. */
+const REGULAR_SHARE = 0.5;
 
 /** The surprise up to which a stop gains weight. Beyond that, the counts say only how busy the stream was. */
 const MAX_SURPRISE = 6;
@@ -44,9 +49,8 @@ function stoppedStreams({ steps, running }: Wait): readonly StoppedStream[] {
         const stops = effect.kind === 'sends' ? omissions(own, effect, last) : timerEnd(own, effect, last);
         const [stop] = stops;
         if (stop === undefined) return [];
-        return [
-          { effect, last, stop, surprise: -stops.length * Math.log(1 - shareOf(stop.cause, effect, last)) },
-        ];
+        const share = shareOf(stop.cause, effect, last);
+        return [{ effect, last, stop, share, surprise: -stops.length * Math.log(1 - share) }];
       }),
     );
 }
@@ -89,13 +93,14 @@ export function streamEntries(wait: Wait, lines: DecidingLines): readonly WaitEn
   // A timeout that a stuck node has let expire during the wait is a clue even if it has never been set again.
   const isLastTimeout = ({ effect, stop }: StoppedStream): boolean =>
     stop.cause === `${effect.name} timer` && wait.nodes.includes(stop.node) && isRecent(wait, stop);
+  const isClue = (stream: StoppedStream): boolean =>
+    isLastTimeout(stream) ||
+    (stream.surprise >= MIN_SURPRISE && (stream.share >= REGULAR_SHARE || isRecent(wait, stream.stop)));
   const streams = stoppedStreams(wait)
-    .filter(
-      (stream) =>
-        isEffectInScope(wait, stream.effect) && (stream.surprise >= MIN_SURPRISE || isLastTimeout(stream)),
-    )
+    .filter((stream) => isEffectInScope(wait, stream.effect) && isClue(stream))
     .sort((a, b) => weightOf(b) - weightOf(a));
-  return groupBy(streams, ({ effect }) => actionOf(effect))
+  const kinds = groupBy(streams, ({ effect }) => actionOf(effect)).map(([stream]) => stream);
+  return groupBy(kinds, ({ stop }) => String(stop.n))
     .slice(0, MAX_STREAMS)
     .map(([stream]) => entryOf(wait, stream, lines));
 }
