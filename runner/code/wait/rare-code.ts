@@ -53,6 +53,10 @@ export function rareEntries(
     }
   const stepsBefore = before.reduce((sum, { count }) => sum + count, 0);
   const specificityOf = fileSpecificity([...during, ...before]);
+  const [fileRarityOf, functionRarityOf] = [
+    rarityAmongInputs([...during, ...before], ({ file }) => file),
+    rarityAmongInputs([...during, ...before], functionOf),
+  ];
   const matchOf = wordMatches(
     description,
     during.flatMap(({ lines }) => lines),
@@ -62,7 +66,8 @@ export function rareEntries(
     sample.lines.flatMap((line) => {
       const { samples = 0, steps = 0 } = earlier.get(locationOf(line)) ?? {};
       if (steps > MAX_SHARE * stepsBefore || known.has(functionOf(line))) return [];
-      const rarity = Math.log((before.length + 2) / (samples + 1));
+      const rarity =
+        Math.log((before.length + 2) / (samples + 1)) * fileRarityOf(line) * functionRarityOf(line);
       const weight = relevanceOf(wait, sample) * ROLE_WEIGHTS[line.role] * specificityOf(line.file) ** 2;
       return [{ step: sample.step, line, score: rarity * weight * (1 + WORD_WEIGHT * matchOf(line)) }];
     }),
@@ -105,6 +110,19 @@ function samplesOf(wait: Wait): Record<'during' | 'before', readonly Sample[]> {
 function relevanceOf(wait: Wait, sample: Omit<Sample, 'lines'>): number {
   const { node, cause } = sample.step;
   return (sample.isInScope ? 2 : 1) * (isInvolved(wait, node) ? 2 : 1) * (cause === 'start' ? 0.3 : 1);
+}
+
+/** Returns the inverse document frequency of a line's file or function among the kinds of input. It is low for helpers that all steps call. */
+function rarityAmongInputs(
+  samples: readonly Sample[],
+  keyOf: (line: ExecutedLine) => string,
+): (line: ExecutedLine) => number {
+  const causes = new Map<string, Set<string>>();
+  for (const { step, lines } of samples)
+    for (const key of new Set(lines.map(keyOf)))
+      causes.set(key, (causes.get(key) ?? new Set<string>()).add(step.cause));
+  const all = new Set(samples.map(({ step }) => step.cause)).size;
+  return (line) => Math.log((all + 1) / (causes.get(keyOf(line))?.size ?? 1));
 }
 
 /** Returns how exclusively the steps of the subsystem execute each file, from 0 to 1. */

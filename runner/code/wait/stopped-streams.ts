@@ -35,7 +35,8 @@ const MAX_SURPRISE = 6;
 const MIN_MESSAGES = 3;
 
 /** Returns the streams of the running nodes that have stopped before the wait ended. */
-function stoppedStreams({ steps, running }: Wait): readonly StoppedStream[] {
+function stoppedStreams(wait: Wait): readonly StoppedStream[] {
+  const { steps, running } = wait;
   const byCause = new Map(groupBy(steps, ({ cause }) => cause).map((all) => [all[0].cause, all]));
   /** The share of the steps with a cause that have had an effect, without those after the stream's end. It stays below 1. */
   const shareOf = (cause: string, effect: LoggedEffect, last: LoggedStep): number => {
@@ -49,6 +50,8 @@ function stoppedStreams({ steps, running }: Wait): readonly StoppedStream[] {
         const stops = effect.kind === 'sends' ? omissions(own, effect, last) : timerEnd(own, effect, last);
         const [stop] = stops;
         if (stop === undefined) return [];
+        // A message is missing only if the input that used to cause it has also occurred during the wait.
+        if (effect.kind === 'sends' && !stops.some((step) => isRecent(wait, step))) return [];
         const share = shareOf(stop.cause, effect, last);
         return [{ effect, last, stop, share, surprise: -stops.length * Math.log(1 - share) }];
       }),
