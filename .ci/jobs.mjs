@@ -414,11 +414,18 @@ export const LONG = [
       ),
   },
   {
-    name: 'report-scores',
+    name: 'report-scores-liveness',
     covers:
-      "how often a known bug's first screen names the changed file and function, and that its cross is right",
-    tasks: () => [task('report scores', 'npm run score-reports', 1500)],
+      'whether the first screen of each known liveness bug names the changed code, and has the right cross',
+    tasks: () => [task('report scores liveness', 'npm run score-reports -- --category liveness', 600)],
   },
+  ...[1, 2, 3].map((part) => ({
+    name: `report-scores-safety-${part}`,
+    covers: 'the same for a third of the known safety bugs',
+    tasks: () => [
+      task(`report scores safety ${part}`, `npm run score-reports -- --category safety --part ${part}`, 900),
+    ],
+  })),
   {
     name: 'compatibility-rest',
     covers: 'all other files *.long.test.ts, and the arm64 builds of the C libraries',

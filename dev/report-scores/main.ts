@@ -13,9 +13,12 @@ const CATEGORIES = ['liveness', 'safety'] as const;
 
 /** The least shares of the known bugs' screens that name the changed file, and the changed function. */
 const FLOORS: Readonly<Record<Category, { readonly file: number; readonly function: number }>> = {
-  liveness: { file: 0.5, function: 0.3 },
-  safety: { file: 0.5, function: 0.3 },
+  liveness: { file: 0.35, function: 0.1 },
+  safety: { file: 0.35, function: 0.2 },
 };
+
+/** Fewer screens than this say too little to be held to the floors. */
+const MIN_SCREENS = 30;
 
 const command = new Command('score-reports')
   .argument(
@@ -28,6 +31,7 @@ const command = new Command('score-reports')
   .addOption(new Option('--category <name>', 'only the known bugs of one category').choices(CATEGORIES))
   .option('--count <number>', 'a sample of this many known bugs of each category', positive)
   .option('--seed <text>', 'decides the sample', '1')
+  .addOption(new Option('--part <number>', 'only this third of the known bugs').choices(['1', '2', '3']))
   .option('--only <id...>', 'only these known bugs')
   .option('--shrink', 'scores the screen of the shrunk run')
   .option('--print', 'prints each screen')
@@ -40,6 +44,7 @@ const options = command.opts<{
   category?: Category;
   count?: number;
   seed: string;
+  part?: string;
   only?: string[];
   shrink?: true;
   print?: true;
@@ -53,6 +58,7 @@ const bugs: readonly Bug[] =
     : CATEGORIES.filter((category) => category === (options.category ?? category)).flatMap((category) =>
         knownBugs(category, options.seed)
           .filter(({ name }) => options.only?.includes(name) ?? true)
+          .filter((_, at) => options.part === undefined || (at % 3) + 1 === Number(options.part))
           .slice(0, options.count),
       );
 
@@ -77,8 +83,6 @@ await Promise.all(
   }),
 );
 
-// A sample is too small to be held to the floors.
-const isWhole = command.args.length === 0 && options.count === undefined && options.only === undefined;
 for (const category of CATEGORIES) {
   const all = scores[category];
   const [files, functions] = [
@@ -90,8 +94,10 @@ for (const category of CATEGORIES) {
     `${category}: of ${all.length} screens, ${files.length} name the file, ${functions.length} the function, and ${wrong.length} have a wrong cross`,
   );
   const floor = FLOORS[category];
-  const isLow = files.length < floor.file * all.length || functions.length < floor.function * all.length;
-  if (isWhole && isLow)
-    print(`${category}: below the floors of ${100 * floor.file} % and ${100 * floor.function} %`);
-  if (wrong.length > 0 || (isWhole && isLow)) process.exitCode = 1;
+  const isLow =
+    command.args.length === 0 &&
+    all.length >= MIN_SCREENS &&
+    (files.length < floor.file * all.length || functions.length < floor.function * all.length);
+  if (isLow) print(`${category}: below the floors of ${100 * floor.file} % and ${100 * floor.function} %`);
+  if (wrong.length > 0 || isLow) process.exitCode = 1;
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { withHeadlines } from '../../sim/index.ts';
 import { FailureTimeline } from '../failure/failure-timeline.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import { sampleEvents, sampleNodeStates, sampleViolation, violatedReport } from '../testing/sample.ts';
@@ -15,5 +16,21 @@ const linesOf = (context: FailureContext): string[] => failureSummary(violatedRe
 describe('the summary of a failed run', () => {
   it('shows the property, the expected and actual values, the causal chain and the replay command', async () => {
     await expect(`${linesOf(context).join('\n')}\n`).toMatchFileSnapshot('../golden/failure-summary.txt');
+  });
+
+  it.each([
+    ['one-leader-per-term', '  ✗ single leader'],
+    ['timers-as-configured', '  ✗ timers-as-configured  supports "single leader"'],
+    ['catches-up', '  ✗ catches-up'],
+  ])('crosses out a promise only for its own property (violated: %s)', (property, cross) => {
+    const infos = ['one-leader-per-term', 'timers-as-configured', 'catches-up'].map(
+      (id) => ({ id, sentence: '', requirements: [], kind: 'always' }) as const,
+    );
+    const properties = withHeadlines(infos, [
+      { title: 'single leader', property: 'one-leader-per-term', related: ['timers-as-configured'] },
+    ]);
+    const result = { ...violatedReport.result, violation: { ...sampleViolation, property } };
+    const lines = failureSummary({ ...violatedReport, properties, result }, context, plainPaint);
+    expect(lines.filter((line) => line.includes('✗'))).toEqual([cross]);
   });
 });

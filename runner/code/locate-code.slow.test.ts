@@ -4,7 +4,9 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { createBackend } from '../create-backend.ts';
 
-const SYSTEM = `import { always, defineSystem } from 'lockstep';
+const INVARIANT = "always('nothing is counted', (world) => !(world.state('a')?.count > 0))";
+
+const systemWith = (property: string): string => `import { always, defineSystem } from 'lockstep';
 import { handle } from './handler.ts';
 const counter = {
   timers: ['expiry'],
@@ -18,14 +20,14 @@ export default defineSystem({
   nodes: { a: counter, b: { timers: [], start: () => 0, step: () => 0 } },
   requests: { a: ['add'] },
   faults: [],
-  properties: [always('nothing is counted', (world) => !(world.state('a')?.count > 0))],
+  properties: [${property}],
 });`;
 
 /** Writes a system whose handler has a statement in its second line. Returns a function that runs a failing command. */
-function projectWith(statement: string): (...argv: string[]) => Promise<string> {
+function projectWith(statement: string, property = INVARIANT): (...argv: string[]) => Promise<string> {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
-  writeFileSync(join(sandbox.directory, 'counter.ts'), SYSTEM);
+  writeFileSync(join(sandbox.directory, 'counter.ts'), systemWith(property));
   writeFileSync(
     join(sandbox.directory, 'handler.ts'),
     `export function handle(state, input, out) {\n${statement};\n}`,
@@ -59,4 +61,27 @@ it('the shrunk run of a campaign and its replay name the line too', async () => 
   expect(await run('replay', 'reports/out/counter-1/shrunk/trace.jsonl')).toContain(
     'handler.ts:2  handle() saves',
   );
+});
+
+it("a report shows where a user's state machine has dropped the request of a missed deadline", async () => {
+  const deadline = `{
+    name: 'answered',
+    properties: [{ id: 'answered', sentence: 'Requests get a response.', requirements: [], kind: 'eventually' }],
+    monitor(view, report) {
+      let wait;
+      return {
+        onRequest(_node, request) {
+          wait ??= { request, since: view.now };
+          report.wakeAt(wait.since + 1000);
+        },
+        onWake: () => report.violate('answered', { node: 0, message: 'late', expected: 'a response', seen: 'none', ...wait }),
+      };
+    },
+  }`;
+  const run = projectWith('if (state.limit > 1) out.respond(input.id, 1)', deadline);
+  const report = await run(...RUN);
+  expect(report).toMatch(
+    /Where the add request to a at \S+ ended\n.* a +add request: sends nothing\n +counter\.ts:\d+ /,
+  );
+  expect(report).toMatch(/rarely otherwise\n.* a +handler\.ts:2 {2}handle\(\) reads state\.limit\n/);
 });

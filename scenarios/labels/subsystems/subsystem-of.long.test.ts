@@ -33,12 +33,12 @@ function reportOf(mutant: string, seed: number, lines: readonly string[]): strin
   return stdout.replaceAll(/\s+/g, ' ');
 }
 
-it('reports a vote that is counted twice under the heading "single leader", and shows both copies of the message', () => {
+it('reports a vote that is counted twice as supporting "single leader", and shows both copies of the message', () => {
   const report = reportOf('vote-counted-twice', 3, [
     ...['cluster: { nodes: 5 }', 'network: { duplicate: 100% }', 'duration: 10s'],
     'properties: [gossip-decides-nothing]',
   ]);
-  expect(report).toContain('✗ single leader');
+  expect(report).toContain('✗ gossip-decides-nothing supports "single leader"');
   expect(report).toMatch(
     /receives vote granted \(term 2\) from (ctrl\d).*receives a duplicate of vote granted \(term 2\) from \1/,
   );
@@ -53,7 +53,7 @@ it('shows the step that reset the leaderless timer in the report of a missed war
     'faults: [{ at: 0s, isolate: ctrl1, afterSend: { message: append } }]',
     'properties: [flapping-does-not-silence]',
   ]);
-  expect(report).toContain('✗ leaderless warning');
+  expect(report).toContain('✗ flapping-does-not-silence supports "leaderless warning"');
   expect(report).toMatch(/Code that ran .*core\/controller\/leaderless\/leaderless\.ts:\d+/);
   const [, node] = /found (ctrl\d) logs no leaderless WARNING/.exec(report) ?? [];
   expect(report).toMatch(/the deadline counts from here.*leaderless since: 0:00\.000 → 0:0\d/);
@@ -64,7 +64,7 @@ it('shows the step that reset the leaderless timer in the report of a missed war
 
 it('ends the report of a missing sync request at the step that omitted it, although the property notices that later', () => {
   const report = reportOf('no-active-sync', 1, ['cluster: { nodes: 2 }', 'duration: 10s']);
-  expect(report).toContain('✗ status convergence');
+  expect(report).toContain('✗ active-sync supports "status convergence"');
   expect(report).toMatch(/· leader: none → ctrl\d State at the violation .*sync requested for: none/);
 });
 
@@ -72,7 +72,7 @@ it("shows the current step of a join in a violation report, and describes the jo
   const report = reportOf('join-state-before-network', 1, [
     ...['cluster: { nodes: 1, spares: 1 }', 'duration: 10s', 'faults: [{ at: 3s, start: ctrl2 }]'],
   ]);
-  expect(report).toContain('✗ join validation');
+  expect(report).toMatch(/✗ join-\S+ supports "join validation"/);
   expect(report).toMatch(/sends state check .* join stage: none → state of ctrl2/);
   // Only the list of code calls messages by their names in the source.
   const [chain, code] = report.split('Code that ran');

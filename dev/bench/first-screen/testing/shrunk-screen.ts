@@ -72,7 +72,7 @@ export function expectWholeScreen(
 }
 
 function rowsOf(screen: string): readonly Row[] {
-  const [steps = ''] = screen.split(/\n\n {2}(?:State at|Code that)/);
+  const [steps = ''] = screen.split(/\n\n {2}(?:State at|Code that|Where the|Timers and)/);
   return Array.from(
     steps.matchAll(/^ +(\d+:\d\d\.\d{6}) {2}(\S+) +(.*(?:\n {16,}.*)*)/gm),
     ([, time = '', name = '', text = '']) => ({ time, name, text: text.replace(/\s+/g, ' ') }),
