@@ -359,6 +359,25 @@ it.each([
   expect(JSON.parse(sandbox.stdout)).toMatchObject({ verdict: 'complete', outcome: expected });
 });
 
+it('a scenario that generates everything has the runs of its system', async () => {
+  const parts = "...machines, duration: '5s', recovery: '2s'";
+  const hashOf = async (scenario?: string) => {
+    await campaignOf(parts, {}, scenario);
+    return (JSON.parse(sandbox.stdout) as { readonly hash: string }).hash;
+  };
+  const alone = await hashOf();
+  expect(alone).toHaveLength(16);
+  expect(await hashOf('generate: [all]')).toBe(alone);
+});
+
+it("a search obeys the system's duplicates, and says that it ignores its order", async () => {
+  const check = "always('p', (world) => world.state('a')?.count !== 1)";
+  const parts = `...machines, network: { duplicate: 0, order: 'fifo' }, properties: [${check}]`;
+  writeTree(sandbox.directory, { 'system.ts': `${PRELUDE}\nexport default defineSystem({ ${parts} });` });
+  await sandbox.run(createBackend(sandbox.host()), 'explore', '--system', './system.ts', '--jobs', '1');
+  expect(sandbox.stdout).toMatch(/bounds .*(?:0|no) duplicates[^]*network +a search reorders messages/);
+});
+
 describe('simulate', () => {
   const script = (world: ScriptWorld) => world.sleep('1m');
 

@@ -96,6 +96,7 @@ describe("check-config reads a controller's configuration (S0.1, S1.7, S4.1)", (
       schema: 1,
       file: 'ctrl1.yaml',
       verdict: 'sound',
+      outcome: 'passed',
       complete: true,
       settings: { raft: { electionTimeout: '7s', reads: 'lease' } },
     });

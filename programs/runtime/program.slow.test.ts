@@ -174,11 +174,7 @@ describe('a misconfigured system of programs', () => {
   });
 
   it.each<[string, object, string]>([
-    [
-      'whose timeout is not a number',
-      { timeout: '15s' },
-      'timeout must be a number of milliseconds, not "15s"',
-    ],
+    ['whose timeout is not a duration', { timeout: '15' }, 'timeout must be a duration'],
     [
       'with an unknown part',
       { methd: 'PUT' },

@@ -10,6 +10,7 @@ const coverage = z.strictObject({ labels: ids, messages: ids, timers: ids });
 export const searchDocumentSchema = z.strictObject({
   schema: z.literal(1),
   verdict: z.enum(['violated', 'complete', 'incomplete']),
+  outcome: z.enum(['passed', 'violated', 'incomplete', 'vacuous', 'interrupted']),
   complete: z.boolean(),
   scenario: z.string(),
   seed: z.union([count, z.string()]),

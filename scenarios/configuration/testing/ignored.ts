@@ -67,6 +67,12 @@ export const IGNORED: readonly {
     message: 'raft is ignored in favour of cluster, which is its newer name',
   },
   {
+    what: 'registries, which no controller queries',
+    text: 'discovery: { registries: [tls:registry:1280] }',
+    at: [1, 14],
+    message: 'registries has no effect: a controller contacts only its seeds',
+  },
+  {
     what: 'a second document',
     text: 'raft: {}\n---\nraft: { electionTimeout: 1 }\n',
     at: [2, 1],
