@@ -41,7 +41,7 @@ async function campaignOf(nodes: string, requests: string, ...options: string[])
     'system.ts',
     `import { always, defineSystem, httpClient, program } from 'lockstep';
     export default defineSystem({
-      nodes: { ${nodes} }, requests: { ${requests} }, faults: [], properties: [always('it holds', () => true)],
+      nodes: { ${nodes} }, requests: { ${requests} }, faults: [], properties: [always('it holds', ({ now }) => now >= 0)],
     });`,
   );
   const backend = createBackend(sandbox.host());
@@ -198,7 +198,7 @@ it('every output format names the reason why nothing was tested', async () => {
     nodes: { server: program(join(sandbox.directory, 'ended.ts'), { restart: '1s' }), ann: httpClient() },
     requests: { ann: [{ url: 'http://server:8080' }] },
     faults: [],
-    properties: [always('it holds', () => true)],
+    properties: [always('it holds', ({ now }) => now >= 0)],
   });
   const overrides = { replay: null, seed: null, runs: null, shard: null };
   const where = { file: 'gates/system/vacuous.slow.test.ts', test: 'a gate' };

@@ -70,7 +70,7 @@ export const IGNORED: readonly {
     what: 'registries, which no controller queries',
     text: 'discovery: { registries: [tls:registry:1280] }',
     at: [1, 14],
-    message: 'registries has no effect: a controller contacts only its seeds',
+    message: 'discovery: registries has no effect: a controller contacts only its seeds',
   },
   {
     what: 'a second document',
