@@ -38,6 +38,7 @@ it.each([
   ['votes-for-shorter-log', 'equal-entries'],
   ['no-second-election', 'leader-returns'],
   ['needs-every-vote', 'leader-returns'],
+  ['refuses-shorter-log', 'leader-returns'],
   ['successor-refuses', 'leader-commits-again'],
   ['never-backs-up', 'leader-commits-again'],
 ])('role, term and applied entries show the bug %s, by %s', (bug, property) => {

@@ -49,6 +49,23 @@ it.each([
   expect(run(specOf([step], { bug: 'needs-every-vote', faults })).violation?.property).toBe(property);
 });
 
+it('a correct cluster commits before, without its leader, with conflicting logs, and afterwards', () => {
+  expect(commitsIn(run(specOf(['conflictingLogs'])))).toMatchObject({ status: 'held', exercised: 4 });
+});
+
+it.each([
+  ['refuses-shorter-log', 'failover', undefined],
+  ['refuses-shorter-log', 'conflictingLogs', 'leader-returns'],
+  ['ignores-last-term', 'failover', undefined],
+  ['ignores-last-term', 'conflictingLogs', 'equal-entries'],
+])('with the bug %s, the step %s violates %s', (bug, step, property) => {
+  expect(run(specOf([step], { bug })).violation?.property).toBe(property);
+});
+
+it('conflictingLogs cuts nobody off if no request is known to add an entry', () => {
+  expect(run(specOf(['conflictingLogs'], { requests: [] })).counts.faults).toEqual({});
+});
+
 it('a leader that commits nothing fails, with its response', () => {
   expect(run(specOf(['failover'], { bug: 'successor-refuses' })).violation).toMatchObject({
     property: 'leader-commits-again',

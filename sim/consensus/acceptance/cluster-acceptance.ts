@@ -9,6 +9,9 @@ import type { PhaseParts } from './cluster-goals.ts';
 import { operationStep } from './operation-step.ts';
 import { OPERATION_STEPS } from './steps.ts';
 
+/** The number of writes that a deposed leader gets. Its successor adds a no-op entry, and two or three writes with their retries. */
+const BACKLOG = 10;
+
 /**
  * The acceptance phase of a declared cluster. It begins as the faults end. If other properties need a quiet recovery, it
  * begins after that, and is followed by another.
@@ -51,17 +54,44 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
   }
 
   private *perform(step: string): Routine<boolean> {
-    const { cluster } = this.parts;
     const operation = OPERATION_STEPS.find((kind) => kind === step);
     if (operation !== undefined) return yield* operationStep(operation, this.parts, this.goals);
     if (step === 'stayAway') yield* this.workWithout(this.minorityOf(this.lastAway));
     if (step === 'failover') {
-      const leader = cluster.leader()?.node;
-      const away = leader === undefined ? [] : this.minorityOf([leader, ...cluster.replicasOf(leader)]);
+      const away = this.minorityWithLeader();
       if (away.length === 0) return false;
       yield* this.workWithout(away);
     }
+    if (step === 'conflictingLogs' && !(yield* this.electWithConflictingLogs())) return false;
     return yield* this.works();
+  }
+
+  /**
+   * Cuts the leader off with a backlog, and lets its successor commit fewer entries. Then the two are swapped, so that a
+   * bare majority must elect a leader although its longest log does not have the latest term. Returns false if the
+   * cluster cannot spare its leader, or no request is known to add an entry.
+   */
+  private *electWithConflictingLogs(): Routine<boolean> {
+    const { cluster, controls } = this.parts;
+    const leader = cluster.leader()?.node;
+    const [deposed] = leader === undefined ? [] : this.minorityOf([leader]);
+    if (deposed === undefined || !this.goals.canWrite) return false;
+    this.isolate([deposed]);
+    this.goals.sendWrites(deposed, BACKLOG);
+    yield;
+    const away = (yield* this.works()) ? this.minorityWithLeader() : [];
+    // Both happen at the same instant, so the successor cannot repair the log of the deposed leader.
+    controls.fault({ kind: 'heal', target: 'all' });
+    if (away.length === 0) yield;
+    yield* this.workWithout(away);
+    return true;
+  }
+
+  /** Returns the leader and as many of its followers as a quorum can do without. */
+  private minorityWithLeader(): readonly NodeIndex[] {
+    const { cluster } = this.parts;
+    const leader = cluster.leader()?.node;
+    return leader === undefined ? [] : this.minorityOf([leader, ...cluster.replicasOf(leader)]);
   }
 
   /** Returns as many of the voters, in their order, as a quorum can do without. */
@@ -78,12 +108,16 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
   /** Cuts members off until the others have shown that they work. */
   private *workWithout(away: readonly NodeIndex[]): Routine {
     if (away.length === 0) return;
-    const { controls } = this.parts;
-    for (const node of away) controls.fault({ kind: 'isolate', node: controls.view.name(node) });
+    this.isolate(away);
     yield;
     yield* this.works();
-    controls.fault({ kind: 'heal', target: 'all' });
+    this.parts.controls.fault({ kind: 'heal', target: 'all' });
     yield;
+  }
+
+  private isolate(nodes: readonly NodeIndex[]): void {
+    const { controls } = this.parts;
+    for (const node of nodes) controls.fault({ kind: 'isolate', node: controls.view.name(node) });
   }
 
   /** Programs may still be restarting. Other properties report one that never does. */

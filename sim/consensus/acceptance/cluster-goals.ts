@@ -52,6 +52,19 @@ export class ClusterGoals {
     this.timeout = cluster.reader.declared.electionTimeout ?? 2 * SECOND;
   }
 
+  /** Whether there are requests that are known to add entries. */
+  get canWrite(): boolean {
+    return this.commitWatch?.isCommitDue === true;
+  }
+
+  /** Sends writes that need not succeed. If it is unknown which of the listed bodies write, each is sent that often. */
+  sendWrites(node: NodeIndex, count: number): void {
+    const { writes, controls } = this.parts;
+    if (writes === null) return;
+    for (let sent = 0; sent < count * Math.max(1, writes.listed.length); sent += 1)
+      controls.request(node, ownRequest(writes.body(this.serial++)));
+  }
+
   /** Requires a leader that commits new requests, which all connected members then apply. */
   *works(): Routine<boolean> {
     return (

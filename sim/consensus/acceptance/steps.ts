@@ -4,7 +4,7 @@ import { OPERATION_KINDS, isPlannedOperation, operationsAmong } from '../operati
 import type { OperationKind } from '../operations.ts';
 
 /** The steps that cut members off. */
-const FAULT_STEPS: readonly string[] = ['stayAway', 'failover'];
+const FAULT_STEPS: readonly string[] = ['stayAway', 'failover', 'conflictingLogs'];
 
 /** The steps that need no operation. */
 export const BASIC_STEPS: readonly string[] = ['commit', ...FAULT_STEPS];
@@ -13,10 +13,20 @@ export const BASIC_STEPS: readonly string[] = ['commit', ...FAULT_STEPS];
 export const OPERATION_STEPS = OPERATION_KINDS.filter((kind) => kind !== 'snapshot');
 
 /** The shares of the seeds that have a step. */
-const SHARES = { stayAway: 0.3, failover: 0.25, usedOperation: 0.7, otherOperation: 0.12 };
+const SHARES = {
+  stayAway: 0.3,
+  failover: 0.25,
+  conflictingLogs: 0.25,
+  usedOperation: 0.7,
+  otherOperation: 0.12,
+};
 
 /** Gives a generated input the steps of its acceptance phase. An operation that has met faults is likely to be among them. */
-export function withDrawnSteps(input: SystemInput, declared: readonly OperationKind[]): SystemInput {
+export function withDrawnSteps(
+  input: SystemInput,
+  declared: readonly OperationKind[],
+  canWrite: boolean,
+): SystemInput {
   const stream = streams(input.seed).stream('generate/consensus/acceptance');
   const used = operationsAmong(input.plan.requests);
   const first = stream.chance(SHARES.stayAway) ? 'stayAway' : 'commit';
@@ -26,7 +36,10 @@ export function withDrawnSteps(input: SystemInput, declared: readonly OperationK
       declared.includes(kind) &&
       stream.chance(used.includes(kind) ? SHARES.usedOperation : SHARES.otherOperation),
   );
-  return { ...input, acceptanceSteps: [first, ...stream.shuffle([...failover, ...operations])] };
+  const middle = stream.shuffle([...failover, ...operations]);
+  // It comes last, because its elections could cure what another step would find.
+  const last = canWrite && stream.chance(SHARES.conflictingLogs) ? ['conflictingLogs'] : [];
+  return { ...input, acceptanceSteps: [first, ...middle, ...last] };
 }
 
 /** Returns the input without the steps that cut members off, for a run whose faults the user has chosen. */

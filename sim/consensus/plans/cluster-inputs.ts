@@ -57,7 +57,7 @@ export function aimedInput(
           bodies: commonBodies(members, requests),
           showsCommits: declared.applied !== undefined,
         });
-  const whole = withDrawnSteps(aimed, operations);
+  const whole = withDrawnSteps(aimed, operations, writes !== null);
   return kinds.includes('isolate') || kinds.includes('partition') ? whole : withoutFaultSteps(whole);
 }
 

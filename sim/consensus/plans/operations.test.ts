@@ -53,7 +53,9 @@ it.each([{ faults: [] }, { generate: () => ({ faults: [] }) }])(
     const inputs = inputsOf(parts);
 
     expect(inputs.flatMap(({ plan }) => plan.faults)).toEqual([]);
-    expect(stepsIn(inputs).filter((step) => step === 'failover' || step === 'stayAway')).toEqual([]);
+    expect(
+      stepsIn(inputs).filter((step) => ['failover', 'stayAway', 'conflictingLogs'].includes(step)),
+    ).toEqual([]);
   },
 );
 

@@ -6,6 +6,8 @@ import type { ParsedConsensus } from '../declaration.ts';
 export type RaftBug =
   | 'vote-not-saved'
   | 'votes-for-shorter-log'
+  | 'refuses-shorter-log'
+  | 'ignores-last-term'
   | 'commits-older-term'
   | 'no-truncation'
   | 'stale-vote-counts'
@@ -175,6 +177,12 @@ export function smallRaft(size: number, bug?: RaftBug): NamedProcess<Types> {
     const mayCommit = termAt(state, stored) === state.term || bug === 'commits-older-term';
     return mayCommit && stored > state.commit ? { ...state, commit: stored } : state;
   };
+  const isUpToDate = ({ lastTerm, lastIndex }: Message & { kind: 'request-vote' }, voter: State): boolean => {
+    const [termLead, indexLead] = [lastTerm - termAt(voter, voter.log.length), lastIndex - voter.log.length];
+    if (bug === 'refuses-shorter-log') return termLead >= 0 && indexLead >= 0;
+    if (bug === 'ignores-last-term') return indexLead >= 0;
+    return (termLead || indexLead) >= 0 || bug === 'votes-for-shorter-log';
+  };
   const receive = (before: State, from: number, message: Message, out: Out): State => {
     if (message.term < before.term)
       return bug === 'stale-vote-counts' && message.kind === 'vote' ? countVote(before, from, out) : before;
@@ -186,8 +194,7 @@ export function smallRaft(size: number, bug?: RaftBug): NamedProcess<Types> {
     if (message.kind === 'vote') return countVote(state, from, out);
     if (message.kind === 'append') return handleAppend(state, from, message, out);
     if (message.kind === 'appended') return handleAppended(state, from, message, out);
-    const lead = message.lastTerm - termAt(state, state.log.length) || message.lastIndex - state.log.length;
-    if ((state.vote ?? from) !== from || (lead < 0 && bug !== 'votes-for-shorter-log')) return state;
+    if ((state.vote ?? from) !== from || !isUpToDate(message, state)) return state;
     const voted = saved({ ...state, vote: from }, out);
     out.send(from, { kind: 'vote', term: state.term });
     resetTimer(out);
