@@ -9,13 +9,24 @@ export interface RoutineStep {
   perform(): Routine<boolean>;
 }
 
+/** How a phase treats its goals. */
+export interface GoalRules {
+  /**
+   * Whether the routine continues after a missed goal. That matters only if the miss does not end the run, because its
+   * property is not checked. Default: the phase ends.
+   */
+  readonly continuesAfterMiss?: boolean;
+}
+
 /** The part of an acceptance phase that knows no system: named steps, whose goals must be reached in time. */
 export class BoundedSteps<T extends ProcessTypes> {
   private readonly controls: AcceptanceControls<T>;
+  private readonly rules: GoalRules;
   private current = '';
 
-  constructor(controls: AcceptanceControls<T>) {
+  constructor(controls: AcceptanceControls<T>, rules: GoalRules = {}) {
     this.controls = controls;
+    this.rules = rules;
   }
 
   /**
@@ -29,7 +40,7 @@ export class BoundedSteps<T extends ProcessTypes> {
     return skipped.length === 0;
   }
 
-  /** Waits until `obstacleOf` returns null. If the goal is missed, the phase ends, and this never returns. */
+  /** Waits until `obstacleOf` returns null, or the goal is missed. If that ends the phase, this never returns. */
   *reach(goal: Goal, obstacleOf: () => Obstacle | null): Routine {
     yield* this.reachWhile(() => true, goal, obstacleOf);
   }
@@ -46,7 +57,8 @@ export class BoundedSteps<T extends ProcessTypes> {
       }
       const isMissed = obstacle.isFinal === true || controls.view.now - since >= goal.within;
       if (isMissed) controls.report({ kind: 'missed', step, goal, since, obstacle });
-      yield isMissed ? 'stop' : undefined;
+      yield isMissed && this.rules.continuesAfterMiss !== true ? 'stop' : undefined;
+      if (isMissed) return true;
     }
     return false;
   }

@@ -22,7 +22,6 @@ export interface Goal {
 /** A result of an acceptance phase. `step` is the name of the routine's step, and `since` the start of the wait. */
 export type AcceptanceResult =
   | { readonly kind: 'reached'; readonly step: string; readonly goal: Goal; readonly since: Micros }
-  /** The phase ends with its first missed goal. */
   | {
       readonly kind: 'missed';
       readonly step: string;

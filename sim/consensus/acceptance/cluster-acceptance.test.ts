@@ -1,8 +1,11 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../clock/micros.ts';
 import { defineSystem } from '../../system/define-system.ts';
+import { testExcuse } from '../../testing/test-excuse.ts';
 import { createWorld, run } from '../../world/run.ts';
 import type { RunResult } from '../../world/spec/run-spec.ts';
+import { NO_STABLE_LEADER } from '../properties/skipped-steps.ts';
+import { BY_NAME, runCluster } from '../testing/scripted-cluster.ts';
 import type { Circumstances } from '../testing/scripted-cluster.ts';
 import { BASIC, namesOf, smallRaft } from '../testing/small-raft.ts';
 import type { RaftBug } from '../testing/small-raft.ts';
@@ -113,4 +116,51 @@ it('a prolonged run says what it waits for', () => {
   while (world.view.now < 15 * SECOND) world.step();
 
   expect(world.waitingFor).toBe('the commit of a new request');
+});
+
+/** A cluster with two bugs: a new leader refuses all writes, and a transfer has no effect. */
+const twoBugs = () =>
+  specOf(['failover', 'transfer'], {
+    bug: 'successor-refuses',
+    declared: { operations: { transfer: () => WRITE } },
+  });
+
+it('the steps after a missed goal take place if its property is not checked', () => {
+  const { violation } = run({ ...twoBugs(), properties: ['operations-succeed'] });
+
+  expect(violation.property).toBe('operations-succeed');
+});
+
+it('up to a missed goal, a run is the same whether or not its property is checked', () => {
+  const checked = run(twoBugs());
+  const world = createWorld({ ...twoBugs(), properties: ['equal-entries'] });
+  while (world.view.events < checked.events && world.step());
+
+  expect(checked.violation.property).toBe('leader-commits-again');
+  expect(world.result().hash).toBe(checked.hash);
+});
+
+/** Runs members that never elect a leader, without checking that they do. */
+const withoutLeader = (timelines: object[], only: string[]) =>
+  runCluster(timelines, {
+    consensus: {
+      ...BY_NAME,
+      electionTimeout: SECOND,
+      write: () => WRITE,
+      operations: { stepDown: () => WRITE },
+    },
+    steps: ['stepDown'],
+    only,
+  });
+const applies = (command: string) => ({ 40: { applied: { index: 1, command } } });
+
+testExcuse(NO_STABLE_LEADER, {
+  alone: () => withoutLeader([{}, {}, {}], ['leader-commits-again', 'equal-entries']),
+  withBug: () => withoutLeader([applies('x'), applies('y'), {}], ['leader-commits-again', 'equal-entries']),
+});
+
+it('an operation that is skipped for lack of a leader is undecided', () => {
+  const { properties } = withoutLeader([{}, {}, {}], ['operations-succeed']);
+
+  expect(properties.find(({ id }) => id === 'operations-succeed').undecided).toBe(NO_STABLE_LEADER.cause);
 });

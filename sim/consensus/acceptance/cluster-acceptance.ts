@@ -29,7 +29,7 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
   constructor(parts: PhaseParts, names: readonly string[], needsQuiet: boolean) {
     const { cluster, controls } = parts;
     this.parts = parts;
-    this.steps = new BoundedSteps(controls);
+    this.steps = new BoundedSteps(controls, { continuesAfterMiss: true });
     this.goals = new ClusterGoals(parts, this.steps);
     this.skipsRecovery = !needsQuiet;
     this.routine = this.run(names);

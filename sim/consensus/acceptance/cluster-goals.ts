@@ -31,7 +31,10 @@ const FIRST_SERIAL = 100_001;
 /** The limit allows for split votes, and not for leaders that are deposed. After this many of them, half of it is enough. */
 const MAX_LEADERS = 8;
 
-/** The goals of a connected majority. Each wait returns false if it has ended because there is no certain quorum. */
+/**
+ * The goals of a connected majority. Each wait returns false if it has ended because there is no certain quorum. A missed
+ * goal ends the run if its property is checked, and is otherwise passed over.
+ */
 export class ClusterGoals {
   readonly commitWatch: CommitWatch | null;
   readonly limit: Micros;

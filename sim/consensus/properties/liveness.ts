@@ -1,16 +1,15 @@
 import { MILLISECOND, SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import { defineExcuse } from '../../property/excuse.ts';
 import type { Monitor, PropertyFamily, Reporter } from '../../property/property.ts';
-import type { GoalName } from '../acceptance/cluster-goals.ts';
 import type { Consensus } from '../declaration.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import { memberWatch } from '../members/member-watch.ts';
 import type { ClusterOf, Leadership, ObservedCluster } from '../members/observed-cluster.ts';
 import { timeLimitOf } from '../members/time-limit.ts';
 import { ClusterHistory } from '../story/cluster-history.ts';
+import { GoalJudge } from './goal-judge.ts';
 import {
   CATCH_UP,
   FAILOVER,
@@ -20,7 +19,6 @@ import {
   OPERATIONS_SUCCEED,
   livenessPropertiesOf,
 } from './liveness-properties.ts';
-import { reportSkippedStep } from './skipped-steps.ts';
 import { StallReporter } from './stall-reporter.ts';
 
 /** The connected members are a quorum of only some of the configurations that may be in force. */
@@ -94,20 +92,16 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
     this.stalls = new StallReporter(cluster, history, report);
     this.limit = timeLimitOf(cluster);
     this.lastStart = plannedEnd;
-    this.parts = [cluster, history, memberWatch(cluster.view, cluster.reader, () => this.update())];
+    this.parts = [
+      cluster,
+      history,
+      new GoalJudge(cluster, this.stalls, report),
+      memberWatch(cluster.view, cluster.reader, () => this.update()),
+    ];
   }
 
   onConditions(): void {
     this.update();
-  }
-
-  onAcceptance(result: AcceptanceResult): void {
-    if (result.kind === 'missed') this.stalls.missed(result);
-    if (result.kind === 'skipped') reportSkippedStep(result.step, this.context.cluster, this.context.report);
-    if (result.kind !== 'reached') return;
-    const goal = result.goal.name as GoalName;
-    if (goal === 'commit') this.context.report.exercise(LEADER_COMMITS.id);
-    if (goal === 'operation') this.context.report.exercise(OPERATIONS_SUCCEED.id);
   }
 
   onWake(): void {

@@ -17,6 +17,13 @@ export const NO_SPARE = defineExcuse({
   remedy: 'Add a node that is not in the initial configuration, or omit addVoter, addLearner and replace.',
 });
 
+/** `leader-returns` is not checked, and its failure has kept another goal from being tried. */
+export const NO_STABLE_LEADER = defineExcuse({
+  effect: 'undecided',
+  cause: 'because the cluster had no stable leader',
+  remedy: 'Check the property leader-returns to see why.',
+});
+
 const STEPS_WITH_SPARE: ReadonlySet<string> = new Set(['addVoter', 'addLearner', 'replace']);
 
 /** Keeps a run from passing if a step was skipped for another reason than the chance of its seed. */

@@ -65,8 +65,8 @@ export class StallReporter {
     });
   }
 
-  /** Reports a goal of the acceptance phase under the property that fits its obstacle. */
-  missed({ goal, since, obstacle }: Extract<AcceptanceResult, { kind: 'missed' }>): void {
+  /** Reports a goal of the acceptance phase under the property that fits its obstacle, and returns that property. */
+  missed({ goal, since, obstacle }: Extract<AcceptanceResult, { kind: 'missed' }>): PropertyInfo {
     const { view, majority } = this.cluster;
     const name = goal.name as GoalName;
     const [node, leader] = obstacle.nodes;
@@ -84,15 +84,22 @@ export class StallReporter {
         seen,
         since,
       });
-    } else if (node === undefined) this.noLeader(since);
-    else if (leader !== undefined) this.lag(node, leader, obstacle.what, since);
-    else {
-      const [property, message] =
-        name === 'commit'
-          ? [LEADER_COMMITS, `${view.name(node)} leads a connected majority, but commits no new request.`]
-          : [OPERATIONS_SUCCEED, `A healthy cluster does not perform ${goal.description}.`];
-      this.violate(property, { node, message, expected, seen: obstacle.what, since });
+      return LEADER_RETURNS;
     }
+    if (node === undefined) {
+      this.noLeader(since);
+      return LEADER_RETURNS;
+    }
+    if (leader !== undefined) {
+      this.lag(node, leader, obstacle.what, since);
+      return FOLLOWERS_CATCH_UP;
+    }
+    const [property, message] =
+      name === 'commit'
+        ? [LEADER_COMMITS, `${view.name(node)} leads a connected majority, but commits no new request.`]
+        : [OPERATIONS_SUCCEED, `A healthy cluster does not perform ${goal.description}.`];
+    this.violate(property, { node, message, expected, seen: obstacle.what, since });
+    return property;
   }
 
   /**
