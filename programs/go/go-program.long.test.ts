@@ -463,3 +463,31 @@ describe('the build', () => {
     expect((await build(temporaryProject(tree))).digest).toMatch(/^[0-9a-f]{16}$/);
   });
 });
+
+it('compares each entry that a member of a cluster prints within one step', async () => {
+  const folder = temporaryProject({
+    'go.mod': 'module example.com/member\n\ngo 1.26\n',
+    'main.go': `package main
+
+import ("fmt"; "os"; "time")
+
+func main() {
+	for at, command := range os.Args[1:] {
+		fmt.Printf("{\\"index\\":%d,\\"command\\":%q}\\n", at+1, command)
+	}
+	time.Sleep(time.Hour)
+}
+`,
+  });
+  const member = (...args: string[]) => goProgram(folder, { args, state: (reported) => reported });
+  const system = defineSystem({
+    nodes: { a: member('x', 'y', 'z'), b: member('x', 'other', 'z') },
+    consensus: { role: () => 'follower', term: () => 1, applied: (state: object) => state },
+  });
+  const { violation } = await observedRun(system, { faults: [] });
+
+  expect(violation).toMatchObject({
+    property: 'equal-entries',
+    message: expect.stringContaining('at index 2') as unknown,
+  });
+});

@@ -10,6 +10,7 @@ import { folderInStack } from '../runtime/program.ts';
 import { restartOptionsOf } from '../runtime/restart.ts';
 import { buildGoPackage } from './compile/build.ts';
 import { hasAssertions } from './process/assertions.ts';
+import { exportsOf, printedStates } from './process/printed-states.ts';
 import { processesOf } from './process/processes.ts';
 import { ReachedCode } from './process/reached-code.ts';
 
@@ -71,6 +72,7 @@ export function goProgram(folder: string, options: GoProgramOptions = {}): Progr
   );
   return {
     ...process,
+    ...printedStates(process, state),
     goVersion: () => code?.goVersion,
     hasRealTls: true,
     takesPaths: true,
@@ -107,8 +109,9 @@ async function buildCode(folder: string, covered: readonly string[]): Promise<Go
   let reached: ReachedCode | undefined;
   const start = (): unknown => {
     const process = createProcess({ reached });
+    const exports = exportsOf(process.output);
     process.start();
-    return process.output.reported;
+    return exports;
   };
   return {
     digest: build.digest,

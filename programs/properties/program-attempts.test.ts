@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { ownRequest } from '../../sim/consensus/plans/declared-requests.ts';
 import { programAttempts } from './program-attempts.ts';
 import { ANN, BOB } from './testing/mock-program.ts';
 import { MockWorld } from './testing/mock-world.ts';
@@ -15,4 +16,18 @@ it.each([
   expect(Object.fromEntries(attempts[0].alike.map(({ what, succeeded }) => [what, succeeded]))).toEqual(
     successes,
   );
+});
+
+it("counts a cluster's operations by their kind, and not by their URL", () => {
+  const operation = (kind: string, url: string) => ownRequest({ url }, { option: kind });
+  const { attempts } = new MockWorld(programAttempts())
+    .exchange(ANN, operation('remove', '/remove/ann'), { status: 409 })
+    .exchange(ANN, operation('remove', '/members'), { status: 200 })
+    .exchange(ANN, operation('promote', '/members'), { status: 404 })
+    .findings();
+
+  expect(attempts[0].alike).toMatchObject([
+    { what: 'remove', succeeded: 1 },
+    { what: 'promote', succeeded: 0 },
+  ]);
 });

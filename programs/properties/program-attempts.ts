@@ -1,3 +1,4 @@
+import { declaringOptionOf } from '../../sim/consensus/plans/declared-requests.ts';
 import { AttemptCounter } from '../../sim/index.ts';
 import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { operationIn } from '../node/assert/assertion-notes.ts';
@@ -39,7 +40,7 @@ export function programAttempts(): RunObserver<ProcessTypes> {
           const sentRequest = open.get(key);
           open.delete(key);
           const expected = isFetch(sentRequest) ? sentRequest.expectedStatus : undefined;
-          const target = formatTarget(sentRequest) ?? 'others';
+          const target = declaringOptionOf(sentRequest) ?? formatTarget(sentRequest) ?? 'others';
           // An intended rejection says nothing about the other requests to its route.
           const targetCounter = requests.of(
             expected === undefined ? target : `${target} (expecting ${expected})`,

@@ -326,7 +326,7 @@ export function createProgramProcess(
 }
 
 /** Serializes an exposed state. A bigint becomes a number, or a string of digits if no number has its value. */
-function stateJson(state: unknown): string {
+export function stateJson(state: unknown): string {
   try {
     // A replacer would slow down every step.
     return JSON.stringify(state);

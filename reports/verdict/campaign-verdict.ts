@@ -68,22 +68,27 @@ function failedStartClaims({ evidence, attention }: JudgedCampaign): readonly Cl
 }
 
 /** Returns the claims of the requests that never succeeded. They may succeed in another shard, or after a violation is fixed. */
-function requestClaims({ evidence, isShard, kinds }: JudgedCampaign): readonly Claim[] {
+function requestClaims(campaign: JudgedCampaign): readonly Claim[] {
+  const { evidence, isShard, kinds } = campaign;
   if (evidence === undefined || isShard === true || kinds.length > 0) return [];
-  return neverSucceeded(evidence).map(({ what }) => ({
-    id: what,
-    held: 0,
-    violated: 0,
-    undecided: 1,
-    isRequired: false,
-    example: {
-      reason: 'which never succeeded',
-      // The name ends with a parenthesis for a call, and for a request that already has this field.
-      ...(!what.endsWith(')') && {
-        remedy: 'If a request is meant to be rejected, give it a field such as `expectedStatus: 404`.',
-      }),
-    },
-  }));
+  // The requests of a declared cluster can also be the subject of an obligation, which says more.
+  const claimed = new Set(obligationClaims(campaign).map(({ id }) => id));
+  return neverSucceeded(evidence)
+    .filter(({ what }) => !claimed.has(what))
+    .map(({ what }) => ({
+      id: what,
+      held: 0,
+      violated: 0,
+      undecided: 1,
+      isRequired: false,
+      example: {
+        reason: 'which never succeeded',
+        // The name ends with a parenthesis for a call, and for a request that already has this field.
+        ...(!what.endsWith(')') && {
+          remedy: 'If a request is meant to be rejected, give it a field such as `expectedStatus: 404`.',
+        }),
+      },
+    }));
 }
 
 function claimOf({ id, runs, undecidedRuns = 0, firstUndecided, required }: CampaignProperty): Claim {

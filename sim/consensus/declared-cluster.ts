@@ -5,6 +5,7 @@ import type { NodeRef } from '../plan/fault-plan.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { PropertyFamily } from '../property/property.ts';
 import type { ReportFormatters } from '../property/report-formatters.ts';
+import type { Audit } from '../results/audit.ts';
 import type { WorldView } from '../property/world-view.ts';
 import { isSettling } from '../world/spec/settling-process.ts';
 import type { NodeSpec, System } from '../world/spec/system.ts';
@@ -12,7 +13,10 @@ import { ClusterAcceptance } from './acceptance/cluster-acceptance.ts';
 import { withoutFaultSteps } from './acceptance/steps.ts';
 import type { ParsedConsensus } from './declaration.ts';
 import { formatConfiguration } from './members/configuration.ts';
+import { DeclaredResponses } from './members/declared-responses.ts';
 import { MemberReader } from './members/member-reader.ts';
+import { traitsOf } from './members/member-traits.ts';
+import type { MemberTraits } from './members/member-traits.ts';
 import { ObservedCluster } from './members/observed-cluster.ts';
 import { isPlannedOperation, operationsAmong } from './operations.ts';
 import { limitsService } from './plans/aimed-requests.ts';
@@ -33,6 +37,7 @@ import { roleChangeOf, roleNarrator } from './story/role-story.ts';
 /** The parts of a system beside its declaration. `properties` are its own. */
 interface Surroundings extends Senders {
   readonly nodes: readonly NodeSpec<ProcessTypes>[];
+  readonly isServed: ((response: unknown) => boolean) | undefined;
 }
 
 /** All that follows from a system's option `consensus` and its nodes. */
@@ -41,6 +46,7 @@ export class DeclaredCluster {
   readonly symbols: readonly NodeRef[] = SYMBOLS;
   private readonly families: readonly PropertyFamily<ProcessTypes>[];
   private readonly reader: MemberReader;
+  private readonly traits: MemberTraits;
   private readonly names: readonly string[];
   private readonly members: readonly string[];
   private readonly surroundings: Surroundings;
@@ -64,13 +70,14 @@ export class DeclaredCluster {
       showsUnsaved: nodes.some((node) => isMember(node) && isSettling(node.process)),
     };
     this.reader = reader;
+    this.traits = traitsOf(nodes.filter(isMember), surroundings.isServed);
     this.surroundings = surroundings;
     this.members = nodes.filter(isMember).map(({ name }) => name);
     this.writes = writeSourceOf(declared, this.members, surroundings);
     const { clusterOf } = this;
     this.families = [
       singleLeader(reader),
-      ...(declared.applied === undefined ? [] : [equalEntries(reader)]),
+      ...(declared.applied === undefined ? [] : [equalEntries(reader, nodes)]),
       liveness(declared, clusterOf),
       ...(declared.vote === undefined ? [] : [voteLemmas(reader, evidence)]),
       ...(declared.log === undefined ? [] : [logLemmas(clusterOf)]),
@@ -159,6 +166,15 @@ export class DeclaredCluster {
     };
   }
 
+  /** Returns the audit of the responses to one run's declared writes and operations. */
+  responseAudit(): Audit {
+    let responses: DeclaredResponses | undefined;
+    return {
+      watches: [(view) => (responses = new DeclaredResponses(this.clusterOf(view)))],
+      results: () => responses?.obligations() ?? [],
+    };
+  }
+
   /** See {@link aimedInput}. */
   aim(input: SystemInput, latitude: Latitude): SystemInput {
     const { reader, members, writes, surroundings } = this;
@@ -170,7 +186,7 @@ export class DeclaredCluster {
   }
 
   private readonly clusterOf = (view: WorldView<ProcessTypes>): ObservedCluster => {
-    const cluster = this.observed.get(view) ?? new ObservedCluster(view, this.reader);
+    const cluster = this.observed.get(view) ?? new ObservedCluster(view, this.reader, this.traits);
     this.observed.set(view, cluster);
     return cluster;
   };

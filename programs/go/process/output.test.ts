@@ -40,6 +40,21 @@ describe('the output of a Go program', () => {
     expect(output.reported).toEqual({ term: 2, role: 'follower' });
   });
 
+  it('keeps each overwritten version, with the lines of different fields together', () => {
+    const { output } = outputOf([['stdout', '{"index":0}\n']]);
+    output.takeOverwritten();
+    output.write(
+      'stdout',
+      Buffer.from('{"index":1}\n{"sum":1}\n{"index":2}\n{"sum":3}\n{"index":3,"sum":6}\n'),
+    );
+
+    expect(output.takeOverwritten()).toEqual([
+      { index: 1, sum: 1 },
+      { index: 2, sum: 3 },
+    ]);
+    expect(output.takeOverwritten()).toEqual([]);
+  });
+
   it('takes a panic only from the runtime', () => {
     const { output, logged } = outputOf([
       ['stderr', 'panic: a log line\n'],

@@ -18,6 +18,10 @@ export class GoOutput {
   readonly reported: Reported = {};
   /** The lines that the runtime has printed since a panic began; empty if none has. */
   readonly crash: string[] = [];
+  /** The versions of `reported` that have been overwritten since they were last taken. Null if they are not kept. */
+  private overwritten: Reported[] | null = null;
+  /** The fields that have been printed since the last version was kept or read. */
+  private readonly printed = new Set<string>();
   private readonly streams = new Map<OutputStream, { readonly decoder: StringDecoder; partial: string }>();
   private readonly log: (stream: OutputStream, line: string) => void;
   private readonly record: (object: Reported) => void;
@@ -46,6 +50,14 @@ export class GoOutput {
     this.streams.clear();
   }
 
+  /** Returns the versions of `reported` that lie between the previous call and now. The first call starts keeping them. */
+  takeOverwritten(): readonly Reported[] {
+    const taken = this.overwritten ?? [];
+    this.overwritten = [];
+    this.printed.clear();
+    return taken;
+  }
+
   private handleLine(stream: OutputStream, line: string): void {
     if (stream === 'runtime' && (this.crash.length > 0 || CRASH.test(line))) {
       this.crash.push(withOriginalNames(line));
@@ -56,8 +68,19 @@ export class GoOutput {
       this.record(object);
       return;
     }
-    Object.assign(this.reported, object);
+    if (object !== null) this.merge(object);
     this.log(stream, line);
+  }
+
+  /** Consecutive lines with different fields form one version, because they may describe the same change. */
+  private merge(object: Reported): void {
+    const fields = Object.keys(object);
+    if (fields.some((field) => this.printed.has(field))) {
+      this.overwritten?.push({ ...this.reported });
+      this.printed.clear();
+    }
+    for (const field of fields) this.printed.add(field);
+    Object.assign(this.reported, object);
   }
 }
 

@@ -8,7 +8,7 @@ import { appliedIndexOf } from '../members/member-reader.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { timeLimitOf } from '../members/time-limit.ts';
 import type { OperationKind } from '../operations.ts';
-import { ownRequest } from '../plans/declared-requests.ts';
+import { WRITE_OPTION, ownRequest } from '../plans/declared-requests.ts';
 import type { WriteSource } from '../plans/write-source.ts';
 import { CONVINCING_COMMITS, CommitWatch } from './commit-watch.ts';
 import { formatResponse } from '../story/format-response.ts';
@@ -65,7 +65,7 @@ export class ClusterGoals {
     const { writes, controls } = this.parts;
     if (writes === null) return;
     for (let sent = 0; sent < count * Math.max(1, writes.listed.length); sent += 1)
-      controls.request(node, ownRequest(writes.body(this.serial++)));
+      controls.request(node, this.nextWrite(writes));
   }
 
   /** Requires a leader that commits new requests, which all connected members then apply. */
@@ -119,6 +119,10 @@ export class ClusterGoals {
     return { nodes: [leader], what: `${responses.length} requests had no effect, and ${outcome}` };
   }
 
+  private nextWrite({ body, isDeclared }: WriteSource): unknown {
+    return ownRequest(body(this.serial++), isDeclared ? { option: WRITE_OPTION } : {});
+  }
+
   private *commit(): Routine<boolean> {
     const { commitWatch: watch } = this;
     const {
@@ -132,7 +136,7 @@ export class ClusterGoals {
     return yield* this.reach('commit', 'the commit of a new request', (leader) => {
       if (watch.commits >= CONVINCING_COMMITS) return null;
       if (watch.commits > last.commits || view.now >= last.retryAt) {
-        this.send(leader, ownRequest(writes.body(this.serial++)));
+        this.send(leader, this.nextWrite(writes));
         // The pauses grow, so that a slow leader is not flooded. Each listed body gets its turn within one.
         const pause = Math.max(this.timeout / 2, (view.now - since) / 8) / Math.max(1, writes.listed.length);
         last = { commits: watch.commits, retryAt: view.now + pause };

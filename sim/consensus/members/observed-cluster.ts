@@ -6,6 +6,7 @@ import { hasMember } from './configuration.ts';
 import { Connectivity } from './connectivity.ts';
 import { hasExited } from './member-reader.ts';
 import type { Member, MemberReader } from './member-reader.ts';
+import type { MemberTraits } from './member-traits.ts';
 import { memberWatch } from './member-watch.ts';
 import { Membership } from './membership.ts';
 
@@ -23,6 +24,7 @@ export class ObservedCluster implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
   readonly view: WorldView<ProcessTypes>;
   readonly reader: MemberReader;
+  readonly traits: MemberTraits;
   readonly membership: Membership;
   /** The connected members that are a quorum of some configuration which may be in force, or nobody. */
   majority: readonly NodeIndex[] = [];
@@ -32,9 +34,10 @@ export class ObservedCluster implements Monitor<ProcessTypes> {
   awaited: string | null = null;
   private readonly connectivity: Connectivity;
 
-  constructor(view: WorldView<ProcessTypes>, reader: MemberReader) {
+  constructor(view: WorldView<ProcessTypes>, reader: MemberReader, traits: MemberTraits) {
     this.view = view;
     this.reader = reader;
+    this.traits = traits;
     this.membership = new Membership(reader.members);
     this.connectivity = new Connectivity(view, reader.members);
     this.parts = [

@@ -9,11 +9,19 @@ import { isPlannedOperation } from '../operations.ts';
 import type { OperationKind, PlannedOperation } from '../operations.ts';
 import { SPARE, SYMBOLS, resolveSymbol } from './symbols.ts';
 
-/**
- * The bodies that Lockstep has sent on its own behalf: an operation with its label, and a probe with null. Each is a new
- * object, so no run sees those of another.
- */
-const OWN_BODIES = new WeakMap<object, string | null>();
+/** Where a request of Lockstep's own comes from. A probe that the declaration has not created has neither field. */
+interface Origin {
+  /** The option that has created it, such as `consensus.operations.remove`. */
+  readonly option?: string;
+  /** The label of an operation. */
+  readonly label?: string;
+}
+
+/** The option that creates declared writes. */
+export const WRITE_OPTION = 'consensus.write';
+
+/** The bodies that Lockstep has sent on its own behalf. Each is a new object, so no run sees those of another. */
+const OWN_BODIES = new WeakMap<object, Origin>();
 
 /** Whether a request is an operation or a probe of the acceptance phase, and so counts as no client's. */
 export function isOwnRequest(body: unknown): boolean {
@@ -22,13 +30,18 @@ export function isOwnRequest(body: unknown): boolean {
 
 /** Returns the label of a request that is an operation, such as `remove b`. */
 export function operationLabelOf(body: unknown): string | undefined {
-  return OWN_BODIES.get(body as object) ?? undefined;
+  return OWN_BODIES.get(body as object)?.label;
+}
+
+/** Returns the option that has created an operation or a probe, such as `consensus.operations.remove`. */
+export function declaringOptionOf(body: unknown): string | undefined {
+  return OWN_BODIES.get(body as object)?.option;
 }
 
 /** Returns a copy of a body that {@link isOwnRequest} recognizes. Its keys are in the order in which a trace has them. */
-export function ownRequest(body: unknown, label: string | null = null): unknown {
+export function ownRequest(body: unknown, origin: Origin = {}): unknown {
   const copy = fromPortable(toPortable(body));
-  if (typeof copy === 'object' && copy !== null) OWN_BODIES.set(copy, label);
+  if (typeof copy === 'object' && copy !== null) OWN_BODIES.set(copy, origin);
   return copy;
 }
 
@@ -63,7 +76,7 @@ export function operationRequest(
   const create: ((...members: string[]) => object) | undefined = reader.declared.operations?.[kind];
   return ownRequest(
     declaredRequest(`operations.${kind}`, () => create?.(...names)),
-    formatOperation(kind, names),
+    { option: `consensus.operations.${kind}`, label: formatOperation(kind, names) },
   );
 }
 

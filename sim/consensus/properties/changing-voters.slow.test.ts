@@ -143,5 +143,17 @@ it('a leader that has removed itself does not count', () => {
     { consensus },
   );
 
-  expect(violation.seen).toBe('a has removed itself, and still claims to lead');
+  expect(violation).toMatchObject({
+    message: 'A removed member keeps leading, and the voters get no leader.',
+    seen: 'a has been removed, and still claims to lead',
+  });
+});
+
+it('a removed leader that is cut off is not blamed for the lack of a new one', () => {
+  const { violation } = runCluster(
+    [LEADS, FOLLOWS, FOLLOWS].map((each) => ({ ...each, 5: voters('bc') })),
+    { consensus, chaos: 4 * MINUTE, faults: [{ at: 6 * SECOND, fault: { kind: 'isolate', node: 'a' } }] },
+  );
+
+  expect(violation.message).toBe('All voters are connected, and get no leader.');
 });

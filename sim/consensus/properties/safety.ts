@@ -1,5 +1,7 @@
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
+import { isSettling } from '../../world/spec/settling-process.ts';
+import type { NodeSpec } from '../../world/spec/system.ts';
 import { contentOf, shorten } from '../members/member-reader.ts';
 import type { AppliedEntry, MemberReader } from '../members/member-reader.ts';
 import { memberWatch } from '../members/member-watch.ts';
@@ -46,9 +48,16 @@ interface Application {
   readonly event: number;
 }
 
-/** Checks {@link EQUAL_ENTRIES}. */
-export function equalEntries(reader: MemberReader): PropertyFamily<ProcessTypes> {
+/**
+ * Checks {@link EQUAL_ENTRIES}, also in the states within a step. No other property reads those, because a member may
+ * report fields that belong together, such as its role and its term, one after the other.
+ */
+export function equalEntries(
+  reader: MemberReader,
+  nodes: readonly NodeSpec<ProcessTypes>[],
+): PropertyFamily<ProcessTypes> {
   const { id } = EQUAL_ENTRIES;
+  const statesBefore = nodes.map(({ process }) => (isSettling(process) ? process.statesBefore : undefined));
   return {
     name: id,
     properties: [EQUAL_ENTRIES],
@@ -75,10 +84,15 @@ export function equalEntries(reader: MemberReader): PropertyFamily<ProcessTypes>
         });
       };
       return memberWatch(view, reader, (node, before, after) => {
-        const entries = after?.applied ?? [];
-        const [from = -1n, to = -1n] = [before?.applied.at(-1)?.index, entries.at(-1)?.index];
-        // A member whose index has decreased applies its entries again.
-        for (const entry of entries) if (entry.index > from || to < from) check(node, entry);
+        const passed = statesBefore[node]?.(view.state(node)) ?? [];
+        let from = before?.applied.at(-1)?.index ?? -1n;
+        for (const member of [...passed.map((state) => reader.ofAnyState(state)), after]) {
+          if (member === null) continue;
+          const to = member.applied.at(-1)?.index ?? -1n;
+          // A member whose index has decreased applies its entries again.
+          for (const entry of member.applied) if (entry.index > from || to < from) check(node, entry);
+          from = to;
+        }
       });
     },
   };

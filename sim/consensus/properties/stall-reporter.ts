@@ -34,17 +34,23 @@ export class StallReporter {
   }
 
   noLeader(since: Micros): void {
-    const { majority, membership } = this.cluster;
+    const { majority, membership, view } = this.cluster;
     this.expectReports(majority);
     const isWhole = membership.seenBy(undefined).voters.every((node) => majority.includes(node));
+    const ofVoters = isWhole
+      ? 'All voters are connected, and get no leader.'
+      : 'A connected majority gets no leader.';
+    const removed = this.removedLeader();
     this.violate(LEADER_RETURNS, {
       node: null,
       others: majority,
-      message: isWhole
-        ? 'All voters are connected, and get no leader.'
-        : 'A connected majority gets no leader.',
+      message:
+        removed === undefined ? ofVoters : 'A removed member keeps leading, and the voters get no leader.',
       expected: `a leader within ${this.limit}`,
-      seen: this.describeMajority(),
+      seen:
+        removed === undefined
+          ? this.describeMajority()
+          : `${view.name(removed)} has been removed, and still claims to lead`,
       ...(this.history.electionsSince(0) === 0 && {
         remedy:
           "No member has ever led. If the election timeout is too short for this run's latency, state the system's `network`.",
@@ -117,13 +123,20 @@ export class StallReporter {
       );
   }
 
-  private describeMajority(): string {
+  /** Returns a leader that is no longer a member, and whose heartbeats can keep the majority from an election. */
+  private removedLeader(): NodeIndex | undefined {
     const { cluster } = this;
-    const { majority, view, membership, reader } = cluster;
-    const outsider = reader.members.find(
-      (node) => cluster.member(node)?.role === 'leader' && !hasMember(membership.seenBy(node), node),
+    const { majority, membership, reader } = cluster;
+    return reader.members.find(
+      (node) =>
+        cluster.member(node)?.role === 'leader' &&
+        !(hasMember(membership.seenBy(node), node) && membership.mayBeMember(node)) &&
+        majority.some((voter) => cluster.reaches(voter, node)),
     );
-    if (outsider !== undefined) return `${view.name(outsider)} has removed itself, and still claims to lead`;
+  }
+
+  private describeMajority(): string {
+    const { majority, view, membership } = this.cluster;
     const names = majority.map((node) => view.name(node)).join(', ');
     if (majority.length === 1) return `${names} is the only voter`;
     const configurations = new Set(majority.map((node) => membership.seenBy(node).key));

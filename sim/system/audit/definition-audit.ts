@@ -32,7 +32,7 @@ const OBLIGATIONS: { readonly [K in keyof Required<SystemTemplate>]: OptionOblig
   defaultProperties: {
     noneBecause: 'Those that are checked are required, and the programs warn of the others.',
   },
-  consensus: consensusAudit,
+  consensus: (run) => allAudits([consensusAudit(run), run.system.cluster?.responseAudit() ?? auditOf([])]),
   headlines: ONLY_IN_REPORTS,
   requests: requestAudit,
   deployment: { noneBecause: 'The property deployment-completes is required.' },

@@ -95,7 +95,12 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
   const cluster =
     definition.consensus === undefined
       ? null
-      : new DeclaredCluster(definition.consensus, { nodes, requests, properties: definition.properties });
+      : new DeclaredCluster(definition.consensus, {
+          nodes,
+          requests,
+          properties: definition.properties,
+          isServed: definition.isServed,
+        });
   const listed = definition.properties.map(({ name }) => name);
   const defaults = (
     programs[0]?.defaultProperties?.({ requests: requestBodies, hasDatabase: databases.length > 0 }) ?? []

@@ -34,6 +34,11 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
   readonly instanceOf?: string;
   /** Whether it runs a user's program that has the option `state`. Default: false. */
   readonly hasUserState?: boolean;
+  /**
+   * Returns the states through which the program has passed within the step that has led to a state, oldest first.
+   * Default: none is known.
+   */
+  statesBefore?(this: void, state: unknown): readonly unknown[];
   /** Whether the process calls {@link HostOutbox.takePause}, so that a pause can begin within its step. Default: false. */
   readonly pausesInStep?: boolean;
   /** Whether the process is a database server. Default: false. */
