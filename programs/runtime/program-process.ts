@@ -174,6 +174,7 @@ export function createProgramProcess(
     properties: () => (code?.hasAssertions === false ? [] : [assertionsHold]),
     isServed,
     isAbandoned,
+    peersInBackoff: (state) => programOf(state)?.kernel.ports.peersInBackoff ?? [],
     runsAfter,
     faultIn: serviceFaultIn,
     operationIn,

@@ -101,6 +101,11 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
     generated !== null && generates(scenario, part) ? of(generated) : null;
   const whole = generatesAll ? generated : null;
   const inheritsNetwork = scenario.network === undefined || withSettings.isNetworkPartial === true;
+  const inherited: Partial<SystemInput['profile']['network']> | undefined = inheritsNetwork
+    ? (from('network', ({ profile }) => profile.network) ?? system.network)
+    : undefined;
+  const { lossEndsWithFaults: inheritedLossEnds, ...inheritedFields } = inherited ?? {};
+  const lossEnds = network.lossEndsWithFaults ?? (network.loss === undefined && inheritedLossEnds === true);
   return {
     seed,
     profile: {
@@ -112,7 +117,8 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
         loss: 0,
         duplicate: 0,
         order: 'any',
-        ...(inheritsNetwork && (from('network', ({ profile }) => profile.network) ?? system.network)),
+        ...inheritedFields,
+        ...(lossEnds && { lossEndsWithFaults: true }),
         ...ifDefined('latency', network.latency),
         ...ifDefined('clientLatency', network.clientLatency),
         ...(network.loss && { loss: drawn('loss', network.loss, 'share') }),
@@ -212,6 +218,7 @@ export function scenarioOf(
       latency: network.latency,
       ...(network.clientLatency === undefined ? {} : { clientLatency: network.clientLatency }),
       ...(network.loss === 0 ? {} : { loss: singleValueRange(network.loss) }),
+      ...(network.lossEndsWithFaults === true && { lossEndsWithFaults: true }),
       ...(network.duplicate === 0 ? {} : { duplicate: singleValueRange(network.duplicate) }),
       ...(network.order === 'any' ? {} : { order: network.order }),
     },

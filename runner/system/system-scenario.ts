@@ -24,7 +24,7 @@ import { formatYaml } from '../../sim/format/yaml/format-yaml.ts';
 import type { Problem } from '../../sim/format/yaml/problem.ts';
 import { durationRange, durations, single } from '../../sim/format/yaml/quantity.ts';
 import { optional, record, required } from '../../sim/format/yaml/record.ts';
-import { count, oneOf, text } from '../../sim/format/yaml/scalars.ts';
+import { booleanSchema, count, oneOf, text } from '../../sim/format/yaml/scalars.ts';
 import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
@@ -75,7 +75,14 @@ const FIELDS = [
   SEED,
   optional(
     'network',
-    record('the network: { latency, clientLatency, loss, duplicate, order }', NETWORK_FIELDS),
+    record('the network: { latency, clientLatency, loss, duplicate, order, lossEndsWithFaults }', [
+      ...NETWORK_FIELDS,
+      optional(
+        'lossEndsWithFaults',
+        booleanSchema,
+        'Whether `loss` applies only until the recovery begins. Default false.',
+      ),
+    ] as const),
     NETWORK_DOC,
   ),
   ...MACHINE_FIELDS,

@@ -1,3 +1,4 @@
+import type { Micros } from '../clock/micros.ts';
 import type { ProcessTypes } from '../process/process.ts';
 import type { Goal, Obstacle } from '../property/acceptance-result.ts';
 import type { AcceptanceControls, Routine } from '../world/spec/acceptance.ts';
@@ -16,6 +17,8 @@ export interface GoalRules {
    * property is not checked. Default: the phase ends.
    */
   readonly continuesAfterMiss?: boolean;
+  /** Returns the part of a wait that does not count against its bound. Default: none. */
+  uncounted?(since: Micros, obstacle: Obstacle): Micros;
 }
 
 /** The part of an acceptance phase that knows no system: named steps, whose goals must be reached in time. */
@@ -55,7 +58,10 @@ export class BoundedSteps<T extends ProcessTypes> {
         controls.report({ kind: 'reached', step, goal, since });
         return true;
       }
-      const isMissed = obstacle.isFinal === true || controls.view.now - since >= goal.within;
+      const overdue = controls.view.now - since - goal.within;
+      const isMissed =
+        obstacle.isFinal === true ||
+        (overdue >= 0 && overdue >= (this.rules.uncounted?.(since, obstacle) ?? 0));
       if (isMissed) controls.report({ kind: 'missed', step, goal, since, obstacle });
       yield isMissed && this.rules.continuesAfterMiss !== true ? 'stop' : undefined;
       if (isMissed) return true;

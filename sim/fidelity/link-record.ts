@@ -8,7 +8,7 @@ import type { ExpectedCondition } from './fault-tracker.ts';
  */
 export class LinkRecord {
   private readonly usual: MicrosRange;
-  private readonly usualLoss: number;
+  private usualLoss: number;
   private readonly usualDuplicate: number;
 
   cut = false;
@@ -59,6 +59,11 @@ export class LinkRecord {
    */
   latestInOrder(sentAt: Micros): Micros {
     return Math.max(sentAt, this.changedAt) + Math.max(this.max, this.usual[1]);
+  }
+
+  /** It takes effect with the next update. */
+  endUsualLoss(): void {
+    this.usualLoss = 0;
   }
 
   update(expected: ExpectedCondition, now: Micros): void {

@@ -9,10 +9,13 @@ import { LinkRecord } from './link-record.ts';
 /** The fidelity monitor's records of all links. */
 export class LinkRecords {
   private readonly nodeCount: number;
+  /** The time from which only faults lose messages. */
+  private readonly lossEnd: Micros;
   private readonly links: LinkRecord[] = [];
 
   constructor(network: NetworkProfile, view: WorldView<ProcessTypes>) {
     this.nodeCount = view.nodeCount;
+    this.lossEnd = network.lossEndsWithFaults === true ? view.recoveryFrom : Infinity;
     const endOf = (node: NodeIndex) => ({ name: view.name(node), member: view.isMember(node) });
     for (let from = 0; from < this.nodeCount; from += 1) {
       for (let to = 0; to < this.nodeCount; to += 1) {
@@ -30,6 +33,7 @@ export class LinkRecords {
 
   /** Recomputes the expected condition of every link from the active faults. */
   refresh(faults: FaultTracker, now: Micros): void {
+    if (now >= this.lossEnd) for (const link of this.links) link.endUsualLoss();
     for (let from = 0; from < this.nodeCount; from += 1)
       for (let to = 0; to < this.nodeCount; to += 1)
         this.between(from, to).update(faults.expectedCondition(from, to, now), now);

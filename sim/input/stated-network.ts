@@ -65,6 +65,11 @@ export function withNetwork(profile: WorldProfile, stated: Partial<NetworkProfil
   return { ...profile, network: { ...profile.network, ...stated } };
 }
 
+/** Returns a network without the field `lossEndsWithFaults`, for a caller that replaces its loss. */
+export function withLastingLoss({ lossEndsWithFaults: _ends, ...network }: NetworkProfile): NetworkProfile {
+  return network;
+}
+
 function readField(name: string, value: unknown): unknown {
   const syntax = FIELDS.get(name);
   if (syntax === undefined)

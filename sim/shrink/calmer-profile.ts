@@ -1,3 +1,4 @@
+import { withLastingLoss } from '../input/stated-network.ts';
 import type { MicrosRange } from '../plan/fault-plan.ts';
 import type { WorldProfile } from '../world/spec/system.ts';
 import { rounderTimes } from '../plan/simpler-number.ts';
@@ -12,7 +13,7 @@ export function* calmerProfiles(profile: WorldProfile): Generator<WorldProfile> 
     const { [key]: removed, ...others } = profile;
     if (removed !== undefined) yield others;
   }
-  if (network.loss > 0) yield { ...profile, network: { ...network, loss: 0 } };
+  if (network.loss > 0) yield { ...profile, network: { ...withLastingLoss(network), loss: 0 } };
   if (network.duplicate > 0) yield { ...profile, network: { ...network, duplicate: 0 } };
   if (network.order !== 'fifo') yield { ...profile, network: { ...network, order: 'fifo' } };
   if (clocks.driftPpm > 0) yield { ...profile, clocks: { driftPpm: 0 } };

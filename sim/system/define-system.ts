@@ -217,6 +217,7 @@ export function defineSystem(
       isListed: isList(definition.faults),
       hasPattern: lag !== null,
       mayEndEarly: length === duration,
+      statesLoss: network.loss !== undefined,
     });
   };
   let isInFile = false;

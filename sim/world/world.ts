@@ -123,6 +123,7 @@ export class World<T extends ProcessTypes> {
       case RESUME:
         return this.injector.resume(event);
       case RECOVERY:
+        this.network.recover();
         this.injector.recover(event);
         return true;
       case PROBES:
@@ -162,6 +163,7 @@ export class World<T extends ProcessTypes> {
   private readonly checker: PropertyChecker<T>;
   private readonly dispatcher: EventDispatcher<T>;
   private readonly executor: EffectExecutor<T>;
+  private readonly network: Network<T>;
   private readonly power: NodePower<T>;
   private readonly injector: FaultInjector<T>;
   private readonly resolver: FaultResolver<T>;
@@ -234,6 +236,7 @@ export class World<T extends ProcessTypes> {
         order === undefined ? incarnations(random) : ({ index, starts }) => incarnationInOrder(index, starts),
       observer: checker,
     });
+    this.network = network;
     this.power = power;
     this.executor = executor;
     this.resolver = new FaultResolver<T>(world, view);

@@ -227,6 +227,11 @@ export class Connection implements Transport, SenderConnection {
     return this.sending.isBackingOff;
   }
 
+  /** Whether its program still uses it, and its data or its handshake waits for a retransmission. */
+  get awaitsRetransmission(): boolean {
+    return !this.isClosed && (this.isOpen ? this.isBackingOff : this.handshake.isBackingOff);
+  }
+
   /** Whether the connection is established and its program has not closed it. */
   get isOpen(): boolean {
     return this.phase === 'open' && !this.isClosed;

@@ -22,6 +22,8 @@ export class Handshake {
   private readonly link: ConnectionHost;
   private readonly end: ConnectionEnd;
   private timer: Timer | null = null;
+  /** Whether the SYN or SYN-ACK has timed out, and waits for its next retransmission. */
+  isBackingOff = false;
   /** When the SYN or SYN-ACK was sent; null after `discardRtt`. */
   private sentAt: Micros | null;
 
@@ -38,6 +40,7 @@ export class Handshake {
 
   /** Sends the client's SYN, and again on timeout. `wasOff` is whether ARP failed at the last timeout. */
   sendSyn(fail: (code: FailureCode) => void, attempt = 1, wasOff = false): void {
+    this.isBackingOff = attempt > 1;
     if (attempt > 1) this.discardRtt();
     const { id: connection, peer, port, sender } = this.end;
     this.link.send(peer, { kind: 'syn', connection, port, sender });
@@ -57,6 +60,7 @@ export class Handshake {
   retransmitSynAck(giveUp: () => void, retries = 0): void {
     this.timer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** retries, () => {
       if (retries === SYN_ACK_RETRIES) return giveUp();
+      this.isBackingOff = true;
       this.discardRtt();
       this.link.send(this.end.peer, { kind: 'syn-ack', connection: this.end.id, to: 'client' });
       this.retransmitSynAck(giveUp, retries + 1);
@@ -69,6 +73,7 @@ export class Handshake {
   }
 
   stop(): void {
+    this.isBackingOff = false;
     if (this.timer !== null) this.timer.callback = null;
   }
 }

@@ -134,6 +134,16 @@ export class Ports implements ConnectionHost {
     return this.established.some(({ isBackingOff }) => isBackingOff);
   }
 
+  /** The nodes to which a connection only waits for its next retransmission. None can revive a silent connection. */
+  get peersInBackoff(): readonly NodeIndex[] {
+    const { silentConnections } = this.kernel.host;
+    const peers: NodeIndex[] = [];
+    for (const { connections } of this.family)
+      for (const { id, peer, awaitsRetransmission } of connections)
+        if (awaitsRetransmission && !silentConnections.has(id)) peers.push(peer);
+    return peers;
+  }
+
   /** Resets one of the program's connections to other machines, if it has any. */
   resetOne(): void {
     const open = [...this.connections].filter(({ isOpen, isLocal }) => isOpen && !isLocal);

@@ -29,7 +29,12 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
   constructor(parts: PhaseParts, names: readonly string[], needsQuiet: boolean) {
     const { cluster, controls } = parts;
     this.parts = parts;
-    this.steps = new BoundedSteps(controls, { continuesAfterMiss: true });
+    this.steps = new BoundedSteps(controls, {
+      continuesAfterMiss: true,
+      // A lagging member needs only its leader, and every other goal may need any member of the majority.
+      uncounted: (since, { nodes }) =>
+        cluster.backoffs.timeAmong(nodes.length > 1 ? nodes : cluster.majority, since),
+    });
     this.goals = new ClusterGoals(parts, this.steps);
     this.skipsRecovery = !needsQuiet;
     this.routine = this.run(names);

@@ -2,6 +2,7 @@ import type { Fault } from '../../plan/fault-plan.ts';
 import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
 import type { Monitor } from '../../property/property.ts';
 import type { WorldView } from '../../property/world-view.ts';
+import { Backoffs } from './backoffs.ts';
 import { hasMember } from './configuration.ts';
 import { Connectivity } from './connectivity.ts';
 import { hasExited } from './member-reader.ts';
@@ -26,6 +27,7 @@ export class ObservedCluster implements Monitor<ProcessTypes> {
   readonly reader: MemberReader;
   readonly traits: MemberTraits;
   readonly membership: Membership;
+  readonly backoffs: Backoffs;
   /** The connected members that are a quorum of some configuration which may be in force, or nobody. */
   majority: readonly NodeIndex[] = [];
   /** Whether they are a quorum of each such configuration. Only then must they make progress. */
@@ -40,7 +42,9 @@ export class ObservedCluster implements Monitor<ProcessTypes> {
     this.traits = traits;
     this.membership = new Membership(reader.members);
     this.connectivity = new Connectivity(view, reader.members);
+    this.backoffs = new Backoffs(view, reader.members, traits.peersInBackoff);
     this.parts = [
+      this.backoffs,
       memberWatch(view, reader, (node, before, after) => {
         if (after === null || this.membership.update(node, after) || before === null) this.findMajority();
       }),

@@ -1,4 +1,5 @@
 import type { FaultOption } from '../../input/drawn-faults.ts';
+import { withLastingLoss } from '../../input/stated-network.ts';
 import type { SystemInput } from '../../input/system-input.ts';
 import { SECOND } from '../../clock/micros.ts';
 import { withDrawnSteps, withoutFaultSteps } from '../acceptance/steps.ts';
@@ -28,6 +29,8 @@ export interface Latitude {
   readonly hasPattern: boolean;
   /** Whether the faults may end before the planned time. */
   readonly mayEndEarly: boolean;
+  /** Whether it has stated the loss of its network, which then lasts for the whole run. */
+  readonly statesLoss: boolean;
 }
 
 /** Aims a generated input at the leader, at elections and at an operator's procedures, and gives it an acceptance phase. */
@@ -38,12 +41,12 @@ export function aimedInput(
     writes,
     ...receivers
   }: Receivers & { readonly declared: ParsedConsensus; readonly writes: WriteSource | null },
-  { kinds, isListed, hasPattern, mayEndEarly }: Latitude,
+  { kinds, isListed, hasPattern, mayEndEarly, statesLoss }: Latitude,
 ): SystemInput {
   const { members, requests } = receivers;
   const { electionTimeout: timeout = ASSUMED_TIMEOUT } = declared;
   const operations = operationsOf(declared);
-  const following = followingLeader(withFittingDisks(input), receivers);
+  const following = followingLeader(withFittingDisks(statesLoss ? input : withEndingLoss(input)), receivers);
   const aimed =
     operations.length > 0 && hasOperator(input.seed)
       ? withOperator(
@@ -63,7 +66,8 @@ export function aimedInput(
 
 /**
  * Completes the result of a system's own generator. One that replaces the requests means those of clients, so the
- * operations stay. One that replaces the faults gets no others in the acceptance phase.
+ * operations stay. One that replaces the faults gets no others in the acceptance phase, and one that changes the loss
+ * has stated it.
  */
 export function afterCustomGenerator(drawn: SystemInput, custom: SystemInput): SystemInput {
   if (custom === drawn || drawn.acceptanceSteps === undefined) return custom;
@@ -71,8 +75,12 @@ export function afterCustomGenerator(drawn: SystemInput, custom: SystemInput): S
   const lost = requests.some(({ body }) => isPlannedOperation(body))
     ? []
     : drawn.plan.requests.filter(({ body }) => isPlannedOperation(body));
+  const { network } = custom.profile;
   const whole = {
     ...custom,
+    ...(network.loss !== drawn.profile.network.loss && {
+      profile: { ...custom.profile, network: withLastingLoss(network) },
+    }),
     plan: { faults, requests: [...requests, ...lost].toSorted((a, b) => a.at - b.at) },
   };
   const drawnFaults = drawn.plan.faults.filter(({ at }) => at < drawn.span.chaos);
@@ -89,4 +97,11 @@ function withFittingDisks(input: SystemInput): SystemInput {
   const limit = Math.floor(network.latency[1] / OPERATIONS_PER_MESSAGE);
   const latency = [Math.min(disk.latency[0], limit), Math.min(disk.latency[1], limit)] as const;
   return { ...input, profile: { ...input.profile, disk: { ...disk, latency } } };
+}
+
+/** Each further loss doubles the backoff of a connection, which then outlasts any limit in some seed. */
+function withEndingLoss(input: SystemInput): SystemInput {
+  const { network } = input.profile;
+  if (network.loss === 0) return input;
+  return { ...input, profile: { ...input.profile, network: { ...network, lossEndsWithFaults: true } } };
 }

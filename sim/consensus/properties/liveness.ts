@@ -57,6 +57,8 @@ interface Lag {
   readonly since: Micros;
   readonly leader: NodeIndex;
   readonly index: bigint;
+  /** The next time at which it may have exceeded the limit. */
+  readonly dueAt: Micros;
 }
 
 /** The majority's wait for a leader. */
@@ -66,6 +68,8 @@ interface Vacancy {
   /** Whether the majority is a certain quorum, and since when that has been as it is. The limit counts from there. */
   readonly isCertain: boolean;
   readonly unchangedSince: Micros;
+  /** The next time at which it may have exceeded the limit. */
+  readonly dueAt: Micros;
   /** Whether a fault has ended while the quorum was uncertain. It is then unknown when an election became possible. */
   readonly hasUnknownStart: boolean;
 }
@@ -109,13 +113,21 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
     const { vacancy, limit } = this;
     const { now } = cluster.view;
     this.nextWake = Infinity;
-    if (vacancy !== null && now >= vacancy.unchangedSince + limit) {
-      this.vacancy = { ...vacancy, unchangedSince: now };
-      if (vacancy.isCertain) this.stalls.noLeader(vacancy.unchangedSince);
-      else report.excuse?.(LEADER_RETURNS.id, UNCERTAIN_QUORUM);
+    if (vacancy !== null && now >= vacancy.dueAt) {
+      const dueAt = this.dueTime(cluster.majority, vacancy.unchangedSince);
+      this.vacancy =
+        dueAt > now ? { ...vacancy, dueAt } : { ...vacancy, unchangedSince: now, dueAt: now + limit };
+      if (dueAt <= now && vacancy.isCertain) this.stalls.noLeader(vacancy.unchangedSince);
+      else if (dueAt <= now) report.excuse?.(LEADER_RETURNS.id, UNCERTAIN_QUORUM);
     }
-    for (const [node, { since, leader, index }] of this.lags) {
-      if (now < since + limit) continue;
+    for (const [node, lag] of this.lags) {
+      const { since, leader, index } = lag;
+      if (now < lag.dueAt) continue;
+      const dueAt = this.dueTime([node, leader], since);
+      if (dueAt > now) {
+        this.lags.set(node, { ...lag, dueAt });
+        continue;
+      }
       this.lags.delete(node);
       const seen = `${cluster.view.name(node)} has applied index ${appliedIndexOf(cluster.member(node))} of ${index}`;
       this.stalls.lag(node, leader, seen, since);
@@ -162,15 +174,15 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
       view: { now },
     } = this.context.cluster;
     const { vacancy } = this;
-    if (vacancy === null) return { since: now, isCertain, unchangedSince: now, hasUnknownStart: false };
+    const restart = { isCertain, unchangedSince: now, dueAt: now + this.limit };
+    if (vacancy === null) return { since: now, ...restart, hasUnknownStart: false };
     if (hasGrown && !vacancy.isCertain)
       return {
         since: now,
-        isCertain,
-        unchangedSince: now,
+        ...restart,
         hasUnknownStart: vacancy.hasUnknownStart || vacancy.since < now,
       };
-    return vacancy.isCertain === isCertain ? vacancy : { ...vacancy, isCertain, unchangedSince: now };
+    return vacancy.isCertain === isCertain ? vacancy : { ...vacancy, ...restart };
   }
 
   private recordLeader(leader: Leadership): void {
@@ -210,7 +222,7 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
         report.exercise(FOLLOWERS_CATCH_UP.id);
         report.measure(CATCH_UP, (now - lag.since) / MILLISECOND);
       }
-      if (index < target) this.lags.set(node, { since: now, leader, index: target });
+      if (index < target) this.lags.set(node, { since: now, leader, index: target, dueAt: now + this.limit });
     }
   }
 
@@ -221,8 +233,16 @@ class LivenessMonitor implements Monitor<ProcessTypes> {
     return oldest;
   }
 
+  /** Returns when a wait among some nodes exceeds the limit, apart from backoffs. A later time is at least a second away. */
+  private dueTime(nodes: readonly NodeIndex[], since: Micros): Micros {
+    const { backoffs, view } = this.context.cluster;
+    const dueAt = since + this.limit + backoffs.timeAmong(nodes, since);
+    return dueAt > view.now ? Math.max(dueAt, view.now + SECOND) : dueAt;
+  }
+
   private scheduleWake(): void {
-    const due = this.oldestWait() + this.limit;
+    let due = this.vacancy?.dueAt ?? Infinity;
+    for (const { dueAt } of this.lags.values()) due = Math.min(due, dueAt);
     if (due >= this.nextWake) return;
     this.nextWake = due;
     this.context.report.wakeAt(due);

@@ -1,4 +1,5 @@
 import { formatDuration } from '../../clock/duration.ts';
+import { SECOND } from '../../clock/micros.ts';
 import type { Micros } from '../../clock/micros.ts';
 import type { NodeIndex } from '../../process/process.ts';
 import type { AcceptanceResult } from '../../property/acceptance-result.ts';
@@ -46,7 +47,7 @@ export class StallReporter {
       others: majority,
       message:
         removed === undefined ? ofVoters : 'A removed member keeps leading, and the voters get no leader.',
-      expected: `a leader within ${this.limit}`,
+      expected: `a leader ${this.formatLimit(majority, since)}`,
       seen:
         removed === undefined
           ? this.describeMajority()
@@ -65,7 +66,7 @@ export class StallReporter {
       node,
       others: [leader],
       message: `${this.cluster.view.name(node)} does not catch up with its leader.`,
-      expected: `the leader's entries within ${this.limit}`,
+      expected: `the leader's entries ${this.formatLimit([node, leader], since)}`,
       seen,
       since,
     });
@@ -77,7 +78,7 @@ export class StallReporter {
     const name = goal.name as GoalName;
     const [node, leader] = obstacle.nodes;
     const elections = this.history.electionsSince(since);
-    const expected = `${goal.description} within ${this.limit}`;
+    const expected = `${goal.description} ${this.formatLimit(majority, since)}`;
     // The attempts at a transfer cause elections themselves.
     if (elections >= MANY_ELECTIONS && name !== 'operation') {
       const message = 'A connected majority loses one leader after another.';
@@ -121,6 +122,17 @@ export class StallReporter {
         'consensus.configuration',
         'returns no voters in the whole run, not even for a leader',
       );
+  }
+
+  /** Formats the limit of a wait among some nodes, with the connections whose backoff has not counted. */
+  private formatLimit(nodes: readonly NodeIndex[], since: Micros): string {
+    const { backoffs, view } = this.cluster;
+    const seconds = Math.round(backoffs.timeAmong(nodes, since) / SECOND);
+    if (seconds === 0) return `within ${this.limit}`;
+    const links = new Set(
+      backoffs.among(nodes, since).map(({ from, to }) => `${view.name(from)} → ${view.name(to)}`),
+    );
+    return `within ${this.limit}, not counting ${formatDuration(seconds * SECOND)} in which TCP waited to retransmit (${[...links].join(', ')})`;
   }
 
   /** Returns a leader that is no longer a member, and whose heartbeats can keep the majority from an election. */

@@ -20,7 +20,7 @@ export class Network<T extends ProcessTypes> {
   private readonly world: WorldState<T>;
   private nodeCount: number;
   private links: (Link<T> | undefined)[];
-  private readonly profile: NetworkProfile;
+  private profile: NetworkProfile;
   private readonly fifo: boolean;
   /** The bandwidth of each link in bytes per second, or 0 for unlimited. */
   private readonly bandwidth: number;
@@ -47,6 +47,13 @@ export class Network<T extends ProcessTypes> {
   /** Returns the link from one node to another, and creates it on first use. */
   link(from: NodeIndex, to: NodeIndex): Link<T> {
     return this.links[from * this.nodeCount + to] ?? this.open(from, to);
+  }
+
+  /** Ends the random loss of all links, if the profile limits it to the time of the faults. */
+  recover(): void {
+    if (this.profile.lossEndsWithFaults !== true) return;
+    this.profile = { ...this.profile, loss: 0 };
+    for (const link of this.links) link?.endUsualLoss();
   }
 
   /** Enlarges the link table after nodes have been added. */

@@ -39,6 +39,8 @@ export interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
    * Default: none is known.
    */
   statesBefore?(this: void, state: unknown): readonly unknown[];
+  /** Returns the nodes to which a TCP connection of the process only waits for its next retransmission. */
+  peersInBackoff?(this: void, state: unknown): readonly NodeIndex[];
   /** Whether the process calls {@link HostOutbox.takePause}, so that a pause can begin within its step. Default: false. */
   readonly pausesInStep?: boolean;
   /** Whether the process is a database server. Default: false. */

@@ -44,6 +44,8 @@ export interface NetworkProfile {
   /** The one-way latencies between nodes in different regions. The last item that names both regions applies. */
   readonly distances?: readonly { readonly between: readonly string[]; readonly latency: MicrosRange }[];
   readonly loss: number;
+  /** Whether `loss` applies only until the recovery begins. Default: false. */
+  readonly lossEndsWithFaults?: boolean;
   readonly duplicate: number;
   /** `any`: messages can be reordered. `fifo`: each link preserves their order. */
   readonly order: 'any' | 'fifo';

@@ -40,7 +40,7 @@ export class Link<T extends ProcessTypes> {
   readonly to: NodeIndex;
   /** Whether the link leads from a client to a member, so that its messages arrive as requests. */
   readonly asks: boolean;
-  private readonly profile: LinkProfile;
+  private profile: LinkProfile;
 
   // `recompute` derives the fields from `cut` to `latencyMax` from `profile` and `effects`. `loss` and
   // `duplicate` are probabilities for each message.
@@ -120,6 +120,13 @@ export class Link<T extends ProcessTypes> {
     this.effects.splice(at, 1);
     this.recompute();
     return true;
+  }
+
+  /** From now on, only a fault makes the link lose messages. */
+  endUsualLoss(): void {
+    if (this.profile.loss === 0) return;
+    this.profile = { ...this.profile, loss: 0 };
+    this.recompute();
   }
 
   /** Returns the serial numbers of the faults that affect the link. */
