@@ -6,6 +6,7 @@ const GET = { url: 'http://app/' };
 const HTTP = { request: GET, response: { status: 200, body: { orderId: 1 }, method: 'GET', url: GET.url } };
 const MEMBER = Object.freeze({
   term: 1,
+  role: 'leader',
   leaderId: 2,
   votes: { a: true },
   stock: { key1: 1 },
@@ -26,7 +27,7 @@ type Condition = (world: World) => unknown;
 
 /** Checks a condition against each state in turn, and returns the obligations that are not met. */
 function unmetBy(condition: Condition, states: readonly unknown[] = [MEMBER]) {
-  const fields = new AbsentFields('p');
+  const fields = new AbsentFields('p', String(condition));
   for (const state of states)
     if (fields.isDue()) fields.probe({ nodes: ['a', 'b'], state: () => state, responses: [HTTP] }, condition);
   return fields.obligations().filter(({ isMet }) => !isMet);
@@ -55,7 +56,7 @@ it.each<[Condition, string]>([
 });
 
 it('warns of a condition that reads only absent fields', () => {
-  expect(unmetBy((world) => world.state('a').role)).toMatchObject([
+  expect(unmetBy((world) => world.state('a').phase)).toMatchObject([
     { id: 'each field that p reads', isWarning: true },
   ]);
 });
@@ -68,6 +69,31 @@ it.each<Condition>([
   (world) => [JSON.stringify({ ...world.state('a') }), 'trem' in world.state('a')],
 ])('accepts a valid test for absence (%#)', (condition) => {
   expect(unmetBy(condition)).toEqual([]);
+});
+
+it.each<[Condition, string, string]>([
+  [(world) => world.responses.filter(({ response }) => response.status === 201), 'the status 201', '200'],
+  [(world) => world.state('a').role !== 'Leader', 'the role "Leader"', '"leader"'],
+  [(world) => world.state('a').term === '1', 'the term "1"', '1'],
+])('warns of a value that is never found beside a similar one (%#)', (condition, subject, similar) => {
+  expect(unmetBy(condition)).toMatchObject([
+    { id: `${subject} that p looks for`, isWarning: true, remedy: `It has read ${similar} instead.` },
+  ]);
+});
+
+it.each<Condition>([
+  (world) => world.responses.filter(({ response: { status } }) => status === 201 || status === 200),
+  (world) => world.responses.every(({ response }) => response.status !== 500),
+  (world) => world.state('a').role !== 'failed' && world.state('a').term !== 2,
+])('accepts a comparison with a value that need not occur (%#)', (condition) => {
+  expect(unmetBy(condition)).toEqual([]);
+});
+
+it('lets a real check read a state that the condition has kept from a probe', () => {
+  const log = Array.from({ length: 5000 }, (_, index) => index);
+  let kept: Guess = {};
+  unmetBy((world) => (kept = world.state('a')), [{ log }]);
+  expect(JSON.stringify(kept)).toBe(JSON.stringify({ log }));
 });
 
 it('accepts a field that is present in any one check', () => {

@@ -1,4 +1,5 @@
 import type { ObligationResult } from '../property/obligations.ts';
+import { AbsentValues } from './absent-values.ts';
 import { FieldReads } from './field-reads.ts';
 import type { FieldRead } from './field-reads.ts';
 
@@ -7,18 +8,21 @@ const MAX_COST = 50_000;
 
 /**
  * Finds the fields that a condition reads although they never exist, such as misspelt ones, and a condition that sees
- * nothing happen. It probes a sample of the
- * checks, and every check while a field is suspect, so that a field which is only rare is not reported.
+ * nothing happen. It probes a sample of the checks, and every check while a field is suspect, so that a field which is
+ * only rare is not reported.
  */
 export class AbsentFields {
   private readonly property: string;
-  private readonly reads = new FieldReads();
+  private readonly values: AbsentValues;
+  private readonly reads = new FieldReads((field, value) => this.values.record(field, value));
   private checks = 0;
   private nextProbe = 1;
   private hasSuspect = false;
 
-  constructor(property: string) {
+  /** `source` is the text of the condition's functions. */
+  constructor(property: string, source: string) {
     this.property = property;
+    this.values = new AbsentValues(property, source);
   }
 
   /** Counts a check, and returns whether to probe it. The sample thins out, so its size is logarithmic. */
@@ -48,6 +52,7 @@ export class AbsentFields {
         reason: '',
       })),
       ...this.suspects().map((read) => this.unmet(read)),
+      ...this.values.obligations(),
     ];
   }
 
@@ -67,7 +72,7 @@ export class AbsentFields {
     const readsMore = ['responses', 'now', 'clock'].some((field) => fields.has(`world ${field}`));
     if (readsMore || [...statesRead].some(hasChanged)) return [{ id, isMet: true, reason: '' }];
     if (!hasSeenData) return [];
-    const reason = `reads only the state of ${[...statesRead].join(' and ')}, which no step has changed`;
+    const reason = `reads only the state of ${[...statesRead].join(', ')}, which no step has changed`;
     return [
       {
         id,

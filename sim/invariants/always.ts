@@ -182,7 +182,7 @@ export function conditionMonitor(
   let isMemoryLost = memory !== undefined;
   let nodeCount = -1;
   let result: unknown;
-  const absent = new AbsentFields(propertyIdOf(sentence));
+  const absent = new AbsentFields(propertyIdOf(sentence), [invariant.holds, remember].join('\n'));
   /** Whether a step has changed the state of each node. */
   const changed: boolean[] = [];
   // The probe has a view of its own, so that its reads do not count as those of a check.

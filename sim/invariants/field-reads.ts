@@ -50,6 +50,13 @@ export class FieldReads {
   readonly statesRead = new Set<string>();
   private limit = 0;
   private nodes: readonly string[] = [];
+  private isProbing = false;
+  private readonly onValue: (field: string, value: unknown) => void;
+
+  /** `onValue` is called with each field that a probe reads. */
+  constructor(onValue: (field: string, value: unknown) => void) {
+    this.onValue = onValue;
+  }
 
   /**
    * Calls `condition` with a copy of `world` that records reads, and discards the result. The real check gets no such
@@ -58,11 +65,13 @@ export class FieldReads {
   probe<W extends { readonly nodes: readonly string[] }>(world: W, condition: (world: W) => unknown): void {
     this.limit = this.cost + MAX_READS;
     this.nodes = world.nodes;
+    this.isProbing = true;
     try {
       condition(this.watched(world, 'world', 'world', new Map()) as W);
     } catch {
       // The probe has reached its limit, or the condition cannot handle the copy. What it has read still counts.
     }
+    this.isProbing = false;
   }
 
   private watched(value: unknown, origin: Origin, path: string, copies: Map<object, object>): unknown {
@@ -94,7 +103,8 @@ export class FieldReads {
     copies: Map<object, object>,
   ): unknown {
     const value: unknown = Reflect.get(object, key);
-    if (typeof key === 'symbol') return value;
+    // A condition may have kept a copy, and read it in a real check.
+    if (typeof key === 'symbol' || !this.isProbing) return value;
     this.cost += 1;
     if (this.cost > this.limit) throw new RangeError('the probe has reached its limit');
     if (Array.isArray(object) && key in object) {
@@ -102,6 +112,7 @@ export class FieldReads {
       return this.watched(value, origin, origin === 'entry' ? path : `${path}[]`, copies);
     }
     this.record(object, key, origin, path);
+    this.onValue(key, value);
     if (origin === 'world' && key === 'state')
       return (node: string) => {
         this.statesRead.add(node);
