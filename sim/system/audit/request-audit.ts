@@ -1,5 +1,7 @@
+import { formatDuration } from '../../clock/duration.ts';
+import { isPlannedOperation } from '../../consensus/operations.ts';
 import type { ObligationResult } from '../../property/obligations.ts';
-import { auditOf } from '../../results/audit.ts';
+import { allAudits, auditOf } from '../../results/audit.ts';
 import type { Audit } from '../../results/audit.ts';
 import { entriesAsWritten } from '../../values/as-written.ts';
 import type { AuditedRun } from './audited-run.ts';
@@ -22,9 +24,12 @@ export function requestAudit(run: AuditedRun): Audit {
       reason: 'because no run had a request or a message',
       remedy: "Give the system the option 'requests'.",
     });
+  if (scope.requests === 'listed') return lastRequest(run);
   // A custom generator may replace the requests, and a function of the settings may give each run other ones.
   const isListed = definition.generate === undefined && typeof definition.requests !== 'function';
-  return scope.requests === 'generated' && isListed ? eachRequest(run) : auditOf([]);
+  return scope.requests === 'generated' && isListed
+    ? allAudits([eachRequest(run), idleClients(run)])
+    : auditOf([]);
 }
 
 function oneOf(
@@ -50,6 +55,47 @@ function eachRequest({ system, input: { plan } }: AuditedRun): Audit {
         needsCampaign: true,
       }));
     },
+  };
+}
+
+/** The last request that a scenario lists must come before the end of some run. Operations have their own obligations. */
+function lastRequest({ input: { plan, span } }: AuditedRun): Audit {
+  const last = plan.requests
+    .filter(({ body }) => !isPlannedOperation(body))
+    .toSorted((a, b) => a.at - b.at)
+    .at(-1);
+  if (last === undefined) return auditOf([]);
+  let isSent = false;
+  return {
+    watches: [() => ({ onPlannedRequest: (position) => void (isSent ||= plan.requests[position] === last) })],
+    results: () => [
+      {
+        id: `the request at ${formatDuration(last.at)}`,
+        isMet: last.at < span.chaos + span.recovery || isSent,
+        reason: 'because the run ends before it',
+        remedy: 'Send it earlier, or give the scenario a longer duration.',
+      },
+    ],
+  };
+}
+
+/** A state machine in the group `client` that has no requests must at least get a message, or have a timer. */
+function idleClients({ system: { names, clients, programs, requests } }: AuditedRun): Audit {
+  const unlisted = programs.length > 0 ? [] : clients.filter((name) => (requests[name] ?? []).length === 0);
+  if (unlisted.length === 0) return auditOf([]);
+  const active = new Set<number>();
+  return {
+    watches: [
+      () => ({ onStep: (node, _before, _after, input) => void (input !== null && active.add(node)) }),
+    ],
+    results: () =>
+      unlisted.map((name) => ({
+        id: `the client ${name}`,
+        isMet: active.has(names.indexOf(name)),
+        reason: 'has handled no request, message or timer',
+        remedy: "List its requests in the system's option 'requests'.",
+        isWarning: true,
+      })),
   };
 }
 
