@@ -135,7 +135,7 @@ describe("a plan's request to a program", () => {
         },
         properties: [
           always('it is known', (world) => {
-            seen.add(world.state('late'));
+            seen.add(JSON.stringify(world.state('late')));
             return (JSON.stringify(world.state('plain')) ?? '{}') === '{}';
           }),
         ],
@@ -143,7 +143,7 @@ describe("a plan's request to a program", () => {
       1,
     );
     expect(result.violation).toBeNull();
-    expect([...seen]).toEqual([undefined, { is: 42 }]);
+    expect([...seen]).toEqual([undefined, '{"is":42}']);
   });
 
   it('appears in the report together with signals and the data lost in a power loss', () => {

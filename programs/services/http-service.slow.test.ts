@@ -121,7 +121,7 @@ describe('a service', () => {
     [{ mishaps: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
     [{ faults: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
     [{ faults: [], mishaps: [] }, 'mishaps is another name for faults'],
-    [{ quota: { requests: 5, per: 1000 } }, 'quota is written as'],
+    [{ quota: { requests: 5, per: 1000 } }, 'quota.per must be a duration'],
     [{ webhook: '' }, "there is no option 'webhook'"],
   ])('rejects the invalid options %j', (options, message) => {
     expect(() => mail(options as object)).toThrow(`httpService: ${message}`);

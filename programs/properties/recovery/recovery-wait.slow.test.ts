@@ -131,8 +131,8 @@ describe('the wait for a recovery', () => {
     expect((await runOf(asking(afterTheJumps))).violation?.remedy).toMatch(
       /a timer of 30 h in app \(app\.mjs:4:/,
     );
-    expect((await runOf(ending(afterTheJumps))).violation?.remedy).toContain('recovery: 1801 * MINUTE');
-    expect((await runOf({ ...ending(afterTheJumps), recovery: 1801 * MINUTE })).outcome).toBe('held');
+    expect((await runOf(ending(afterTheJumps))).violation?.remedy).toContain("recovery: '1801min'");
+    expect((await runOf({ ...ending(afterTheJumps), recovery: '1801min' })).outcome).toBe('held');
   });
 
   it('ends at its limit of events if it may not move the clocks', async () => {
