@@ -1,5 +1,5 @@
-import type { CodeLine, FailureContext } from '../../reports/index.ts';
-import type { Subsystem, Violation } from '../../sim/index.ts';
+import type { ChainStep, CodeLine, FailureContext } from '../../reports/index.ts';
+import type { PropertyInfo, Subsystem, Violation } from '../../sim/index.ts';
 import type { PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import { invisibly } from '../debug/visible-run.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -23,8 +23,24 @@ interface Failure {
 }
 
 /**
- * Adds to a failure's causal chain the source lines behind its steps, or the clues to where its wait got stuck. The steps of pure processes are executed again for
- * that, and Go programs have recorded their stacks.
+ * Whether a violation is something that never happened. A safety property can also give a time as `since`, to point at the
+ * step that has broken it. The lines of that step then say more than the clues to a wait.
+ */
+function isMissedWait(
+  { since, request, evidence }: Pick<Violation, 'since' | 'request' | 'evidence'>,
+  kind: PropertyInfo['kind'] | undefined,
+  chain: readonly Pick<ChainStep, 'isDeadline'>[],
+): boolean {
+  if (request !== undefined) return true;
+  const hasDeadline = chain.some(({ isDeadline }) => isDeadline === true);
+  return kind === 'eventually'
+    ? hasDeadline || since !== undefined || evidence !== undefined
+    : hasDeadline && since !== undefined;
+}
+
+/**
+ * Adds to a failure's causal chain the source lines behind its steps, or the clues to where its wait got stuck. The steps of
+ * pure processes are executed again for that, and Go programs have recorded their stacks.
  */
 export async function withCode(
   context: FailureContext,
@@ -42,13 +58,7 @@ export async function withCode(
   const known: KnownCallers = new Map();
   const linesOf = (step: TakenStep, isScalarsOnly = false): readonly ExecutedLine[] =>
     invisibly(() => executedLines(step, subsystem, sourceOf, known, isScalarsOnly));
-  const isWaitedFor = violation.evidence !== undefined || chain.some(({ isDeadline }) => isDeadline === true);
-  const kind = properties.find(({ id }) => id === violation.property)?.kind;
-  if (
-    violation.since !== undefined ||
-    violation.request !== undefined ||
-    (kind === 'eventually' && isWaitedFor)
-  ) {
+  if (isMissedWait(violation, properties.find(({ id }) => id === violation.property)?.kind, chain)) {
     const waitClues = await explainWait(
       { spec: code.spec(), violation, subsystem, linesOf: (step) => linesOf(step, true) },
       yieldNow,

@@ -12,6 +12,9 @@ const MAX_SHARE = 0.08;
 /** The maximum number of kinds of input that are compared. */
 const MAX_CAUSES = 40;
 
+/** A function with one of these names only passes an effect on. */
+const OUTBOX_METHODS: ReadonlySet<string> = new Set(['send', 'respond', 'setTimer', 'clearTimer']);
+
 /** The lines of one step with a kind of input. */
 interface Sample {
   readonly cause: string;
@@ -29,15 +32,16 @@ export class DecidingLines {
 
   /** Returns the line that has caused an effect of a step. It skips the wrappers through which all such effects pass. */
   ofEffect(step: LoggedStep, action: string): ExecutedLine | undefined {
-    return this.leastCommon(
-      step,
-      this.wait.linesOf(step).filter((line) => line.action === action),
-    )[0];
+    const frames = this.wait.linesOf(step).filter((line) => line.action === action);
+    // The wrapper of a rare kind of effect is rare too, so only its name tells.
+    const callers = frames.filter(({ inFunction = '' }) => !OUTBOX_METHODS.has(inFunction));
+    return this.leastCommon(step, callers)[0] ?? frames[0];
   }
 
   /**
    * Returns the last line of a step before it has ended without an effect. If the `model` has had that effect for the same
-   * kind of input, it is in the innermost function on the way to the effect that the step has entered too.
+   * kind of input, it is in the innermost function on the way to the effect that the step has entered too. Otherwise it is
+   * in a function that is named after the input, if there is one, since the very last is often a helper that builds the state.
    */
   ofOmission(
     step: LoggedStep,
@@ -52,7 +56,9 @@ export class DecidingLines {
     const [shared] = frames.flatMap((frame) =>
       lastFirst.filter((line) => functionOf(line) === functionOf(frame) && line.line <= frame.line),
     );
-    return shared ?? lastFirst[0];
+    const [input = ''] = step.cause.split(' ');
+    const handler = lastFirst.find(({ inFunction = '' }) => lettersOf(inFunction).includes(lettersOf(input)));
+    return shared ?? handler ?? lastFirst[0];
   }
 
   /** Returns those of a step's lines that steps with other kinds of input hardly execute, or else the least. */
@@ -85,4 +91,9 @@ export function modelFor(
 /** Identifies the function of a line. An anonymous function is known only by the line. */
 export function functionOf({ file, inFunction, line }: SourceLine): string {
   return `${file} ${inFunction ?? line}`;
+}
+
+/** Makes `append-response` comparable with `onAppendResponse`. */
+function lettersOf(name: string): string {
+  return name.replace(/[-_]/g, '').toLowerCase();
 }

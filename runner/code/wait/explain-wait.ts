@@ -59,7 +59,7 @@ export async function explainWait(
   const { property, message, expected, seen } = violation;
   const located = exact.entries.filter(({ line }) => line !== undefined).length;
   const rare = {
-    title: 'Code that ran during the wait, and rarely otherwise',
+    title: 'Code that ran during the wait or just before it, and rarely earlier',
     entries: rareEntries(wait, [property, message, expected, seen].join(' '), exact.entries).slice(
       0,
       MAX_LINES - located,

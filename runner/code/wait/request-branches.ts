@@ -85,14 +85,18 @@ function causedBy(request: LoggedStep, steps: readonly LoggedStep[]): readonly C
 }
 
 /** Returns the ends of the branches among the steps that a request has caused. */
-function branchEnds(caused: readonly CausedStep[]): readonly BranchEnd[] {
+function branchEnds(request: LoggedStep, caused: readonly CausedStep[]): readonly BranchEnd[] {
+  const { id } = request.input as { readonly id: number };
   return caused.flatMap(({ step, path, followed }): readonly BranchEnd[] => {
     const { effects, node, signature } = step;
     if (path.slice(0, -1).some((each) => each.node === node && each.signature === signature))
       return [{ step, path, outcome: 'repeats an earlier step' }];
     const ends = effects.flatMap((effect): readonly BranchEnd[] => {
-      if (effect.kind === 'responds')
-        return [{ step, path, effect, outcome: `responds ${nameOf(effect)}`.trimEnd() }];
+      if (effect.kind === 'responds') {
+        const response = `responds ${nameOf(effect)}`.trimEnd();
+        const outcome = effect.request === id ? response : `${response} to another request`;
+        return [{ step, path, effect, outcome }];
+      }
       if (effect.kind !== 'sends' || followed.has(effect)) return [];
       return [{ step, path, effect, outcome: `${actionOf(effect)}, which ${effect.to} does not receive` }];
     });
@@ -110,7 +114,9 @@ export function requestEntries(wait: Wait, request: LoggedStep, lines: DecidingL
   // Routine ends, such as an acknowledgement that changes nothing, occur all over the run.
   const weightOf = ({ step, path }: BranchEnd): number =>
     ((isInputInScope(wait, step) ? 4 : 1) * Math.sqrt(path.length)) / (counts.get(step.signature) ?? 1);
-  const ends = branchEnds(causedBy(request, wait.steps)).toSorted((a, b) => weightOf(b) - weightOf(a));
+  const ends = branchEnds(request, causedBy(request, wait.steps)).toSorted(
+    (a, b) => weightOf(b) - weightOf(a),
+  );
   return groupBy(ends, ({ step, effect }) => `${step.cause} ${effect === undefined ? '' : actionOf(effect)}`)
     .slice(0, MAX_BRANCHES)
     .map(([{ step, path, outcome, effect }]) => {

@@ -100,12 +100,19 @@ export function streamEntries(wait: Wait, lines: DecidingLines): readonly WaitEn
     isLastTimeout(stream) ||
     (stream.surprise >= MIN_SURPRISE && (stream.share >= REGULAR_SHARE || isRecent(wait, stream.stop)));
   const streams = stoppedStreams(wait)
-    .filter((stream) => isEffectInScope(wait, stream.effect) && isClue(stream))
+    .filter((stream) => isEffectInScope(wait, stream.effect) && isClue(stream) && isUnderTest(wait, stream))
     .sort((a, b) => weightOf(b) - weightOf(a));
   const kinds = groupBy(streams, ({ effect }) => actionOf(effect)).map(([stream]) => stream);
   return groupBy(kinds, ({ stop }) => String(stop.n))
     .slice(0, MAX_STREAMS)
     .map(([stream]) => entryOf(wait, stream, lines));
+}
+
+/** Whether a stream belongs to the code under test, unlike that of a built-in client. If no source line is known at all, any does. */
+function isUnderTest({ steps, linesOf }: Wait, { last }: StoppedStream): boolean {
+  if (linesOf(last).length > 0) return true;
+  const acting = steps.filter(({ effects }) => effects.length > 0);
+  return groupBy(acting, ({ node }) => node).every(([step]) => linesOf(step).length === 0);
 }
 
 function entryOf({ steps }: Wait, { effect, last, stop }: StoppedStream, lines: DecidingLines): WaitEntry {

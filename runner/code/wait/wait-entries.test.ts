@@ -1,0 +1,61 @@
+import { expect, it } from 'vitest';
+import type { ExecutedLine } from '../executed-lines.ts';
+import { DecidingLines } from './deciding-line.ts';
+import { requestEntries } from './request-branches.ts';
+import type { LoggedEffect, LoggedStep } from './step-log.ts';
+import { streamEntries } from './stopped-streams.ts';
+import type { Wait } from './wait.ts';
+
+const SET_BEAT: LoggedEffect = { kind: 'sets timer', name: 'beat' };
+
+function stepOf(n: number, node: string, cause: string, effects: readonly LoggedEffect[]): LoggedStep {
+  const signature = `${cause} ${effects.length}`;
+  const taken = { node, timers: ['beat'], state: 0, input: { kind: 'timer' }, repeat: () => 0 };
+  return { ...taken, n, at: n, cause, from: null, effects, after: 0, signature };
+}
+
+function lineOf(inFunction: string, action: string): ExecutedLine {
+  return { file: 'node.ts', line: inFunction.length, inFunction, action, role: 'context' };
+}
+
+function waitOf(steps: readonly LoggedStep[], linesOf: Wait['linesOf']): Wait {
+  const running = new Set(steps.map(({ node }) => node));
+  return { steps, request: null, running, since: 0, until: 100, nodes: [], subsystem: undefined, linesOf };
+}
+
+it.each([
+  [7, 'order request: responds done'],
+  [6, 'order request: responds done to another request'],
+])('tells the response to the request 7 from others (response to %i)', (request, text) => {
+  const step = {
+    ...stepOf(1, 'n0', 'order request', [{ kind: 'responds', name: 'done', request, payload: null }]),
+    input: { kind: 'request', id: 7 },
+  };
+  const wait = waitOf([step], () => []);
+  expect(requestEntries(wait, step, new DecidingLines(wait))).toMatchObject([{ text }]);
+});
+
+it.each([
+  ['server', ['server']],
+  ['no node', ['client']],
+])('shows the stopped timer of a client only if no source line is known (lines of %s)', (tested, nodes) => {
+  const steps = ['client', 'server'].flatMap((node, offset) =>
+    [0, 2, 4, 6, 8].map((n) => stepOf(n + offset, node, 'beat timer', n < 8 ? [SET_BEAT] : [])),
+  );
+  const wait = waitOf(steps, ({ node }) => (node === tested ? [lineOf('onBeat', 'reads beats')] : []));
+  expect(streamEntries(wait, new DecidingLines(wait)).map(({ node }) => node)).toEqual(nodes);
+});
+
+it('locates an omission in the handler of its input, not in the helper that has built the state', () => {
+  const step = stepOf(1, 'n0', 'append-response', []);
+  const lastFirst = [lineOf('withRole', 'reads commit'), lineOf('onAppendResponse', 'reads term')];
+  const line = new DecidingLines(waitOf([step], () => lastFirst)).ofOmission(step);
+  expect(line?.inFunction).toBe('onAppendResponse');
+});
+
+it('locates a rare effect in the caller of its wrapper', () => {
+  const step = stepOf(1, 'n0', 'beat timer', [{ kind: 'clears timer', name: 'beat' }]);
+  const frames = ['clearTimer', 'stepDown'].map((name) => lineOf(name, 'clears timer beat'));
+  const line = new DecidingLines(waitOf([step], () => frames)).ofEffect(step, 'clears timer beat');
+  expect(line?.inFunction).toBe('stepDown');
+});
