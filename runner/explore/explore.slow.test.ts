@@ -135,7 +135,7 @@ it.each([
 });
 
 it('calls a search vacuous if an invariant had nothing to check', () => {
-  const report = { progress: { found: null, neverExercised: ['small'] }, failedSeed: null };
+  const report = { progress: { found: null, neverExercised: ['small'] }, failedSeed: null, unchecked: [] };
   expect(searchVerdict(report as never).outcome).toBe('vacuous');
 });
 
