@@ -2,13 +2,13 @@ import { EventEmitter } from 'node:events';
 import { expect, it } from 'vitest';
 import { ManualClock } from '../testing/manual-clock.ts';
 import { ExitError } from './current.ts';
-import type { Restart } from './restart.ts';
+import type { RestartOptions } from './restart.ts';
 import type { SimulatedProcess } from './simulated-process.ts';
 import { Termination, runsAfter } from './termination.ts';
 import type { EndNote } from './termination.ts';
 
 /** A program on a mock kernel, whose clock logs its end and the events that it listens for. */
-function start(events = '', restart?: Restart, isChild = false) {
+function start(events = '', restart?: RestartOptions['restart'], isChild = false) {
   const clock = new ManualClock();
   const note = ({ exitCode, signal }: Pick<EndNote, 'exitCode' | 'signal'>) =>
     clock.log(`end ${exitCode} ${signal ?? ''}`.trim());
@@ -48,7 +48,9 @@ function start(events = '', restart?: Restart, isChild = false) {
   return { termination, process, run };
 }
 
-it.each<[steps: string, events: string, expected: string, restart?: Restart, isChild?: boolean]>([
+it.each<
+  [steps: string, events: string, expected: string, restart?: RestartOptions['restart'], isChild?: boolean]
+>([
   ['finish', 'exit', 'exit(0), end 0; succeeds; finishes'],
   ['finish', '', 'end 0; succeeds', undefined, true],
   ['finish resume finish finish', 'beforeExit', 'beforeExit(0), beforeExit(0), end 0; succeeds; finishes'],

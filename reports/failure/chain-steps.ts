@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Micros, StateFields, TraceEvent } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
+import type { CodeLine } from './code-line.ts';
 import { describeInput, describeEffects } from './described-event.ts';
 import { canOverlap } from './same-resource.ts';
 import type { FieldChange } from './subsystem-history.ts';
@@ -35,21 +36,6 @@ export interface ChainStep {
   readonly code?: readonly CodeLine[];
   /** Where the wait got stuck, if the violation is something that never happened. They replace `code`. */
   readonly waitClues?: readonly WaitClue[];
-}
-
-/** A source line that a step of a causal chain has executed. `at` and `node` identify the step. */
-export interface CodeLine {
-  readonly at: Micros;
-  readonly node: string;
-  /** A path from the current directory. */
-  readonly file: string;
-  readonly line: number;
-  /** The function that contains the line. Absent if it is anonymous. */
-  readonly inFunction?: string;
-  /** What the line did, such as `sends vote`. */
-  readonly action: string;
-  /** The frames that led to the line, innermost first, if the program has recorded its stack. */
-  readonly callers?: readonly string[];
 }
 
 /** A node's name, and the state fields that a report shows for it. */

@@ -1,5 +1,5 @@
 import type { Micros } from '../../sim/index.ts';
-import type { CodeLine } from './chain-steps.ts';
+import type { CodeLine } from './code-line.ts';
 
 /** One kind of clue to where a wait got stuck, such as the timers that have stopped. */
 export interface WaitClue {

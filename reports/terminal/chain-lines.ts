@@ -1,5 +1,6 @@
 import { formatCount, moment } from '../../sim/format/text/number-format.ts';
-import type { ChainStep, CodeLine, NodeFieldList } from '../failure/chain-steps.ts';
+import type { ChainStep, NodeFieldList } from '../failure/chain-steps.ts';
+import type { CodeLine } from '../failure/code-line.ts';
 import type { WaitClue } from '../failure/wait-clue.ts';
 import { codeLines } from './code-lines.ts';
 import type { Cell } from './columns.ts';

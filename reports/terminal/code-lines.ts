@@ -1,5 +1,5 @@
 import { moment } from '../../sim/format/text/number-format.ts';
-import type { CodeLine } from '../failure/chain-steps.ts';
+import type { CodeLine } from '../failure/code-line.ts';
 import { TERMINAL_WIDTH, truncate } from './columns.ts';
 import type { Paint } from './paint.ts';
 
