@@ -83,5 +83,5 @@ it("a report shows where a user's state machine has dropped the request of a mis
   expect(report).toMatch(
     /Where the add request to a at \S+ ended\n.* a +add request: sends nothing\n +counter\.ts:\d+ /,
   );
-  expect(report).toMatch(/rarely otherwise\n.* a +handler\.ts:2 {2}handle\(\) reads state\.limit\n/);
+  expect(report).toMatch(/rarely earlier\n.* a +handler\.ts:2 {2}handle\(\) reads state\.limit\n/);
 });
