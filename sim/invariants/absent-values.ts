@@ -15,7 +15,7 @@ interface Comparison {
 }
 
 /**
- * Finds the values that a condition looks for in vain, although the field has a similar one that the condition ignores.
+ * Finds the values that a condition expects but never reads, although the field has a similar one that it ignores.
  * Such a comparison usually filters out everything that was to be checked.
  */
 export class AbsentValues {
