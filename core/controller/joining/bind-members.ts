@@ -14,8 +14,12 @@ export function trackUnboundMembers(
   context: JoinContext,
   out: JoinOutbox,
 ): LeaderJoinState {
-  const { now, settings } = context;
-  const wanted = context.committed.filter((member) => !member.recorded);
+  const { now, settings, self, incarnation } = context;
+  // The committed configuration of a new leader can still have an earlier incarnation of its own node. A record
+  // for that one would replace the leader's own.
+  const wanted = context.committed.filter(
+    (member) => !member.recorded && (member.id !== self || member.incarnation === incarnation),
+  );
   if (wanted.length === 0) return leading.unbound.length === 0 ? leading : { ...leading, unbound: [] };
   let changed = wanted.length !== leading.unbound.length;
   const unbound = wanted.map((member) => {
@@ -27,7 +31,7 @@ export function trackUnboundMembers(
       ticket: member.incarnation,
       deadline: now + settings.bindTimeout,
       retryAt: now + settings.retryInterval,
-      address: member.id === context.self ? context.address : null,
+      address: member.id === self ? context.address : null,
       failure: null,
     };
     bindMember(fresh, context, out);
