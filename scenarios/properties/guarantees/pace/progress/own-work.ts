@@ -42,7 +42,10 @@ export class OwnWork {
       this.expect('sent an append to every member', since, options.heartbeatInterval);
     } else if (isCampaigning(state)) {
       const since = Math.max(changedAt, activity.sentAt('vote'));
-      this.expect('requested votes again', since, 2 * options.electionTimeout);
+      // A transfer starts an election within the vote guard. A timer that fires in the guard is drawn again.
+      const mayFireInGuard = since + options.electionTimeout < activity.heardAt + options.heartbeatTimeout;
+      const afterGuard = mayFireInGuard ? activity.heardAt + leaderMissedWithin(options) - since : 0;
+      this.expect('requested votes again', since, Math.max(2 * options.electionTimeout, afterGuard));
       if (activity.deniedAt > since)
         this.expect(
           'requested a vote that has become available',
