@@ -180,7 +180,14 @@ export type {
 
 // Runs.
 export { SpecError, run } from '../sim/index.ts';
-export type { PropertyResult, RunResult, RunSpec, Violation } from '../sim/index.ts';
+export type {
+  AcceptedFailure,
+  AcceptedResult,
+  PropertyResult,
+  RunResult,
+  RunSpec,
+  Violation,
+} from '../sim/index.ts';
 
 // Monitors.
 export type {

@@ -341,12 +341,13 @@ export { calmerProfiles } from './shrink/calmer-profile.ts';
 export { farFewerItems, fewerItems } from './shrink/shrink-list.ts';
 export type { ListOf } from './shrink/shrink-list.ts';
 export { Shrinker } from './shrink/shrinker.ts';
+export type { AcceptedFailure, AcceptedResult } from './property/accepted-failure.ts';
 export { kindOfFailure } from './shrink/kind-of-failure.ts';
 export type { ObligationResult, Obligations } from './property/obligations.ts';
 export { nearbyInput } from './shrink/nearby-input.ts';
 export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from './shrink/retime.ts';
 export { isShrunk, shrunkTitle } from './shrink/shrunk-title.ts';
-export { signatureOf, withCause } from './shrink/signature.ts';
+export { signatureOf, withCause } from './property/signature.ts';
 export { simplerFaults, simplerWaits } from './shrink/simpler-fault.ts';
 export { rounderTimes, smallerNumbers } from './plan/simpler-number.ts';
 

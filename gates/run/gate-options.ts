@@ -1,6 +1,6 @@
 import type * as fc from 'fast-check';
 import type { Vocabulary } from '../../reports/index.ts';
-import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
+import type { AcceptedFailure, ProcessTypes, RunSpec } from '../../sim/index.ts';
 
 /** Options of a property-based {@link gate}, whose inputs fast-check generates. */
 export interface Gate<D, T extends ProcessTypes> {
@@ -24,6 +24,8 @@ export interface Gate<D, T extends ProcessTypes> {
   readonly exercise?: readonly string[];
   /** Whether the gate fails if a check is undecided. Default: false, and it only logs that. */
   readonly requireComplete?: boolean;
+  /** Known failures that are counted, and do not fail the gate. The report of a failure has the entry. Default: none. */
+  readonly accept?: readonly AcceptedFailure[];
   /** Formatters for messages and notes. Default: reports show the raw data. */
   readonly vocabulary?: Vocabulary;
 }

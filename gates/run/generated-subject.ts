@@ -22,7 +22,7 @@ import { replayOf } from './replay-counterexample.ts';
 import { propertiesOf, specObserver } from './spec-obligations.ts';
 
 /** The options that only this form of gate has. */
-const OWN_OPTIONS = ['of', 'spec', 'shrinkRuns', 'examples', 'vocabulary'];
+const OWN_OPTIONS = ['of', 'spec', 'shrinkRuns', 'examples', 'vocabulary', 'accept'];
 
 /** Returns the seeds that stand for a gate's examples. The seed N stands for the Nth value that fast-check draws. */
 export function exampleSeeds({ examples = [] }: { readonly examples?: readonly unknown[] }): readonly Seed[] {
@@ -36,7 +36,7 @@ export function generatedSubject<D, T extends ProcessTypes>(
   location: TestLocation,
   rerun: string,
 ): GateSubject {
-  const spec = (input: D): RunSpec<T> => given.spec(input);
+  const spec = (input: D): RunSpec<T> => ({ accept: given.accept ?? [], ...given.spec(input) });
   const vocabulary = given.vocabulary === undefined ? {} : { vocabulary: given.vocabulary };
   const shrinkMs = shrinkMsOf(given) ?? Infinity;
   const valueOf = valuesOf(given, drawingSeed(location.test, seedOfValues));

@@ -5,6 +5,7 @@ import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { locateLoop } from '../../runner/run/endless-steps.ts';
 import { inSlices } from '../../runner/run/run-world.ts';
+import { withErrorLocations } from '../../runner/system/error-locations.ts';
 import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec, SystemInput } from '../../sim/index.ts';
@@ -38,7 +39,7 @@ export async function resultOf(
   return world.result();
 }
 
-/** Builds the run of an input, in which an endless step can be stopped. */
+/** Builds the run of an input, in which an endless step can be stopped. Its errors have the signatures that the command gives them. */
 export function specOf(system: DefinedSystem, input: SystemInput): RunSpec<ProcessTypes> {
-  return withStoppableSteps(system.build(input, true), locateLoop);
+  return withStoppableSteps(withErrorLocations(system.build(input, true), stackInFiles), locateLoop);
 }

@@ -1,6 +1,7 @@
 import type { Measure } from '../../sim/index.ts';
 import type { Checklist } from '../checklist/checklist.ts';
 import type { Injected } from '../checklist/injected.ts';
+import type { AcceptedSummary } from './accepted-tally.ts';
 import type { AttentionSummary } from './attention-tally.ts';
 import type { Coverage, StatesSeen, CampaignProperty } from './campaign-coverage.ts';
 import type { Evidence } from './evidence.ts';
@@ -60,6 +61,8 @@ export interface CampaignSummary {
   readonly failed: number;
   /** The failures grouped by kind, in order of first occurrence. */
   readonly kinds: readonly FailureKind[];
+  /** The accepted failures. Null if the system has no option `accept`. */
+  readonly accepted: AcceptedSummary | null;
   readonly measures: Readonly<Record<string, Measure>>;
   /** By measure: the first run that had its maximum. It is unknown for the runs of an older release. */
   readonly seedsOfMax: Readonly<Record<string, Seed>>;

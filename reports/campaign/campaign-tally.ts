@@ -1,49 +1,35 @@
 import { createHash } from 'node:crypto';
 import { formatPrecondition } from '../verdict/precondition.ts';
 import { isShare, shareOf } from '../../sim/index.ts';
-import type {
-  Finding,
-  Measure,
-  ObligationResult,
-  PropertyInfo,
-  RunResult,
-  Violation,
-} from '../../sim/index.ts';
+import type { Measure, ObligationResult, PropertyInfo, Violation } from '../../sim/index.ts';
 import { checklistOf } from '../checklist/checklist.ts';
 import type { Checklist } from '../checklist/checklist.ts';
-import { addInjected } from '../checklist/injected.ts';
-import type { Injected } from '../checklist/injected.ts';
-import { runInjected } from '../checklist/run-checklist.ts';
 import type { FailureFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
-import type { AttentionSummary } from './attention-tally.ts';
-import { NO_ATTENTION, mergeAttention, attentionOf } from './attention-tally.ts';
+import { onlyAccepted } from './accepted-tally.ts';
+import { NO_FIGURES, addFigures, figuresOf, restoreFigures, storeFigures } from './campaign-figures.ts';
+import type { CountedRun, StoredFigures } from './campaign-figures.ts';
 import type { Coverage } from './campaign-coverage.ts';
 import { coverageOf, statesSeenIn } from './campaign-coverage.ts';
 import type { CampaignEnd, CampaignProgress, CampaignSummary } from './campaign-summary.ts';
 import type { CampaignFailure, FailureListState } from './failure-list.ts';
-import { EvidenceTally, evidenceOf } from './evidence.ts';
-import type { Evidence, RunEvidence } from './evidence.ts';
+import { EvidenceTally } from './evidence.ts';
+import type { Evidence } from './evidence.ts';
 import { FailureList } from './failure-list.ts';
-import { NOTHING_TESTED, nothingTested } from './nothing-tested.ts';
+import { nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
-import { NO_TOTALS, addTotals, totalsOf, withSeed } from './run-totals.ts';
-import type { RunTotals } from './run-totals.ts';
+import { NO_TOTALS } from './run-totals.ts';
 import { campaignResult } from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
 import { withUnmetObligations, withoutMetObligations } from './obligation-effects.ts';
 
 /** The data of one run that is added to a campaign's tally. */
-export interface TalliedRun extends RunEvidence {
-  readonly seed: Seed;
-  readonly result: RunResult;
+export interface TalliedRun extends CountedRun {
   /** Every single observation of each measure, so that percentiles are those of all runs together. */
   readonly observations: ReadonlyMap<string, readonly number[]>;
   readonly faults: number;
-  /** The number of the scenario's faults and requests that were skipped in this run. */
-  readonly skipped: number;
   readonly files: FailureFiles;
 }
 
@@ -73,41 +59,23 @@ export interface CampaignSettings {
 }
 
 /** The serialisable state of a campaign's tally. Its size does not grow with the number of runs. */
-export interface CampaignState {
+export interface CampaignState extends StoredFigures {
   readonly done: number;
   readonly hash: string;
-  readonly events: number;
-  readonly virtualMicros: number;
-  readonly skippedItems: number;
-  readonly skippedRuns: number;
   readonly properties: PropertyTallies['state'];
   readonly measures: readonly (readonly [string, PooledState])[];
   readonly shares: readonly (readonly [string, { readonly right: number; readonly n: number }])[];
   readonly failures: FailureListState;
-  /** The warnings of the runs so far. Records of older releases lack this field. */
-  readonly attention?: AttentionSummary;
+  /** Records of older releases lack this field. */
   readonly evidence?: Evidence;
-  readonly injected?: Injected;
-  readonly totals?: RunTotals;
-  /** The number of runs whose findings are all expected effects of generated faults. */
-  readonly routineRuns?: number;
-}
-
-/** Returns a run's findings, preceded by an extra one if the run passed without testing anything. */
-function findingsOf(run: TalliedRun): readonly Finding[] {
-  const { findings = [], result } = run;
-  const [reason] = result.violation === null ? nothingTested(evidenceOf(run)) : [];
-  if (reason === undefined) return findings;
-  const text = `a run tested nothing: ${reason}`;
-  return [{ kind: NOTHING_TESTED, subjects: [], text }, ...findings];
 }
 
 /**
  * Accumulates the results of a campaign's runs in seed order, and can summarise them at any time.
  *
  * Runs arrive singly (`add`), or as the state of a shard or of a queue's range (`append`). `--resume`
- * restores a checkpoint (`state`, then `from`). All three ways must give the same summary, so a new figure
- * needs a field in {@link CampaignState} and a line in each of these four methods.
+ * restores a checkpoint (`state`, then `from`). All three ways must give the same summary, which they do for
+ * each entry of the table in `campaign-figures.ts`.
  */
 export class CampaignTally {
   private readonly frame: CampaignSettings;
@@ -120,21 +88,8 @@ export class CampaignTally {
   private readonly observations = new Map<string, PooledMeasure>();
   private readonly shares = new Map<string, { readonly right: number; readonly n: number }>();
   private failed = new FailureList();
-  private attention = NO_ATTENTION;
   private readonly evidence = new EvidenceTally();
-  /**
-   * The faults that all runs have injected, or null if that is unknown. A state of an older release lacks the
-   * counts; once one is restored or appended, this stays null instead of holding a partial sum.
-   */
-  private injected: Injected | null = { faults: {} };
-  /** Null if they are unknown, for the same reason. */
-  private totals: RunTotals | null = NO_TOTALS;
-  private routineRuns = 0;
-  private done = 0;
-  private events = 0;
-  private virtualMicros = 0;
-  private skippedItems = 0;
-  private skippedRuns = 0;
+  private figures = NO_FIGURES;
 
   constructor(frame: CampaignSettings) {
     this.frame = frame;
@@ -144,17 +99,13 @@ export class CampaignTally {
   /** Restores a tally from the saved state of the same campaign. */
   static from(frame: CampaignSettings, state: CampaignState): CampaignTally {
     const tally = new CampaignTally(frame);
-    const { done, hash, events, virtualMicros, skippedItems, skippedRuns } = state;
-    Object.assign(tally, { done, hash, events, virtualMicros, skippedItems, skippedRuns });
+    tally.hash = state.hash;
+    tally.figures = restoreFigures(state);
     tally.byProperty.append(state.properties);
     for (const [name, pooled] of state.measures) tally.observations.set(name, PooledMeasure.from(pooled));
     for (const [name, share] of state.shares) tally.shares.set(name, share);
     tally.failed = FailureList.from(state.failures);
-    if (state.attention !== undefined) tally.attention = state.attention;
     if (state.evidence !== undefined) tally.evidence.append(state.evidence);
-    tally.injected = state.injected ?? null;
-    tally.totals = state.totals ?? null;
-    tally.routineRuns = state.routineRuns ?? 0;
     return tally;
   }
 
@@ -169,47 +120,31 @@ export class CampaignTally {
     adopt: (failure: CampaignFailure) => CampaignFailure,
   ): void {
     for (const hash of hashes) this.link(hash);
-    this.done += state.done;
-    this.events += state.events;
-    this.virtualMicros += state.virtualMicros;
-    this.skippedItems += state.skippedItems;
-    this.skippedRuns += state.skippedRuns;
+    this.figures = addFigures(this.figures, restoreFigures(state));
     this.byProperty.append(state.properties);
     for (const [name, pooled] of state.measures) this.pooledMeasureOf(name).append(pooled);
     for (const [name, { right, n }] of state.shares) this.addShare(name, right, n);
     this.failed.append(state.failures, adopt);
-    this.countInjected(state.injected);
-    this.countTotals(state.totals);
-    this.routineRuns += state.routineRuns ?? 0;
-    if (state.attention !== undefined) this.attention = mergeAttention(this.attention, state.attention);
     if (state.evidence !== undefined) this.evidence.append(state.evidence);
   }
 
   /** Returns the state from which {@link CampaignTally.from} restores the tally. */
   state(): CampaignState {
-    const { done, hash, events, virtualMicros, skippedItems, skippedRuns } = this;
     return {
-      done,
-      hash,
-      events,
-      virtualMicros,
-      skippedItems,
-      skippedRuns,
+      ...storeFigures(this.figures),
+      done: this.runs,
+      hash: this.hash,
       properties: this.byProperty.state,
       measures: [...this.observations].map(([name, pooled]) => [name, pooled.state()]),
       shares: [...this.shares],
       failures: this.failed.state(),
-      attention: this.attention,
       evidence: this.evidence.evidence,
-      ...(this.injected !== null && { injected: this.injected }),
-      ...(this.totals !== null && { totals: this.totals }),
-      routineRuns: this.routineRuns,
     };
   }
 
   /** Runs counted so far. */
   get runs(): number {
-    return this.done;
+    return this.figures.done;
   }
 
   /** The number of runs so far that violated a property. */
@@ -225,7 +160,7 @@ export class CampaignTally {
   /** The figures for the progress line of a running campaign. */
   get progress(): CampaignProgress {
     return {
-      virtualMs: this.virtualMicros / 1000,
+      virtualMs: this.figures.virtualMicros / 1000,
       failures: this.failed.count,
       failuresBy: this.failed.counts(),
       statesSeen: statesSeenIn(this.byProperty.results(this.frame)),
@@ -248,16 +183,8 @@ export class CampaignTally {
   /** Counts the next run. */
   add(run: TalliedRun): void {
     const { seed, result, observations, faults, skipped, files } = run;
-    this.done += 1;
-    this.attention = mergeAttention(this.attention, attentionOf(seed, findingsOf(run), run.counts));
+    this.figures = addFigures(this.figures, figuresOf(run));
     this.evidence.add(run);
-    this.countInjected(runInjected(run));
-    this.countTotals(withSeed(totalsOf(run), seed));
-    if (run.isRoutine === true) this.routineRuns += 1;
-    this.skippedItems += skipped;
-    if (skipped > 0) this.skippedRuns += 1;
-    this.events += result.events;
-    this.virtualMicros += result.virtualMicros;
     this.link(result.hash);
     this.byProperty.add(result.properties, seed);
     for (const [name, values] of observations) this.pooledMeasureOf(name).add(values, seed);
@@ -279,10 +206,13 @@ export class CampaignTally {
   /** Summarises the runs so far. `realMs` is the wall-clock time since the campaign started. */
   summary(realMs: number, end: CampaignEnd = 'ended'): CampaignSummary {
     const { evidence } = this.evidence;
+    const { done, events, virtualMicros, attention, injected, totals, accepted } = this.figures;
+    const { skippedItems, skippedRuns, routineRuns } = this.figures;
     // Another shard may meet what this one has not.
     const obligations = this.frame.isPart === true ? [] : evidence.obligations;
     const properties = withUnmetObligations(this.byProperty.results(this.frame), obligations);
-    const vacuous = end === 'ended' && this.failed.count === 0 ? nothingTested(evidence) : [];
+    const isPass = end === 'ended' && this.failed.count === 0;
+    const vacuous = isPass ? [...nothingTested(evidence), ...onlyAccepted(accepted, properties)] : [];
     const seconds = Math.max(realMs, 0.001) / 1000;
     const { scenario, from, to } = this.frame;
     const measures = this.measures();
@@ -297,13 +227,14 @@ export class CampaignTally {
       violations,
     });
     const judged = {
-      seeds: { from, to: to ?? Math.max(from, from + this.done - 1), done: this.done },
+      seeds: { from, to: to ?? Math.max(from, from + done - 1), done },
       end,
       vacuous,
       evidence,
-      attention: withoutMetObligations(this.attention, evidence.obligations),
+      attention: withoutMetObligations(attention, evidence.obligations),
       properties,
       kinds: this.failed.kinds(),
+      accepted,
       ...(this.frame.isPart === true && ({ isShard: true } as const)),
     };
     return {
@@ -313,14 +244,14 @@ export class CampaignTally {
       ranged: to !== null,
       verdict: campaignResult(judged),
       hash: (this.hash === '' ? createHash('sha256').digest('hex') : this.hash).slice(0, 16),
-      events: this.events,
-      virtualMs: this.virtualMicros / 1000,
+      events,
+      virtualMs: virtualMicros / 1000,
       realMs,
-      eventsPerSecond: this.events / seconds,
-      virtualPerReal: this.virtualMicros / 1_000_000 / seconds,
+      eventsPerSecond: events / seconds,
+      virtualPerReal: virtualMicros / 1_000_000 / seconds,
       checklist,
-      injected: this.injected,
-      totals: this.totals ?? NO_TOTALS,
+      injected,
+      totals: totals ?? NO_TOTALS,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
       preconditions: new Map(this.frame.properties.map((info) => [info.id, formatPrecondition(info)])),
       failures,
@@ -328,8 +259,8 @@ export class CampaignTally {
       measures,
       seedsOfMax,
       histograms: this.histograms(checklist),
-      skipped: { items: this.skippedItems, runs: this.skippedRuns },
-      isRoutine: this.routineRuns === this.done,
+      skipped: { items: skippedItems, runs: skippedRuns },
+      isRoutine: routineRuns === done,
       coverage: coverageOf(properties),
       untilCovered: this.frame.untilCovered === true,
       ...(this.frame.untilFailure === true ? { untilFailure: true } : {}),
@@ -370,14 +301,6 @@ export class CampaignTally {
           : [[measure, pooled.histogram(limit, withExempt)] as const];
       }),
     );
-  }
-
-  private countInjected(more: Injected | undefined): void {
-    this.injected = this.injected === null || more === undefined ? null : addInjected(this.injected, more);
-  }
-
-  private countTotals(more: RunTotals | undefined): void {
-    this.totals = this.totals === null || more === undefined ? null : addTotals(this.totals, more);
   }
 
   private link(runHash: string): void {

@@ -14,8 +14,8 @@ const MAX_KEPT = 10_000;
 const MAX_KINDS = 1_000;
 
 /**
- * A group of similar failures: they violate the same property at the same kind of node, with messages that
- * differ only in names and numbers.
+ * A group of similar failures: they violate the same property at the same kind of node, with messages and
+ * causes that differ only in names and numbers.
  */
 export interface FailureKind {
   /** The text that identifies the group. */

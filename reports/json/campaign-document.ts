@@ -6,6 +6,8 @@ import type {
   RemarkKind,
   UnservedRuns,
 } from '../campaign/attention-tally.ts';
+import { acceptedField } from '../campaign/accepted-tally.ts';
+import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
 import { evidenceFields } from '../campaign/evidence.ts';
@@ -51,9 +53,11 @@ export interface CampaignDocument extends Partial<RunTotals> {
   /** The number of failures beyond the 10,000 that `failures` lists. Absent if there are none. */
   readonly moreFailures?: number;
   /**
-   * The failures grouped by property, kind of location and message pattern. Absent if there are no failures.
+   * The failures grouped by property, kind of location, message pattern and cause. Absent if there are no failures.
    */
   readonly distinct?: readonly DistinctDocument[];
+  /** The failures that the system accepts, and how many runs had them. Absent if it accepts none. */
+  readonly accepted?: AcceptedSummary;
   readonly measures: Readonly<Record<string, Measure>>;
   /** By measure: the seed of the first run that had its maximum. */
   readonly seedsOfMax?: Readonly<Record<string, Seed>>;
@@ -147,7 +151,7 @@ interface RefusalKindDocument {
 
 /** A group of similar failures, in a campaign's JSON output. */
 interface DistinctDocument {
-  /** The text that identifies the group. */
+  /** The text that identifies the group, which the option `accept` takes as `failure`. */
   readonly signature: string;
   readonly property: string;
   readonly failures: number;
@@ -202,6 +206,7 @@ export function campaignDocument(summary: CampaignSummary, requiresComplete = fa
     ...(summary.kinds.length === 0
       ? {}
       : { distinct: summary.kinds.map((kind) => distinctDocument(kind, summary.seeds.done)) }),
+    ...acceptedField(summary.accepted),
     measures: summary.measures,
     ...(Object.keys(summary.seedsOfMax).length > 0 && { seedsOfMax: summary.seedsOfMax }),
     ...(summary.page === undefined ? {} : { page: summary.page }),

@@ -1,7 +1,8 @@
 import type { Attempts, Finding, Measure, PropertyKind, PropertyResult, Violation } from '../../sim/index.ts';
+import { acceptedField, acceptedOf } from '../campaign/accepted-tally.ts';
+import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import { evidenceFields, evidenceOf } from '../campaign/evidence.ts';
 import type { ProgramEvidence } from '../campaign/evidence.ts';
-import { nothingTested } from '../campaign/nothing-tested.ts';
 import type { ChecklistRow } from '../checklist/checklist.ts';
 import { runChecklist } from '../checklist/run-checklist.ts';
 import type { KeptTest, ShrunkReport } from '../run/shrunk-report.ts';
@@ -12,7 +13,7 @@ import { outageDocument, serviceDocument } from './service-document.ts';
 import type { OutageDocument, ServiceDocument } from './service-document.ts';
 import { totalsFields, totalsOf } from '../campaign/run-totals.ts';
 import type { RunTotals } from '../campaign/run-totals.ts';
-import { runVerdict } from '../verdict/run-verdict.ts';
+import { runVerdict, untestedReasons } from '../verdict/run-verdict.ts';
 import { resultOf } from '../verdict/verdict.ts';
 import type { Outcome } from '../verdict/verdict.ts';
 import { undecidedField } from '../verdict/verdict-texts.ts';
@@ -46,6 +47,8 @@ export interface RunDocument extends Partial<RunTotals> {
   readonly properties: readonly PropertyDocument[];
   readonly measures: Readonly<Record<string, Measure>>;
   readonly violation?: ViolationDocument;
+  /** The failures that the system accepts, and whether the run had them. Absent if it accepts none. */
+  readonly accepted?: AcceptedSummary;
   readonly plan: PlanDocument;
   /** The availability and latency that clients observed. Absent if they made no requests. */
   readonly service?: ServiceDocument;
@@ -172,6 +175,7 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
     }),
     measures: result.measures,
     ...(result.violation === null ? {} : { violation: violationDocument(result.violation) }),
+    ...acceptedField(acceptedOf(result, report.seed)),
     plan: planDocument(report.plan.faults.length, report.plan.skipped?.length ?? 0, report.shrunk),
     ...totalsFields(totalsOf(report)),
     ...own?.findings,
@@ -190,7 +194,7 @@ export function runDocument(report: RunReport, requiresComplete = false): RunDoc
 
 function attemptFields(report: RunReport): Pick<RunDocument, 'vacuous' | 'attempts' | 'programs'> {
   const evidence = evidenceOf(report);
-  const vacuous = runVerdict(report).outcome === 'vacuous' ? nothingTested(evidence) : [];
+  const vacuous = untestedReasons(report);
   return { ...(vacuous.length === 0 ? {} : { vacuous }), ...evidenceFields(evidence) };
 }
 

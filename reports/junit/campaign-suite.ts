@@ -8,6 +8,8 @@ import { campaignReport, campaignVerdictLine } from '../terminal/campaign-report
 import { facts } from '../terminal/columns.ts';
 import { plainPaint } from '../terminal/paint.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
+import { acceptEntry } from '../text/accepted-texts.ts';
+import { ACCEPTED_OUTCOME, acceptedCases, hasAcceptedFailure } from './accepted-cases.ts';
 import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
@@ -49,6 +51,7 @@ export function campaignSuite(summary: CampaignSummary, rerun: Rerun, requiresCo
       ...[...new Set(others)].map((id): JunitCase => {
         return { name: id, realMs: 0, outcome: violationOutcome(id, summary, rerun) };
       }),
+      ...acceptedCases(summary.accepted),
     ],
     output: campaignReport(summary, rerun, plainPaint).join('\n'),
   };
@@ -72,12 +75,13 @@ function completedCase(summary: CampaignSummary, requiresComplete: boolean): Jun
 }
 
 function outcomeOf(
-  { id, status, kind, required, undecidedRuns }: CampaignProperty,
+  { id, status, kind, required, undecidedRuns, excused }: CampaignProperty,
   summary: CampaignSummary,
   rerun: Rerun,
 ): JunitOutcome {
   if (status !== 'violated' && undecidedRuns !== undefined)
     return { kind: 'skipped', why: `is undecided in ${formatCount(undecidedRuns, 'run')}` };
+  if (status !== 'violated' && hasAcceptedFailure(excused)) return ACCEPTED_OUTCOME;
   switch (status) {
     case 'held':
       return { kind: 'held' };
@@ -139,6 +143,7 @@ function kindLines(kind: FailureKind, summary: CampaignSummary, rerun: Rerun): s
     `Seed ${shown.seed}`,
     ...violationFacts(shown.violation),
     ...commands(shown, rerun),
+    ...(summary.accepted === null ? [] : [`  ${acceptEntry(kind.signature)}`]),
     ...(shown.shrunk === undefined ? [] : ['', ...shrunkFacts(shown.shrunk)]),
     ...(others.length === 0
       ? []

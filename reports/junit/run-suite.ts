@@ -6,6 +6,8 @@ import { runDirectory } from '../seed.ts';
 import { failureReport } from '../terminal/failure-report.ts';
 import { plainPaint } from '../terminal/paint.ts';
 import { runReport, verdictLine } from '../terminal/run-tables.ts';
+import { acceptedOf } from '../campaign/accepted-tally.ts';
+import { ACCEPTED_OUTCOME, acceptedCases, hasAcceptedFailure } from './accepted-cases.ts';
 import { shrunkFacts, violationFacts } from './failure-facts.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from './junit-suite.ts';
 import { COMPLETED } from './junit-suite.ts';
@@ -60,6 +62,7 @@ export function runSuite(
       ...(violation === null || known
         ? []
         : [{ name: violation.property, realMs: 0, outcome: violationOutcome(report, context) }]),
+      ...acceptedCases(acceptedOf(result)),
     ],
     output: (violation === null ? runReport(report, plainPaint) : [verdictLine(report, plainPaint)]).join(
       '\n',
@@ -68,11 +71,12 @@ export function runSuite(
 }
 
 function outcomeOf(
-  { status, kind, undecided }: PropertyResult,
+  { status, kind, undecided, excused }: PropertyResult,
   report: RunReport,
   context: FailureContext | null,
 ): JunitOutcome {
   if (undecided !== undefined) return { kind: 'skipped', why: `is undecided, ${undecided}` };
+  if (status !== 'violated' && hasAcceptedFailure(excused)) return ACCEPTED_OUTCOME;
   switch (status) {
     case 'held':
       return { kind: 'held' };

@@ -20,6 +20,8 @@ export interface RecheckReport extends RecordedFailure {
   readonly runs: number;
   /** How many of them exercised and decided the property. The others are no evidence of a fix. */
   readonly decided: number;
+  /** How many runs of all series had an accepted failure of the property, which may be the recorded one. Absent if none had. */
+  readonly accepted?: number;
   /** Whether the last run violated the property again. */
   readonly reproduced: boolean;
   /** The property that the last run violated instead, such as `no-crash`. */

@@ -17,6 +17,7 @@ import { shrunkLine } from './shrunk-tables.ts';
 import { formatSpeed } from './speed.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { scenarioTitle } from '../text/scenario-title.ts';
+import { formatAbsent, formatAccepted, formatAcceptedRuns } from '../text/accepted-texts.ts';
 import { inlineText } from '../text/inline-text.ts';
 import { campaignVerdict } from '../verdict/campaign-verdict.ts';
 import { formatUndecided, outcomeLabel } from '../verdict/verdict-texts.ts';
@@ -40,6 +41,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...untilCoveredLines(summary, paint),
     ...vacuousTables(summary),
     ...undecidedTable(summary),
+    ...acceptedTable(summary),
     ...failureLists(summary, rerun, paint),
     ...requestTable(summary.evidence, paint),
     ...measureTable(summary.measures, paint, summary.seedsOfMax),
@@ -74,6 +76,11 @@ function undecidedTable(summary: CampaignSummary): string[] {
   return texts.length === 0 ? [] : ['', 'Undecided:', ...texts.map((text) => `  ${inlineText(text)}`)];
 }
 
+function acceptedTable(summary: CampaignSummary): string[] {
+  const texts = [...formatAccepted(summary.accepted), ...formatAbsent(summary)];
+  return texts.length === 0 ? [] : ['', 'Accepted:', ...texts.map((text) => `  ${inlineText(text)}`)];
+}
+
 /** Reports the scenario's faults and requests that had to be skipped. */
 function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
   if (items === 0) return [];
@@ -86,7 +93,9 @@ function skippedLines({ skipped: { items, runs } }: CampaignSummary): string[] {
 export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): string {
   const { seeds, failed, virtualMs } = summary;
   const scenario = scenarioTitle(summary);
-  const failures = failed === 0 ? 'no failure' : formatCount(failed, 'failure');
+  const acceptedRuns = formatAcceptedRuns(summary.accepted);
+  const none = acceptedRuns === '' ? 'no failure' : 'no new failure';
+  const failures = (failed === 0 ? none : formatCount(failed, 'failure')) + acceptedRuns;
   const seen = summary.untilCovered ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;
   const label = paint.bold(verdictLabel(summary, paint));

@@ -26,6 +26,7 @@ import { count, formatCount, duration } from '../../sim/format/text/number-forma
 import { keepLines, robustnessLines, shrunkLine } from './shrunk-tables.ts';
 import {
   SUMMARY_WIDTH,
+  acceptedLines,
   injectedLines,
   listLines,
   missedLines,
@@ -33,6 +34,7 @@ import {
   timeLines,
   vacuousLines,
 } from './summary-facts.ts';
+import { acceptEntry, formatAbsent, formatAccepted, formatAcceptedRuns } from '../text/accepted-texts.ts';
 import { violationTexts } from '../text/violation-texts.ts';
 import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
@@ -103,7 +105,7 @@ export function gateSummary(
 ): string[] {
   const total = (numbers: readonly number[]): number => numbers.reduce((sum, each) => sum + each, 0);
   const figures = [
-    formatCount(summary.seeds.done, 'run'),
+    formatCount(summary.seeds.done, 'run') + formatAcceptedRuns(summary.accepted),
     formatCount(total(Object.values(summary.injected?.faults ?? {})), 'fault'),
     formatCount(total(summary.properties.filter(isOwnCheck).map(({ exercised }) => exercised)), 'check'),
   ];
@@ -116,6 +118,7 @@ export function gateSummary(
     ...summaryFacts(
       [
         ['undecided', undecidedLines(verdict)],
+        ['accepted', acceptedLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['coverage', missedGoalLines(summary)],
         ['vacuous', vacuousLines(summary.vacuous)],
         ['warnings', warnings],
@@ -152,6 +155,7 @@ function summaryWith(
     ...summaryFacts(
       [
         ['undecided', undecidedLines(campaignVerdict(summary))],
+        ['accepted', acceptedLines([...formatAccepted(summary.accepted), ...formatAbsent(summary)])],
         ['warning', campaignAttentionLines({ refused: [], nonMembers: [], remarks: openEnds })],
       ],
       paint.dim,
@@ -248,10 +252,10 @@ function hardlyExercised({ properties, seeds: { done } }: CampaignSummary): stri
 }
 
 /**
- * Formats each kind of failure with its count, its seeds, its clearest message and its shrunk run. `detailed`
+ * Formats each kind of failure with its count, its seeds, its clearest message, its shrunk run and the entry that accepts it. `detailed`
  * is the failure whose steps and files are shown first.
  */
-function failedLines({ kinds, failures }: CampaignSummary, detailed?: CampaignFailure): string[] {
+function failedLines({ kinds, failures, accepted }: CampaignSummary, detailed?: CampaignFailure): string[] {
   const shown = kinds.slice(0, MAX_KINDS).flatMap(({ signature, property, failures: times }) => {
     const alike = failures.filter(({ violation }) => signatureOf(violation) === signature);
     const seeds = alike.slice(0, MAX_SEEDS).map(({ seed }) => String(seed));
@@ -264,6 +268,7 @@ function failedLines({ kinds, failures }: CampaignSummary, detailed?: CampaignFa
       ),
       ...(clearest === undefined ? [] : messageLines(clearest)),
       ...alike.flatMap((failure) => shrunkLines(failure, failure !== detailed)),
+      ...(accepted === null ? [] : [`  ${acceptEntry(signature)}`]),
     ];
   });
   const more = kinds.length - MAX_KINDS;

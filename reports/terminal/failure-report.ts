@@ -1,9 +1,11 @@
+import { signatureOf } from '../../sim/index.ts';
 import type { Violation } from '../../sim/index.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { DescribedEvent } from '../failure/described-event.ts';
 import type { FinalNodeState } from '../run/final-node-state.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { replayCommand, seedText } from '../seed.ts';
+import { acceptEntry } from '../text/accepted-texts.ts';
 import { formatSkipped } from '../text/skipped.ts';
 import { attentionReport } from './attention-report.ts';
 import { chainLines } from './chain-lines.ts';
@@ -145,7 +147,7 @@ function faultTable({ faults, faultCount }: FailureContext, paint: Paint): strin
   return ['', paint.bold(title), ...columns(layout, rows, paint.bold)];
 }
 
-function fileLines({ files, replay, rerun, mutant }: RunReport, paint: Paint): string[] {
+function fileLines({ result, files, replay, rerun, mutant }: RunReport, paint: Paint): string[] {
   const rows: Fact[] = [];
   if (files.trace !== undefined) {
     rows.push(['replay it', replay ?? replayCommand(files.trace, mutant)]);
@@ -153,5 +155,7 @@ function fileLines({ files, replay, rerun, mutant }: RunReport, paint: Paint): s
   if (rerun !== null) rows.push(['run it again', rerun]);
   if (files.trace !== undefined) rows.push(['trace', files.trace]);
   if (files.report !== undefined) rows.push(['report', files.report]);
+  if (result.violation !== null && result.accepted !== undefined)
+    rows.push(['set it aside', acceptEntry(signatureOf(result.violation))]);
   return facts(rows, paint.dim, 'copied');
 }

@@ -39,6 +39,8 @@ export function recheckLines(report: RecheckReport): string[] {
 
 function resultOf(report: RecheckReport): string {
   const { property, runs, failedIn, otherProperty } = report;
+  if (failedIn === undefined && report.accepted !== undefined)
+    return `The run passes, but ${formatCount(report.accepted, 'similar run')} had an accepted failure of ${property}.`;
   if (failedIn === undefined) return passedResult(report);
   const run = {
     nearby: `nearby run ${runs}`,
@@ -88,8 +90,8 @@ function passedResult({ property, runs, decided, before, origin }: RecheckReport
 }
 
 /** A command is never wrapped, so that it can be copied. */
-function newSeedsLines({ failedIn, runs, newSeeds }: RecheckReport): string[] {
-  if (failedIn !== undefined || runs === 0) return [];
+function newSeedsLines({ failedIn, runs, newSeeds, accepted }: RecheckReport): string[] {
+  if (failedIn !== undefined || runs === 0 || accepted !== undefined) return [];
   const caution = 'That does not prove a fix.';
   if (newSeeds === undefined) return [`${caution} Run new seeds of the campaign that found the bug.`];
   const advice = `With a probability of 95 %, these new seeds would find a bug that fails 1 in ${formatCount(newSeeds.oneIn, 'seed')}:`;

@@ -1,5 +1,7 @@
+import { acceptedOf } from '../campaign/accepted-tally.ts';
+import { formatAccepted } from '../text/accepted-texts.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
-import { withoutRepeatedRemarks, nothingTested } from '../campaign/nothing-tested.ts';
+import { withoutRepeatedRemarks } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { runChecklist, runInjected } from '../checklist/run-checklist.ts';
 import { responseLines } from './response-lines.ts';
@@ -13,6 +15,7 @@ import { count, duration } from '../../sim/format/text/number-format.ts';
 import { passedLine } from './run-tables.ts';
 import {
   SUMMARY_WIDTH,
+  acceptedLines,
   injectedLines,
   listLines,
   summaryFacts,
@@ -23,7 +26,7 @@ import { splitOpenEnds, undecidedLines } from './open-ends.ts';
 import { totalsOf } from '../campaign/run-totals.ts';
 import { formatExpectedService, formatExpectedServiceBriefly } from '../text/expected-service.ts';
 import { formatActivity, formatDurations, withRequestsCombined } from '../text/totals.ts';
-import { runVerdict } from '../verdict/run-verdict.ts';
+import { runVerdict, untestedReasons } from '../verdict/run-verdict.ts';
 import { formatUnexercised, withoutClaimed } from '../verdict/verdict-texts.ts';
 
 /** The target length of a summary in lines. Findings get the lines that the other parts leave. */
@@ -59,7 +62,8 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     has('service') ? formatExpectedService : formatExpectedServiceBriefly,
   );
   const verdict = runVerdict(report);
-  const vacuous = verdict.outcome === 'vacuous' ? nothingTested(evidence) : [];
+  const accepted = acceptedOf(result);
+  const vacuous = untestedReasons(report);
   const injected = runInjected(report);
   const { activity } = totalsOf(report);
   const happened = formatActivity(has('request kinds') ? activity : withRequestsCombined(activity));
@@ -69,6 +73,7 @@ function summaryWith(report: RunReport, paint: Paint, has: (detail: Detail) => b
     ...summaryFacts(
       [
         ['undecided', undecidedLines(verdict)],
+        ['accepted', acceptedLines(formatAccepted(accepted))],
         ['warning', findingLines(openEnds)],
       ],
       paint.dim,

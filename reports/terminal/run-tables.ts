@@ -1,5 +1,6 @@
 import { seedText } from '../seed.ts';
 import type { PropertyKind, PropertyResult } from '../../sim/index.ts';
+import { acceptedOf } from '../campaign/accepted-tally.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
 import type { RunReport } from '../run/run-report.ts';
@@ -37,7 +38,8 @@ export function passedLine(report: RunReport, paint: Paint): string {
   const { seed, nodes, clientNodes = 0, nodeNoun = 'node', clients, result } = report;
   const { initialMembers = nodes - clientNodes } = report;
   const spares = nodes - clientNodes - initialMembers;
-  const length = `${duration(result.virtualMicros / 1000)} of virtual time`;
+  const accepted = (acceptedOf(result)?.runs ?? 0) > 0 ? ', with an accepted failure' : '';
+  const length = `${duration(result.virtualMicros / 1000)} of virtual time${accepted}`;
   const label = outcomeLabel(runVerdict(report).outcome, paint);
   const lineWith = (...others: string[]): string => {
     const size = [

@@ -1,5 +1,6 @@
 import { formatInjected, formatPhases } from '../checklist/injected.ts';
 import type { Injected } from '../checklist/injected.ts';
+import { inlineText } from '../text/inline-text.ts';
 import type { Ink } from './paint.ts';
 import { TERMINAL_WIDTH, wrapAtCommas, wrapHanging, wrapToLines } from './columns.ts';
 
@@ -40,6 +41,11 @@ export function timeLines(injected: Injected | null): string[] {
 /** Wraps a list with commas for a summary. Null gives no lines. */
 export function listLines(list: string | null): string[] {
   return list === null ? [] : wrapAtCommas(list, SUMMARY_WIDTH);
+}
+
+/** Formats the descriptions of accepted failures, for a summary. */
+export function acceptedLines(texts: readonly string[]): string[] {
+  return texts.flatMap((text) => wrapHanging(inlineText(text), SUMMARY_WIDTH));
 }
 
 /** Formats the reasons why nothing was tested, for a summary. */

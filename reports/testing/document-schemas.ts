@@ -32,6 +32,13 @@ const violation = z.strictObject({
   versions: z.record(z.string(), z.enum(['old', 'next', 'unmigrated', 'migrating', 'migrated'])).optional(),
   clues: z.array(z.strictObject({ label: z.string(), lines: z.array(z.string()) })).optional(),
 });
+const accepted = z.strictObject({
+  runs: count,
+  endedRuns: count,
+  failures: z.array(
+    z.strictObject({ failure: z.string(), reason: z.string(), runs: count, firstSeed: seed.optional() }),
+  ),
+});
 const plan = z.strictObject({ faults: count, shrunkFaults: count.optional(), skipped: count.optional() });
 const files = z.strictObject({
   trace: z.string().optional(),
@@ -302,6 +309,7 @@ export const runDocumentSchema = z.strictObject({
     })
     .optional(),
   outage: outage.optional(),
+  accepted: accepted.optional(),
   remarks: z
     .array(
       z.strictObject({
@@ -354,6 +362,7 @@ export const campaignDocumentSchema = z.strictObject({
     z.strictObject({ seed, violation, events: count, plan, shrunk: shrunk.optional(), files }),
   ),
   moreFailures: count.optional(),
+  accepted: accepted.optional(),
   distinct: z
     .array(
       z.strictObject({

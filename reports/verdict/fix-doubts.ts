@@ -18,6 +18,11 @@ export function fixDoubts(report: RecheckReport): readonly ObligationResult[] {
   ];
   const decided = report.decided + (origin?.decided ?? 0);
   if (failedIn !== undefined) return [];
+  if (report.accepted !== undefined)
+    return because(
+      `an accepted failure of ${property} still occurs`,
+      'To check its fix, remove it from accept.',
+    );
   if (runs === 0) return because('its check is turned off', 'Omit --nearby 0, or nearbyRuns: 0 in a gate.');
   if (obstacle !== undefined) return because(`the run that it was shrunk from cannot be made: ${obstacle}`);
   if (origin?.isServing === false) return because('the original requests are no longer served');

@@ -1,4 +1,5 @@
 import type { RunResult } from '../../sim/index.ts';
+import { acceptedOf, onlyAccepted } from '../campaign/accepted-tally.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import type { RunEvidence } from '../campaign/evidence.ts';
 import { nothingTested } from '../campaign/nothing-tested.ts';
@@ -10,7 +11,7 @@ import type { Verdict } from './verdict.ts';
 
 /** What the verdict of a single run depends on. */
 export interface JudgedRun extends RunEvidence {
-  readonly result: Pick<RunResult, 'properties' | 'violation' | 'neverStarted'>;
+  readonly result: Pick<RunResult, 'properties' | 'violation' | 'neverStarted' | 'accepted'>;
   readonly required?: readonly string[];
   readonly recheck?: RecheckReport;
 }
@@ -30,6 +31,7 @@ export function runVerdict(run: JudgedRun): Verdict {
     vacuous: [
       ...nothingTested(evidence),
       ...(neverStarted === undefined ? [] : [`${neverStarted} never started`]),
+      ...onlyAccepted(acceptedOf(result), properties),
     ],
     evidence,
     attention: { remarks: findings },
@@ -37,4 +39,10 @@ export function runVerdict(run: JudgedRun): Verdict {
     isSingleRun: neverStarted === undefined,
   };
   return campaignVerdict(withFixCheck(campaign, recheck));
+}
+
+/** Returns the sentences that explain why a run has tested nothing. They are empty unless it is vacuous. */
+export function untestedReasons(run: JudgedRun): readonly string[] {
+  if (runVerdict(run).outcome !== 'vacuous') return [];
+  return [...nothingTested(evidenceOf(run)), ...onlyAccepted(acceptedOf(run.result), run.result.properties)];
 }

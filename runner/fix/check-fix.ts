@@ -4,6 +4,7 @@ import { campaignCommand } from '../../reports/rerun.ts';
 import type { RecheckReport } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import type { WorldCounts } from '../../sim/index.ts';
+import { acceptedProperty } from '../../sim/property/accepted-failure.ts';
 import type { NearbyOption } from '../backend/run-request.ts';
 import type {
   OpenScenario,
@@ -84,6 +85,8 @@ interface SeriesResult {
   runs: number;
   events: number;
   decided: number;
+  /** The number of runs with an accepted failure of the property. */
+  accepted: number;
   /** The counts of each run that the system has accepted. */
   readonly counts: WorldCounts[];
   last?: PreparedRun;
@@ -127,6 +130,7 @@ export async function checkFix<Runs extends AnyRuns>(
       runs: 0,
       events: 0,
       decided: 0,
+      accepted: 0,
       counts: [],
       nodes: 0,
       hasTested: false,
@@ -144,8 +148,15 @@ export async function checkFix<Runs extends AnyRuns>(
     }
   }
   const newSeeds = usable?.foundBy && { newSeeds: newSeedsAfter(usable.foundBy) };
+  const accepted = Object.values(results).reduce((sum, each) => sum + each.accepted, 0);
   return {
-    report: { ...recorded, ...countsOf(results, origin), ...newSeeds, reproduced: false },
+    report: {
+      ...recorded,
+      ...countsOf(results, origin),
+      ...newSeeds,
+      ...(accepted > 0 && { accepted }),
+      reproduced: false,
+    },
     failing: null,
   };
 }
@@ -216,6 +227,8 @@ async function addRun(
     soFar.events += events;
     soFar.counts.push(counts);
     soFar.nodes = Math.max(soFar.nodes, soFar.last.nodes);
+    if (outcome.result.accepted?.some((each) => each.first && acceptedProperty(each) === property))
+      soFar.accepted += 1;
     if (decides(outcome, property)) soFar.decided += 1;
     soFar.hasTested ||= nothingTested(evidenceOf(outcome)).length === 0;
     return violation?.property;

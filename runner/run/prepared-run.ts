@@ -145,6 +145,7 @@ async function violatedSubsystem<T extends ProcessTypes>(
 
 function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDigest }: Host): TraceHeader {
   const { scenario, seed, plan, configuration } = run;
+  const { accept = [] } = run.spec();
   return {
     schema: TRACE_SCHEMA,
     lockstep: version,
@@ -157,5 +158,6 @@ function headerOf<T extends ProcessTypes>(run: SystemRun<T>, { version, codeDige
     ...(run.nearby && { nearby: run.nearby }),
     ...(run.origin !== undefined && { origin: run.origin }),
     ...(run.obligations && { obligations: run.obligations }),
+    ...(accept.length > 0 && { accept }),
   };
 }

@@ -11,6 +11,7 @@ import {
 } from '../../sim/index.ts';
 import { SKIPPED_STEPS, UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import type {
+  AcceptedFailure,
   AnyForm,
   ChosenInput,
   FailureRate,
@@ -63,6 +64,8 @@ export interface RunRecipe extends ChosenInput<SystemInput> {
   readonly nearby?: FailureRate;
   /** The encoded run that this one was shrunk from, for the header of its trace. */
   readonly origin?: string | undefined;
+  /** The failures that a recorded run accepted, which replace the system's. */
+  readonly accept?: readonly AcceptedFailure[];
   /** What the run must show. Default: nothing. */
   readonly obligations?: Obligations;
   /** The properties to check. */
@@ -103,7 +106,11 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
   };
   const experiments = experimentsOf(loaded, recipe);
   const code = {
-    spec: () => withSelection(withRuledOut(system.build(input, true), recipe.ruledOut), recipe.selected),
+    spec: () =>
+      withSelection(
+        withAccept(withRuledOut(system.build(input, true), recipe.ruledOut), recipe.accept),
+        recipe.selected,
+      ),
     sources: () => sourceMapper(loaded.stackOf, host.directory),
   };
   if (loaded.isShipped === true) {
@@ -247,10 +254,11 @@ export function specOf(
     selected,
     measuresToEnd,
     ruledOut,
-  }: ChosenInput<SystemInput> & Pick<RunRecipe, 'measuresToEnd' | 'ruledOut'>,
+    accept,
+  }: ChosenInput<SystemInput> & Pick<RunRecipe, 'measuresToEnd' | 'ruledOut' | 'accept'>,
   quick = true,
 ): RunSpec<ProcessTypes> {
-  const plain = withRuledOut(system.build(input, true), ruledOut);
+  const plain = withAccept(withRuledOut(system.build(input, true), ruledOut), accept);
   const built = measuresToEnd ? { ...plain, families: plain.families.map(withMeasuresCheckedAtEnd) } : plain;
   const spec = probes === undefined ? built : withMeasuredSteps(built, probes);
   const own =
@@ -258,6 +266,10 @@ export function specOf(
       ? spec
       : withStoppableSteps(withErrorLocations(quick ? spec : strictRun(spec), stackOf), locateLoop);
   return withSelection(own, selected);
+}
+
+function withAccept(spec: RunSpec<ProcessTypes>, accept: RunRecipe['accept']): RunSpec<ProcessTypes> {
+  return accept === undefined || spec.accept === undefined ? spec : { ...spec, accept };
 }
 
 function withSelection(spec: RunSpec<ProcessTypes>, selected: RunRecipe['selected']): RunSpec<ProcessTypes> {

@@ -39,6 +39,7 @@ export function openSystemTrace(
     ...substituteOf(header),
     ...chosen,
     properties,
+    accept: header.accept ?? [],
     obligations: obligationsIn(trace, properties),
   };
   const stored = failureIn(trace, loaded, recipe, host);
@@ -50,7 +51,7 @@ export function openSystemTrace(
     async replay(yieldNow, beforeEvent) {
       const observer = observerOf(loaded, chosen.input, true, recipe);
       const { watches: watch } = observer;
-      const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, chosen), watch });
+      const spec = (): ReturnType<typeof specOf> => ({ ...specOf(loaded, recipe), watch });
       const outcome = await withUserErrors(loaded, () =>
         replayAgainstTrace(trace, spec, yieldNow, beforeEvent),
       );

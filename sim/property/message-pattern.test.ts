@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { signatureOf } from '../shrink/signature.ts';
+import { signatureOf } from './signature.ts';
 import { patternOf, patternOfError } from './message-pattern.ts';
 
 const kindOf = (message: string, invariant: () => unknown, data: unknown): string =>

@@ -254,8 +254,8 @@ export interface ViolationDetail {
   readonly expected: string;
   readonly seen: string;
   /**
-   * The cause, if several can produce the same message. Shrinking keeps only runs with the same cause, ignoring numbers
-   * and which node of a kind it names.
+   * The cause, if several can produce the same message. Failures with different causes are different kinds, and shrinking
+   * keeps the cause. Both ignore numbers, and which node of a kind it names.
    */
   readonly cause?: string;
   /**
@@ -282,7 +282,7 @@ export interface ViolationDetail {
   readonly clues?: readonly Clue[];
   /**
    * Computes further details of the violation that are expensive to find. It is called only for a run's first
-   * violation, which is the one that is reported.
+   * violation, which is the one that is reported, and for the first of each kind that is accepted.
    */
   readonly more?: () => Pick<ViolationDetail, 'remedy' | 'pattern' | 'evidence'>;
   /**

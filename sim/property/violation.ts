@@ -22,6 +22,8 @@ export interface Violation {
   readonly remedy?: string;
   /** The message without this run's names and values. Violations with the same pattern count as one failure. */
   readonly pattern?: string;
+  /** What `signatureOf` returns. Absent if that follows from the property, the node, the message and the pattern alone. */
+  readonly signature?: string;
   /** Number of the event after which it was detected. */
   readonly event: number;
   /**

@@ -1,6 +1,6 @@
 import type { ProcessTypes } from '../process/process.ts';
 import type { RunSpec } from '../world/spec/run-spec.ts';
-import { signatureOf } from './signature.ts';
+import { signatureOf } from '../property/signature.ts';
 import type { Violation } from '../property/violation.ts';
 
 /**

@@ -27,6 +27,9 @@ import { deliveryOfRequests } from '../invariants/delivery.ts';
 import { completionOfDeployment } from '../invariants/deployment-steps.ts';
 import { withKnownHooks } from '../invariants/known-hooks.ts';
 import type { ProcessTypes } from '../process/process.ts';
+import { acceptedProperty, validateAcceptedProperties } from '../property/accepted-failure.ts';
+import type { AcceptedFailure } from '../property/accepted-failure.ts';
+import { SpecError } from '../world/spec/spec-check.ts';
 import { BUILT_IN } from '../property/built-in.ts';
 import { withHeadlines } from '../property/headline.ts';
 import type { PropertyFamily, PropertyInfo } from '../property/property.ts';
@@ -35,7 +38,7 @@ import { streams } from '../random/streams.ts';
 import type { RunObserver } from '../results/system-run.ts';
 import { ANY_CLIENT } from '../service/client-waits.ts';
 import { objectiveFamily } from '../service/objective-family.ts';
-import { objectiveProperties } from '../service/objectives.ts';
+import { isObjectiveId, objectiveProperties } from '../service/objectives.ts';
 import { changeOf } from '../world/state/simulated-node.ts';
 import { DEFAULT_DURATION, DEFAULT_RECOVERY, normalize } from './definition/normal-definition.ts';
 import { headlineReferenceError } from './definition/check-headlines.ts';
@@ -369,10 +372,26 @@ export function defineSystem(
         families.push(objectiveFamily(inputObjectives, clientTerms ?? ANY_CLIENT, requests));
       }
       const observed = definition.findings !== undefined && { observe: () => observe(input) };
-      const spec = { ...input, system: system.systemFor(input), families, ...observed };
+      // The nodes and properties of other settings are unknown until a run has them.
+      if (definition.settings === undefined) expectAcceptedProperties(definition.accept, families);
+      // A search accepts nothing, so the order of events that it has found must fail too.
+      const accepted = input.order === undefined && { accept: definition.accept };
+      const spec = { ...input, system: system.systemFor(input), families, ...accepted, ...observed };
       return quick ? spec : strictly(spec);
     },
   };
+}
+
+/** @throws {SpecError} if an accepted failure names no property. A scenario or an option may add any objective. */
+function expectAcceptedProperties(
+  accept: readonly AcceptedFailure[],
+  families: readonly PropertyFamily<ProcessTypes>[],
+): void {
+  const error = validateAcceptedProperties(
+    accept.filter((each) => !isObjectiveId(acceptedProperty(each))),
+    [BUILT_IN, ...families.map(({ properties }) => properties)].flat().map(({ id }) => id),
+  );
+  if (error !== null) throw new SpecError('accept', error);
 }
 
 /**
@@ -382,7 +401,7 @@ export function defineSystem(
 function systemWithForm(
   parts: SystemWithForm<ProcessTypes, CommonScenario, SystemInput, unknown>,
 ): DefinedSystem {
-  const { form, scenarios, knownBugs, clientTerms } = parts;
+  const { form, scenarios, knownBugs, clientTerms, accept } = parts;
   const generate = (seed: number | string, chaos?: Micros): SystemInput =>
     form.inputOf(form.plainest, seed, { nodes: null, durationMicros: chaos ?? null });
   const everywhere = new Set(BUILT_IN.map(({ id }) => id));
@@ -401,7 +420,15 @@ function systemWithForm(
     build(input, quick = false) {
       const { seed, profile, plan, span } = input;
       const system = parts.nodes(input);
-      const spec = { seed, system, profile, plan, span, families: parts.properties(input) };
+      const spec = {
+        seed,
+        system,
+        profile,
+        plan,
+        span,
+        families: parts.properties(input),
+        ...(accept && { accept }),
+      };
       return quick ? spec : strictly(spec);
     },
     describe: (input) => ({

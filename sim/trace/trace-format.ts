@@ -1,6 +1,7 @@
 import type { FaultPlan } from '../plan/fault-plan.ts';
 import type { Measure } from '../property/measure.ts';
 import type { RunResult, TraceEvent } from '../world/spec/run-spec.ts';
+import type { AcceptedFailure } from '../property/accepted-failure.ts';
 import type { Violation } from '../property/violation.ts';
 import type { Obligations } from '../property/obligations.ts';
 
@@ -33,6 +34,8 @@ export interface TraceHeader {
   readonly origin?: string;
   /** What the run had to show, so that a replay gets the same verdict. Default: nothing. */
   readonly obligations?: Obligations;
+  /** The failures that the run accepted. A replay accepts these and no others. Default: none. */
+  readonly accept?: readonly AcceptedFailure[];
 }
 
 /** The last line of a trace: the outcome. */
@@ -78,7 +81,7 @@ export type TracedResult = Pick<RunResult, 'verdict' | 'events' | 'hash' | 'meas
 /** Builds the footer of a trace from a run's result. */
 export function footerOf(result: TracedResult, headerDigest: string): TraceFooter {
   const { verdict, events, hash, measures, violation } = result;
-  // Clues depend on who observes the run, and the subject only serves reports, so a replay compares neither.
-  const withoutClues = ({ clues: _, subject: __, ...found }: Violation): Violation => found;
+  // Clues depend on who observes the run, and subject and signature only serve reports, so a replay compares none.
+  const withoutClues = ({ clues: _, subject: __, signature: ___, ...found }: Violation): Violation => found;
   return { verdict, events, hash, measures, violation: violation && withoutClues(violation), headerDigest };
 }

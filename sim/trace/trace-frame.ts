@@ -4,6 +4,8 @@ import { isRecord } from './line-reader.ts';
 import type { LineReader } from './line-reader.ts';
 import { TRACE_SCHEMA } from './trace-format.ts';
 import type { FailureRate, TraceFooter, TraceHeader } from './trace-format.ts';
+import { validateAccept } from '../property/accepted-failure.ts';
+import type { AcceptedFailure } from '../property/accepted-failure.ts';
 import type { Violation } from '../property/violation.ts';
 import type { Obligations } from '../property/obligations.ts';
 
@@ -24,7 +26,9 @@ export function readHeader(line: LineReader): TraceHeader {
   }
   const plan = line.fields['plan'];
   if (!isPlan(plan)) line.fail('plan', 'an object with the lists "faults" and "requests"');
-  const { nearby, obligations } = line.fields;
+  const { nearby, obligations, accept } = line.fields;
+  if (accept !== undefined && validateAccept(accept) !== null)
+    line.fail('accept', 'a list of objects with "failure" and "reason"');
   if (obligations !== undefined && !areObligations(obligations))
     line.fail('obligations', 'an object with the list "required"');
   if (nearby !== undefined && !isRate(nearby)) line.fail('nearby', 'the counts "failures" and "runs"');
@@ -40,6 +44,7 @@ export function readHeader(line: LineReader): TraceHeader {
     ...(nearby !== undefined && { nearby }),
     ...(line.has('origin') && { origin: line.text('origin') }),
     ...(obligations !== undefined && { obligations }),
+    ...(accept !== undefined && { accept: accept as readonly AcceptedFailure[] }),
   };
 }
 

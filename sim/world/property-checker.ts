@@ -20,6 +20,12 @@ import type {
 import { WakeList } from '../property/wake-list.ts';
 import { RunawayError } from '../process/runaway-error.ts';
 import type { Violation } from '../property/violation.ts';
+import { acceptedProperty } from '../property/accepted-failure.ts';
+import type { AcceptedFailure, AcceptedResult } from '../property/accepted-failure.ts';
+import { failureSignature } from '../property/failure-signature.ts';
+import type { SignatureContext } from '../property/failure-signature.ts';
+import { signatureOf } from '../property/signature.ts';
+import { AcceptedFailures } from './accepted-failures.ts';
 import type { Probes } from './events/probes.ts';
 import { MeasureLog } from './measure-log.ts';
 import { PropertyTally } from './property-tally.ts';
@@ -42,9 +48,18 @@ export const RULED_OUT = defineExcuse({ effect: 'exempt', cause: 'with settings 
  */
 const WAKES_PER_INSTANT = 1_000_000;
 
+/** The parts of a run that a checker can do without. */
+interface CheckerOptions<T extends ProcessTypes> {
+  readonly probes?: Probes<T>;
+  /** See `RunSpec.accept`. */
+  readonly accept?: readonly AcceptedFailure[] | undefined;
+  /** See `System.instances`. */
+  readonly instances?: SignatureContext['instances'] | undefined;
+}
+
 /**
  * Runs the monitors of a run, and records its results: how often each property was exercised, the measures,
- * and the first violation.
+ * and the first violation that is not accepted.
  */
 export class PropertyChecker<T extends ProcessTypes> {
   readonly monitors: readonly Monitor<T>[];
@@ -55,6 +70,8 @@ export class PropertyChecker<T extends ProcessTypes> {
   private readonly unselected = new Map<string, PropertyTally>();
   private readonly measureLog: MeasureLog;
   private readonly wakes = new WakeList();
+  private readonly acceptedFailures: AcceptedFailures;
+  private readonly instances: SignatureContext['instances'];
   private found: Violation | null = null;
   private lastJump: ClockJump | null = null;
   /** See {@link Reporter.neverStarts}. */
@@ -71,8 +88,11 @@ export class PropertyChecker<T extends ProcessTypes> {
     selected: readonly string[] | undefined,
     view: WorldView<T>,
     watch: Watch<T> | readonly Watch<T>[] = [],
-    probes?: Probes<T>,
+    { probes, accept = [], instances = [] }: CheckerOptions<T> = {},
   ) {
+    // A run without properties, such as a calibration, must see each crash.
+    this.acceptedFailures = new AcceptedFailures(selected?.length === 0 ? [] : accept);
+    this.instances = instances;
     this.probes = probes;
     this.view = view;
     this.measureLog = new MeasureLog(view);
@@ -114,9 +134,14 @@ export class PropertyChecker<T extends ProcessTypes> {
     return this.found;
   }
 
+  /** See `RunResult.accepted`. */
+  get accepted(): readonly AcceptedResult[] {
+    return this.acceptedFailures.results.filter((each) => !this.unselected.has(acceptedProperty(each)));
+  }
+
   /** Whether a monitor has ended the run. */
   get endsRun(): boolean {
-    return this.found !== null || this.neverStarted !== null;
+    return this.found !== null || this.neverStarted !== null || this.acceptedFailures.endsRun;
   }
 
   /** Returns the time until which the monitors need the run to continue, which is at least `end`. */
@@ -148,7 +173,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     const message = error instanceof Error ? error.message : thrownText(error);
     const { places, remedy: hint, source, frames = [] } = error instanceof LocatedError ? error : {};
     const pattern = source === undefined ? undefined : patternOfError(message, source);
-    this.recordViolation(NO_CRASH.id, {
+    const detail = {
       node,
       message,
       expected: 'every step returns',
@@ -157,7 +182,9 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(pattern !== undefined && { pattern }),
       ...(frames.length > 0 && { clues: [{ label: STACK_CLUE, lines: frames }] }),
       ...(error instanceof RunawayError && error.detail),
-    });
+    };
+    // The place at which an endless step is stopped depends on the machine.
+    this.recordViolation(NO_CRASH.id, detail, error instanceof RunawayError ? undefined : places);
   }
 
   /** Reports a violation of `no-storm`. */
@@ -184,10 +211,10 @@ export class PropertyChecker<T extends ProcessTypes> {
   }
 
   /**
-   * Keeps the first violation of a selected property that no monitor excuses. The rest of the current event
-   * still runs, because the world reads `endsRun` only after it.
+   * Keeps the first violation of a selected property that no monitor excuses, and that is not accepted. The rest of the
+   * current event still runs, because the world reads `endsRun` only after it. `places` is the call chain of an error.
    */
-  private recordViolation(property: string, found: ViolationDetail): void {
+  private recordViolation(property: string, found: ViolationDetail, places?: string): void {
     if (this.found !== null || this.unselected.has(property)) return;
     const { lastJump } = this;
     if (lastJump !== null && !lastJump.checked.includes(property)) {
@@ -209,15 +236,19 @@ export class PropertyChecker<T extends ProcessTypes> {
       tally.hasDiscardedViolation = true;
       return;
     }
-    const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
-    const clues = [...tierClues(info), ...(found.clues ?? []), ...observed];
-    const { view } = this;
+    const { view, acceptedFailures } = this;
+    const outline = acceptedFailures.concerns(property) ? this.signatureOf(property, found, places) : null;
+    if (outline !== null && acceptedFailures.isRepeated(outline)) return;
     const detail = { ...found, ...found.more?.() };
+    const signature = this.signatureOf(property, detail, places);
+    if (outline !== null && this.accepts(tally, { signature, outline }, detail.message)) return;
+    const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
+    const clues = [...tierClues(info), ...acceptedFailures.clues(), ...(found.clues ?? []), ...observed];
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
       const version = view.version?.(node);
       return version === undefined ? [] : [[view.name(node), version] as const];
     });
-    this.found = {
+    const violation: Violation = {
       property: info.id,
       atMicros: view.now,
       node: detail.node === null ? null : view.name(detail.node),
@@ -237,6 +268,28 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(versions.length === 0 ? {} : { versions: Object.fromEntries(versions) }),
       ...(clues.length > 0 && { clues }),
     };
+    this.found = signatureOf(violation) === signature ? violation : { ...violation, signature };
+  }
+
+  private signatureOf(property: string, detail: ViolationDetail, places: string | undefined): string {
+    const node = detail.node === null ? null : this.view.name(detail.node);
+    return failureSignature({ ...detail, property, node }, { instances: this.instances, places });
+  }
+
+  /** Counts a violation if it is an accepted failure. The run then continues, so that it can show others. */
+  private accepts(
+    tally: PropertyTally,
+    { signature, outline }: { readonly signature: string; readonly outline: string },
+    message: string,
+  ): boolean {
+    // A step that has thrown leaves no state to continue from, and a storm would not end.
+    const endsRun = BUILT_IN.includes(tally.info);
+    const occurrence = { atMicros: this.view.now, message, ...(endsRun && { endsRun }) };
+    const outcome = this.acceptedFailures.record(signature, outline, occurrence);
+    if (outcome !== 'first') return outcome === 'later';
+    tally.acceptFailure();
+    if (endsRun) for (const each of this.tallies.values()) each.hasDiscardedViolation = true;
+    return true;
   }
 
   private tallyOf(property: string): PropertyTally {

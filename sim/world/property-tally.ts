@@ -1,3 +1,4 @@
+import { ACCEPTED_FAILURE } from '../property/accepted-failure.ts';
 import type { Excuse } from '../property/excuse.ts';
 import type { Counter, PropertyInfo } from '../property/property.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
@@ -8,6 +9,8 @@ export class PropertyTally implements Counter {
   exercised = 0;
   /** Whether a violation was discarded, so that the run says nothing about the property. */
   hasDiscardedViolation = false;
+  /** Whether one of its violations was an accepted failure. It is then not required to have held. */
+  private hasAcceptedFailure = false;
   /** See `Reporter.nothingToCheck`. */
   hadNothingToCheck = false;
   /** See `Reporter.couldNotFail`. */
@@ -36,6 +39,13 @@ export class PropertyTally implements Counter {
       };
   }
 
+  /** Counts a kind of failure that is accepted. */
+  acceptFailure(): void {
+    this.excuse(ACCEPTED_FAILURE);
+    this.hasAcceptedFailure = true;
+    this.hasDiscardedViolation = true;
+  }
+
   /** See `Reporter.undecided`. */
   leaveUndecided(reason: string): void {
     this.open ??= { undecided: reason };
@@ -57,7 +67,8 @@ export class PropertyTally implements Counter {
       kind,
       status,
       exercised,
-      ...(isIdle && (this.hadNothingToCheck || open !== null) && { isWaived: true }),
+      ...(isIdle &&
+        (this.hadNothingToCheck || this.hasAcceptedFailure || open !== null) && { isWaived: true }),
       ...(isIdle && couldNotFail !== null && { isWaived: true, couldNotFail }),
       ...(isIdle && open),
       ...(isIdle && exemption !== null && { exemption }),

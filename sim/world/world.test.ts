@@ -140,6 +140,7 @@ describe('the result of a property', () => {
       others: [],
       ...detail,
       ...more,
+      ...('cause' in more && { signature: 'p | all | x c' }),
     });
   });
   const runaway = { expected: 'e', seen: 's', cause: 'c', remedy: 'r' };
@@ -150,7 +151,10 @@ describe('the result of a property', () => {
       new LocatedError('a.ts:1', new Error('no key x'), 'hint', "'no key ' + key"),
       { seen: 'it threw at a.ts:1', remedy: 'hint', pattern: 'no key any1' },
     ],
-    [new RunawayError('no key x', { ...runaway, clues: [] }), runaway],
+    [
+      new RunawayError('no key x', { ...runaway, clues: [] }),
+      { ...runaway, signature: 'no-crash | a | no key x c' },
+    ],
   ])('describes a thrown %s', (error, more) => {
     const { result } = runScripted({
       programs: {

@@ -198,7 +198,11 @@ export class World<T extends ProcessTypes> {
     const network = new Network<T>(world, profile.network);
     const view = new RunningWorldView<T>(world, network, order === undefined ? spec.span : null);
     this.probes = new Probes<T>(world);
-    const checker = new PropertyChecker<T>(spec.families, spec.properties, view, spec.watch, this.probes);
+    const checker = new PropertyChecker<T>(spec.families, spec.properties, view, spec.watch, {
+      probes: this.probes,
+      accept: spec.accept,
+      instances: spec.system.instances,
+    });
     for (const monitor of checker.monitors) hooks.attach(monitor);
     const lists = new EffectListPool<T>();
     const outbox = new RecordingOutbox<T>(lists.take(), names, recorder !== null);
@@ -334,6 +338,7 @@ export class World<T extends ProcessTypes> {
       properties: checker.results(),
       measures: checker.measures(),
       violation,
+      ...(this.spec.accept !== undefined && { accepted: checker.accepted }),
       counts: { ...counts, faults: Object.fromEntries([...faults].sort(([a], [b]) => (a < b ? -1 : 1))) },
       ...(this.stalled ? { stalled: true } : {}),
       ...(checker.neverStarted !== null && { neverStarted: checker.neverStarted }),

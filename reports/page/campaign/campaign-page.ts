@@ -13,6 +13,7 @@ import { CAMPAIGN_STYLE } from './campaign-style.ts';
 import { failureCards, seedGrid } from './failure-sections.ts';
 import { limitCharts } from './limit-charts.ts';
 import { coverageTable, measureTables, propertyTable, table } from './tables.ts';
+import { formatAbsent, formatAccepted } from '../../text/accepted-texts.ts';
 import { formatExpectedService } from '../../text/expected-service.ts';
 import { formatActivity, formatDurations, formatMissedFeatures } from '../../text/totals.ts';
 import { campaignVerdict } from '../../verdict/campaign-verdict.ts';
@@ -47,6 +48,7 @@ export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts)
     ...header(summary),
     ...checklist(summary),
     ...section('Failures', failureCards(summary, parts)),
+    ...section('Accepted failures', accepted(summary)),
     ...limitCharts(summary, parts.properties),
     ...section('What the runs did', counts(summary)),
     ...section('Seeds', seedGrid(summary, parts.linkTo)),
@@ -61,6 +63,12 @@ export function campaignPage(summary: CampaignSummary, parts: CampaignPageParts)
 
 function section(title: string, lines: readonly string[]): string[] {
   return lines.length === 0 ? [] : [`<section><h2>${escapeHtml(title)}</h2>`, ...lines, '</section>'];
+}
+
+function accepted(summary: CampaignSummary): string[] {
+  return [...formatAccepted(summary.accepted), ...formatAbsent(summary)].map(
+    (text) => `<p>${escapeHtml(text)}</p>`,
+  );
 }
 
 function counts(summary: CampaignSummary): string[] {

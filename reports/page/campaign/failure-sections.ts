@@ -7,6 +7,7 @@ import { crossOf } from '../../checklist/checklist.ts';
 import { runCommand } from '../../rerun.ts';
 import type { Rerun } from '../../rerun.ts';
 import { shrunkLine } from '../../terminal/shrunk-tables.ts';
+import { acceptEntry } from '../../text/accepted-texts.ts';
 import { violationTexts } from '../../text/violation-texts.ts';
 import { escapeHtml } from '../html.ts';
 
@@ -46,13 +47,14 @@ export function failureCards(
         : [`<p class="soft">${escapeHtml(`seed ${seed}, ${shrunkLine(shrunk)}`)}</p>`]),
       `<p class="links">${[...links, ...more].join(' ')}</p>`,
       `<code>${escapeHtml(runCommand(first.seed, rerun))}</code>`,
+      ...(summary.accepted === null ? [] : [`<p><code>${escapeHtml(acceptEntry(signature))}</code></p>`]),
       '</article>',
     ];
   });
 }
 
 /** One cell for each seed, in order, with a legend. */
-export function seedGrid({ seeds, failures, failed }: CampaignSummary, linkTo: LinkTo): string[] {
+export function seedGrid({ seeds, failures, failed, accepted }: CampaignSummary, linkTo: LinkTo): string[] {
   const bySeed = new Map(failures.map((failure) => [Number(failure.seed), failure]));
   const shown = Math.min(seeds.done, MAX_SEED_CELLS);
   if (shown === 0) return [];
@@ -68,7 +70,7 @@ export function seedGrid({ seeds, failures, failed }: CampaignSummary, linkTo: L
   });
   const legend = [
     `<span>${shown === seeds.done ? 'One cell per seed' : `One cell for each of the first ${count(shown)} seeds`}:</span>`,
-    `<span class="held">${count(seeds.done - failed)} without a violation</span>`,
+    `<span class="held">${count(seeds.done - failed)} without a ${(accepted?.runs ?? 0) > 0 ? 'new failure' : 'violation'}</span>`,
     ...(failed === 0 ? [] : [`<span class="violated">${count(failed)} failed</span>`]),
   ];
   return [`<p class="legend">${legend.join(' ')}</p>`, `<div class="seeds">${cells.join('')}</div>`];

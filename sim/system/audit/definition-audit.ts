@@ -32,6 +32,7 @@ const OBLIGATIONS: { readonly [K in keyof Required<SystemTemplate>]: OptionOblig
   defaultProperties: {
     noneBecause: 'Those that are checked are required, and the programs warn of the others.',
   },
+  accept: { noneBecause: 'Each run reports which of them it had, and a campaign names those that none had.' },
   consensus: (run) => allAudits([consensusAudit(run), run.system.cluster?.responseAudit() ?? auditOf([])]),
   headlines: ONLY_IN_REPORTS,
   requests: requestAudit,

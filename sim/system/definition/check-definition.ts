@@ -6,6 +6,7 @@ import { DISK_MODELS } from '../../process/disk-model.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import { validateProcessFunction } from '../../world/spec/pure-process.ts';
 import type { ReportFormatters } from '../../property/report-formatters.ts';
+import { validateAccept } from '../../property/accepted-failure.ts';
 import { BUILT_IN } from '../../property/built-in.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import { validateBounds, isCount } from '../../search/search-subject.ts';
@@ -36,6 +37,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   nodes: true,
   properties: true,
   defaultProperties: true,
+  accept: true,
   consensus: true,
   headlines: true,
   requests: true,
@@ -103,6 +105,7 @@ function validateOptions(definition: StatedDefinition): string | null {
     (settings === undefined ? null : validateSettings(settings, SCENARIO_KEYS)) ??
     (consensus === undefined ? null : validateConsensus(consensus)) ??
     (faults === 'none' ? null : validateFaults(faults ?? [])) ??
+    validateAccept(definition.accept ?? []) ??
     validateLimits(definition)
   );
 }

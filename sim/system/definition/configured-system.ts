@@ -110,6 +110,7 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
   const own = [...definition.properties, ...(checksDefaults ? defaults : [])];
   const properties = cluster === null ? own : cluster.withProperties(own);
   const deployment = definition.deployment.map((step) => [step].flat());
+  const instances = nodesWithSameCode(definition);
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
   return {
     nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
@@ -138,6 +139,7 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
       const system = {
         ...systemOf(nodes, digestOf, [...new Set([...messageKinds, ...triggerMessageKinds(input.plan)])]),
         ...(deployment.length > 0 && { deployment }),
+        instances,
         requests: requestBodies,
         ...(definition.isFaultless && { sparesMocks: true }),
         sources: () => sourcesOf(definition),
@@ -254,6 +256,18 @@ function systemOf(
       return node === undefined ? null : { node, body: fromPortable(toPortable(body)) };
     },
   };
+}
+
+/** Returns the groups of two or more nodes that run the same program, or a `step` with the same source. */
+function nodesWithSameCode({ nodes }: ResolvedDefinition): readonly (readonly string[])[] {
+  const groups = new Map<unknown, readonly string[]>();
+  for (const [name, given] of entriesAsWritten(nodes)) {
+    const { process, group = 'member' } = 'process' in given ? given : { process: given };
+    const code = isSettling(process) ? process.instanceOf : process.step.toString();
+    const key = code === undefined ? process : `${group} ${code}`;
+    groups.set(key, [...(groups.get(key) ?? []), name]);
+  }
+  return [...groups.values()].filter((names) => names.length > 1);
 }
 
 function instancesAmong(nodes: readonly NodeSpec<ProcessTypes>[]): readonly (readonly string[])[] {

@@ -79,6 +79,7 @@ export function normalize(stated: SystemParts<DeclaredSettings>): NormalDefiniti
     nodes: parts.nodes,
     properties: parts.properties ?? [],
     defaultProperties: parts.defaultProperties ?? 'auto',
+    accept: parts.accept ?? [],
     consensus: consensus && parseConsensus(consensus),
     headlines: parts.headlines ?? [],
     requests: parts.requests ?? {},

@@ -1,3 +1,4 @@
+import type { AcceptedFailure } from '../../property/accepted-failure.ts';
 import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import type { ProcessTypes } from '../../process/process.ts';
 import type { ClientTerms } from '../../service/client-waits.ts';
@@ -172,6 +173,8 @@ export interface SystemWithForm<T extends ProcessTypes, S extends CommonScenario
   readonly form: ScenarioForm<S, I, C>;
   nodes(input: I): System<T>;
   properties(input: I): readonly PropertyFamily<T>[];
+  /** Known failures that are counted, and do not fail a run. Default: none, and reports do not offer it. */
+  readonly accept?: readonly AcceptedFailure[];
   words?(input: I): ReportFormatters;
   /** Returns the number of clients that reports state. Default: the number of nodes that are not members. */
   clients?(input: I): number;

@@ -12,6 +12,7 @@ import type { DeploymentSteps } from '../../invariants/deployment-steps.ts';
 import type { DiskModel } from '../../process/disk-model.ts';
 import type { Disk, Process, ProcessTypes } from '../../process/process.ts';
 import type { ReportFormatters } from '../../property/report-formatters.ts';
+import type { AcceptedFailure } from '../../property/accepted-failure.ts';
 import type { Headline } from '../../property/headline.ts';
 import type { Monitor, PropertyFamily, PropertyInfo } from '../../property/property.ts';
 import type { WorldView } from '../../property/world-view.ts';
@@ -78,6 +79,8 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
    * are if the system has no property, invariant or objective. Otherwise, what these would find is only a warning.
    */
   readonly defaultProperties?: boolean | 'auto';
+  /** Known failures that are counted, and do not fail a run. The report of a failure has the entry. Default: none. */
+  readonly accept?: readonly AcceptedFailure[];
   /** Declares the members a consensus cluster. That adds its properties, and aims faults and requests by role. */
   readonly consensus?: Consensus;
   /** The properties that summaries lead with. Default: all of them, if they are few. */

@@ -6,6 +6,7 @@ import type { ReportFormatters } from '../../property/report-formatters.ts';
 import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
 import type { Violation } from '../../property/violation.ts';
+import type { AcceptedFailure, AcceptedResult } from '../../property/accepted-failure.ts';
 import type { ExcusedChecks } from '../../property/excuse.ts';
 import type { ObligationResult } from '../../property/obligations.ts';
 
@@ -23,6 +24,8 @@ export interface RunSpec<T extends ProcessTypes> {
   readonly families: readonly PropertyFamily<T>[];
   /** Ids of the properties to check. Default: all of `families`. */
   readonly properties?: readonly string[];
+  /** The known failures that are counted, and do not fail the run. Default: none. */
+  readonly accept?: readonly AcceptedFailure[];
   /** Factories of monitors that observe the run without checking it. Default: none. */
   readonly watch?: Watch<T> | readonly Watch<T>[];
   /** Receives every event as a flat record, in order. Default: no trace is built. */
@@ -65,7 +68,7 @@ export interface PropertyResult {
   readonly exemption?: string;
   /** Why none of its checks could have failed, if so. Its status is then `not-exercised`. */
   readonly couldNotFail?: string;
-  /** Set if it is not exercised although it was reached: it is undecided, or had nothing to inspect. */
+  /** Set if it is not exercised although it was reached: it is undecided, had nothing to inspect, or an accepted failure. */
   readonly isWaived?: true;
 }
 
@@ -98,6 +101,8 @@ export interface RunResult {
   readonly properties: readonly PropertyResult[];
   readonly measures: Readonly<Record<string, Measure>>;
   readonly violation: Violation | null;
+  /** What became of each entry of {@link RunSpec.accept}, unless its property is not selected. Absent without that field. */
+  readonly accepted?: readonly AcceptedResult[];
   readonly counts: WorldCounts;
   /** Set if the run ended early for lack of progress; see {@link RunSpan.stall}. */
   readonly stalled?: true;

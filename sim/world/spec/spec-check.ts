@@ -8,6 +8,7 @@ import { SESSION_PHASES } from '../../plan/fault-plan.ts';
 import type { Fault, LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
 import { DISK_MODELS } from '../../process/disk-model.ts';
 import type { ProcessTypes } from '../../process/process.ts';
+import { validateAccept } from '../../property/accepted-failure.ts';
 import type { RunSpec } from './run-spec.ts';
 import { isSettling } from './settling-process.ts';
 
@@ -33,6 +34,8 @@ const MAX_PPM = 100_000;
  */
 export function checkSpec<T extends ProcessTypes>(spec: RunSpec<T>): void {
   const { system, profile, span, plan } = spec;
+  const acceptError = validateAccept(spec.accept ?? []);
+  if (acceptError !== null) throw new SpecError('spec', acceptError);
   const names = new Set<string>();
   system.nodes.forEach(({ name }, at) => {
     if (names.has(name)) throw new SpecError(`system.nodes[${at}].name`, `two nodes are named "${name}"`);

@@ -119,6 +119,8 @@ export interface System<T extends ProcessTypes> {
   readonly states?: ReadonlyMap<string, StateDefinition<T>>;
   /** A fault that would exceed these limits is skipped. Default: no limits. */
   readonly faultModel?: FaultModel<T['State']>;
+  /** The groups of nodes that run the same code, which the signature of a failure does not tell apart. Default: none. */
+  readonly instances?: readonly (readonly string[])[];
   /** The symbols that stand for one node at a time, such as `@leader`. Default: none. */
   readonly roles?: readonly NodeRef[];
   /**

@@ -1,9 +1,9 @@
-import type { Violation } from '../property/violation.ts';
+import type { Violation } from './violation.ts';
 
 /**
  * Returns a signature that is equal for violations of the same kind. It consists of the property, the kind of
  * node (`ctrl` for `ctrl3`), and the words of the message without the names, numbers and lists that vary
- * between runs.
+ * between runs. The violation of a run has more about its cause in its field `signature`, which is then returned.
  */
 export function signatureOf({
   property,
@@ -11,11 +11,13 @@ export function signatureOf({
   message,
   evidence,
   pattern,
-}: Pick<Violation, 'property' | 'node' | 'message' | 'evidence' | 'pattern'>): string {
+  signature,
+}: Pick<Violation, 'property' | 'node' | 'message' | 'evidence' | 'pattern' | 'signature'>): string {
+  if (signature !== undefined) return signature;
   // With evidence or a pattern, the node is arbitrary: it is whichever client got the last response, or
   // whichever node the message names first.
   const kind = evidence === undefined && pattern === undefined ? kindOfNode(node) : 'all';
-  return [property, kind, normalizeMessage(pattern ?? message)].join(' | ');
+  return [property, kind, normalizeMessage(asText(pattern ?? message))].join(' | ');
 }
 
 /**
@@ -28,6 +30,11 @@ export function withCause<V extends Pick<Violation, 'message' | 'cause' | 'patte
   if (cause === undefined) return violation;
   const named = { ...violation, message: `${message} ${cause}` };
   return pattern === undefined ? named : { ...named, pattern: `${pattern} ${cause}` };
+}
+
+/** A monitor in untyped JavaScript can report any value as its message. */
+export function asText(value: unknown): string {
+  return String(value);
 }
 
 function kindOfNode(node: string | null): string {

@@ -1,0 +1,118 @@
+import type { Finding, RunResult } from '../../sim/index.ts';
+import { addInjected } from '../checklist/injected.ts';
+import type { Injected } from '../checklist/injected.ts';
+import { runInjected } from '../checklist/run-checklist.ts';
+import type { Seed } from '../seed.ts';
+import { acceptedOf, addAccepted } from './accepted-tally.ts';
+import type { AcceptedSummary } from './accepted-tally.ts';
+import { NO_ATTENTION, attentionOf, mergeAttention } from './attention-tally.ts';
+import type { AttentionSummary } from './attention-tally.ts';
+import { evidenceOf } from './evidence.ts';
+import type { RunEvidence } from './evidence.ts';
+import { NOTHING_TESTED, nothingTested } from './nothing-tested.ts';
+import { NO_TOTALS, addTotals, totalsOf, withSeed } from './run-totals.ts';
+import type { RunTotals } from './run-totals.ts';
+
+/** The data of one run from which the figures follow. */
+export interface CountedRun extends RunEvidence {
+  readonly seed: Seed;
+  readonly result: RunResult;
+  /** The number of the scenario's faults and requests that were skipped in this run. */
+  readonly skipped: number;
+}
+
+/** A value that is summed up over the runs of a campaign. It must be JSON. */
+interface Figure<V> {
+  /** The value before the first run. */
+  readonly initial: V;
+  /** The value for a stored state that lacks it, such as one of an older release. Default: `initial`. */
+  readonly ifAbsent?: V;
+  ofRun(run: CountedRun): V;
+  /** Adds the value of the next runs. */
+  add(before: V, next: V): V;
+}
+
+function sum(ofRun: (run: CountedRun) => number): Figure<number> {
+  return { initial: 0, ofRun, add: (before, next) => before + next };
+}
+
+/** Returns a figure that becomes null, instead of a partial sum, as soon as a state lacks it. */
+function unlessUnknown<V>(figure: Figure<V>): Figure<V | null> {
+  return {
+    ...figure,
+    ifAbsent: null,
+    add: (before, next) => (before === null || next === null ? null : figure.add(before, next)),
+  };
+}
+
+/** A new figure needs only an entry here. The tally then counts, stores, restores and merges it. */
+const FIGURES = {
+  done: sum(() => 1),
+  events: sum(({ result }) => result.events),
+  virtualMicros: sum(({ result }) => result.virtualMicros),
+  skippedItems: sum(({ skipped }) => skipped),
+  skippedRuns: sum(({ skipped }) => Number(skipped > 0)),
+  /** The number of runs whose findings are all expected effects of generated faults. */
+  routineRuns: sum(({ isRoutine }) => Number(isRoutine === true)),
+  attention: {
+    initial: NO_ATTENTION,
+    ofRun: (run) => attentionOf(run.seed, findingsOf(run), run.counts),
+    add: mergeAttention,
+  } as Figure<AttentionSummary>,
+  injected: unlessUnknown<Injected>({ initial: { faults: {} }, ofRun: runInjected, add: addInjected }),
+  totals: unlessUnknown<RunTotals>({
+    initial: NO_TOTALS,
+    ofRun: (run) => withSeed(totalsOf(run), run.seed),
+    add: addTotals,
+  }),
+  accepted: {
+    initial: null,
+    ofRun: ({ result, seed }) => acceptedOf(result, seed),
+    add: addAccepted,
+  } as Figure<AcceptedSummary | null>,
+};
+
+type FigureName = keyof typeof FIGURES;
+
+/** The figures of some runs. */
+export type Figures = { readonly [K in FigureName]: (typeof FIGURES)[K]['initial'] };
+
+/** The figures as a campaign's state has them: without those that are null. */
+export type StoredFigures = { readonly [K in FigureName]?: NonNullable<Figures[K]> };
+
+function mapFigures(valueOf: (figure: Figure<unknown>, name: FigureName) => unknown): Figures {
+  const names = Object.keys(FIGURES) as FigureName[];
+  return Object.fromEntries(names.map((name) => [name, valueOf(FIGURES[name], name)])) as Figures;
+}
+
+/** The figures before the first run. */
+export const NO_FIGURES = mapFigures(({ initial }) => initial);
+
+/** Returns the figures of one run. */
+export function figuresOf(run: CountedRun): Figures {
+  return mapFigures((figure) => figure.ofRun(run));
+}
+
+/** Adds the figures of the next runs. */
+export function addFigures(before: Figures, next: Figures): Figures {
+  return mapFigures((figure, name) => figure.add(before[name], next[name]));
+}
+
+/** Converts figures for a campaign's state. */
+export function storeFigures(figures: Figures): StoredFigures {
+  return Object.fromEntries(Object.entries(figures).filter(([, value]) => value !== null));
+}
+
+/** Reads the figures of a campaign's state. */
+export function restoreFigures(stored: StoredFigures): Figures {
+  return mapFigures(({ initial, ifAbsent = initial }, name) => stored[name] ?? ifAbsent);
+}
+
+/** Returns a run's findings, preceded by an extra one if the run passed without testing anything. */
+function findingsOf(run: CountedRun): readonly Finding[] {
+  const { findings = [], result } = run;
+  const [reason] = result.violation === null ? nothingTested(evidenceOf(run)) : [];
+  if (reason === undefined) return findings;
+  const text = `a run tested nothing: ${reason}`;
+  return [{ kind: NOTHING_TESTED, subjects: [], text }, ...findings];
+}

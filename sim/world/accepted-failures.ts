@@ -1,0 +1,61 @@
+import { moment } from '../clock/duration.ts';
+import type { Clue } from '../process/clue.ts';
+import { acceptedProperty } from '../property/accepted-failure.ts';
+import type { AcceptedFailure, AcceptedResult } from '../property/accepted-failure.ts';
+
+/** Records which of the accepted failures one run has. */
+export class AcceptedFailures {
+  private readonly bySignature: Map<string, AcceptedResult>;
+  private readonly properties: ReadonlySet<string>;
+  /** The outlines of the violations that have been accepted. */
+  private readonly outlines = new Set<string>();
+  /** Whether one of them has ended the run. */
+  endsRun = false;
+
+  constructor(accept: readonly AcceptedFailure[]) {
+    this.bySignature = new Map(accept.map(({ failure, reason }) => [failure, { failure, reason }]));
+    this.properties = new Set(accept.map(acceptedProperty));
+  }
+
+  get results(): readonly AcceptedResult[] {
+    return [...this.bySignature.values()];
+  }
+
+  /** Whether some failure of this property is accepted. */
+  concerns(property: string): boolean {
+    return this.properties.has(property);
+  }
+
+  /**
+   * Whether a violation with this outline has been accepted before. An invariant reports its violation after each step, and
+   * the outline is its signature without the details that are expensive to find.
+   */
+  isRepeated(outline: string): boolean {
+    return this.outlines.has(outline);
+  }
+
+  /** Records a violation. Returns whether it is the first occurrence of an accepted failure, a later one, or neither. */
+  record(
+    signature: string,
+    outline: string,
+    occurrence: NonNullable<AcceptedResult['first']>,
+  ): 'first' | 'later' | 'not-accepted' {
+    const entry = this.bySignature.get(signature);
+    if (entry === undefined) return 'not-accepted';
+    this.outlines.add(outline);
+    if (entry.first !== undefined) return 'later';
+    this.bySignature.set(signature, { ...entry, first: occurrence });
+    this.endsRun ||= occurrence.endsRun === true;
+    return 'first';
+  }
+
+  /** Names the accepted failures so far, because a later violation may be their consequence. */
+  clues(): readonly Clue[] {
+    const lines = this.results.flatMap(({ first }) =>
+      first === undefined
+        ? []
+        : [`an accepted failure came first, at ${moment(first.atMicros)}: ${first.message}`],
+    );
+    return lines.length === 0 ? [] : [{ label: 'accepted', lines }];
+  }
+}
