@@ -113,9 +113,9 @@ export { SpecError } from './world/spec/spec-check.ts';
 
 // Explanations of why clients waited.
 export { Explainer } from './explain/explainer.ts';
-export { MOST_PARTS } from './explain/cause-search.ts';
+export { MOST_PARTS } from './explain/cause.ts';
 export type { Disturbance } from './explain/baseline.ts';
-export type { Cause } from './explain/cause-search.ts';
+export type { Cause } from './explain/cause.ts';
 export type { Part } from './explain/experiments.ts';
 export type { Trial, TrialOutcome } from './explain/trial.ts';
 export { TrialWatch } from './explain/trial-watch.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { CauseSearch } from './cause-search.ts';
-import type { Cause } from './cause-search.ts';
+import type { Cause } from './cause.ts';
 import { ModelledRun, OUTAGE } from './testing/modelled-run.ts';
 import type { WaitModel } from './testing/modelled-run.ts';
 

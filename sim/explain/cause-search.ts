@@ -1,76 +1,13 @@
 import type { Micros } from '../clock/micros.ts';
 import { missing } from '../errors/missing.ts';
 import { lengthOf } from '../service/client-waits.ts';
-import { fewestNeeded } from '../witness/fewest-needed.ts';
 import type { Disturbance } from './baseline.ts';
+import { MOST_PARTS } from './cause.ts';
+import type { Cause } from './cause.ts';
 import { MIN_REPRODUCTIONS, REPRODUCED_FRACTION } from './experiments.ts';
-import type { Experiments, Part, Roles, TrialSearch, BranchPoint } from './experiments.ts';
-import type { Variation } from './variation.ts';
-
-/**
- * The maximum number of faults and operator requests in an explanation. A longer list would not help a
- * reader.
- */
-export const MOST_PARTS = 4;
-
-/**
- * The numbers of the seeds ("draws") with which experiments select the faults that cause a wait. The
- * selection is then validated with independent seeds: `VALIDATION_DRAWS`, and those after
- * `VALIDATION_OFFSET`.
- */
-const SELECTION_DRAWS = [1, 2];
-const VALIDATION_DRAWS = [21, 22, 23, 24];
-const VALIDATION_OFFSET = 10;
-
-/**
- * The cause of a disturbance (a period in which clients waited unusually long), as far as experiments have
- * established it. `parts` lists the responsible faults and operator requests.
- */
-export interface Cause extends Disturbance {
-  /**
-   * The kind of cause:
-   *
-   * - `parts`: the wait is reproduced with `parts`, and disappears without them.
-   * - `chance`: the same faults do not cause the wait when other delays are drawn.
-   * - `no-fault`: the same seed has the wait without any fault, or most runs without faults have an equally
-   *   long one.
-   * - `unknown`: the wait needs more parts than are reported, or has some other cause.
-   */
-  readonly because: 'parts' | 'chance' | 'no-fault' | 'unknown';
-  readonly parts: readonly Part[];
-  /**
-   * For each fault in `parts`, the role of each node that it targets, such as `{ ctrl1: '@leader' }`. An
-   * entry is empty unless the experiments had to target roles, which other nodes hold in runs with other
-   * delays.
-   */
-  readonly roles: readonly Roles[];
-  /**
-   * If set, the faults in `parts` reproduce the wait only from the state that earlier faults had left the run
-   * in at this time. Null if they reproduce it without other faults.
-   */
-  readonly since: Micros | null;
-  /**
-   * How reliably the cause reproduces the clients' wait: in `times` out of `of` runs that have only the
-   * faults in `parts`, and other random delays. Both are 0 if this was not tried.
-   */
-  readonly again: { readonly times: number; readonly of: number };
-  /**
-   * The fraction of the clients' wait that remained in runs without the faults and requests in `parts`, from
-   * 0 to 1.
-   */
-  readonly left: number;
-  /**
-   * Changes of one setting, each of which alone would have prevented the clients' wait despite the faults in
-   * `parts`.
-   */
-  readonly remedies: readonly Variation[];
-}
-
-/**
- * A set of faults and operator requests that suffices to reproduce a wait of clients, with the number of runs
- * in which it did.
- */
-type SufficientParts = Pick<Cause, 'parts' | 'again'>;
+import type { Experiments, Part, TrialSearch, BranchPoint } from './experiments.ts';
+import { PartSelection, VALIDATION_OFFSET } from './part-selection.ts';
+import type { SufficientParts } from './part-selection.ts';
 
 /**
  * Finds the smallest set of a plan's faults and operator requests ("parts") that causes a disturbance: a
@@ -90,11 +27,13 @@ export class CauseSearch {
    * caused it.
    */
   private readonly before: readonly Part[];
+  private readonly selection: PartSelection;
 
   constructor(experiments: Experiments, disturbance: Disturbance, parts: readonly Part[]) {
     this.experiments = experiments;
     this.disturbance = disturbance;
     this.before = parts.filter(({ at }) => at < disturbance.until);
+    this.selection = new PartSelection(experiments, disturbance, this.before);
   }
 
   /**
@@ -240,9 +179,9 @@ export class CauseSearch {
         first,
       );
       if (draws.length < MIN_REPRODUCTIONS) continue;
-      const more = yield* this.findSufficientParts(earlierParts, first, draws, found.parts);
+      const more = yield* this.selection.findSufficientParts(earlierParts, first, draws, found.parts);
       if (more === null || more.parts.length > MOST_PARTS) break;
-      const cause = this.causeIn(more, first, yield* this.validatedRemainingWithout(more.parts));
+      const cause = this.causeIn(more, first, yield* this.selection.validatedRemainingWithout(more.parts));
       return cause.because === 'parts' ? cause : found;
     }
     return found;
@@ -307,33 +246,10 @@ export class CauseSearch {
     if (!parts.every((part) => acting.includes(part))) return null;
     const { draws, of } = yield* experiments.tryReproducing(disturbance, parts, start);
     if (draws.length < MIN_REPRODUCTIONS) return null;
-    const left = yield* this.validatedRemainingWithout(parts);
+    const left = yield* this.selection.validatedRemainingWithout(parts);
     return left > REPRODUCED_FRACTION
       ? null
       : this.causeIn({ parts, again: { times: draws.length, of } }, start, left);
-  }
-
-  /**
-   * Measures the fraction of the clients' wait that remains if these faults and requests are never injected.
-   * It is the mean of one run for each seed number in `draws`.
-   */
-  private *remainingWithout(parts: readonly Part[], draws: readonly number[]): TrialSearch<number> {
-    const since = Math.min(this.disturbance.from, ...parts.map(({ at }) => at));
-    const start = { since, after: this.experiments.eventBefore(since), byRole: false };
-    const others = this.before.filter((part) => !parts.includes(part));
-    return yield* this.experiments.remainingFraction(this.disturbance, others, start, draws);
-  }
-
-  /**
-   * Measures the fraction of the clients' wait that remains without these faults and requests, both with new
-   * seeds and with the original run's seed. Returns the larger fraction, or the first if that already counts
-   * as a reproduction.
-   */
-  private *validatedRemainingWithout(parts: readonly Part[]): TrialSearch<number> {
-    const left = yield* this.remainingWithout(parts, VALIDATION_DRAWS);
-    return left > REPRODUCED_FRACTION
-      ? left
-      : Math.max(left, yield* this.experiments.remainingInOriginal(this.disturbance, parts));
   }
 
   private *partsOf(
@@ -341,77 +257,19 @@ export class CauseSearch {
     start: BranchPoint,
     draws: readonly number[],
   ): TrialSearch<Cause> {
-    const found = yield* this.findSufficientParts(acting, start, draws);
+    const found = yield* this.selection.findSufficientParts(acting, start, draws);
     if (found === null) return this.causeWithoutParts('unknown');
     const { again } = found;
     let { parts } = found;
-    let left = yield* this.validatedRemainingWithout(parts);
+    let left = yield* this.selection.validatedRemainingWithout(parts);
     // If the wait remains without these parts, add the others that cause it: each of two faults can be
     // sufficient.
     while (left > REPRODUCED_FRACTION && parts.length < MOST_PARTS) {
-      const next = yield* this.nextContributingPart(parts);
+      const next = yield* this.selection.nextContributingPart(parts);
       if (next === null) break;
       parts = [...parts, next];
-      left = yield* this.validatedRemainingWithout(parts);
+      left = yield* this.selection.validatedRemainingWithout(parts);
     }
     return this.causeIn({ parts: parts.toSorted((a, b) => a.at - b.at), again }, start, left);
-  }
-
-  /**
-   * Returns the fault or request whose removal, in addition to that of `parts`, shortens the clients' wait
-   * most. Returns null if none makes a difference.
-   */
-  private *nextContributingPart(parts: readonly Part[]): TrialSearch<Part | null> {
-    let [best, minRemaining]: [Part | null, number] = [
-      null,
-      yield* this.remainingWithout(parts, SELECTION_DRAWS),
-    ];
-    for (const part of this.before) {
-      if (parts.includes(part) || this.experiments.endOf(part) <= this.disturbance.from) continue;
-      const left = yield* this.remainingWithout([...parts, part], SELECTION_DRAWS);
-      if (left < minRemaining) [best, minRemaining] = [part, left];
-    }
-    return best;
-  }
-
-  /**
-   * Finds a minimal subset of the faults and requests in `acting` that, together with those in `fixed`,
-   * reproduces the clients' wait with most seeds. Returns null if there is none. `known` lists the seed
-   * numbers with which the whole set reproduces it.
-   */
-  private *findSufficientParts(
-    acting: readonly Part[],
-    start: BranchPoint,
-    known: readonly number[],
-    fixed: readonly Part[] = [],
-  ): TrialSearch<SufficientParts | null> {
-    const { experiments, disturbance } = this;
-    // If the subset fails its validation, minimize again and require one more draw to reproduce the wait.
-    for (let draws = 1; draws <= 3; draws += 1) {
-      const search = fewestNeeded(acting);
-      let round = search.next();
-      while (round.done !== true)
-        round = search.next(
-          yield* experiments.reproduces(
-            disturbance,
-            [...round.value, ...fixed],
-            start,
-            known.slice(0, draws),
-          ),
-        );
-      if (round.value.length === 0) return null;
-      const parts = [...round.value, ...fixed].sort((a, b) => a.at - b.at);
-      // The subset was fitted to the first draws, so it is validated with fresh ones, unless it is the whole
-      // set.
-      const check = yield* experiments.tryReproducing(
-        disturbance,
-        parts,
-        start,
-        round.value.length === acting.length ? 0 : VALIDATION_OFFSET,
-      );
-      if (check.draws.length >= MIN_REPRODUCTIONS)
-        return { parts, again: { times: check.draws.length, of: check.of } };
-    }
-    return null;
   }
 }

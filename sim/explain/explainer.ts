@@ -14,7 +14,7 @@ import {
 } from './baseline.ts';
 import type { Baseline, Disturbance } from './baseline.ts';
 import { CauseSearch } from './cause-search.ts';
-import type { Cause } from './cause-search.ts';
+import type { Cause } from './cause.ts';
 import { Experiments, REPRODUCED_FRACTION, keptOf, trialWithout } from './experiments.ts';
 import type { Explained, Part, TrialSearch } from './experiments.ts';
 import type { Trial, TrialOutcome } from './trial.ts';
