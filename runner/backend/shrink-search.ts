@@ -10,11 +10,11 @@ export interface SearchOver<Run> {
   /** The smallest failing run so far, or the reason why there is none. */
   readonly best: ShrunkRun<Run> | ShrinkObstacle;
   /** Tries reductions until none is left, or until `yieldNow` throws. It calls `yieldNow` before it uses each result. */
-  reduce(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void>;
+  reduce(yieldNow: YieldNow, helpers: ShrinkHelpers): Promise<void>;
   /** Measures how reliably the smallest run fails, and moves its times so that it fails more often. Call it after `reduce`. */
-  makeRobust(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void>;
+  makeRobust(yieldNow: YieldNow, helpers: ShrinkHelpers): Promise<void>;
   /** Measures how often the runs near the smallest one fail, for its file and its trace. Call it after `makeRobust`. */
-  measureNearby(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void>;
+  measureNearby(yieldNow: YieldNow, helpers: ShrinkHelpers): Promise<void>;
   /** Returns the passing run, among those tried, that matches the smallest run longest, or null if there is none. */
   nearestPass(yieldNow: YieldNow): Promise<NearestPass | null>;
   /** Runs a candidate on behalf of the same search in another thread. */
@@ -57,7 +57,7 @@ export interface CandidateResult {
 }
 
 /** Other threads that run candidates. */
-export interface TrialHelpers {
+export interface ShrinkHelpers {
   /** Whether they can take another candidate now. */
   hasCapacity(): boolean;
   /** Runs a candidate. It never rejects, and returns null if the run was cancelled or ended with an error. */
@@ -67,7 +67,7 @@ export interface TrialHelpers {
 }
 
 /** The helpers of a search that has only its own thread. */
-export const NO_HELPERS: TrialHelpers = {
+export const NO_HELPERS: ShrinkHelpers = {
   hasCapacity: () => false,
   run: () => Promise.resolve(null),
   cancel: () => undefined,

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Shrinker, fewerItems, redrawn, repeated } from '../../sim/index.ts';
-import type { TrialHelpers } from '../backend/shrink-search.ts';
-import { orderedTrials } from './ordered-trials.ts';
+import type { ShrinkHelpers } from '../backend/shrink-search.ts';
+import { orderedResults } from './ordered-results.ts';
 
 type List = readonly number[];
 
@@ -22,7 +22,7 @@ const resultOf = (list: List) => ({
 function helpersWith(size: number, turns: List, readyAfter = 0) {
   let [running, checks] = [0, 0];
   const calls = { runs: 0, cancels: 0 };
-  const helpers: TrialHelpers = {
+  const helpers: ShrinkHelpers = {
     hasCapacity: () => (checks += 1) > readyAfter && running < size,
     async run(candidate) {
       const time = turns[(calls.runs += 1) % turns.length] ?? 0;
@@ -60,7 +60,7 @@ it('gives a shrinker the same results in the same order as one thread, however f
       const [helped, seen] = [shrinkerOf(start), [] as number[]];
       const { helpers } = helpersWith(size, turns, readyAfter);
       while (helped.next !== null) {
-        for await (const { events } of orderedTrials(
+        for await (const { events } of orderedResults(
           helped.upcoming(),
           (list) => after(3, resultOf(list)),
           helpers,
@@ -80,9 +80,9 @@ it('uses its helpers, throws the error of a candidate only when it is due, and t
   const { helpers, calls } = helpersWith(1, [200]);
   const runHere = (list: List) =>
     list.length > 0 ? Promise.reject(new Error(String(list))) : after(1, resultOf(list));
-  const trials = orderedTrials([[], [1], [2]], runHere, helpers);
-  expect((await trials.next()).value).toEqual(resultOf([]));
-  expect((await trials.next()).value).toEqual(resultOf([1]));
-  await expect(trials.next()).rejects.toThrow('2');
+  const results = orderedResults([[], [1], [2]], runHere, helpers);
+  expect((await results.next()).value).toEqual(resultOf([]));
+  expect((await results.next()).value).toEqual(resultOf([1]));
+  await expect(results.next()).rejects.toThrow('2');
   expect(calls).toEqual({ runs: 1, cancels: 1 });
 });

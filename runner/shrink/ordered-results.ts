@@ -1,14 +1,14 @@
-import type { CandidateResult, TrialHelpers } from '../backend/shrink-search.ts';
+import type { CandidateResult, ShrinkHelpers } from '../backend/shrink-search.ts';
 
 /** The max number of candidates that are tried ahead of the one whose result is due. */
 const MAX_AHEAD = 32;
 
 /** A candidate that was taken from the sequence, and whose result has not been yielded yet. */
-interface Trial<C> {
+interface PendingCandidate<C> {
   readonly candidate: C;
   /** Undefined while it runs. Null if it was tried ahead without a result, so that it must run again when it is due. */
   result?: CandidateResult | null;
-  /** Resolves when a helper has set {@link Trial.result}. */
+  /** Resolves when a helper has set {@link PendingCandidate.result}. */
   done?: Promise<void>;
 }
 
@@ -18,34 +18,34 @@ interface Trial<C> {
  * Helpers try the following candidates meanwhile, and so does this thread while it waits for a helper. That work is
  * discarded if the caller stops early. An error of a candidate is thrown only once that candidate is due.
  */
-export async function* orderedTrials<C>(
+export async function* orderedResults<C>(
   candidates: Iterable<C>,
   runHere: (candidate: C) => Promise<CandidateResult>,
-  helpers: TrialHelpers,
+  helpers: ShrinkHelpers,
 ): AsyncGenerator<CandidateResult> {
   const source = candidates[Symbol.iterator]();
-  const trials: Trial<C>[] = [];
+  const pending: PendingCandidate<C>[] = [];
 
-  function take(): Trial<C> | null {
-    const next = trials.length > MAX_AHEAD ? null : source.next();
+  function take(): PendingCandidate<C> | null {
+    const next = pending.length > MAX_AHEAD ? null : source.next();
     if (next === null || next.done === true) return null;
-    const trial = { candidate: next.value };
-    trials.push(trial);
-    return trial;
+    const taken = { candidate: next.value };
+    pending.push(taken);
+    return taken;
   }
 
   function occupyHelpers(): void {
     while (helpers.hasCapacity()) {
-      const trial = take();
-      if (trial === null) return;
-      trial.done = helpers.run(trial.candidate).then((result) => {
-        trial.result = result;
+      const taken = take();
+      if (taken === null) return;
+      taken.done = helpers.run(taken.candidate).then((result) => {
+        taken.result = result;
       });
     }
   }
 
   try {
-    for (let due = take(); due !== null; due = trials[0] ?? take()) {
+    for (let due = take(); due !== null; due = pending[0] ?? take()) {
       occupyHelpers();
       while (due.done !== undefined && due.result === undefined) {
         const ahead = take();
@@ -54,7 +54,7 @@ export async function* orderedTrials<C>(
         occupyHelpers();
       }
       const result = due.result ?? (await runHere(due.candidate));
-      trials.shift();
+      pending.shift();
       yield result;
     }
   } finally {

@@ -12,12 +12,12 @@ const SEEDS = Array.from({ length: 20 }, (_, index) => index + 1);
  * One run of a robustness measurement. It uses the seed itself, or if `isRetimed`, the plan's intervals as
  * that seed varies them.
  */
-interface RobustnessTrial {
+interface RobustnessSample {
   readonly seed: number;
   readonly isRetimed: boolean;
 }
 
-const TRIALS: readonly RobustnessTrial[] = SEEDS.flatMap((seed) =>
+const SAMPLES: readonly RobustnessSample[] = SEEDS.flatMap((seed) =>
   [false, true].map((isRetimed) => ({ seed, isRetimed })),
 );
 
@@ -56,8 +56,8 @@ export interface RobustPlan {
 }
 
 interface MeasuredPlan extends RobustPlan {
-  /** The trials in which the plan does not fail. */
-  readonly passing: readonly RobustnessTrial[];
+  /** The samples in which the plan does not fail. */
+  readonly passing: readonly RobustnessSample[];
 }
 
 /**
@@ -98,10 +98,10 @@ async function measurePlan(
   fails: Fails,
   rival: MeasuredPlan | null,
 ): Promise<MeasuredPlan | null> {
-  const maxPassing = rival === null ? TRIALS.length : rival.passing.length - MIN_GAIN;
+  const maxPassing = rival === null ? SAMPLES.length : rival.passing.length - MIN_GAIN;
   // A plan that is no better mostly passes where its rival does, so a few runs rule it out.
-  const trials = [...new Set([...(rival?.passing ?? []), ...TRIALS])];
-  const inputs = trials.map(({ seed, isRetimed }) =>
+  const samples = [...new Set([...(rival?.passing ?? []), ...SAMPLES])];
+  const inputs = samples.map(({ seed, isRetimed }) =>
     isRetimed ? retimed(input, seed, MEASURED_SPREAD) : { ...input, seed },
   );
   const failed: boolean[] = [];
@@ -109,8 +109,8 @@ async function measurePlan(
     failed.push(isFailure);
     if (failed.filter((each) => !each).length > maxPassing) return null;
   }
-  const passing = trials.filter((_, index) => failed[index] === false);
-  const failing = TRIALS.filter((trial) => !passing.includes(trial));
+  const passing = samples.filter((_, index) => failed[index] === false);
+  const failing = SAMPLES.filter((sample) => !passing.includes(sample));
   const seeds = failing.filter(({ isRetimed }) => !isRetimed).map(({ seed }) => seed);
   const seed = rival === null || seeds.some((each) => each === input.seed) ? input.seed : seeds[0];
   if (seed === undefined) return null;

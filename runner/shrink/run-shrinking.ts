@@ -17,13 +17,13 @@ import type {
   ShrinkEffort,
   ShrinkObstacle,
   ShrunkRun,
-  TrialHelpers,
+  ShrinkHelpers,
 } from '../backend/shrink-search.ts';
 import type { PreparedRun, ShrinkSearch } from '../backend/simulation-backend.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { inSlices } from '../run/run-world.ts';
 import { nearestPass } from './nearest-pass.ts';
-import { orderedTrials } from './ordered-trials.ts';
+import { orderedResults } from './ordered-results.ts';
 import { robustPlans } from './robust-plan.ts';
 
 /** The operations that shrinking needs on its candidates, for any kind of system. */
@@ -135,7 +135,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     return this.bestRun.run;
   }
 
-  async reduce(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
+  async reduce(yieldNow: YieldNow, helpers: ShrinkHelpers): Promise<void> {
     const original = await this.tryAlone(this.start, yieldNow);
     if (original === null) return;
     this.originalCounts = this.counts.get(original);
@@ -146,7 +146,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     while (shrinker.next !== null) {
       const triesAhead = this.effort.events >= replayAt;
       if (triesAhead) replayAt = this.effort.events + EVENTS_PER_REPLAYED_ATTEMPT * shrinker.attempts;
-      for await (const violation of this.trials(
+      for await (const violation of this.violationsOf(
         triesAhead ? shrinker.upcoming() : [shrinker.next],
         yieldNow,
         usable,
@@ -158,7 +158,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     }
   }
 
-  async makeRobust(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
+  async makeRobust(yieldNow: YieldNow, helpers: ShrinkHelpers): Promise<void> {
     const { candidates } = this;
     const found = this.shrinker?.best;
     if (found === undefined || !this.files.has(found.candidate) || candidates.withPlanOf === undefined)
@@ -194,7 +194,7 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
     }
   }
 
-  async measureNearby(yieldNow: YieldNow, helpers: TrialHelpers): Promise<void> {
+  async measureNearby(yieldNow: YieldNow, helpers: ShrinkHelpers): Promise<void> {
     const { candidates, robust } = this;
     if (robust === null || candidates.withPlanOf === undefined) return;
     const input = candidates.inputOf(robust.candidate);
@@ -238,12 +238,12 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
    * one. It calls `yieldNow` before each, whichever thread ran it, so that a budget of work always ends at
    * the same candidate.
    */
-  private async *trials(
+  private async *violationsOf(
     candidates: Iterable<C>,
     yieldNow: YieldNow,
-    helpers: TrialHelpers,
+    helpers: ShrinkHelpers,
   ): AsyncGenerator<CandidateResult['violation']> {
-    for await (const result of orderedTrials(candidates, (each) => this.run(each, yieldNow), helpers)) {
+    for await (const result of orderedResults(candidates, (each) => this.run(each, yieldNow), helpers)) {
       await yieldNow(BETWEEN_RUNS);
       yield this.counted(result);
     }
@@ -252,9 +252,9 @@ export class RunShrinking<C, T extends ProcessTypes> implements ShrinkSearch {
   private async *failures(
     candidates: readonly C[],
     yieldNow: YieldNow,
-    helpers: TrialHelpers,
+    helpers: ShrinkHelpers,
   ): AsyncGenerator<boolean> {
-    for await (const violation of this.trials(candidates, yieldNow, helpers))
+    for await (const violation of this.violationsOf(candidates, yieldNow, helpers))
       yield violation !== undefined && violation !== null && this.candidates.isSame(violation);
   }
 

@@ -3,7 +3,7 @@ import type { RunOptions } from '../backend/run-request.ts';
 import type { Seed } from '../../reports/index.ts';
 import type { LaterRestarts, Violation } from '../../sim/index.ts';
 import { NO_HELPERS } from '../backend/shrink-search.ts';
-import type { CandidateResult, TrialHelpers } from '../backend/shrink-search.ts';
+import type { CandidateResult, ShrinkHelpers } from '../backend/shrink-search.ts';
 import type { OpenScenario, ShrinkSearch } from '../backend/simulation-backend.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import type { Host, StartThreads } from '../host/host.ts';
@@ -95,7 +95,7 @@ export class ShrinkThreads {
   }
 
   /** Returns the helpers for one failure. */
-  helpersFor(subject: ShrinkSubject): TrialHelpers {
+  helpersFor(subject: ShrinkSubject): ShrinkHelpers {
     const { startThreads } = this.host;
     if (startThreads === null || this.size === 0) return NO_HELPERS;
     const { round } = this.setup;

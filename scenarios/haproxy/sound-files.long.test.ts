@@ -2,17 +2,17 @@ import { expect, it } from 'vitest';
 import { streams } from '../../sim/index.ts';
 import { haproxyFiles } from './haproxy-files.ts';
 import { tryFile } from './testing/served-clients.ts';
-import type { Trial } from './testing/served-clients.ts';
+import type { TriedFile } from './testing/served-clients.ts';
 import { variedFile } from './testing/varied-files.ts';
 
 const SEED = process.env['HAPROXY_FILES_SEED'] ?? '1';
 const FILES = 200;
 
-/** The trials mostly wait, so several run at a time. */
+/** Trying a file is mostly waiting, so several are tried at a time. */
 const AT_ONCE = 5;
 
 /** Whether `check-config` calls a file sound for three controllers. */
-function isSound({ text }: Trial): boolean {
+function isSound({ text }: TriedFile): boolean {
   const reading = haproxyFiles.settingsOf('haproxy.cfg', text);
   if (!('value' in reading)) return false;
   const { purpose, settings } = reading.value;
@@ -20,11 +20,11 @@ function isSound({ text }: Trial): boolean {
 }
 
 /** Tries generated files until one is accepted by `haproxy -c`. */
-async function acceptedTrial(number: number): Promise<Trial> {
+async function acceptedFile(number: number): Promise<TriedFile> {
   const stream = streams(SEED).stream(`file ${number}`);
   for (;;) {
-    const trial = await tryFile(variedFile(stream));
-    if (trial.outcome !== 'refused') return trial;
+    const file = await tryFile(variedFile(stream));
+    if (file.outcome !== 'refused') return file;
   }
 }
 
@@ -33,14 +33,14 @@ it(
   { timeout: 1_200_000 },
   async () => {
     const numbers = Array.from({ length: FILES }).keys();
-    const trials: Trial[] = [];
+    const files: TriedFile[] = [];
     await Promise.all(
       Array.from({ length: AT_ONCE }, async () => {
-        for (const number of numbers) trials.push(await acceptedTrial(number));
+        for (const number of numbers) files.push(await acceptedFile(number));
       }),
     );
-    const working = trials.filter(({ outcome }) => outcome === 'works');
-    const failing = trials.filter(({ outcome }) => outcome === 'fails');
+    const working = files.filter(({ outcome }) => outcome === 'works');
+    const failing = files.filter(({ outcome }) => outcome === 'fails');
     const [rightlySound, wronglySound] = [working.filter(isSound), failing.filter(isSound)];
     // Vitest can hide the console of a test that passes.
     process.stdout.write(

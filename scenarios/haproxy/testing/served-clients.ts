@@ -31,14 +31,14 @@ const ROUND_MS = 2300;
 const MAX_STALL_MS = 700;
 
 /** What the real HAProxy does with a file, and the file with its real ports and paths. */
-export interface Trial {
+export interface TriedFile {
   readonly text: string;
   /** `refused` is the result of `haproxy -c`. */
   readonly outcome: 'refused' | 'works' | 'fails';
 }
 
 /** Runs HAProxy with a generated file in front of three mock controllers, and sends TLS clients as each of them leads. */
-export async function tryFile(template: string): Promise<Trial> {
+export async function tryFile(template: string): Promise<TriedFile> {
   let leader = 0;
   const mocks = [0, 1, 2].map((own) => mockController(() => leader === own));
   const reserved = createServer();
