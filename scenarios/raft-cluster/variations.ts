@@ -3,6 +3,10 @@ import { RAFT_DEFAULTS } from '../../core/raft/index.ts';
 import type { Variation } from '../../sim/index.ts';
 import type { GeneratedRun } from '../generate/generated-run.ts';
 
+type RequiredOption = {
+  [K in keyof RaftOptions]-?: undefined extends RaftOptions[K] ? never : K;
+}[keyof RaftOptions];
+
 /** The names of the Raft options that are durations. */
 const TIMES: ReadonlySet<string> = new Set<keyof RaftOptions>([
   'heartbeatInterval',
@@ -18,8 +22,8 @@ const TIMES: ReadonlySet<string> = new Set<keyof RaftOptions>([
  */
 export function variationsOf(run: GeneratedRun): readonly Variation[] {
   const { options, voters } = run;
-  // The vote guard is not among them, because OpenZiti's operators cannot choose it.
-  const names = Object.keys(RAFT_DEFAULTS).sort() as Exclude<keyof RaftOptions, 'voteGuard'>[];
+  // An optional setting, such as the vote guard, has no default and is not varied.
+  const names = Object.keys(RAFT_DEFAULTS).sort() as RequiredOption[];
   // An even number of voters tolerates no more failures than the odd number below it.
   const more = voters % 2 === 0 ? voters + 1 : voters + 2;
   const larger: GeneratedRun = { ...run, voters: more };
