@@ -13,7 +13,7 @@ import { lostSubscriptions } from './lost-connections.ts';
 import { PROGRAMS_RESTART } from './programs-restart.ts';
 import { runningPrograms } from './running-nodes.ts';
 import { SilenceDetector } from './silence-detector.ts';
-import { goroutinesIn, placesOfWaiting } from './waits.ts';
+import { WAITS_FOR, goroutinesIn, placesOfWaiting } from './waits.ts';
 import { NeverListenedMonitor } from './never-listened.ts';
 import { ANSWERS_IN_THE_END } from './responses.ts';
 import { CONFIRMED_IS_KEPT } from './ready-made/confirmed-is-kept.ts';
@@ -77,7 +77,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       logged.set(key, { node, text: note.text, times, lastAt: view.now, lastEvent: view.events });
       if (logged.size > MAX_ERRORS) logged.delete(logged.keys().next().value ?? '');
     },
-    clues({ id, kind }, culprit) {
+    clues({ id, kind }, culprit, violation) {
       const stuck = id === ANSWERS_IN_THE_END || id === DONE_AT_LEAST_ONCE ? culprit : null;
       // A program that has restarted and is stuck now is not stuck because of that exit.
       const stuckProgram = runningPrograms(view).find(({ kernel }) => kernel.self === stuck);
@@ -89,9 +89,11 @@ export const programClues: Watch<ProcessTypes> = (view) => {
       const lastLines = exit === null ? [] : tail.beforeExit(exit);
       const errors = lastLines.length > 0 ? [] : [...logged.values()];
       const repeated = repeatedLogs(view, errors, culprit);
+      // A violation about a wait that has ended has its own record of it.
+      const isWaiting = kind === 'eventually' && !violation?.clues?.some(({ label }) => label === WAITS_FOR);
       const clues: Clue[] = [
         { label: 'lost', lines: kind === 'eventually' ? lostSubscriptions(view) : [] },
-        { label: 'waits for', lines: kind === 'eventually' ? placesOfWaiting(view, stuck) : [] },
+        { label: WAITS_FOR, lines: isWaiting ? placesOfWaiting(view, stuck) : [] },
         {
           label: 'blocked',
           lines: goroutinesIn(

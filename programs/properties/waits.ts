@@ -11,6 +11,9 @@ import type { OpenSession } from './running-nodes.ts';
 
 type View = WorldView<ProcessTypes>;
 
+/** The label of the clue that says where a stuck system waits. */
+export const WAITS_FOR = 'waits for';
+
 /**
  * Describes the locks, half-open sockets and pools that programs are currently waiting for, with causes
  * before effects.

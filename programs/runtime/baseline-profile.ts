@@ -1,7 +1,17 @@
 import { MILLISECOND, SECOND, createWorld } from '../../sim/index.ts';
-import type { DefinedSystem, ProcessTypes, ProgramProfile, RunSpec, WorldView } from '../../sim/index.ts';
+import type {
+  DefinedSystem,
+  ProcessTypes,
+  ProgramProfile,
+  RunSpec,
+  SystemInput,
+  Watch,
+  WorldView,
+} from '../../sim/index.ts';
+import { ANSWERS_IN_THE_END } from '../properties/responses.ts';
 import { isProgram } from './loadable-process.ts';
-import { runToEnd } from './settle.ts';
+import { PromptnessProbe } from './prompt-requests.ts';
+import { runWhile } from './settle.ts';
 import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
 
 /** Duration of the fault-free observation run. */
@@ -19,21 +29,49 @@ const SEED = 'habits';
 const DELAYS_MS = { min: 50, max: 20_000 };
 
 /**
- * Profiles a system's programs in one run without faults: their timer delays, and whether they change and sync files.
+ * Profiles a system's programs in one run without faults: their timer delays, and whether they change and sync files. For
+ * `answersInTheEnd`, the run then continues with requests that show which of them wait for others.
  */
 export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramProfile> {
   const { plan, ...input } = system.generate(SEED, OBSERVED_MICROS);
-  const span = { chaos: OBSERVED_MICROS, recovery: 0 };
-  const spec = system.build({ ...input, span, plan: { ...plan, faults: [] } }, true);
+  const probe = probeFor(system, { ...input, plan });
+  const span = { chaos: OBSERVED_MICROS, recovery: probe?.recovery ?? 0 };
+  const requests = [...plan.requests.filter(({ at }) => at <= OBSERVED_MICROS), ...(probe?.requests ?? [])];
+  const spec = system.build({ ...input, span, plan: { ...plan, faults: [], requests } }, true);
   const senders = new Set<number>();
-  const watch = () => ({ onSend: (from: number) => void senders.add(from) });
-  const world = createWorld({ ...withStoppableSteps(spec), properties: [], watch });
+  let profile: ProgramProfile | undefined;
+  const observe: Watch<ProcessTypes> = (view, report) => {
+    // The probe's requests must not change the profile, on which the plans of stored scenarios depend.
+    report.wakeAt(OBSERVED_MICROS + 1);
+    return {
+      parts: probe === null ? [] : [probe.monitor(view)],
+      onSend: (from) => void senders.add(from),
+      onWake: () => void (profile = profileOfRun(spec, view, senders)),
+    };
+  };
+  const world = createWorld({ ...withStoppableSteps(spec), properties: [], watch: observe });
+  const { view } = world;
   try {
-    await runToEnd(world);
+    await runWhile(world, () => probe?.continues(view) ?? true);
   } catch {
     // A program's failure is reported by the runs that follow.
   }
-  return profileOfRun(spec, world.view, senders);
+  const atEnd = profileOfRun(spec, view, senders);
+  return {
+    ...(profile ?? atEnd),
+    // The end of a run closes its ports, and the plans of stored scenarios depend on this field as it is then.
+    listening: atEnd.listening ?? [],
+    ...(probe !== null && { promptKinds: probe.promptKinds(view) }),
+  };
+}
+
+/** Returns null if the system needs no probe. A declared cluster gets none, because its acceptance phase would follow. */
+function probeFor(system: DefinedSystem, input: SystemInput): PromptnessProbe | null {
+  const { symbols, properties, requests = {} } = system;
+  if (symbols !== undefined || !properties.some(({ id }) => id === ANSWERS_IN_THE_END)) return null;
+  const nodes = system.nodesOf?.(input) ?? system.nodes;
+  const declared = nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body })));
+  return new PromptnessProbe([...declared, ...input.plan.requests], OBSERVED_MICROS);
 }
 
 /** Returns the profile of the programs in a finished run. `senders` holds the nodes that sent any message. */

@@ -18,7 +18,7 @@ import { isServed, responseKind } from '../properties/responses.ts';
 import { profileOfRun } from './baseline-profile.ts';
 import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
-import { runToEnd } from './settle.ts';
+import { runWhile } from './settle.ts';
 import { WriteGapRecorder } from './windows/write-gaps.ts';
 import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
 
@@ -70,25 +70,18 @@ export async function calibrate(system: DefinedSystem, baseline: ProgramProfile)
   });
   const { view } = world;
   let measured: (Pick<ReadinessProbe, 'readyAt' | 'serviceTime'> & { readonly events: number }) | undefined;
-  const step = (): boolean => {
+  const continues = (): boolean => {
     if (measured === undefined && probe.isDone(view.now)) {
       measured = { readyAt: probe.readyAt, serviceTime: probe.serviceTime, events: view.events };
       world.branchOff('timers', { faults: new Set(), requests: new Set() });
     }
-    if (measured === undefined) return world.step();
+    if (measured === undefined) return true;
     const isWatching =
       view.now < measured.readyAt + TIMER_WATCH.time && view.events < measured.events + TIMER_WATCH.events;
-    return hasDatabase && isWatching && world.step();
+    return hasDatabase && isWatching;
   };
   try {
-    await runToEnd({
-      hasPrograms: true,
-      step,
-      settle: () => world.settle(),
-      get unsettled() {
-        return world.unsettled;
-      },
-    });
+    await runWhile(world, continues);
   } catch {
     // A program's failure is reported by the runs that follow.
   }

@@ -1,12 +1,4 @@
-import {
-  MILLISECOND,
-  SECOND,
-  buildFault,
-  descriptorOf,
-  maxBurst,
-  overInTime,
-  streams,
-} from '../../sim/index.ts';
+import { MILLISECOND, SECOND, buildFault, descriptorOf, overInTime, streams } from '../../sim/index.ts';
 import type {
   Fault,
   Micros,
@@ -17,11 +9,9 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../sim/index.ts';
+import { burstSize } from './windows/bursts.ts';
 
 type ConnectionFault = 'reset' | 'terminate' | 'kill';
-
-/** The number of requests in a burst. It exceeds the 10 connections that most pools have. */
-const BURST = 16;
 
 /**
  * A connection goes silent in one of this many runs. Numeric seeds take turns, so that even a short range of seeds has
@@ -155,10 +145,11 @@ function connectionFault(kind: ConnectionFault, node: string, phase: SessionPhas
 function burstAt(
   stream: Stream,
   { at }: TimedFault,
-  { repeatable, calibration, databases, kinds }: ServiceChoices,
+  choices: ServiceChoices,
 ): { readonly requests: readonly TimedRequest[]; readonly faults: readonly TimedFault[] } {
+  const { repeatable, calibration, databases, kinds } = choices;
   if (repeatable.length === 0 || calibration === null) return { requests: [], faults: [] };
-  const size = Math.min(BURST, maxBurst(calibration.serviceTime));
+  const size = burstSize(choices);
   const request = { at, ...stream.pick(repeatable) };
   const requests = Array.from({ length: size }, () => request);
   const targets = databases.filter((node) => calibration.phases.get(node)?.includes('transaction') === true);

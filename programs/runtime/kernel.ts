@@ -377,6 +377,11 @@ export class Kernel {
     this.wakeAt = null;
   }
 
+  /** Whether an input has arrived that the program was too busy to handle. */
+  get hasQueuedInput(): boolean {
+    return this.postponed.length > 0;
+  }
+
   /** The time at which this program next has work to do, or null if it has none. */
   get ownWake(): Micros | null {
     const due = this.postponed.length > 0 ? this.time : this.timers.nextDue;

@@ -40,6 +40,7 @@ import { withLongOutage } from './windows/long-outage.ts';
 import { withPausesInCallbacks } from './windows/pauses-in-callbacks.ts';
 import { withPowerOutage } from './windows/power-outage.ts';
 import { withRestartOfAll } from './windows/restart-all.ts';
+import { withSparseTraffic } from './windows/sparse-traffic.ts';
 import { withStallsUnderLoad } from './windows/stalls-under-load.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
 import { callbackFailure } from './host-failure.ts';
@@ -191,6 +192,7 @@ export function createProgramProcess(
           withAbandonedRequests,
           withStallsUnderLoad,
           withLongOutage,
+          withSparseTraffic,
           withKillInGap,
           withPausesInCallbacks,
           withLatencies,

@@ -137,6 +137,18 @@ export async function runToEnd(run: UnsettledRun): Promise<void> {
   }
 }
 
+/** Drives a run of programs to its end, or until the condition, which is checked before each step, no longer holds. */
+export function runWhile(run: UnsettledRun, continues: () => boolean): Promise<void> {
+  return runToEnd({
+    hasPrograms: true,
+    step: () => continues() && run.step(),
+    settle: () => run.settle(),
+    get unsettled() {
+      return run.unsettled;
+    },
+  });
+}
+
 const EVENTS = ['uncaughtException', 'unhandledRejection'] as const;
 
 /** A handle to the interception of programs' uncaught errors. */

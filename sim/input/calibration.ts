@@ -26,6 +26,11 @@ export interface ProgramProfile {
   readonly listening?: readonly string[];
   /** For each node that can pause within a step, the most times that one step has read the clock again. Default: none. */
   readonly clockRereads?: ReadonlyMap<string, number>;
+  /**
+   * The kinds of request, such as `page()`, that succeed without faults, and then never wait for another request. Absent if no
+   * property needs them.
+   */
+  readonly promptKinds?: readonly string[];
 }
 
 /** Measurements from a fault-free run of a service, which is a system with a database or an HTTP client. */

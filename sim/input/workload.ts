@@ -1,7 +1,8 @@
 import type { Micros } from '../clock/micros.ts';
 import type { TimedRequest } from '../plan/fault-plan.ts';
 import type { Process, ProcessTypes } from '../process/process.ts';
-import type { PropertyFamily } from '../property/property.ts';
+import type { Monitor, PropertyFamily, Reporter } from '../property/property.ts';
+import type { WorldView } from '../property/world-view.ts';
 import type { Stream } from '../random/stream.ts';
 import { streams } from '../random/streams.ts';
 import type { ProgramProfile } from './calibration.ts';
@@ -61,6 +62,25 @@ export interface PropertyWithWorkload extends PropertyFamily<ProcessTypes> {
    * that phase, only the workloads of properties send requests.
    */
   readonly recovery?: Micros;
+  /** Creates the monitor for one run. If the property has a workload, `profile` is the programs' behaviour without faults. */
+  monitor(
+    view: WorldView<ProcessTypes>,
+    report: Reporter,
+    selected: ReadonlySet<string>,
+    profile?: ProgramProfile,
+  ): Monitor<ProcessTypes>;
+}
+
+/** Returns the property with a monitor that gets the profile, if it has a workload. */
+export function withProfile(
+  property: PropertyWithWorkload,
+  profile: ProgramProfile,
+): PropertyFamily<ProcessTypes> {
+  if (property.workload === undefined) return property;
+  return {
+    ...property,
+    monitor: (view, report, selected) => property.monitor(view, report, selected, profile),
+  };
 }
 
 /** Returns the longest recovery that any of the properties needs, or 0 if none needs one. */

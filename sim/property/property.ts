@@ -152,7 +152,7 @@ export interface Monitor<T extends ProcessTypes> {
   /**
    * Called when any monitor has reported a violation of `property`. Returns observations that may explain it.
    */
-  clues?(property: PropertyInfo, node: NodeIndex | null): readonly Clue[];
+  clues?(property: PropertyInfo, node: NodeIndex | null, violation?: ViolationDetail): readonly Clue[];
   /** The run has ended without a violation. Final checks go here. */
   onEnd?(): void;
 }

@@ -22,7 +22,7 @@ import { differingDefaults, settingsOf, smallerSettings } from '../input/setting
 import type { DeclaredSettings, Settings, StatedSettings } from '../input/settings.ts';
 import { withNetwork } from '../input/stated-network.ts';
 import type { SystemInput } from '../input/system-input.ts';
-import { isIntenseSeed, recoveryNeededBy, withWorkloads } from '../input/workload.ts';
+import { isIntenseSeed, recoveryNeededBy, withProfile, withWorkloads } from '../input/workload.ts';
 import { deliveryOfRequests } from '../invariants/delivery.ts';
 import { completionOfDeployment } from '../invariants/deployment-steps.ts';
 import { withKnownHooks } from '../invariants/known-hooks.ts';
@@ -174,6 +174,10 @@ export function defineSystem(
     const { servers, databases } = system;
     const has = (pattern: Pattern): boolean =>
       (isForFile ? namesFault : hasPattern)(definition.faults, pattern);
+    const { promptKinds } = behavior;
+    // Objectives and the acceptance phase of a cluster need their traffic.
+    const mayBeSparse = !isForFile && objectives === undefined && system.cluster === null;
+    const workloads = properties.flatMap(({ workload }) => workload?.key ?? []);
     const ofService = {
       servers,
       databases,
@@ -196,6 +200,7 @@ export function defineSystem(
         namesFault(definition.faults, 'longOutage'),
       mayLengthen: lengthensOutages(length),
       kinds: serviceFaults(definition.faults, calibration !== null),
+      ...(mayBeSparse && promptKinds !== undefined && { sparseTraffic: { workloads, promptKinds } }),
       repeatable: nodes.flatMap((node) => (requests[node] ?? []).map((body) => ({ node, body }))),
     };
     const faulty = generator.withConnectionFaults(
@@ -250,7 +255,7 @@ export function defineSystem(
       : system.propertiesBeforeLoad;
   // Computed on demand, because some properties depend on the programs' code, which is loaded later.
   const familiesOf = (system: ConfiguredSystem): readonly PropertyFamily<ProcessTypes>[] => [
-    ...system.properties,
+    ...system.properties.map((property) => withProfile(property, behavior)),
     ...system.programs.flatMap(({ invariants = [] }) => invariants),
     ...propertiesOfPrograms(system),
     ...generator.blackholeFamilies(namesFault(definition.faults, 'blackhole')),

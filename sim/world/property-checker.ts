@@ -242,7 +242,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     const detail = { ...found, ...found.more?.() };
     const signature = this.signatureOf(property, detail, places);
     if (outline !== null && this.accepts(tally, { signature, outline }, detail.message)) return;
-    const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node) ?? []) ?? [];
+    const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node, found) ?? []) ?? [];
     const clues = [...tierClues(info), ...acceptedFailures.clues(), ...(found.clues ?? []), ...observed];
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
       const version = view.version?.(node);

@@ -16,6 +16,14 @@ class ExactTimeout extends Timeout {
  */
 type Owner = EventEmitter & { _onTimeout?(): void };
 
+const owners = new WeakMap<Timeout, object>();
+
+/** Whether a timer is the timeout of a connection on which an HTTP server is between two requests. */
+export function isKeepAliveTimeout(timer: Timeout): boolean {
+  const socket: { server?: unknown; parser?: unknown; _httpMessage?: unknown } = owners.get(timer) ?? {};
+  return Boolean(socket.server) && Boolean(socket.parser) && socket._httpMessage === null;
+}
+
 /** Makes a socket, session or stream emit `timeout` after a period of inactivity. */
 export class IdleTimeout {
   private readonly owner: Owner;
@@ -35,6 +43,7 @@ export class IdleTimeout {
     }
     this.stop();
     if (ms > 0) this.timer = new ExactTimeout(() => this.fire(), ms, [], false).unref();
+    if (this.timer !== null) owners.set(this.timer, this.owner);
     return ms;
   }
 

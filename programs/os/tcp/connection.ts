@@ -242,6 +242,16 @@ export class Connection implements Transport, SenderConnection {
     return this.queued === 0 ? (this.keepAliveSettings?.idle ?? Infinity) : Infinity;
   }
 
+  /** The timer of the next keep-alive check, or null if there is none. */
+  get probeTimer(): Timer | null {
+    return this.prober?.timer ?? null;
+  }
+
+  /** Whether the handshake or some data has not been acknowledged yet. */
+  get isSending(): boolean {
+    return !this.isClosed && !this.isOver && (!this.isOpen || this.queued > 0);
+  }
+
   /** Whether the program has half-closed the connection. */
   get isEnding(): boolean {
     return this.sending.isEnding;

@@ -59,7 +59,7 @@ export class KeepAlive {
   private progressAt: Micros;
   /** The probes sent since the last segment arrived. */
   private probes = 0;
-  private timer: Timer | null = null;
+  timer: Timer | null = null;
 
   constructor(connection: ProbedConnection, settings: KeepAliveSettings) {
     this.connection = connection;

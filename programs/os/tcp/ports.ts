@@ -134,6 +134,11 @@ export class Ports implements ConnectionHost {
     return this.established.some(({ isBackingOff }) => isBackingOff);
   }
 
+  /** Whether a connection of the program is being opened, or has unacknowledged data. */
+  get isSending(): boolean {
+    return [...this.connections].some(({ isSending }) => isSending);
+  }
+
   /** The nodes to which a connection only waits for its next retransmission. None can revive a silent connection. */
   get peersInBackoff(): readonly NodeIndex[] {
     const { silentConnections } = this.kernel.host;

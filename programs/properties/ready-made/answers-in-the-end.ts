@@ -13,12 +13,17 @@ import type { QuietOptions } from './timing.ts';
 export interface AnswersOptions extends QuietOptions {
   /** A request to send in addition to the requests of the system and of other properties. Default: none. */
   readonly ask?: Ask;
+  /**
+   * The requests that are meant to wait for other requests, such as a long poll or the wait for a lock: names of functions,
+   * or methods with URLs, as in `['acquire', 'GET http://app:8080/events']`. Default: none.
+   */
+  readonly mayWait?: readonly string[];
 }
 
 /**
  * Liveness: every call returns, and every kind of request that was served once is served again after the faults end.
- * Assumes that no call waits for another request, and that only a broken system responds to every request of a kind
- * with an error, `false` or a status of 500 or more.
+ * Assumes that no call waits for another request, unless `mayWait` names it, and that only a broken system responds to
+ * every request of a kind with an error, `false` or a status of 500 or more.
  *
  * ```ts
  * properties: [answersInTheEnd()],
@@ -27,8 +32,10 @@ export interface AnswersOptions extends QuietOptions {
  * @throws {TypeError} if the options are invalid
  */
 export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkload {
-  expectKnown('answersInTheEnd', options, ['ask', 'at', ...DEADLINE_OPTIONS]);
-  const { ask, at } = options;
+  expectKnown('answersInTheEnd', options, ['ask', 'at', 'mayWait', ...DEADLINE_OPTIONS]);
+  const { ask, at, mayWait = [] } = options;
+  if (!isListOfStrings(mayWait))
+    throw new TypeError("answersInTheEnd: mayWait must be a list of names, such as ['poll']");
   const quiet = new QuietPeriod('answersInTheEnd', options);
   const own = ask === undefined ? null : repeatedRequest('answersInTheEnd: ask', ask, at);
   const template = ask === undefined ? null : new RequestTemplate('answersInTheEnd: ask', ask, []);
@@ -65,6 +72,11 @@ export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkl
     ],
     workload,
     recovery: quiet.recovery + REQUEST_WINDOW,
-    monitor: (view, report) => new AnswersMonitor(view, report, quiet, at),
+    monitor: (view, report, _selected, profile) =>
+      new AnswersMonitor(view, report, { quiet, at, mayWait, promptKinds: profile?.promptKinds ?? [] }),
   };
+}
+
+function isListOfStrings(value: unknown): boolean {
+  return Array.isArray(value) && value.every((each) => typeof each === 'string');
 }

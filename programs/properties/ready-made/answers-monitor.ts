@@ -17,6 +17,7 @@ import { isServiceFault } from '../../services/service-faults.ts';
 import { PROGRESS_WINDOW, nodesWithBacklog } from '../backlog.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
+import { StrandedRequests } from '../recovery/stranded-requests.ts';
 import { ANSWERS_IN_THE_END, isServed, responseKind } from '../responses.ts';
 import { halfOpenConnections, runningPrograms } from '../running-nodes.ts';
 import {
@@ -56,6 +57,9 @@ export const ABANDONED_EARLY = defineExcuse({
   remedy: 'To decide it, give the request a longer `timeout`.',
 });
 
+/** The option `mayWait` names a request that has got no response. */
+export const DECLARED_WAIT = defineExcuse({ effect: 'exempt', cause: 'as a declared wait' });
+
 /**
  * How often each kind of request is sent after recovery. A single attempt may fail legitimately, for example
  * on an idle connection that has broken.
@@ -81,13 +85,23 @@ interface Failure extends Omit<Outstanding, 'isOverdue'> {
   readonly node: NodeIndex;
 }
 
+/** The options of the property, and what is known of the system. */
+interface AnswersSettings {
+  readonly quiet: QuietPeriod;
+  readonly at: readonly string[] | undefined;
+  readonly mayWait: readonly string[];
+  /** The kinds of request that never wait for another one without faults. */
+  readonly promptKinds: readonly string[];
+}
+
 /**
  * The monitor of `answersInTheEnd`.
  *
  * Each request restarts the quiet period until that is over. Later ones are *final*, and the first check
  * comes `DEFAULT_TIMEOUT` after the last of them. `wait` then polls `outstanding`, and gives the verdict.
  * That method looks for a request that hangs, then for a kind whose final requests all fail, and only then
- * repeats those that have timed out, and last those that are throttled.
+ * repeats those that have timed out, and last those that are throttled. The open requests are also examined before each
+ * later one, which could wake them.
  */
 export class AnswersMonitor implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
@@ -95,6 +109,10 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private readonly report: Reporter;
   private readonly time: QuietTimer;
   private readonly wait: RecoveryWait;
+  private readonly stranded: StrandedRequests;
+  private readonly mayWait: readonly string[];
+  /** The operations that `mayWait` names, until they get a response other than a timeout. They are never `open`. */
+  private readonly declared = new Set<Operation>();
   /** The pending operations whose program is still running, oldest first. */
   private readonly open = new Set<Operation>();
   /** The last successful operation of each kind. */
@@ -129,11 +147,12 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   constructor(
     view: WorldView<ProcessTypes>,
     report: Reporter,
-    quiet: QuietPeriod,
-    at: readonly string[] | undefined,
+    { quiet, at, mayWait, promptKinds }: AnswersSettings,
   ) {
     this.view = view;
     this.report = report;
+    this.mayWait = mayWait;
+    this.stranded = new StrandedRequests(view, report, promptKinds);
     this.time = new QuietTimer(view, report, quiet);
     this.wait = new RecoveryWait(view, report, {
       id: ANSWERS_IN_THE_END,
@@ -141,9 +160,10 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       outstanding: () => this.outstanding(),
     });
     this.parts = [
-      trackOperations(view, (operation) =>
-        at?.includes(view.name(operation.node)) === false ? null : this.track(operation),
-      ),
+      trackOperations(view, (operation) => {
+        this.stranded.beforeRequest(operation, this.open, this.hasFault);
+        return at?.includes(view.name(operation.node)) === false ? null : this.track(operation);
+      }),
     ];
   }
 
@@ -185,6 +205,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     this.excuseAbandoned();
     for (const operation of this.hung)
       report.excuse?.(ANSWERS_IN_THE_END, CUT_OFF, formatOperation(operation));
+    for (const operation of this.declared)
+      report.excuse?.(ANSWERS_IN_THE_END, DECLARED_WAIT, formatOperation(operation));
     // A silent connection has excused these, although nothing shows that they depend on it.
     const unexplained = [
       ...[...this.open].filter((each) => this.isHanging(each) && !awaitsSilence(view, each.node)),
@@ -226,12 +248,14 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   /** Records a request. Returns the function that records its response. */
   private track(operation: Operation): () => void {
     const { node, request } = operation;
-    if (!this.exited.has(node)) this.open.add(operation);
+    const kind = kindOf(request);
+    const mayWait = this.mayWait.some((name) => kind === name || kind === `${name}()`);
+    if (mayWait) this.declared.add(operation);
+    else if (!this.exited.has(node)) this.open.add(operation);
     if (request === this.sending) {
       this.sending = null;
       return () => void this.open.delete(operation);
     }
-    const kind = kindOf(request);
     const key = `${node} ${kind}`;
     if (!this.time.isOver) this.time.restart();
     else {
@@ -240,6 +264,9 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
     }
     const isFinal = this.time.isOver;
     return () => {
+      if (mayWait && hangs(this.view, operation)) return;
+      this.declared.delete(operation);
+      this.stranded.afterResponse(operation);
       // A call that ends with its program gets an error in place of a response.
       if (this.open.delete(operation) && responseKind(operation.response) !== 'an ended client')
         this.hung.delete(operation);
@@ -346,7 +373,10 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   /** Returns those of which no request has succeeded. */
   private unserved() {
     return this.comparable().filter(
-      ({ tries }) => !tries.some((each) => hasSucceeded(each) || isServed(each.response) === null),
+      ({ tries }) =>
+        !tries.some(
+          (each) => hasSucceeded(each) || isServed(each.response) === null || this.declared.has(each),
+        ),
     );
   }
 

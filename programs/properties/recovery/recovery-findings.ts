@@ -4,10 +4,10 @@ import type { Finding, ProcessTypes, RunObserver, WorldView } from '../../../sim
 /** The warnings that the properties of each observed run have recorded. */
 const recorded = new WeakMap<WorldView<ProcessTypes>, Finding[]>();
 
-/** Records a property's warning. It replaces an earlier one of the same kind. */
+/** Records a property's warning. It replaces an earlier one of the same kind and key. */
 export function recordFinding(view: WorldView<ProcessTypes>, finding: Finding): void {
   const findings = recorded.get(view) ?? [];
-  const at = findings.findIndex(({ kind }) => kind === finding.kind);
+  const at = findings.findIndex(({ kind, key }) => kind === finding.kind && key === finding.key);
   findings[at < 0 ? findings.length : at] = finding;
 }
 

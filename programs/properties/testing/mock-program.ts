@@ -49,7 +49,7 @@ export class MockProgram {
     this.kernel = {
       self,
       nodes,
-      host: { has: () => false },
+      host: { has: () => false, silentConnections: new Set() },
       out: {},
       startedAt: view.now,
       startedIn: view.events,

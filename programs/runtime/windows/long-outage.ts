@@ -1,5 +1,5 @@
 import { MILLISECOND, SECOND, streams } from '../../../sim/index.ts';
-import type { Fault, Micros, ServiceChoices, SystemInput } from '../../../sim/index.ts';
+import type { Fault, Micros, ServiceChoices, Stream, SystemInput } from '../../../sim/index.ts';
 import { endingWith } from './last-faults.ts';
 import { hasTurn, roundOf } from './turns.ts';
 
@@ -18,17 +18,14 @@ const ADDED_SECONDS = [60, 0, 130, 0, 60, 330];
  * kills, the dependency is isolated instead.
  */
 export function withLongOutage(input: SystemInput, choices: ServiceChoices): SystemInput {
-  const { calibration, databases, dependencies = [], general, kinds, hasLongOutages } = choices;
-  const { mayKill = kinds.includes('kill'), mayLengthen = false } = choices;
+  const { calibration, hasLongOutages, mayLengthen = false } = choices;
   const { seed, span } = input;
   const phase = span.chaos - (calibration?.start ?? 0);
   if (hasLongOutages !== true || calibration?.starts === false || phase < SECOND) return input;
   const stream = streams(seed).stream('generate/long-outage');
-  if (!(mayKill || general.includes('isolate')) || !hasTurn('longOutage', seed, stream)) return input;
-  const nodes = [...new Set([...databases, ...dependencies])];
+  if (!hasTurn('longOutage', seed, stream)) return input;
+  const nodes = dependenciesOf(choices);
   const round = roundOf(seed, stream);
-  const node = nodes[round % nodes.length];
-  if (node === undefined) return input;
 
   const percentOfPhase = (percent: number): Micros => wholeMilliseconds((phase * percent) / 100);
   const length = percentOfPhase(stream.int(...LENGTH_PERCENT));
@@ -38,13 +35,32 @@ export function withLongOutage(input: SystemInput, choices: ServiceChoices): Sys
   // A few requests still follow it.
   const end = span.chaos - percentOfPhase(5);
   const from = end - length;
-  // A user's program may take long to handle SIGTERM.
-  const signal = databases.includes(node) ? stream.pick(['SIGTERM', 'SIGKILL'] as const) : 'SIGKILL';
-  const fault: Fault = mayKill
-    ? { kind: 'crash', node, signal, stays: 'down', for: length + added }
-    : { kind: 'isolate', node, clients: true, for: length + added };
+  const fault = outageOf(stream, choices, round, length + added);
+  if (fault === null) return input;
   // The first half keeps its rate of requests, which a circuit breaker needs to open.
   return stretched(endingWith(input, { from, faults: [{ at: from, fault }] }), end - length / 2, end, added);
+}
+
+function dependenciesOf({ databases, dependencies = [] }: ServiceChoices): readonly string[] {
+  return [...new Set([...databases, ...dependencies])];
+}
+
+/** Returns an outage of the dependency whose turn it is, or null if the system has none, or allows no such fault. */
+export function outageOf(
+  stream: Stream,
+  choices: ServiceChoices,
+  round: number,
+  length: Micros,
+): Fault | null {
+  const { databases, general, kinds, mayKill = kinds.includes('kill') } = choices;
+  const nodes = dependenciesOf(choices);
+  const node = nodes[round % nodes.length];
+  if (node === undefined || !(mayKill || general.includes('isolate'))) return null;
+  // A user's program may take long to handle SIGTERM.
+  const signal = databases.includes(node) ? stream.pick(['SIGTERM', 'SIGKILL'] as const) : 'SIGKILL';
+  return mayKill
+    ? { kind: 'crash', node, signal, stays: 'down', for: length }
+    : { kind: 'isolate', node, clients: true, for: length };
 }
 
 /** Adds time between two moments of a plan. The requests there are spread out, so the run costs little more. */

@@ -1,10 +1,9 @@
-import { MILLISECOND, SECOND, maxBurst, streams } from '../../../sim/index.ts';
+import { MILLISECOND, SECOND, streams } from '../../../sim/index.ts';
 import type { Micros, ServiceChoices, SystemInput, TimedFault, TimedRequest } from '../../../sim/index.ts';
+import { burstSize, repeatableRequests } from './bursts.ts';
 import { endingWith } from './last-faults.ts';
 import { hasTurn } from './turns.ts';
 
-/** The number of requests in a burst. It exceeds the 10 connections that most pools have. */
-const BURST = 16;
 const MAX_STALLS = 3;
 /** The share of the fault phase, at its end, that has the stalls. */
 const LAST_SHARE = 0.4;
@@ -22,11 +21,11 @@ export function withStallsUnderLoad(input: SystemInput, choices: ServiceChoices)
   if (hasOverload !== true || calibration?.starts === false) return input;
   const stream = streams(seed).stream('generate/stalls');
   if (servers.length === 0 || !hasTurn('stalls', seed, stream)) return input;
-  const candidates = [...choices.repeatable, ...repeatedRequests(input)];
+  const candidates = repeatableRequests(input, choices);
   if (candidates.length === 0) return input;
 
   const from = span.chaos - wholeMilliseconds(phase * LAST_SHARE);
-  const size = Math.min(BURST, calibration === null ? BURST : maxBurst(calibration.serviceTime));
+  const size = burstSize(choices);
   const faults: TimedFault[] = [];
   const requests: TimedRequest[] = [];
   for (let at = from + MILLISECOND; faults.length < MAX_STALLS;) {
@@ -45,14 +44,6 @@ export function withStallsUnderLoad(input: SystemInput, choices: ServiceChoices)
     at += length + stream.int(20, 2000) * MILLISECOND;
   }
   return faults.length === 0 ? input : endingWith(input, { from, faults, requests });
-}
-
-/** The requests that the fault phase has more than once. Others may be unique, like the writes of a ready-made workload. */
-function repeatedRequests({ plan, span }: SystemInput): readonly TimedRequest[] {
-  const seen = new Set<string>();
-  return plan.requests.filter(
-    ({ at, node, body }) => at < span.chaos && seen.size === seen.add(JSON.stringify([node, body])).size,
-  );
 }
 
 function wholeMilliseconds(time: Micros): Micros {

@@ -5,6 +5,7 @@ import { isInvariant } from '../../invariants/always.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
 import type { Process, ProcessTypes } from '../../process/process.ts';
 import { pureProcess } from '../../world/spec/pure-process.ts';
+import type { PropertyWithWorkload } from '../../input/workload.ts';
 import type { PropertyFamily } from '../../property/property.ts';
 import type { SearchSubject } from '../../search/search-subject.ts';
 import { entriesAsWritten } from '../../values/as-written.ts';
@@ -38,7 +39,7 @@ export interface ConfiguredSystem {
   /** Null without the option `consensus`. */
   readonly cluster: DeclaredCluster | null;
   readonly requests: Readonly<Record<string, readonly unknown[]>>;
-  readonly properties: readonly PropertyFamily<ProcessTypes>[];
+  readonly properties: readonly PropertyWithWorkload[];
   /** Those of the option `properties`. */
   readonly listedProperties: readonly PropertyFamily<ProcessTypes>[];
   /** The default properties that are not checked, and whose failures are warnings. */

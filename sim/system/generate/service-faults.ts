@@ -37,6 +37,11 @@ export interface ServiceChoices {
   readonly mayKill?: boolean;
   /** Whether it may lengthen the fault phase, to give it its full length. Default: false. */
   readonly mayLengthen?: boolean;
+  /**
+   * Present if a run may have few requests. It has the keys of the properties' workloads, and
+   * {@link ProgramProfile.promptKinds}.
+   */
+  readonly sparseTraffic?: { readonly workloads: readonly string[]; readonly promptKinds: readonly string[] };
   /** The requests of the system's own workload, which can be repeated. */
   readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
