@@ -6,6 +6,7 @@ import { functionOf } from '../../host/stack-locations.ts';
 import { executedLines } from '../executed-lines.ts';
 import type { TakenStep } from '../taken-steps.ts';
 import { explainWait } from './explain-wait.ts';
+import type { Retention } from './thin-steps.ts';
 
 interface State {
   readonly self: number;
@@ -71,7 +72,7 @@ function deadline(namesRequest: boolean): PropertyFamily<ProcessTypes> {
 }
 
 /** The clues for a ring, by title. Only functions whose names begin with `on` count as code under test. */
-async function cluesOf(ring: Ring, namesRequest: boolean) {
+async function cluesOf(ring: Ring, namesRequest: boolean, retention?: Retention) {
   const names = Array.from({ length: ring.size + 1 }, (_, node) => `n${node}`);
   const nodes = Object.fromEntries(names.map((name) => [name, nodeOf(ring)]));
   const system = defineSystem({ nodes, properties: [deadline(namesRequest)] });
@@ -88,7 +89,11 @@ async function cluesOf(ring: Ring, namesRequest: boolean) {
     return inFunction.startsWith('on') ? { file: 'ring.ts', line: inFunction.length, inFunction } : null;
   };
   const linesOf = (step: TakenStep) => executedLines(step, undefined, sourceOf);
-  return explainWait({ spec: spec(), violation, subsystem: undefined, linesOf }, () => Promise.resolve());
+  return explainWait(
+    { spec: spec(), violation, subsystem: undefined, linesOf },
+    () => Promise.resolve(),
+    retention,
+  );
 }
 
 const rings = (...bugs: Ring['bug'][]): fc.Arbitrary<Ring> =>
@@ -120,6 +125,19 @@ it('follows a request to the one step at which it has ended, whatever else the n
     }),
     { seed: 1, numRuns: 12 },
   ));
+
+it('does not say that a message is not received if the log has dropped steps after the request', async () => {
+  const ring = { size: 3, seed: 1, faulty: 2, bug: 'sends it nowhere' } as const;
+  const [branches] = await cluesOf(ring, true, { latest: 4, following: 0, alike: 1 });
+  expect(branches.entries).toMatchObject([
+    { text: 'order request: sends job to n1; the wait is too long to follow this further' },
+  ]);
+});
+
+it('does not call code rare whose earlier steps the log has dropped', async () => {
+  const healthy = { size: 3, seed: 1, faulty: -1, bug: 'falls silent' } as const;
+  expect(await cluesOf(healthy, false, { latest: 4, following: 0, alike: 1 })).toEqual([]);
+});
 
 it('names the one timer or message that has stopped, with the step that stopped it', () =>
   fc.assert(

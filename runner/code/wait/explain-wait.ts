@@ -9,6 +9,7 @@ import { rareEntries } from './rare-code.ts';
 import { requestEntries } from './request-branches.ts';
 import { logSteps } from './step-log.ts';
 import { streamEntries } from './stopped-streams.ts';
+import type { Retention } from './thin-steps.ts';
 import type { Wait } from './wait.ts';
 
 /** The maximum number of source lines in all clues. */
@@ -29,17 +30,19 @@ interface MissedWait {
 export async function explainWait(
   { spec, violation, subsystem, linesOf }: MissedWait,
   yieldNow: YieldNow,
+  retention?: Retention,
 ): Promise<readonly WaitClue[]> {
-  const log = await logSteps(spec, violation, yieldNow);
+  const { node, others, subject = [], atMicros: until } = violation;
+  // A property without a clock of its own waits from the end of the faults.
+  const since = violation.since ?? (spec.span.chaos < until ? spec.span.chaos : 0);
+  const log = await logSteps(spec, violation, since, yieldNow, retention);
   if (log === null) return [];
   const { request } = log;
-  const { node, others, subject = [], atMicros: until } = violation;
   const names = new Set(spec.system.nodes.map(({ name }) => name));
   const known = new Map<TakenStep, readonly ExecutedLine[]>();
   const wait: Wait = {
     ...log,
-    // A property without a clock of its own waits from the end of the faults.
-    since: request?.at ?? violation.since ?? (spec.span.chaos < until ? spec.span.chaos : 0),
+    since: request?.at ?? since,
     until,
     nodes: [node ?? [], others, subject].flat().filter((name) => names.has(name)),
     subsystem,

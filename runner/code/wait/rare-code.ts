@@ -3,8 +3,10 @@ import { groupBy } from '../../../sim/values/group-by.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import { locationOf } from '../rank-lines.ts';
 import { functionOf } from './deciding-line.ts';
+import { isRecent } from './step-log.ts';
 import type { LoggedStep } from './step-log.ts';
-import { isInScope, isInvolved, isRecent } from './wait.ts';
+import { countOf } from './thin-steps.ts';
+import { isInScope, isInvolved } from './wait.ts';
 import type { Wait } from './wait.ts';
 
 /** One step that stands for all with its signature, either in the wait or before it. */
@@ -51,7 +53,7 @@ export function rareEntries(
       const { samples = 0, steps = 0 } = earlier.get(location) ?? {};
       earlier.set(location, { samples: samples + 1, steps: steps + count });
     }
-  const stepsBefore = before.reduce((sum, { count }) => sum + count, 0);
+  const stepsBefore = countOf(before);
   const specificityOf = fileSpecificity([...during, ...before]);
   const [fileRarityOf, functionRarityOf] = [
     rarityAmongInputs([...during, ...before], ({ file }) => file),
@@ -91,13 +93,13 @@ function samplesOf(wait: Wait): Record<'during' | 'before', readonly Sample[]> {
       all.find(({ node, at }) => at >= wait.since && isInvolved(wait, node)) ??
         all.find(({ node }) => isInvolved(wait, node)) ??
         all[0],
-      all.length,
+      countOf(all),
     ),
   );
   const before = groupBy(
     wait.steps.slice(0, wait.steps.length - recent.length).reverse(),
     ({ signature }) => signature,
-  ).map((all) => sampleOf(all[0], all.length));
+  ).map((all) => sampleOf(all[0], countOf(all)));
   const executed = (samples: readonly Omit<Sample, 'lines'>[]): readonly Sample[] =>
     samples.slice(0, MAX_SAMPLES).map((sample) => ({ ...sample, lines: wait.linesOf(sample.step) }));
   return {

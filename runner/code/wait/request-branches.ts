@@ -5,6 +5,7 @@ import { modelFor } from './deciding-line.ts';
 import type { DecidingLines } from './deciding-line.ts';
 import { actionOf } from './step-log.ts';
 import type { LoggedEffect, LoggedStep } from './step-log.ts';
+import { countOf } from './thin-steps.ts';
 import { isInputInScope } from './wait.ts';
 import type { Wait } from './wait.ts';
 
@@ -25,6 +26,8 @@ interface BranchEnd extends Pick<CausedStep, 'step' | 'path'> {
 }
 
 const MAX_BRANCHES = 3;
+
+const NOT_FOLLOWED = 'the wait is too long to follow this further';
 
 /** The number of latest inputs that the description of a branch names. */
 const INPUTS_NAMED = 3;
@@ -84,8 +87,12 @@ function causedBy(request: LoggedStep, steps: readonly LoggedStep[]): readonly C
   return caused;
 }
 
-/** Returns the ends of the branches among the steps that a request has caused. */
-function branchEnds(request: LoggedStep, caused: readonly CausedStep[]): readonly BranchEnd[] {
+/** Returns the ends of the branches among the steps that a request has caused. Only a complete log shows that a branch does not continue. */
+function branchEnds(
+  request: LoggedStep,
+  caused: readonly CausedStep[],
+  isComplete: boolean,
+): readonly BranchEnd[] {
   const { id } = request.input as { readonly id: number };
   return caused.flatMap(({ step, path, followed }): readonly BranchEnd[] => {
     const { effects, node, signature } = step;
@@ -98,9 +105,13 @@ function branchEnds(request: LoggedStep, caused: readonly CausedStep[]): readonl
         return [{ step, path, effect, outcome }];
       }
       if (effect.kind !== 'sends' || followed.has(effect)) return [];
-      return [{ step, path, effect, outcome: `${actionOf(effect)}, which ${effect.to} does not receive` }];
+      const fate = isComplete ? `, which ${effect.to} does not receive` : ` to ${effect.to}; ${NOT_FOLLOWED}`;
+      return [{ step, path, effect, outcome: actionOf(effect) + fate }];
     });
     if (ends.length > 0 || followed.size > 0) return ends;
+    const timer = isComplete ? undefined : effects.find(({ kind }) => kind === 'sets timer');
+    if (timer !== undefined)
+      return [{ step, path, effect: timer, outcome: `${actionOf(timer)}; ${NOT_FOLLOWED}` }];
     const isIdle = effects.length === 0 && step.after === step.state;
     return [{ step, path, outcome: isIdle ? 'no effect' : 'sends nothing' }];
   });
@@ -109,12 +120,13 @@ function branchEnds(request: LoggedStep, caused: readonly CausedStep[]): readonl
 /** Describes where the branches of a request have ended, the most unusual end first. */
 export function requestEntries(wait: Wait, request: LoggedStep, lines: DecidingLines): readonly WaitEntry[] {
   const counts = new Map(
-    groupBy(wait.steps, ({ signature }) => signature).map((all) => [all[0].signature, all.length]),
+    groupBy(wait.steps, ({ signature }) => signature).map((all) => [all[0].signature, countOf(all)]),
   );
   // Routine ends, such as an acknowledgement that changes nothing, occur all over the run.
   const weightOf = ({ step, path }: BranchEnd): number =>
     ((isInputInScope(wait, step) ? 4 : 1) * Math.sqrt(path.length)) / (counts.get(step.signature) ?? 1);
-  const ends = branchEnds(request, causedBy(request, wait.steps)).toSorted(
+  const recorded = wait.steps.filter(({ n }) => n < wait.firstDropped);
+  const ends = branchEnds(request, causedBy(request, recorded), wait.firstDropped === Infinity).toSorted(
     (a, b) => weightOf(b) - weightOf(a),
   );
   return groupBy(ends, ({ step, effect }) => `${step.cause} ${effect === undefined ? '' : actionOf(effect)}`)

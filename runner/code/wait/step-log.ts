@@ -1,10 +1,11 @@
-import { createWorld } from '../../../sim/index.ts';
+import { SECOND, createWorld } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, RunSpec, Violation } from '../../../sim/index.ts';
 import type { NamedOutbox } from '../../../sim/process/process.ts';
 import { nameOfPayload, payloadAction } from '../payload-name.ts';
 import type { YieldNow } from '../../host/slices.ts';
 import { runUntil, withObservedSteps } from '../taken-steps.ts';
 import type { TakenStep } from '../taken-steps.ts';
+import { RETENTION, thinSteps } from './thin-steps.ts';
 
 /** An effect of a step. */
 export type LoggedEffect =
@@ -26,6 +27,8 @@ export interface LoggedStep extends TakenStep {
   readonly after: unknown;
   /** Equal for steps with the same kinds of input and effects that change the same parts of the state. They mostly run the same code. */
   readonly signature: string;
+  /** The number of steps that it stands for: itself, and the earlier ones like it that the log has dropped. */
+  readonly count: number;
 }
 
 /** The steps of a run up to its violation. */
@@ -34,30 +37,30 @@ export interface StepLog {
   readonly steps: readonly LoggedStep[];
   /** The step that has received the request with which the wait began, if there is one. */
   readonly request: LoggedStep | null;
+  /** The event number of the first step after the request that the log has dropped, or Infinity. */
+  readonly firstDropped: number;
   /** The nodes that are running at the end. */
   readonly running: ReadonlySet<string>;
 }
 
-/** The number of latest steps that are all kept. Each holds on to a state of its node. */
-const STEPS_KEPT = 30_000;
-
-/** The number of older steps that are kept for each node and signature. */
-const OLD_STEPS_KEPT = 3;
-
-/** The number of steps after the wait's request that are all kept. */
-const FOLLOWING_STEPS_KEPT = 10_000;
-
 /** The depth down to which a signature names the changed parts of a state. */
 const CHANGE_DEPTH = 3;
 
-/** Reruns a run of pure processes up to its violation, and logs its steps. Returns null if the rerun ends earlier. */
+/**
+ * Reruns a run of pure processes up to its violation, and logs its steps. Returns null if the rerun ends earlier.
+ *
+ * @param since the true time at which the wait began, if it has no request
+ */
 export async function logSteps(
   spec: RunSpec<ProcessTypes>,
   { event: last, request: id, evidence = [] }: Violation,
+  since: Micros,
   yieldNow: YieldNow,
+  retention = RETENTION,
 ): Promise<StepLog | null> {
   let steps: LoggedStep[] = [];
-  let limit = 2 * STEPS_KEPT;
+  let limit = 2 * retention.latest;
+  let firstDropped = Infinity;
   let request: LoggedStep | null = null;
   const system = withObservedSteps(spec.system, (taken, cause, out, perform) => {
     const { view } = world;
@@ -72,14 +75,17 @@ export async function logSteps(
       from: input?.kind === 'receive' ? view.name(input.from) : null,
       effects,
       after,
+      count: 1,
       signature: `${cause}: ${actionsOf(effects).join()}; ${input === null ? '' : changedParts(taken.state, after)}`,
     };
     // A property that cites the arrival of a request has been waiting for it.
     if (input?.kind === 'request' && (id === undefined ? evidence.includes(step.n) : input.id === id))
       request ??= step;
     if (steps.push(step) === limit) {
-      steps = thinned(steps, request);
-      limit = steps.length + STEPS_KEPT;
+      const thinned = thinSteps(steps, request, (each) => isRecent({ since, request }, each), retention);
+      steps = thinned.steps;
+      firstDropped = Math.min(firstDropped, thinned.firstDropped);
+      limit = steps.length + retention.latest;
     }
     return after;
   });
@@ -90,7 +96,18 @@ export async function logSteps(
   const { view } = world;
   if (view.events < last) return null;
   const running = spec.system.nodes.flatMap(({ name }, node) => (view.isUp(node) ? [name] : []));
-  return { steps, request, running: new Set(running) };
+  return { steps, request, firstDropped, running: new Set(running) };
+}
+
+/** The time before a wait that counts as a part of it. The step that makes something due often precedes the property's clock. */
+const LEAD = 2 * SECOND;
+
+/** Whether a step belongs to the wait. A wait with a request has no earlier step. */
+export function isRecent(
+  { since, request }: Pick<StepLog, 'request'> & { readonly since: Micros },
+  { at, n }: LoggedStep,
+): boolean {
+  return request === null ? at >= since - LEAD : n >= request.n;
 }
 
 /** Names an effect as `executedLines` does, such as `sends vote`. */
@@ -157,18 +174,4 @@ function changedParts(before: unknown, after: unknown, depth = CHANGE_DEPTH): st
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function thinned(steps: readonly LoggedStep[], request: LoggedStep | null): LoggedStep[] {
-  const start = request === null ? Infinity : steps.indexOf(request);
-  const counts = new Map<string, number>();
-  const isKept = ({ node, signature }: LoggedStep, fromEnd: number): boolean => {
-    const at = steps.length - 1 - fromEnd;
-    if (fromEnd < STEPS_KEPT || (at >= start && at <= start + FOLLOWING_STEPS_KEPT)) return true;
-    const key = `${node} ${signature}`;
-    const count = (counts.get(key) ?? 0) + 1;
-    counts.set(key, count);
-    return count <= OLD_STEPS_KEPT;
-  };
-  return steps.toReversed().filter(isKept).reverse();
 }

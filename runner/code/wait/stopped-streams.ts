@@ -2,9 +2,10 @@ import type { WaitEntry } from '../../../reports/index.ts';
 import { moment } from '../../../sim/format/text/number-format.ts';
 import { groupBy } from '../../../sim/values/group-by.ts';
 import type { DecidingLines } from './deciding-line.ts';
-import { actionOf } from './step-log.ts';
+import { actionOf, isRecent } from './step-log.ts';
 import type { LoggedEffect, LoggedStep } from './step-log.ts';
-import { isEffectInScope, isInvolved, isRecent } from './wait.ts';
+import { countOf } from './thin-steps.ts';
+import { isEffectInScope, isInvolved } from './wait.ts';
 import type { Wait } from './wait.ts';
 
 /** A timer that a node no longer runs, or a kind of message that it no longer sends. */
@@ -41,7 +42,7 @@ function stoppedStreams(wait: Wait): readonly StoppedStream[] {
   /** The share of the steps with a cause that have had an effect, without those after the stream's end. It stays below 1. */
   const shareOf = (cause: string, effect: LoggedEffect, last: LoggedStep): number => {
     const earlier = (byCause.get(cause) ?? []).filter(({ n, node }) => n <= last.n || node !== last.node);
-    return earlier.filter((step) => hasEffect(step, effect)).length / (earlier.length + 1);
+    return countOf(earlier.filter((step) => hasEffect(step, effect))) / (countOf(earlier) + 1);
   };
   return groupBy(steps, ({ node }) => node)
     .filter(([{ node }]) => running.has(node))
@@ -53,7 +54,7 @@ function stoppedStreams(wait: Wait): readonly StoppedStream[] {
         // A message is missing only if the input that used to cause it has also occurred during the wait.
         if (effect.kind === 'sends' && !stops.some((step) => isRecent(wait, step))) return [];
         const share = shareOf(stop.cause, effect, last);
-        return [{ effect, last, stop, share, surprise: -stops.length * Math.log(1 - share) }];
+        return [{ effect, last, stop, share, surprise: -countOf(stops) * Math.log(1 - share) }];
       }),
     );
 }

@@ -11,7 +11,7 @@ const SET_BEAT: LoggedEffect = { kind: 'sets timer', name: 'beat' };
 function stepOf(n: number, node: string, cause: string, effects: readonly LoggedEffect[]): LoggedStep {
   const signature = `${cause} ${effects.length}`;
   const taken = { node, timers: ['beat'], state: 0, input: { kind: 'timer' }, repeat: () => 0 };
-  return { ...taken, n, at: n, cause, from: null, effects, after: 0, signature };
+  return { ...taken, n, at: n, cause, from: null, effects, after: 0, signature, count: 1 };
 }
 
 function lineOf(inFunction: string, action: string): ExecutedLine {
@@ -20,7 +20,17 @@ function lineOf(inFunction: string, action: string): ExecutedLine {
 
 function waitOf(steps: readonly LoggedStep[], linesOf: Wait['linesOf']): Wait {
   const running = new Set(steps.map(({ node }) => node));
-  return { steps, request: null, running, since: 0, until: 100, nodes: [], subsystem: undefined, linesOf };
+  return {
+    steps,
+    request: null,
+    firstDropped: Infinity,
+    running,
+    since: 0,
+    until: 100,
+    nodes: [],
+    subsystem: undefined,
+    linesOf,
+  };
 }
 
 it.each([

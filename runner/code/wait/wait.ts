@@ -1,5 +1,4 @@
 import { isDeepStrictEqual } from 'node:util';
-import { SECOND } from '../../../sim/index.ts';
 import type { Micros, Subsystem } from '../../../sim/index.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import type { LoggedEffect, LoggedStep, StepLog } from './step-log.ts';
@@ -15,14 +14,6 @@ export interface Wait extends StepLog {
   readonly subsystem: Subsystem | undefined;
   /** Executes a step again, and returns its lines. */
   readonly linesOf: (step: LoggedStep) => readonly ExecutedLine[];
-}
-
-/** The time before a wait that counts as a part of it. The step that makes something due often precedes the property's clock. */
-const LEAD = 2 * SECOND;
-
-/** Whether a step belongs to the wait. A wait with a request has no earlier step. */
-export function isRecent({ since, request }: Wait, { at, n }: LoggedStep): boolean {
-  return request === null ? at >= since - LEAD : n >= request.n;
 }
 
 /** Whether the violation concerns a node. */
