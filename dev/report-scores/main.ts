@@ -4,6 +4,7 @@ import { positive } from '../mutations/positive.ts';
 import { bugOfPatch, categoryOf, knownBugs } from './bugs.ts';
 import type { Bug, Category } from './bugs.ts';
 import { firstFailure } from './first-screen.ts';
+import type { ShownFailure } from './first-screen.ts';
 import { scoreOf } from './score.ts';
 import type { Score } from './score.ts';
 
@@ -68,7 +69,15 @@ const pending = bugs.values();
 await Promise.all(
   Array.from({ length: options.jobs }, async () => {
     for (const bug of pending) {
-      const failure = await firstFailure(bug, { seeds: options.seeds, shrinks: options.shrink === true });
+      let failure: ShownFailure | null;
+      try {
+        failure = await firstFailure(bug, { seeds: options.seeds, shrinks: options.shrink === true });
+      } catch (error) {
+        // The other bugs are still scored, so that one run shows all that is wrong.
+        print(`${bug.name}: NO REPORT. ${String(error)}`);
+        process.exitCode = 1;
+        continue;
+      }
       if (failure === null) {
         print(`${bug.name}: no seed of ${options.seeds} fails`);
         continue;
