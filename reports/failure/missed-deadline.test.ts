@@ -20,6 +20,11 @@ it.each([
   );
 });
 
+it('speaks of no wait if a safety property without a deadline is checked between two steps', () => {
+  const entry = missedDeadline(VIOLATION, LAST, [{ id: VIOLATION.property, kind: 'always' }]);
+  expect(entry).toMatchObject({ description: 'the property is checked, and does not hold' });
+});
+
 it('needs a violation and a last event', () => {
   expect(missedDeadline(null, LAST)).toBeNull();
   expect(missedDeadline(VIOLATION, null)).toBeNull();

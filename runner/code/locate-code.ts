@@ -23,8 +23,8 @@ interface Failure {
 }
 
 /**
- * Whether a violation is something that never happened. A safety property can also give a time as `since`, to point at the
- * step that has broken it. The lines of that step then say more than the clues to a wait.
+ * Whether a violation is something that never happened. A safety property counts only if it has missed a deadline. Otherwise the
+ * lines of the step that has broken it say more than the clues to a wait.
  */
 function isMissedWait(
   { since, request, evidence }: Pick<Violation, 'since' | 'request' | 'evidence'>,

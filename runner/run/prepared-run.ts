@@ -84,7 +84,7 @@ export function preparedRun<T extends ProcessTypes>(
           runWorld(run, spec, true, yieldNow, ...watches),
         );
         const { violation } = outcome.result;
-        const deadline = missedDeadline(violation, last);
+        const deadline = missedDeadline(violation, last, properties);
         if (deadline !== null) emit(deadline);
         const yieldWithinLimit = withTimeLimit(() => host.clock(), explainMs, yieldNow);
         return {

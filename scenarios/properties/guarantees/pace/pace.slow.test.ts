@@ -52,7 +52,8 @@ describe('a write on an idle cluster, with 10 ms of latency and saves of 1 ms', 
     { bug: 'heartbeats-are-saved', property: 'no-needless-saves' },
   ])('violates $property with the bug $bug', async ({ bug, property }) => {
     const result = await runControllers(loneWrites(true), ALL, bug);
-    expect(result.violation?.property).toBe(property);
+    expect(result.violation).toMatchObject({ property, evidence: [expect.any(Number)] });
+    expect(result.violation?.since).toBeUndefined();
   });
 });
 

@@ -33,7 +33,7 @@ export class Verdicts {
   }
 
   /** Reports a violation. `what` follows the member's name, and `peer` is the other member involved, if any. */
-  fail(property: PaceProperty, { node, cause, from, at }: Step, what: string, peer = from): void {
+  fail(property: PaceProperty, { node, cause, from, event }: Step, what: string, peer = from): void {
     const sender = from < 0 ? '' : ` from ${this.view.name(from)}`;
     this.report.violate(property, {
       node,
@@ -41,7 +41,7 @@ export class Verdicts {
       expected: EXPECTED[property],
       seen: `its step for the input '${cause}'${sender}`,
       others: peer < 0 ? [] : [peer],
-      since: at,
+      evidence: [event],
     });
   }
 

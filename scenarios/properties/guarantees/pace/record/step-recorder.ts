@@ -96,6 +96,7 @@ export class StepRecorder<C extends StepChecker> implements ClusterMonitor {
     step.input = input;
     step.from = from;
     step.request = request;
+    step.event = this.view.events;
     step.at = this.view.now;
     step.now = now;
     step.before = step.after;
@@ -135,6 +136,7 @@ export class StepRecorder<C extends StepChecker> implements ClusterMonitor {
       input: null,
       from: -1,
       request: -1,
+      event: this.view.events,
       at: this.view.now,
       now,
       before: member,

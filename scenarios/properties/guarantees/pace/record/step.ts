@@ -31,6 +31,8 @@ export interface Step {
   from: number;
   /** The id of a request, or -1. */
   request: number;
+  /** The number of the event in which the step began. */
+  event: number;
   /** The true time at which the step began. `now` is the same time by the member's clock. */
   at: Micros;
   now: Micros;
