@@ -35,6 +35,7 @@ describe('a service that has started successfully before', () => {
     expect(violation).toMatchObject({
       property: 'programs-restart',
       node: 'app',
+      since: expect.any(Number) as number,
       clues: [{ label: 'last log', lines: ['app: already running'] }],
     });
   });

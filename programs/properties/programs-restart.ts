@@ -215,6 +215,7 @@ class RestartMonitor implements Monitor<ProcessTypes> {
         expected: `${this.view.name(node)} runs again within ${durationOfMicros(MAX_RESTART)} after the last fault`,
         seen: `${count} starts in ${durationOfMicros(now - since)} have failed, the last with ${last.error?.message ?? `exit code ${last.exitCode}`}`,
         evidence: [event],
+        since: Math.max(this.view.recoveryFrom, since),
       };
     }
     return null;

@@ -292,6 +292,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
       seen: this.formatUse(silent),
       remedy: HINT,
       evidence: [silent.event],
+      since: silent.since,
     });
   }
 

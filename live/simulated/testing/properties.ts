@@ -146,6 +146,7 @@ const finalAudit: Family = {
             message: problem,
             expected: SERVES_SENTENCE,
             seen: problem,
+            since: view.recoveryFrom,
           });
         }
       },

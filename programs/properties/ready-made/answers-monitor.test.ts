@@ -88,6 +88,12 @@ it.each([
   expect(respond(true).end().violation?.at).toBe(at);
 });
 
+it('says that the wait for a hanging request began with that request', () => {
+  const world = worldWith().at(7);
+  world.request(ANN, WORK);
+  expect(world.end().violation).toMatchObject({ since: 7_000_000 });
+});
+
 it.each([
   [{ status: 200 }, undefined],
   [undefined, 'A request never gets a response.'],

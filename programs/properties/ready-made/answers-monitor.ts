@@ -337,6 +337,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
           `a response within ${durationOfMicros(age)}`,
           operation,
         ),
+        since: operation.requestedAt,
         clues: this.laterSuccess(operation),
       }),
     };

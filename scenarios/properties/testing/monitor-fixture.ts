@@ -12,7 +12,7 @@ type StepInput = Input<ClusterTypes> | null;
 /**
  * A test fixture for one family of properties. A test drives the world by hand, step by step, and inspects
  * what the monitor reports. As in the simulator, a save comes before the release of its step, and the release
- * before the step's messages.
+ * before the step's messages. It throws if the passing of time reveals a violation without `since`.
  */
 export class MonitorFixture {
   readonly world: FakeWorld;
@@ -25,6 +25,8 @@ export class MonitorFixture {
   private readonly wakes: number[] = [];
   private readonly ignored = new Set<string>();
   private requests = 0;
+  /** Whether the monitor is being woken at a later time than that of the last input, so that only a deadline can be violated. */
+  private hasWaited = false;
   /** The nodes that have begun a save, which completes with their next step. */
   private readonly savingNodes = new Set<number>();
 
@@ -49,6 +51,10 @@ export class MonitorFixture {
         },
         violate: (property, detail) => {
           check(property);
+          if (this.hasWaited && detail.since === undefined)
+            throw new Error(
+              `${property} misses a deadline without saying when its wait began: ${detail.message}`,
+            );
           if (!this.ignored.has(property)) this.violations.push({ property, detail });
         },
         excuse: (_property, { cause }) => this.excused.push(cause),
@@ -227,14 +233,17 @@ export class MonitorFixture {
 
   /** Advances time, and wakes the monitor at the times that it has requested. */
   pass(micros: number): this {
-    const until = this.world.now + micros;
+    const from = this.world.now;
+    const until = from + micros;
     for (;;) {
       this.wakes.sort((a, b) => a - b);
       const next = this.wakes[0];
       if (next === undefined || next > until) break;
       this.wakes.shift();
       this.world.now = next;
+      this.hasWaited = next > from;
       this.monitor.onWake?.();
+      this.hasWaited = false;
     }
     this.world.now = until;
     // Whatever happens next belongs to a new event.

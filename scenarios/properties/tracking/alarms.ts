@@ -1,4 +1,5 @@
 import { missing } from '../../../sim/errors/missing.ts';
+import { MILLISECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
@@ -17,6 +18,14 @@ export function wakeUpScheduler(view: View, report: Waker, delay: Micros): () =>
     at = view.now + delay;
     report.wakeAt(at);
   };
+}
+
+/** Returns the true time at which a node's clock showed `local`. It is approximate if the clock has changed its rate since. */
+export function trueTimeOfPast(view: View, node: number, local: Micros): Micros {
+  const at = view.trueTimeOf(node, local);
+  // All readings from before the last change of the rate map to the time of that change.
+  const isExact = view.trueTimeOf(node, local - MILLISECOND) < at;
+  return Math.max(0, isExact ? at : view.now - (view.localClock(node) - local));
 }
 
 /**

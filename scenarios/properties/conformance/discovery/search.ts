@@ -1,4 +1,4 @@
-import type { Input } from '../../../../sim/index.ts';
+import type { Input, Micros } from '../../../../sim/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import { asController } from '../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../raft-cluster/types.ts';
@@ -10,6 +10,7 @@ import type {
   View,
   ClusterContext,
 } from '../../cluster.ts';
+import { trueTimeOfPast } from '../../tracking/alarms.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import { declared } from '../../declaration.ts';
 
@@ -213,6 +214,7 @@ class SearchMonitor implements ClusterMonitor {
         'is blank, but no longer searches for other controllers',
         `within ${max} µs`,
         `${waited} µs`,
+        trueTimeOfPast(view, node, last),
       );
     }
   }
@@ -265,8 +267,14 @@ class SearchMonitor implements ClusterMonitor {
     }
   }
 
-  private violate(node: number, what: string, expected: string, seen: string): void {
+  private violate(node: number, what: string, expected: string, seen: string, since?: Micros): void {
     const message = `${this.view.name(node)} ${what}.`;
-    this.report.violate('searches-in-order', { node, message, expected, seen });
+    this.report.violate('searches-in-order', {
+      node,
+      message,
+      expected,
+      seen,
+      ...(since !== undefined && { since }),
+    });
   }
 }

@@ -39,5 +39,9 @@ it.each([
     contents: `export { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';`,
     resolveDir: import.meta.dirname,
   })) as { readonly runScenarioText: typeof runScenarioText };
-  expect(runWithBug('failover.yaml', selected, seed).violation?.property).toBe(property);
+  expect(runWithBug('failover.yaml', selected, seed).violation).toMatchObject({
+    property,
+    since: expect.any(Number) as number,
+    request: expect.any(Number) as number,
+  });
 });

@@ -144,6 +144,7 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
       const deadline = deadlineOf(change, since);
       if (operation === undefined || !('key' in operation) || view.now < deadline) continue;
       const from = Math.max(since, change.at);
+      const request = this.requests.find(({ client }) => client === node);
       this.report.violate(CAUSES[change.cause].property, {
         node,
         others: [change.oldLeader, this.leader],
@@ -151,6 +152,7 @@ class LeaderChangeMonitor implements ClusterMonitor, RequestListener {
         expected: `a served operation within ${durationOfMicros(deadline - from)}`,
         seen: 'none',
         since: from,
+        ...(request && { request: request.id }),
       });
     }
   }

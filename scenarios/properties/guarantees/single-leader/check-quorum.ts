@@ -1,6 +1,6 @@
 import { asMember } from '../../../raft-cluster/types.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
-import { NodeAlarms } from '../../tracking/alarms.ts';
+import { NodeAlarms, trueTimeOfPast } from '../../tracking/alarms.ts';
 
 /** The time by which a timer may fire late because clocks are read in whole microseconds. */
 const ROUNDING = 1;
@@ -58,7 +58,8 @@ export class CheckQuorum {
   private check(node: number, state: MemberState): void {
     const { view } = this;
     if (state.role.kind !== 'leader') return;
-    const silentFor = view.localClock(node) - Math.max(state.role.quorumSentAt, state.role.electedAt);
+    const contactAt = Math.max(state.role.quorumSentAt, state.role.electedAt);
+    const silentFor = view.localClock(node) - contactAt;
     const waited = view.localClock(node) - (this.graceFrom[node] ?? 0);
     const left = Math.max(this.leaseTimeout + this.interval - silentFor, this.interval - waited) + ROUNDING;
     if (left >= 0) {
@@ -74,6 +75,7 @@ export class CheckQuorum {
       message: `${view.name(node)} still leads term ${state.durable.term}, although no quorum has responded to it for longer than check-quorum allows.`,
       expected: `no leader without quorum contact for more than ${this.leaseTimeout} µs at a heartbeat, of which there is one every ${this.interval} µs`,
       seen: `${silentFor} µs on its own clock since it sent what a quorum acknowledged, or was elected`,
+      since: trueTimeOfPast(view, node, contactAt),
     });
   }
 }

@@ -1,7 +1,7 @@
 import { asMember } from '../../../raft-cluster/types.ts';
 import { leaderMissedWithin } from '../../bounds.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
-import { NodeAlarms } from '../../tracking/alarms.ts';
+import { NodeAlarms, trueTimeOfPast } from '../../tracking/alarms.ts';
 
 /**
  * Checks leader-forgotten: a member that has heard nothing from its leader for three heartbeat timeouts, by
@@ -78,6 +78,7 @@ export class ForgottenLeader {
       message: `${view.name(node)} still follows ${view.name(state.leader)} in term ${state.durable.term}.`,
       expected: `no known leader after ${this.timeout} µs without a message from it`,
       seen: `${silentFor} µs on its own clock since the last message`,
+      since: trueTimeOfPast(view, node, since),
     });
   }
 }
