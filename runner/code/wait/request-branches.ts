@@ -88,12 +88,7 @@ function causedBy(request: LoggedStep, steps: readonly LoggedStep[]): readonly C
 }
 
 /** Returns the ends of the branches among the steps that a request has caused. Only a complete log shows that a branch does not continue. */
-function branchEnds(
-  request: LoggedStep,
-  caused: readonly CausedStep[],
-  isComplete: boolean,
-): readonly BranchEnd[] {
-  const { id } = request.input as { readonly id: number };
+function branchEnds(caused: readonly CausedStep[], isComplete: boolean): readonly BranchEnd[] {
   return caused.flatMap(({ step, path, followed }): readonly BranchEnd[] => {
     const { effects, node, signature } = step;
     if (path.slice(0, -1).some((each) => each.node === node && each.signature === signature))
@@ -101,7 +96,9 @@ function branchEnds(
     const ends = effects.flatMap((effect): readonly BranchEnd[] => {
       if (effect.kind === 'responds') {
         const response = `responds ${nameOf(effect)}`.trimEnd();
-        const outcome = effect.request === id ? response : `${response} to another request`;
+        // A client serves its own request by sending further ones.
+        const isOwn = path.some((each) => each.node === node && requestIdOf(each) === effect.request);
+        const outcome = isOwn ? response : `${response} to another request`;
         return [{ step, path, effect, outcome }];
       }
       if (effect.kind !== 'sends' || followed.has(effect)) return [];
@@ -126,7 +123,7 @@ export function requestEntries(wait: Wait, request: LoggedStep, lines: DecidingL
   const weightOf = ({ step, path }: BranchEnd): number =>
     ((isInputInScope(wait, step) ? 4 : 1) * Math.sqrt(path.length)) / (counts.get(step.signature) ?? 1);
   const recorded = wait.steps.filter(({ n }) => n < wait.firstDropped);
-  const ends = branchEnds(request, causedBy(request, recorded), wait.firstDropped === Infinity).toSorted(
+  const ends = branchEnds(causedBy(request, recorded), wait.firstDropped === Infinity).toSorted(
     (a, b) => weightOf(b) - weightOf(a),
   );
   return groupBy(ends, ({ step, effect }) => `${step.cause} ${effect === undefined ? '' : actionOf(effect)}`)
@@ -145,6 +142,11 @@ export function requestEntries(wait: Wait, request: LoggedStep, lines: DecidingL
         ...(line && { line }),
       };
     });
+}
+
+function requestIdOf({ input }: LoggedStep): number | undefined {
+  const { kind, id } = (input ?? {}) as { readonly kind?: string; readonly id?: number };
+  return kind === 'request' ? id : undefined;
 }
 
 function nameOf({ name }: LoggedEffect): string {

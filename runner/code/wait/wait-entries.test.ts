@@ -45,6 +45,22 @@ it.each([
   expect(requestEntries(wait, step, new DecidingLines(wait))).toMatchObject([{ text }]);
 });
 
+it('does not call the response to a request that the branch has sent one to another request', () => {
+  const read = { kind: 'read' };
+  const order = {
+    ...stepOf(1, 'client', 'order request', [{ kind: 'sends', name: 'read', to: 'n0', payload: read }]),
+    input: { kind: 'request', id: 7 },
+  };
+  const refusal = {
+    ...stepOf(2, 'n0', 'read request', [{ kind: 'responds', name: 'refused', request: 8, payload: null }]),
+    input: { kind: 'request', id: 8, body: read },
+  };
+  const wait = waitOf([order, refusal], () => []);
+  expect(requestEntries(wait, order, new DecidingLines(wait))).toMatchObject([
+    { text: 'order request → read request: responds refused' },
+  ]);
+});
+
 it.each([
   ['server', ['server']],
   ['no node', ['client']],
