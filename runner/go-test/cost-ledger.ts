@@ -23,7 +23,7 @@ interface Entry extends Account {
 
 /** Sums up the cost of all processes of a package. The sums do not depend on the number of threads. */
 export class CostLedger {
-  /** The processes that list the tests, or that decide or explain a result. */
+  /** The loading of the binary, and the processes that list the tests, or that decide or explain a result. */
   readonly overhead: Account = { cost: 0 };
   private readonly entries: Entry[] = [];
 

@@ -1,3 +1,4 @@
+import { COST_OF_LOADING } from '../../programs/go/tests/run-cost.ts';
 import type { TestFailure, TestResult, TestRun } from '../../reports/go-test/test-results.ts';
 import { CommandError } from '../host/command-error.ts';
 import { CostLedger } from './cost-ledger.ts';
@@ -35,6 +36,7 @@ export async function testPackage(
   onCutShort: (results: readonly TestResult[]) => void,
 ): Promise<readonly TestResult[]> {
   const ledger = new CostLedger();
+  ledger.overhead.cost += COST_OF_LOADING;
   const running = { ...built, progress: new TestProgress(built.host), account: ledger.overhead };
   let tallied = (): readonly Tallied[] => [];
   try {

@@ -55,6 +55,8 @@ export interface Usage {
   /** The calls and jumps of its code; 0 unless it is a test binary. */
   readonly jumps: number;
   readonly hostCalls: number;
+  /** Those of the host calls that go to the simulated Linux. The others, such as a reading of the clock, are far cheaper. */
+  readonly systemCalls: number;
   readonly memoryBytes: number;
 }
 
@@ -74,6 +76,7 @@ export class GoInstance {
   /** An instance's imports are fixed, so each calls through a slot, which `attach` and `detach` redirect. */
   private readonly slots: { readonly module: string; readonly name: string; call: HostFunction }[] = [];
   private hostCalls = 0;
+  private systemCalls = 0;
   /** The number of imported functions, which precede the module's own in its indexes. */
   private readonly importCount: number;
 
@@ -85,8 +88,10 @@ export class GoInstance {
       if (imported.module === 'memory') continue;
       const slot = { ...imported, call: notRunning as HostFunction };
       this.slots.push(slot);
+      const isSystemCall = slot.module === 'linux';
       (imports[slot.module] ??= {})[slot.name] = (...values) => {
         this.hostCalls += 1;
+        if (isSystemCall) this.systemCalls += 1;
         return slot.call(...values);
       };
     }
@@ -102,7 +107,7 @@ export class GoInstance {
 
   get usage(): Usage {
     const jumps = Number(this.instance.exports[JUMP_COUNTER]?.value ?? 0);
-    return { jumps, hostCalls: this.hostCalls, memoryBytes: this.reserved };
+    return { jumps, hostCalls: this.hostCalls, systemCalls: this.systemCalls, memoryBytes: this.reserved };
   }
 
   /** Makes a test binary print the stack of its interrupted code. `index` is that of the innermost function. */
@@ -140,6 +145,7 @@ export class GoInstance {
     memory.fill(0, from, this.reserved).set(initial);
     this.reserved = initial.length;
     this.hostCalls = 0;
+    this.systemCalls = 0;
     const counter = this.instance.exports[JUMP_COUNTER];
     if (counter !== undefined) counter.value = 0n;
   }
