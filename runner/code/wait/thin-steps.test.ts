@@ -20,8 +20,8 @@ it('keeps the number of the steps of each kind, both before the wait and in it',
   fc.assert(
     fc.property(runs, ({ steps, start }) => {
       const thinned = thinSteps(steps, null, ({ n }) => n >= start, RETENTION).steps;
-      const keyOf = ({ n, node, signature }) => `${n >= start} ${node} ${signature}`;
-      const countsIn = (some) =>
+      const keyOf = ({ n, node, signature }: (typeof steps)[number]) => `${n >= start} ${node} ${signature}`;
+      const countsIn = (some: typeof steps) =>
         steps.map((step) => countOf(some.filter((each) => keyOf(each) === keyOf(step))));
       expect(countsIn(thinned)).toEqual(countsIn(steps));
     }),
