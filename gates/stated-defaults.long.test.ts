@@ -25,6 +25,7 @@ const DEFAULTS: Record<string, readonly unknown[]> = {
   recovery: ['auto', 10 * SECOND, '10s'],
   defaultProperties: ['auto'],
   properties: [[]],
+  accept: [[]],
   requests: [{}],
   headlines: [[]],
   deployment: [[]],
