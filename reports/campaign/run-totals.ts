@@ -39,8 +39,8 @@ export function withSeed(totals: RunTotals, firstSeed: Seed): RunTotals {
     ...(failures && { failures: failures.map((each) => ({ ...each, firstSeed })) }),
     ...(causes && { causes: causes.map((each) => ({ ...each, firstSeed })) }),
   });
-  const [expected, inOutages] = [seeded(service.expected), seeded(service.inOutages)];
-  return { ...totals, expectedService: { ...service, expected, inOutages } };
+  const [expected, withoutMajority] = [seeded(service.expected), seeded(service.inOutages)];
+  return { ...totals, expectedService: { ...service, expected, inOutages: withoutMajority } };
 }
 
 /** Adds the totals of later runs to those of earlier ones. */

@@ -20,7 +20,7 @@ const MAX_CLIENTS = 10;
 
 /**
  * Returns the lines on clients in the summary of a run, each as a list of phrases. Where the seed has generated all
- * faults, the expected service replaces the general figures, which mostly count deliberate outages. Otherwise the
+ * faults, the expected service replaces the general figures, which mostly count deliberate losses of the majority. Otherwise the
  * causes of the unserved requests follow them.
  */
 export function runClientLines(

@@ -88,7 +88,7 @@ function allClientLines(report: RunReport, paint: Paint): string[] {
   ];
   return [
     '',
-    paint.bold('All requests, including those during outages'),
+    paint.bold('All requests, including those without a majority'),
     ...phrases.map((phrase) => `  ${phrase}`),
   ];
 }

@@ -16,7 +16,7 @@ it('the first figure counts all requests, and the others explain the unserved on
   expect(formatExpectedService(MIXED)).toEqual([
     '11 of 29 requests served',
     '2 failed: 2 × BUSY (seed 4)',
-    'excused: 8 in an injected outage, 7 as still pending at the end, 1 at a full queue behind those',
+    'excused: 8 for lack of a majority, 7 as still pending at the end, 1 at a full queue behind those',
   ]);
 });
 
@@ -25,7 +25,7 @@ it.each([
   [{ ...MIXED, expected: { asked: 4, served: 4 } }, '5 of 13 requests served, 8 excused'],
   [
     { ...MIXED, expected: { asked: 4, served: 4 }, inOutages: { asked: 2, served: 2 } },
-    'all 6 requests served, although 2 met an injected outage',
+    'all 6 requests served, although 2 met a loss of the majority',
   ],
 ])('the brief form accounts for every request: %#', (service, text) => {
   expect(formatExpectedServiceBriefly(service)).toEqual([text]);

@@ -1,7 +1,7 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExpectedService, ServedCount } from '../../sim/index.ts';
 import type { ExclusionCause, ExplainedRequests } from '../../sim/results/activity.ts';
-import { INJECTED_OUTAGE, PENDING_AT_END } from '../../sim/service/request-excuses.ts';
+import { NO_MAJORITY, PENDING_AT_END } from '../../sim/service/request-excuses.ts';
 import { seedText } from '../seed.ts';
 
 /** The words that follow a number of excused requests, in the order in which they are listed. */
@@ -17,10 +17,10 @@ export function formatExpectedService(service: ExpectedService): string[] {
 }
 
 /** Lists the failed requests by cause, and the excused ones by excuse. */
-export function formatUnserved({ expected, inOutages }: ExpectedService): string[] {
+export function formatUnserved({ expected, inOutages: withoutMajority }: ExpectedService): string[] {
   const failures = formatFailures(expected).join(', ');
   const excused = [
-    ...formatUnlessNone(unservedIn(inOutages), INJECTED_OUTAGE.cause),
+    ...formatUnlessNone(unservedIn(withoutMajority), NO_MAJORITY.cause),
     ...CAUSES.flatMap(([cause, words]) => formatUnlessNone(expected.excluded?.[cause] ?? 0, words)),
   ];
   return [
@@ -31,9 +31,9 @@ export function formatUnserved({ expected, inOutages }: ExpectedService): string
 
 /** Like {@link formatExpectedService}, in one phrase without the causes. */
 export function formatExpectedServiceBriefly(service: ExpectedService): string[] {
-  const { expected, inOutages } = service;
+  const { expected, inOutages: withoutMajority } = service;
   const failed = failedIn(expected);
-  const excused = unservedIn(expected) - failed + unservedIn(inOutages);
+  const excused = unservedIn(expected) - failed + unservedIn(withoutMajority);
   const phrases = [
     formatServed(service),
     ...formatUnlessNone(failed, 'failed'),
@@ -42,12 +42,12 @@ export function formatExpectedServiceBriefly(service: ExpectedService): string[]
   return [phrases.join(', ')];
 }
 
-function formatServed({ expected, inOutages }: ExpectedService): string {
-  const asked = expected.asked + inOutages.asked;
-  const served = expected.served + inOutages.served;
+function formatServed({ expected, inOutages: withoutMajority }: ExpectedService): string {
+  const asked = expected.asked + withoutMajority.asked;
+  const served = expected.served + withoutMajority.served;
   const total = formatCount(asked, 'request');
   if (served < asked) return `${count(served)} of ${total} served`;
-  const although = inOutages.asked === 0 ? '' : `, although ${count(inOutages.asked)} met an injected outage`;
+  const although = withoutMajority.asked === 0 ? '' : `, although ${count(withoutMajority.asked)} met a loss of the majority`;
   return `${asked === 1 ? '' : 'all '}${total} served${although}`;
 }
 

@@ -68,8 +68,8 @@ export type ExclusionCause = 'pending' | 'queueFull' | 'neverArrived';
 export interface ExpectedService {
   /** What the system needs in order to serve, such as `a connected majority`. */
   readonly condition: string;
-  /** The requests that met no outage, and those that failed although their outages left enough time. */
+  /** The requests that met no loss of the majority, and those that failed although such losses left enough time. */
   readonly expected: ServedCount;
-  /** The requests that met an outage which the faults caused on purpose, and were served or are excused by it. */
+  /** The requests that met a loss of the majority which the faults caused on purpose, and were served or are excused by it. */
   readonly inOutages: ServedCount;
 }

@@ -5,8 +5,8 @@ import { defineExcuse } from '../property/excuse.ts';
  * counts among all requests, and against an objective.
  */
 
-/** Faults made the system unavailable for so much of the wait that too little time was left. */
-export const INJECTED_OUTAGE = defineExcuse({ effect: 'exempt', cause: 'in an injected outage' });
+/** Faults took the majority away for so much of the wait that too little time was left. */
+export const NO_MAJORITY = defineExcuse({ effect: 'exempt', cause: 'for lack of a majority' });
 
 /** The run ended before the request's timeout. */
 export const PENDING_AT_END = defineExcuse({ effect: 'exempt', cause: 'as still pending at the end' });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { testExcuse } from '../../../sim/testing/test-excuse.ts';
-import { INJECTED_OUTAGE, PENDING_AT_END } from '../../../sim/service/request-excuses.ts';
+import { NO_MAJORITY, PENDING_AT_END } from '../../../sim/service/request-excuses.ts';
 import { contextOf } from '../../system/prepare.ts';
 import { watchScenario } from '../../testing/watch-scenario.ts';
 import { MajorityService } from './majority-service.ts';
@@ -26,7 +26,7 @@ requests: [${writes.map((at) => `{ at: ${at}, client: client1, put: { key: 0, va
 
 function outcomeOf({ expected: { excluded, failures }, inOutages }: ReturnType<typeof serviceWith>) {
   const causes = [
-    ...(inOutages.served < inOutages.asked ? [INJECTED_OUTAGE.cause] : []),
+    ...(inOutages.served < inOutages.asked ? [NO_MAJORITY.cause] : []),
     ...(excluded?.pending === undefined ? [] : [PENDING_AT_END.cause]),
   ];
   return { causes, violation: failures?.[0]?.reason ?? null };
@@ -37,7 +37,7 @@ const runs = (faults: readonly string[], write: string) => ({
   withBug: () => outcomeOf(serviceWith([STRANDED, ...faults], ['18s', write])),
 });
 
-testExcuse(INJECTED_OUTAGE, runs(['{ at: 30s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 9s }'], '31s'));
+testExcuse(NO_MAJORITY, runs(['{ at: 30s, partition: [[ctrl1], [ctrl2], [ctrl3]], for: 9s }'], '31s'));
 testExcuse(PENDING_AT_END, runs([], '39.9999s'));
 
 it('a write that is refused behind the balancer fails, and is charged with the full queue', () => {
