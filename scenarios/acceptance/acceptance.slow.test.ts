@@ -187,6 +187,25 @@ describe('a failure', () => {
     expect(violation?.message).toContain('the join of ctrl4');
   });
 
+  it.each([
+    { laterBug: 'none', property: undefined },
+    { laterBug: 'forward', property: 'serves' },
+  ])(
+    'of a property that is not checked drops no later step, whose bug is $laterBug',
+    ({ laterBug, property }) => {
+      const spec = prepare(generateRun(scenarioWith({ acceptance: ['join', 'serve'] }), 1), ['serves']);
+      const completed: string[] = [];
+      const watch = () => ({
+        onAcceptance: ({ kind, step }: AcceptanceResult) => kind === 'completed' && completed.push(step),
+      });
+      const { violation } = runWithSabotage({ ...spec, watch }, (node, out) =>
+        dropping(completed.includes('join') ? laterBug : 'join-finding')(node, out),
+      );
+      expect(completed).toContain('join');
+      expect(violation?.property).toBe(property);
+    },
+  );
+
   it('shrinks to the step that shows it', () => {
     const scenario = scenarioWith({ acceptance: ['serve', 'transfer', 'join', 'remove'] });
     const frozen = freezeScenario(scenario, generateRun(scenario, 1), 'accepts-work');

@@ -16,13 +16,15 @@ export class ClusterSurvey implements ClusterMonitor {
   readonly sendsOf = ['vote-response'];
   private readonly view: View;
   private readonly voteResponses = new Map<NodeIndex, Micros>();
+  /** The latest time at which the cluster was found ready. */
+  private readyAt: Micros = -1;
   /** All controllers, including the spares. */
   readonly nodes: readonly NodeIndex[];
   /** The id of the cluster, or 0 until it has formed. */
   id = 0;
   hasSeenOtherCluster = false;
   hasLostDisks = false;
-  /** The leader and its members when the cluster was last found ready. */
+  /** The leader and its members at the end of the latest wait for a ready cluster. */
   leader = -1;
   members: readonly Member[] = [];
 
@@ -113,9 +115,25 @@ export class ClusterSurvey implements ClusterMonitor {
     const obstacle =
       whyUnsettled(view, { runs, reaches: (_leader, node) => runs(node) }, growth) ?? this.whyBusy();
     if (obstacle !== null) return obstacle;
+    this.readyAt = view.now;
     this.leader = this.currentLeader();
     this.members = this.state(this.leader)?.raft.configuration.members ?? [];
     return null;
+  }
+
+  /**
+   * Brings `leader` and `members` up to date after a wait that may have been missed. Without a leader, a running member
+   * takes its place, so that the later steps still show what the cluster fails to do.
+   */
+  updateMembers(): void {
+    if (this.readyAt === this.view.now) return;
+    const member = [this.currentLeader(), ...this.nodes].find((node) => {
+      const state = node < 0 ? undefined : this.state(node);
+      return state?.cluster === this.id && state.raft.configuration.members.length > 0;
+    });
+    if (member === undefined) return;
+    this.leader = member;
+    this.members = this.state(member)?.raft.configuration.members ?? [];
   }
 
   /** Returns a client that still has operations. */

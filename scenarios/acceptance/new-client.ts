@@ -14,7 +14,7 @@ export interface LeaderChange {
   readonly cause: 'handover' | 'failover';
   /** The time until there is a new leader. */
   readonly within: Micros;
-  readonly routine: Routine;
+  readonly routine: Routine<unknown>;
 }
 
 /** Directs the client that starts after the faults. It has a key of its own, so it knows what each read must return. */
@@ -58,7 +58,7 @@ export class NewClient implements ClusterMonitor {
    */
   *during({ cause, within, routine }: LeaderChange): Routine {
     const { bounds, view } = this.phase;
-    if (bounds.balancerSwitch === null) return yield* routine;
+    if (bounds.balancerSwitch === null) return void (yield* routine);
     const balancer = balancerNode(view);
     const switchTime = bounds.balancerSwitch + bounds.interruption;
     // The client may lose one attempt at a server that is down, and have another refused by the old leader.

@@ -17,14 +17,14 @@ const KNOWS_OTHER_CLUSTER = 'the node knows of a cluster of its own';
 /**
  * Gives an operator's command to a member, and waits until it has succeeded and the cluster has settled. A refusal
  * fails the step at once, unless the cluster's own changes, its settings or another cluster explain it. The operator
- * then tries again, within the same bound.
+ * then tries again, within the same bound. Returns whether the command has succeeded.
  */
 export function* command(
   phase: Phase,
   { name, description }: Omit<Goal, 'within'>,
   via: NodeIndex,
   body: OperatorCommand,
-): Routine {
+): Routine<boolean> {
   const { controls, view, cluster, bounds } = phase;
   const attempts = body.kind === 'join' ? bounds.joinAttempts : 1;
   const explained = [
@@ -57,4 +57,6 @@ export function* command(
     return { nodes, what, isFinal };
   });
   yield* settle(phase, { description: `settling after ${description}` });
+  const last = response();
+  return (last?.kind === 'joined' || last?.kind === 'operated') && last.outcome.kind !== 'refused';
 }

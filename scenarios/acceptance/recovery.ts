@@ -42,7 +42,7 @@ export function* loseMinority(phase: Phase, candidates: readonly NodeIndex[]): R
 
 /**
  * Waits until the cluster has recovered, and every request from the time of the faults has ended. Returns false if no
- * cluster has formed, or if it has lost the disks of a majority.
+ * cluster has formed, if it has lost the disks of a majority, or if none of its members runs.
  */
 export function* recover(phase: Phase): Routine<boolean> {
   const { cluster, context, settings, bounds, controls, minority, view } = phase;
@@ -63,7 +63,8 @@ export function* recover(phase: Phase): Routine<boolean> {
     if (view.now <= arrivedBy) return { nodes: [], what: "an operator's request is still in flight" };
     return cluster.whyNotReady(growth) ?? cluster.waitingClient() ?? cluster.forwardingNode();
   });
-  return true;
+  cluster.updateMembers();
+  return cluster.leader >= 0;
 }
 
 /** Waits until the cluster is settled and idle again. The time for that is added to the goal's own. */
@@ -71,6 +72,7 @@ export function* settle(phase: Phase, goal: Pick<Goal, 'description'> & Partial<
   const within = (goal.within ?? 0) + settlingTime(phase);
   const growth = new LogGrowth(everywhereWithin(phase.context));
   yield* phase.steps.reach({ name: 'settling', ...goal, within }, () => phase.cluster.whyNotReady(growth));
+  phase.cluster.updateMembers();
 }
 
 /** Returns the time for a change that has to wait for those that the cluster makes by itself. */

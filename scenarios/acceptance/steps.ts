@@ -84,13 +84,19 @@ function* join(phase: Phase, client: NewClient, random: Stream): Routine<boolean
     );
     yield* awaitStart(phase, node);
   }
-  yield* command(phase, { name: 'join', description: `the join of ${name}` }, anyMember(phase, random), {
-    kind: 'join',
-    node,
-    address: addressIn({ voters: cluster.nodes.length, spares: 0 }, node),
-    suffrage: cluster.state(node)?.fixed.settings.joinAs ?? 'voter',
-  });
-  yield* client.write(node);
+  const hasJoined = yield* command(
+    phase,
+    { name: 'join', description: `the join of ${name}` },
+    anyMember(phase, random),
+    {
+      kind: 'join',
+      node,
+      address: addressIn({ voters: cluster.nodes.length, spares: 0 }, node),
+      suffrage: cluster.state(node)?.fixed.settings.joinAs ?? 'voter',
+    },
+  );
+  // A node whose join has failed owes clients nothing.
+  if (hasJoined) yield* client.write(node);
   return true;
 }
 
@@ -115,7 +121,7 @@ function* changeSuffrage(phase: Phase, client: NewClient, random: Stream): Routi
   const candidates = phase.cluster.running().filter((member) => canSpare(phase, member));
   if (candidates.length === 0) return false;
   const { id: node, suffrage: before } = random.pick(candidates);
-  const change = (name: string, suffrage: 'voter' | 'learner'): Routine =>
+  const change = (name: string, suffrage: 'voter' | 'learner'): Routine<boolean> =>
     command(
       phase,
       { name, description: `the ${name} of ${phase.view.name(node)}` },

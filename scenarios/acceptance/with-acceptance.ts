@@ -55,10 +55,18 @@ export function withAcceptance(
       const client = new NewClient(phase, system.nodes.length, unusedKey(plan));
       return {
         observer: { parts: [cluster, client] },
-        routine: routineOf(phase, client, acceptance, streams(seed)),
+        routine: withoutStops(routineOf(phase, client, acceptance, streams(seed))),
       };
     },
   };
+}
+
+/**
+ * Continues a routine after a missed goal, which ends the run only if its property is checked. The routine still yields
+ * `stop` there, so that no concurrent routine acts between the miss and the end of the run.
+ */
+function* withoutStops(routine: Routine): Routine {
+  while (routine.next().done !== true) yield;
 }
 
 function* routineOf(
