@@ -47,7 +47,10 @@ function formatServed({ expected, inOutages: withoutMajority }: ExpectedService)
   const served = expected.served + withoutMajority.served;
   const total = formatCount(asked, 'request');
   if (served < asked) return `${count(served)} of ${total} served`;
-  const although = withoutMajority.asked === 0 ? '' : `, although ${count(withoutMajority.asked)} met a loss of the majority`;
+  const although =
+    withoutMajority.asked === 0
+      ? ''
+      : `, although ${count(withoutMajority.asked)} met a loss of the majority`;
   return `${asked === 1 ? '' : 'all '}${total} served${although}`;
 }
 
