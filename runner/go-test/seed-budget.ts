@@ -3,8 +3,9 @@ import type { Spending } from './cost-ledger.ts';
 /**
  * The budget of a command without `--seeds`, and the least that one package gets beyond the seeds that every test has: in
  * all, and for each of its tests. The latter buys a small test about ten seeds. The unit is that of `TestRun.cost`.
+ * A command should take at most 45 s. The rest is a reserve for the error of the estimates, and for the last stage's failures.
  */
-export const BUDGET = { command: 45_000, minOfPackage: 3000, minPerTest: 50 };
+export const BUDGET = { command: 40_000, minOfPackage: 3000, minPerTest: 50 };
 
 /** The most seeds that a test gets by default. */
 export const MAX_SEEDS = 300;
