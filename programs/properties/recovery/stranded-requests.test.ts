@@ -31,7 +31,7 @@ it('fails when the response comes, with the wait as it was when the later reques
   const { world } = worldWith();
   expect(overtake(world.emit('onFault'), WORK).violation).toMatchObject({
     message: STUCK,
-    seen: 'work() had waited for 2 s, with nothing that could end the wait, when a later work() arrived; only then, work() returns true',
+    seen: 'work() had waited for 2 s, and nothing was left that could end the wait, when a later work() arrived; only then, work() returns true',
     evidence: [5, 6, 8],
     clues: [{ label: 'waits for', lines: [expect.stringMatching(/^nothing that can end: ann /) as unknown] }],
     remedy: expect.stringContaining("answersInTheEnd({ mayWait: ['work'] })") as unknown,

@@ -99,7 +99,7 @@ function isFromProgram({ request, response }: Operation): boolean {
 
 function formatWait(operation: Operation, later: Operation): string {
   const waited: Micros = Math.floor((later.requestedAt - operation.requestedAt) / SECOND) * SECOND;
-  return `${formatOperationRequest(operation)} had waited for ${durationOfMicros(waited)}, with nothing that could end the wait, when a later ${formatOperationRequest(later)} arrived`;
+  return `${formatOperationRequest(operation)} had waited for ${durationOfMicros(waited)}, and nothing was left that could end the wait, when a later ${formatOperationRequest(later)} arrived`;
 }
 
 function declarationHint(kind: string): string {
