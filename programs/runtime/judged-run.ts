@@ -1,6 +1,4 @@
-import { nothingTested } from '../../reports/campaign/nothing-tested.ts';
-import { evidenceOf } from '../../reports/campaign/evidence.ts';
-import { runVerdict } from '../../reports/verdict/run-verdict.ts';
+import { runVerdict, untestedReasons } from '../../reports/verdict/run-verdict.ts';
 import { undecidedField } from '../../reports/verdict/verdict-texts.ts';
 import type { RunFindings, RunResult } from '../../sim/index.ts';
 
@@ -24,7 +22,7 @@ export function judged(result: RunResult, found: RunFindings, required: readonly
     complete: verdict.isComplete,
     undecided: [
       ...(result.neverStarted === undefined ? [] : [`${result.neverStarted} never started`]),
-      ...(isVacuous ? nothingTested(evidenceOf(found)) : []),
+      ...untestedReasons({ ...found, result, required }),
       ...(isVacuous ? unexercised.map(({ id }) => `${id} was never exercised`) : []),
       ...(undecidedField(verdict).undecided ?? []),
     ],

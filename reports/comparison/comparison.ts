@@ -1,5 +1,6 @@
 import type { AdjustedSetting, LimitedStatistic, Measure } from '../../sim/index.ts';
 import type { ConfigurationReview } from '../../sim/system/definition/scenario-form.ts';
+import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { AttentionSummary } from '../campaign/attention-tally.ts';
 import type { CampaignFailure } from '../campaign/failure-list.ts';
 import type { Rerun } from '../rerun.ts';
@@ -52,6 +53,8 @@ export interface ComparisonRow {
   readonly attention: AttentionSummary;
   /** Whether those are all expected effects of generated faults. */
   readonly isRoutine: boolean;
+  /** The accepted failures of the runs. Absent if the system accepts none. */
+  readonly accepted?: AcceptedSummary;
   /**
    * `missed`: some run missed an objective, and none violated another property. `vacuous`: no run failed, but
    * nothing was tested, or an objective was never exercised. Without objectives, any required property counts.

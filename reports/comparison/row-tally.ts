@@ -1,6 +1,10 @@
 import { isLowerLimit, isObjective, limitsOf, meets, statisticOf } from '../../sim/index.ts';
 import type { MeasureLimit, PropertyInfo, Violation } from '../../sim/index.ts';
 import { LIMITED_STATISTICS } from '../../sim/service/measure-objectives.ts';
+import { acceptedProperty } from '../../sim/property/accepted-failure.ts';
+import { acceptedField } from '../campaign/accepted-tally.ts';
+import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
+import type { Claim } from '../verdict/verdict.ts';
 import { CampaignTally } from '../campaign/campaign-tally.ts';
 import type { CampaignSettings, TalliedRun } from '../campaign/campaign-tally.ts';
 import type { ComparedMeasure, ComparisonCell, ComparisonRow } from './comparison.ts';
@@ -85,7 +89,7 @@ export class RowTally {
         ? claim
         : { ...claim, isRequired: objectives.has(claim.id) && claim.violated === 0 },
     );
-    const verdict = verdictOf({ ...evidence, claims });
+    const verdict = verdictOf({ ...evidence, claims: [...claims, ...this.acceptedMisses(summary.accepted)] });
     const { outcome } = verdict;
     const idle = summary.properties.filter(({ required, runs }) => required && runs === 0);
     const measured = summary.properties.filter(({ id }) => objectives.has(id)).map(({ runs }) => runs);
@@ -110,9 +114,24 @@ export class RowTally {
       cells: columns.map((column) => this.cellOf(column)),
       attention,
       isRoutine,
+      ...acceptedField(summary.accepted),
       measures,
       hash,
     };
+  }
+
+  /** An accepted miss of an objective fails no run, but its values must not be recommended as meeting that objective. */
+  private acceptedMisses(accepted: AcceptedSummary | null): readonly Claim[] {
+    return (accepted?.failures ?? [])
+      .filter((kind) => kind.runs > 0 && this.objectives.has(acceptedProperty(kind)))
+      .map((kind) => ({
+        id: acceptedProperty(kind),
+        held: 0,
+        violated: 0,
+        undecided: kind.runs,
+        isRequired: false,
+        example: { reason: 'which was missed as an accepted failure' },
+      }));
   }
 
   private cellOf(column: ComparedMeasure): ComparisonCell {

@@ -59,11 +59,14 @@ function warningsOf(row: ComparisonRow): readonly RowWarning[] {
       return { ...each, kind: '', key: text, text };
     }),
   ].filter(({ kind }) => !row.isRoutine || kind === UNENDED_OUTAGE);
+  const accepted = (row.accepted?.failures ?? [])
+    .filter(({ runs }) => runs > 0)
+    .map((each) => ({ ...each, key: each.failure, text: `the accepted failure "${each.failure}" occurs` }));
   return [
     ...row.advice.warnings.map((text) => ({ row, key: text, text, evidence: '' })),
-    ...ofRuns.map((each) => {
+    ...[...accepted, ...ofRuns].map((each) => {
       const runs = each.runs > 1 ? `${formatCount(each.runs, 'run')}, e.g. ` : '';
-      return { ...each, row, evidence: `${runs}seed ${each.firstSeed}` };
+      return { ...each, row, evidence: `${runs}seed ${String(each.firstSeed)}` };
     }),
   ];
 }

@@ -33,6 +33,7 @@ export interface ComparisonDocument extends Pick<
 interface RowDocument
   extends
     AttentionFields,
+    Pick<ComparisonRow, 'accepted'>,
     Pick<ComparisonRow, 'verdict' | 'runs' | 'measuredRuns' | 'missed' | 'violated' | 'hash' | 'adjusted'> {
   readonly values: Values;
   /** The reasons why `check-config` refuses these values. Absent if it does not. */
@@ -126,6 +127,7 @@ function rowDocument(
     }),
     measures,
     ...attentionFields(row),
+    ...(row.accepted && { accepted: row.accepted }),
     ...(untested.length > 0 && { untested }),
     command: campaignCommand(seeds.from, seeds.to, rerun),
     ...(failure && {
