@@ -6,7 +6,7 @@ import type { AcceptanceResult } from '../../property/acceptance-result.ts';
 import type { PropertyInfo, Reporter, ViolationDetail } from '../../property/property.ts';
 import { SpecError } from '../../world/spec/spec-check.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
-import { hasMember } from '../members/configuration.ts';
+import { hasMember, hasVoter } from '../members/configuration.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { timeLimitOf } from '../members/time-limit.ts';
 import type { ClusterHistory } from '../story/cluster-history.ts';
@@ -45,13 +45,13 @@ export class StallReporter {
     this.violate(LEADER_RETURNS, {
       node: null,
       others: majority,
-      message:
-        removed === undefined ? ofVoters : 'A removed member keeps leading, and the voters get no leader.',
       expected: `a leader ${this.formatLimit(majority, since)}`,
-      seen:
-        removed === undefined
-          ? this.describeMajority()
-          : `${view.name(removed)} has been removed, and still claims to lead`,
+      ...(removed === undefined
+        ? { message: ofVoters, ...this.describeMajority() }
+        : {
+            message: 'A removed member keeps leading, and the voters get no leader.',
+            seen: `${view.name(removed)} has been removed, and still claims to lead`,
+          }),
       ...(this.history.electionsSince(0) === 0 && {
         remedy:
           "No member has ever led. If the election timeout is too short for this run's latency, state the system's `network`.",
@@ -147,12 +147,26 @@ export class StallReporter {
     );
   }
 
-  private describeMajority(): string {
+  /** What divides the majority is the cause of the failure, so that accepting one such failure does not hide the others. */
+  private describeMajority(): Pick<ViolationDetail, 'seen' | 'cause'> {
     const { majority, view, membership } = this.cluster;
     const names = majority.map((node) => view.name(node)).join(', ');
-    if (majority.length === 1) return `${names} is the only voter`;
-    const configurations = new Set(majority.map((node) => membership.seenBy(node).key));
-    return `${names} reach each other${configurations.size > 1 ? ', and disagree about the configuration' : ''}`;
+    if (majority.length === 1) return { seen: `${names} is the only voter` };
+    const seen = `${names} reach each other`;
+    if (new Set(majority.map((node) => membership.seenBy(node).key)).size > 1)
+      return {
+        seen: `${seen}, and disagree about the configuration`,
+        cause: 'The members disagree about the configuration.',
+      };
+    const ends = majority
+      .filter((node) => hasVoter(membership.seenBy(node), node))
+      .flatMap((node) => this.cluster.member(node)?.log.at(-1) ?? []);
+    if (!ends.some((long) => ends.some(({ index, term }) => index < long.index && term > long.term)))
+      return { seen };
+    return {
+      seen: `${seen}, and a shorter log has a later term than a longer one`,
+      cause: 'The shorter log has the later term.',
+    };
   }
 
   /** A member that has never reported is a mistake in the declaration, and no failure of the system. */
