@@ -365,7 +365,10 @@ export const LONG = [
     ),
     debian: ['postgresql'],
   },
-  goTests('go-servers', 'the examples on the real etcd and NATS, and the published bugs of older versions'),
+  goTests(
+    'go-servers',
+    'the real etcd and NATS, published bugs of their older versions, and two of seaweedfs/raft',
+  ),
   goTests(
     'consensus',
     'membership changes and transfers: known bugs of our Raft, and published ones of hashicorp/raft',
