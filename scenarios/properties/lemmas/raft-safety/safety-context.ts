@@ -64,6 +64,7 @@ export class SafetyContext {
     expected: string,
     seen: string,
     other = -1,
+    evidence?: readonly number[],
   ): void {
     const second = this.bootstraps.secondCluster(this.nodes.map((member) => this.view.durable(member)));
     const cause =
@@ -76,6 +77,7 @@ export class SafetyContext {
       message: `${cause}${message}`,
       expected,
       seen,
+      ...(evidence && { evidence }),
     });
   }
 }

@@ -182,6 +182,7 @@ describe('the property refused-has-no-effect', () => {
     write(late, 1, openSession(1), put(1, 1, 7));
     commit(late, 1, 3);
     expect(late.violated).toEqual(['refused-has-no-effect']);
+    expect(late.violations[0].detail.evidence).toHaveLength(1);
     const unknown = committed(openSession(1));
     const body = command(1, 7, 99);
     const id = unknown.request(0, body);

@@ -16,6 +16,8 @@ interface RefusedEntry {
   readonly node: number;
   readonly term: number;
   readonly reason: Refusal;
+  /** The number of the event in which it was refused. */
+  readonly event: number;
 }
 
 /**
@@ -47,7 +49,7 @@ export class Refusals {
     this.safety.exercised['refused-has-no-effect'].add();
     if (reason === 'UNKNOWN_OUTCOME') return;
     if (attempt === undefined || attempt.index < this.committed.first) return;
-    const refused = { node, term: attempt.term, reason };
+    const refused = { node, term: attempt.term, reason, event: this.safety.view.events };
     if (attempt.index <= this.committed.last) {
       this.check(attempt.index, refused);
       return;
@@ -69,7 +71,7 @@ export class Refusals {
     for (const each of refused) this.check(index, each);
   }
 
-  private check(index: number, { node, term, reason }: RefusedEntry): void {
+  private check(index: number, { node, term, reason, event }: RefusedEntry): void {
     const entry = this.committed.at(index);
     if (entry?.term !== term) return;
     const bySession = reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE';
@@ -82,6 +84,8 @@ export class Refusals {
         ? 'a command that takes no effect'
         : `no entry of term ${term} at ${index}, or UNKNOWN_OUTCOME`,
       describeEntry(entry, this.safety),
+      -1,
+      [event],
     );
   }
 }
