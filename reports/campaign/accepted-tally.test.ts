@@ -17,7 +17,9 @@ function runWith(met: readonly string[], seed: number): TalliedRun {
   const accepted = FAILURES.map((failure) => ({
     failure,
     reason: 'known',
-    ...(met.includes(failure) && { first: { atMicros: 1, message: '', ...(failure === CRASH && { endsRun: true }) } }),
+    ...(met.includes(failure) && {
+      first: { atMicros: 1, message: '', ...(failure === CRASH && { endsRun: true }) },
+    }),
   }));
   const held = { id: OUTAGE.id, requirements: [], kind: 'always', status: 'held', exercised: 1 };
   const result = { ...passedResult, properties: [...passedResult.properties, held], accepted };
@@ -36,7 +38,8 @@ it('counts the runs of each accepted failure, wherever a campaign is resumed or 
       const runs = seeds.map((met, at) => runWith(met, at + 1));
       const tally = CampaignTally.from(frame, storedState(runs.slice(0, cut)));
       tally.append(storedState(runs.slice(cut)), [], (failure) => failure);
-      const seedsWith = (failure: string) => seeds.flatMap((met, at) => (met.includes(failure) ? [at + 1] : []));
+      const seedsWith = (failure: string) =>
+        seeds.flatMap((met, at) => (met.includes(failure) ? [at + 1] : []));
       expect(tally.summary(0).accepted).toEqual({
         runs: seeds.filter((met) => met.length > 0).length,
         endedRuns: seedsWith(CRASH).length,
@@ -57,10 +60,19 @@ it.each([
   [MISS, 'incomplete'],
 ])('a compared value with the accepted failure "%s" has a warning, and is %s', (failure, verdict) => {
   const advice = { errors: [], warnings: [], measures: [] };
-  const row = new RowTally({ values: ['1'], adjusted: [], advice, rerun: [] }, { ...frame, properties: [OUTAGE] });
+  const row = new RowTally(
+    { values: ['1'], adjusted: [], advice, rerun: [] },
+    { ...frame, properties: [OUTAGE] },
+  );
   row.add(runWith([], 1));
   row.add(runWith([failure], 2));
-  const comparison = compareRows([row], { scenario: 'any', keys: ['key'], seeds: { from: 1, to: 2 }, realMs: 1 }, false);
+  const comparison = compareRows(
+    [row],
+    { scenario: 'any', keys: ['key'], seeds: { from: 1, to: 2 }, realMs: 1 },
+    false,
+  );
   expect(comparison.rows[0].verdict).toBe(verdict);
-  expect(formatRowWarnings(comparison)).toEqual([`all values: the accepted failure "${failure}" occurs (seed 2)`]);
+  expect(formatRowWarnings(comparison)).toEqual([
+    `all values: the accepted failure "${failure}" occurs (seed 2)`,
+  ]);
 });
