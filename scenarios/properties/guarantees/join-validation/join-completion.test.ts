@@ -48,6 +48,13 @@ const lossy = { 'context.profile.network.loss': 0.5 };
 const EXEMPT = [lossy, rival(3), { role: 'follower' }, { 'ctrl1.state': undefined }, { isolated: [1, 2] }];
 const recorded = { 'ctrl1.state.raft.replica.machine.bound.3.incarnation': 4 };
 
+/** A leader that can send two entries in a round trip, and has this many uncommitted ones. */
+const backlog = (entries: number): Patch => ({
+  'ctrl1.state.raft.fixed.options.maxAppendEntries': 2,
+  'ctrl1.state.raft.fixed.options.maxInflight': 1,
+  'ctrl1.state.raft.durable.log.length': LEADING.commit - LEADING.durable.log.baseIndex + entries,
+});
+
 testCases(
   'gives a leader with a quorum a deadline for a new member',
   CLUSTER,
@@ -63,13 +70,14 @@ testCases(
       { ...rival(3), 'ctrl2.state.raft.role.kind': 'follower' },
     ],
     ['at 6000000:', { electedAt: 2 * SECOND }],
-    ['without being recorded', { isBound: true }],
+    ['without being recorded', { isBound: true }, { isBound: true, ...backlog(10) }],
     [
       SILENT,
       ...EXEMPT,
       { 'members.3.incarnation': 5 },
       { isBound: true, ...recorded },
       { isBound: true, isolated: [3] },
+      { isBound: true, ...backlog(11) },
       { isBound: true, 'members.3.suffrage': 'voter' },
       { members: voters(4), isolated: [2, 3] },
     ],

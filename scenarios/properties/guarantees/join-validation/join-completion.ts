@@ -3,21 +3,26 @@ import type { Micros, ViolationDetail } from '../../../../sim/index.ts';
 import { asController } from '../../../raft-cluster/types.ts';
 import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
 import { isLivenessChecked, longestRoundTrip } from '../../bounds.ts';
-import type { Member, Reporter, View, ClusterContext } from '../../cluster.ts';
+import type { Member, MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import type { Connectivity } from '../../availability/connectivity.ts';
 import { wakeUpScheduler } from '../../tracking/alarms.ts';
 import { joinStateOf } from '../../tracking/disk-state.ts';
+import { lastIndexOf } from '../../tracking/log-reading.ts';
 import type { JoinAtomicity } from './join-atomicity.ts';
 import { memberKey } from './committed-members.ts';
 import type { CommittedMembers } from './committed-members.ts';
 import { isMajority } from '../../availability/majority.ts';
 import { Leaders, currentLeader } from '../../tracking/leaders.ts';
 
+/** The number of round trips that the deadlines allow for. */
+const ROUND_TRIPS = 5;
+
 /** A committed member whose join is not complete yet. */
 interface IncompleteJoin {
   readonly cluster: number;
   readonly node: number;
   readonly incarnation: number;
+  /** The true time of its commit, or the last one at which the leader had a backlog. */
   readonly since: Micros;
 }
 
@@ -95,7 +100,7 @@ export class JoinCompletion {
     this.leaders = Leaders.of(view);
     const { bindTimeout, standingInterval, reservationTime } = controller.join;
     const { electionTimeout } = context.options;
-    const trips = 5 * longestRoundTrip(context) + 10 * context.profile.disk.latency[1];
+    const trips = ROUND_TRIPS * longestRoundTrip(context) + 10 * context.profile.disk.latency[1];
     this.isChecked = isLivenessChecked(context);
     this.reservationTime = reservationTime;
     this.bindBound = bindTimeout + 2 * electionTimeout + trips + 2 * SECOND;
@@ -202,7 +207,7 @@ export class JoinCompletion {
 
   /**
    * Reports each added member whose join is neither recorded as complete nor undone, although a leader has
-   * had a quorum for all of `bindBound`.
+   * had a quorum and no backlog for all of `bindBound`.
    */
   private checkAdditions(): void {
     const { view } = this;
@@ -217,6 +222,10 @@ export class JoinCompletion {
       if (!isMember || (bound && (recorded || member.suffrage === 'voter'))) {
         this.incomplete.delete(key);
         this.report.exercise('join-settles');
+        continue;
+      }
+      if (state !== undefined && hasBacklog(state.raft)) {
+        this.incomplete.set(key, { cluster, node, incarnation, since: view.now });
         continue;
       }
       const from = view.now - this.bindBound;
@@ -286,4 +295,9 @@ export class JoinCompletion {
     const message = `${this.view.name(node)} ${what}.`;
     this.report.violate('join-settles', { node, message, ...detail });
   }
+}
+
+/** Returns whether a leader's settings can delay a new entry behind its uncommitted ones for longer than the deadlines allow for. */
+function hasBacklog({ durable, commit, fixed: { options } }: MemberState): boolean {
+  return lastIndexOf(durable.log) - commit > ROUND_TRIPS * options.maxAppendEntries * options.maxInflight;
 }
