@@ -12,10 +12,13 @@ import type { Score } from './score.ts';
 
 const CATEGORIES = ['liveness', 'safety'] as const;
 
-/** The least shares of the known bugs' screens that name the changed file, and the changed function. */
+/**
+ * The least shares of the known bugs' screens that name the changed file, and the changed function. They lie below the figures
+ * in docs/evidence.md: by about two screens for liveness, and by the error of its sample for safety.
+ */
 const FLOORS: Readonly<Record<Category, { readonly file: number; readonly function: number }>> = {
-  liveness: { file: 0.35, function: 0.1 },
-  safety: { file: 0.35, function: 0.2 },
+  liveness: { file: 0.43, function: 0.14 },
+  safety: { file: 0.4, function: 0.25 },
 };
 
 /** Fewer screens than this say too little to be held to the floors. */
