@@ -36,20 +36,29 @@ it.each(Object.entries({ rejected, notExercised, neverStarted }))(
   },
 );
 
-it('a rare failure gets the nearby runs that confirm its fix, however long they are', async () => {
-  const long = { ...held(), events: 1_000_000 };
-  const prepare = () => ({
-    system: { kind: 'processes' },
-    plan: { faults: [] },
-    run: () => Promise.resolve({ result: long }),
-  });
-  const stored = { property: 'p', before: { failures: 1, runs: 140 }, nearby: { prepare } };
-  const origin = { original: { prepare }, variants: { prepare } };
+it.each([
+  { undecided: 'none', isUndecided: () => false, runs: 420, isConfirmed: true },
+  { undecided: 'every 21st', isUndecided: (number) => number % 21 === 0, runs: 440, isConfirmed: true },
+  { undecided: 'most', isUndecided: (number) => number % 4 !== 0, runs: 420, isConfirmed: false },
+])(
+  'a rare failure gets $runs nearby runs, however long they are, if $undecided of them decide nothing',
+  async ({ isUndecided, runs, isConfirmed }) => {
+    const prepare = (number: number) => ({
+      system: { kind: 'processes' },
+      plan: { faults: [] },
+      run: () =>
+        Promise.resolve({
+          result: { ...(isUndecided(number) ? notExercised() : held()), events: 1_000_000 },
+        }),
+    });
+    const stored = { property: 'p', before: { failures: 1, runs: 140 }, nearby: { prepare } };
+    const origin = { original: { prepare }, variants: { prepare } };
 
-  const { report } = await checkFix({ ...stored, origin }, {}, () => Promise.resolve());
+    const { report } = await checkFix({ ...stored, origin }, {}, () => Promise.resolve());
 
-  expect(report.runs).toBe(420);
-});
+    expect({ runs: report.runs, isConfirmed: report.decided >= 420 }).toEqual({ runs, isConfirmed });
+  },
+);
 
 it('only the nearby runs that decide the property count towards the number that confirms a fix', async () => {
   const text = await textOf((number) => (number <= 2 ? held() : notExercised()), { failures: 20, runs: 20 });

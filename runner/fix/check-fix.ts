@@ -136,7 +136,7 @@ export async function checkFix<Runs extends AnyRuns>(
       hasTested: false,
     });
     const minRuns = name === 'nearby' ? minNearby : 0;
-    while (result.runs < minRuns || mayContinue(name, results, usable, option, needed)) {
+    while (isShortOf(minRuns, result) || mayContinue(name, results, usable, option, needed)) {
       const violated = await addRun(result, series, property, yieldNow);
       // Nobody has shown that the system holds its other properties under other faults.
       const hasOtherFaults = isSharing(name) || name === 'newPlans';
@@ -169,6 +169,11 @@ function newSeedsAfter({
   const last = typeof seed === 'number' && seed <= MAX_SEEDS_PER_FAILURE ? seed : 0;
   const oneIn = Math.max(MIN_SEEDS_PER_FAILURE, last);
   return { oneIn, command: campaignCommand(oneIn + 1, oneIn + seedsToConfirm(1, oneIn), rerun) };
+}
+
+/** Whether a series has too few runs. Those that decide nothing are replaced, unless they are half as many as it needs. */
+function isShortOf(needed: number, { runs, decided }: SeriesResult): boolean {
+  return runs < needed || (decided < needed && runs - decided < needed / 2);
 }
 
 function isSharing(name: SeriesName): name is keyof typeof SHARING {
