@@ -166,7 +166,7 @@ export interface Reporter {
    * {@link counterOf}.
    */
   readonly counter?: (property: string) => Counter;
-  /** Reports a violation. The run ends after the current event; only the first violation counts. */
+  /** Reports a violation. Unless it is accepted, the run ends after the current event, and no further one counts. */
   violate(property: string, violation: ViolationDetail): void;
   /** Records one observation of a measure, which is summarized as `{ n, min, p50, p99, max, mean }`. */
   measure(name: string, value: number): void;
@@ -285,6 +285,8 @@ export interface ViolationDetail {
    * violation, which is the one that is reported, and for the first of each kind that is accepted.
    */
   readonly more?: () => Pick<ViolationDetail, 'remedy' | 'pattern' | 'evidence'>;
+  /** Called if the violation is an accepted failure, so that the monitor can look for the next one. */
+  readonly onAccepted?: () => void;
   /**
    * Returns the paths of the fields and items in a node's state on which the violation depends. It is called
    * only for a violation that is being explained, and only while it is being reported.

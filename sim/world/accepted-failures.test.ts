@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { ACCEPTED_FAILURE } from '../property/accepted-failure.ts';
 import { testExcuse } from '../testing/test-excuse.ts';
 import { always, defineSystem, run, signatureOf } from '../index.ts';
+import type { Reporter } from '../index.ts';
 
 const NAMES = ['ann', 'bob', 'cat'];
 
@@ -124,6 +125,42 @@ it('a later violation names the accepted failure, which may be its cause', () =>
   expect(violation.clues).toEqual([
     { label: 'accepted', lines: ['an accepted failure came first, at 0:00.001000: bob loses data'] },
   ]);
+});
+
+const STALL = 'recovers | all | It is stuck.';
+
+/** Runs the bugs as `resultOf` does. A property moves the clocks during the first one, to end a stall. */
+function resultWithJump(bugs: History, accept: readonly object[]) {
+  const violation = { node: null, message: 'It is stuck.', expected: '', seen: '' };
+  const jumping = {
+    name: 'recovers',
+    properties: [{ id: 'recovers', sentence: 'It recovers.', requirements: [], kind: 'eventually' }],
+    monitor(_view: unknown, report: Reporter) {
+      report.wakeAt(1500);
+      const stall = { property: 'recovers', violation };
+      return { onWake: () => report.moveClocks({ by: 1, checked: ['recovers'], stall }) };
+    },
+  };
+  return resultOf(bugs, [], { families: [dataIsRight, jumping], accept });
+}
+
+it('an accepted failure that outlasts a jump of the clocks does not become undecided', () => {
+  const { properties } = resultWithJump([['ann', 'loses']], entriesOf(['loses']));
+  expect(properties.find(({ id }) => id === 'data-is-right').excused).toEqual([
+    { effect: 'exempt', cause: ACCEPTED_FAILURE.cause, checks: 1 },
+  ]);
+});
+
+it('a crash after a jump of the clocks ends the run even if the stall is accepted', () => {
+  const { accepted, properties } = resultWithJump(
+    [
+      ['ann', 'waits'],
+      ['ann', 'throws'],
+    ],
+    [{ failure: STALL, reason: 'known' }],
+  );
+  expect(accepted).toMatchObject([{ first: { endsRun: true } }]);
+  expect(properties.filter(({ status }) => status === 'held')).toEqual([]);
 });
 
 it('the result leaves out the accepted failures of a property that is not selected', () => {

@@ -45,8 +45,16 @@ export class AcceptedFailures {
     this.outlines.add(outline);
     if (entry.first !== undefined) return 'later';
     this.bySignature.set(signature, { ...entry, first: occurrence });
-    this.endsRun ||= occurrence.endsRun === true;
     return 'first';
+  }
+
+  /** Ends the run at an accepted failure of this property. Returns false if the run has had none. */
+  endAt(property: string): boolean {
+    const entry = this.results.find((each) => each.first && acceptedProperty(each) === property);
+    if (entry?.first === undefined) return false;
+    this.bySignature.set(entry.failure, { ...entry, first: { ...entry.first, endsRun: true } });
+    this.endsRun = true;
+    return true;
   }
 
   /** Names the accepted failures so far, because a later violation may be their consequence. */

@@ -216,11 +216,14 @@ export class PropertyChecker<T extends ProcessTypes> {
    */
   private recordViolation(property: string, found: ViolationDetail, places?: string): void {
     if (this.found !== null || this.unselected.has(property)) return;
-    const { lastJump } = this;
+    const { view, acceptedFailures, lastJump } = this;
+    const outline = acceptedFailures.concerns(property) ? this.signatureOf(property, found, places) : null;
+    if (outline !== null && acceptedFailures.isRepeated(outline)) return found.onAccepted?.();
     if (lastJump !== null && !lastJump.checked.includes(property)) {
-      if (BUILT_IN.some(({ id }) => id === property))
+      if (BUILT_IN.some(({ id }) => id === property)) {
         this.recordViolation(lastJump.stall.property, lastJump.stall.violation);
-      else this.tallyOf(property).excuse(AFTER_CLOCK_JUMP, found.seen);
+        this.endIfAccepted(lastJump.stall.property);
+      } else this.tallyOf(property).excuse(AFTER_CLOCK_JUMP, found.seen);
       return;
     }
     const tally = this.tallyOf(property);
@@ -236,12 +239,10 @@ export class PropertyChecker<T extends ProcessTypes> {
       tally.hasDiscardedViolation = true;
       return;
     }
-    const { view, acceptedFailures } = this;
-    const outline = acceptedFailures.concerns(property) ? this.signatureOf(property, found, places) : null;
-    if (outline !== null && acceptedFailures.isRepeated(outline)) return;
     const detail = { ...found, ...found.more?.() };
     const signature = this.signatureOf(property, detail, places);
-    if (outline !== null && this.accepts(tally, { signature, outline }, detail.message)) return;
+    if (outline !== null && this.accepts(tally, { signature, outline }, detail.message))
+      return found.onAccepted?.();
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node, found) ?? []) ?? [];
     const clues = [...tierClues(info), ...acceptedFailures.clues(), ...(found.clues ?? []), ...observed];
     const versions = Array.from({ length: view.nodeCount }, (_, node) => node).flatMap((node) => {
@@ -282,14 +283,20 @@ export class PropertyChecker<T extends ProcessTypes> {
     { signature, outline }: { readonly signature: string; readonly outline: string },
     message: string,
   ): boolean {
-    // A step that has thrown leaves no state to continue from, and a storm would not end.
-    const endsRun = BUILT_IN.includes(tally.info);
-    const occurrence = { atMicros: this.view.now, message, ...(endsRun && { endsRun }) };
-    const outcome = this.acceptedFailures.record(signature, outline, occurrence);
+    const outcome = this.acceptedFailures.record(signature, outline, { atMicros: this.view.now, message });
     if (outcome !== 'first') return outcome === 'later';
     tally.acceptFailure();
-    if (endsRun) for (const each of this.tallies.values()) each.hasDiscardedViolation = true;
+    if (BUILT_IN.includes(tally.info)) this.endIfAccepted(tally.info.id);
     return true;
+  }
+
+  /**
+   * Ends the run after a crash or a storm that was reported as an accepted failure of `property`. A step that has thrown
+   * leaves no state to continue from, and a storm would not end.
+   */
+  private endIfAccepted(property: string): void {
+    if (this.found !== null || !this.acceptedFailures.endAt(property)) return;
+    for (const each of this.tallies.values()) each.hasDiscardedViolation = true;
   }
 
   private tallyOf(property: string): PropertyTally {
