@@ -5,6 +5,7 @@ import { compareRows } from '../comparison/compare-rows.ts';
 import { RowTally } from '../comparison/row-tally.ts';
 import { formatRowWarnings } from '../comparison/row-warnings.ts';
 import { passedResult, sampleProperties } from '../testing/sample.ts';
+import { acceptedOf, onlyAccepted } from './accepted-tally.ts';
 import { CampaignTally } from './campaign-tally.ts';
 import type { CampaignState, TalliedRun } from './campaign-tally.ts';
 
@@ -75,4 +76,14 @@ it.each([
   expect(formatRowWarnings(comparison)).toEqual([
     `all values: the accepted failure "${failure}" occurs (seed 2)`,
   ]);
+});
+
+it.each([
+  ['p', 'always', false],
+  ['p', 'eventually', false],
+  ['requests-delivered', 'sometimes', true],
+  ['no-crash', 'always', true],
+])('if only %s (%s) holds beside an accepted failure, the run is vacuous: %s', (id, kind, isVacuous) => {
+  const reasons = onlyAccepted(acceptedOf(runWith([LOSS], 1).result), [{ id, kind, status: 'held' }]);
+  expect(reasons.length > 0).toBe(isVacuous);
 });

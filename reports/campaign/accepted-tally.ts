@@ -52,13 +52,14 @@ export function addAccepted(
   };
 }
 
-/** Returns the reason why runs have tested nothing if no property has held beside their accepted failures. */
+/** Returns the reason why runs have tested nothing if no property that can fail has held beside their accepted failures. */
 export function onlyAccepted(
   accepted: AcceptedSummary | null,
-  properties: readonly Pick<PropertyResult, 'id' | 'status'>[],
+  properties: readonly Pick<PropertyResult, 'id' | 'kind' | 'status'>[],
 ): readonly string[] {
   const hasHeld = properties.some(
-    ({ id, status }) => status === 'held' && !BUILT_IN.some((each) => each.id === id),
+    ({ id, kind, status }) =>
+      status === 'held' && kind !== 'sometimes' && !BUILT_IN.some((each) => each.id === id),
   );
   return hasHeld || (accepted?.runs ?? 0) === 0 ? [] : ['no property has held beside the accepted failures'];
 }
