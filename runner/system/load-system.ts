@@ -13,7 +13,7 @@ import type { Flow } from '../../exports/index.ts';
 import { ProgramError } from '../../programs/runtime/program-error.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import type { FolderOf } from '../../programs/runtime/loadable-process.ts';
-import { isDefinedSystem } from '../../sim/index.ts';
+import { SpecError, isDefinedSystem } from '../../sim/index.ts';
 import { CommandError, messageOf, reasonOf } from '../host/command-error.ts';
 import type { FilePosition } from '../host/command-error.ts';
 import { DEFAULT_SYSTEM } from '../built-in/default-system.ts';
@@ -81,6 +81,8 @@ export async function loadSystem(
     return place === undefined ? undefined : dirname(resolve(directory, place.position.file));
   };
   const refuse = (error: unknown): never => {
+    // Profiling the programs builds the system's first run.
+    if (error instanceof SpecError) throw systemError(error.message, { file: path });
     if (!(error instanceof ProgramError)) throw error;
     const { message, position } = error;
     if (position === null) throw systemError(message, { file: path });

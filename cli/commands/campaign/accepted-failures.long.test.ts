@@ -59,6 +59,19 @@ it('a mistyped property is an error', async () => {
   expect(all).toContain("there is no property 'data-is-rigth'; did you mean data-is-right?");
 });
 
+it('a mistyped property is an error of the system, even if profiling its programs finds it', async () => {
+  const { sandbox, run } = projectAccepting();
+  writeTree(sandbox.directory, {
+    'app.mjs': 'export const work = () => true;',
+    'system.mjs': `import { defineSystem, program } from 'lockstep';
+      const accept = [{ failure: 'no-crahs | all | boom', reason: 'known' }];
+      export default defineSystem({ nodes: { app: program('./app.mjs') }, accept });`,
+  });
+  const { code, all } = await run('--seed', '1');
+  expect(code).toBe(2);
+  expect(all).toContain("there is no property 'no-crahs'; did you mean no-crash?");
+});
+
 it('other failures still fail, even in a run that has an accepted one', async () => {
   const { failures, accepted } = await projectAccepting(LOSES).campaign('--seeds', '1..10');
   expect(failures.map(({ seed }) => seed)).toEqual([3, 5, 6, 9, 10]);
