@@ -1,3 +1,4 @@
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { MINUTE, SECOND } from '../../../sim/index.ts';
 import { ANN, BOB, DB } from '../testing/mock-program.ts';
@@ -132,4 +133,35 @@ it.each([
     .at(40)
     .exchange(ANN, PAGE, { error: `no answer within ${ms} ms` });
   expect(world.end().violation?.remedy?.includes("timeout: '15s'")).toBe(isSuggested);
+});
+
+const brokenCalls = fc.uniqueArray(
+  fc.record({
+    call: fc.constantFrom('get', 'put', 'list', 'drop'),
+    fate: fc.constantFrom('hangs', 'fails', 'works'),
+    isAccepted: fc.boolean(),
+  }),
+  { selector: ({ call }) => call },
+);
+
+it('an accepted failure of one function hides no failure of another', () => {
+  fc.assert(
+    fc.property(brokenCalls, fc.constantFrom(undefined, 36_000), (calls, latestEnd) => {
+      const world = worldWith(latestEnd);
+      const causeOf = ({ call }: { call: string }) => `The request is ${call}().`;
+      const accepted = calls.filter(({ isAccepted }) => isAccepted).map(causeOf);
+      const broken = calls.filter(({ fate }) => fate !== 'works').map(causeOf);
+      world.accepts = ({ cause = '' }) => accepted.includes(cause);
+      world.onProbe = () => FAILED;
+      for (const { call } of calls) world.exchange(ANN, { call });
+      for (const { call, fate } of calls) {
+        const respond = world.at(41).request(ANN, { call });
+        if (fate !== 'hangs') respond(fate === 'fails' ? FAILED : { result: true });
+      }
+      const others = broken.filter((cause) => !accepted.includes(cause));
+      expect(others.length === 0 ? [undefined] : others).toContain(world.end().violation?.cause);
+      expect(world.undecided).toEqual([]);
+    }),
+    { seed: 1, numRuns: 60 },
+  );
 });

@@ -21,6 +21,7 @@ import { StrandedRequests } from '../recovery/stranded-requests.ts';
 import { ANSWERS_IN_THE_END, isServed, responseKind } from '../responses.ts';
 import { halfOpenConnections, runningPrograms } from '../running-nodes.ts';
 import {
+  causeAt,
   eventsOf,
   formatOperation,
   formatOperationRequest,
@@ -133,7 +134,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   /** The operations that had hung by the first fault, and have had no response since. */
   private readonly hung = new Set<Operation>();
   /** The requests that have timed out before any fault, although their kind had been served. */
-  private readonly abandoned: Operation[] = [];
+  private abandoned: Operation[] = [];
   /** Whether the system was visibly catching up when the quiet period ended; undefined before that. */
   private wasCatchingUp: boolean | undefined;
   /** The time at which a request sent before the end of the quiet period last succeeded. */
@@ -207,6 +208,8 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       report.excuse?.(ANSWERS_IN_THE_END, CUT_OFF, formatOperation(operation));
     for (const operation of this.declared)
       report.excuse?.(ANSWERS_IN_THE_END, DECLARED_WAIT, formatOperation(operation));
+    for (const operation of this.declared)
+      if (this.isHanging(operation) && hangs(view, operation)) this.stranded.doubtDeclaration(operation);
     // A silent connection has excused these, although nothing shows that they depend on it.
     const unexplained = [
       ...[...this.open].filter((each) => this.isHanging(each) && !awaitsSilence(view, each.node)),
@@ -331,6 +334,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       subject: operation,
       node: operation.node,
       forbidsJump: true,
+      setAside: () => this.setAside(operation),
       violation: () => ({
         ...violationOf(
           'A request never gets a response.',
@@ -341,6 +345,17 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
         clues: this.laterSuccess(operation),
       }),
     };
+  }
+
+  /** Forgets the requests of an accepted failure's kind, so that they hide no other kind. */
+  private setAside({ request }: Operation): void {
+    const kind = kindOf(request);
+    const isAlike = (each: Operation): boolean => kindOf(each.request) === kind;
+    for (const operations of [this.open, this.hung])
+      for (const each of operations) if (isAlike(each)) operations.delete(each);
+    for (const [key, tries] of this.final) if (tries.some(isAlike)) this.final.delete(key);
+    this.abandoned = this.abandoned.filter((each) => !isAlike(each));
+    this.timedOut.delete(kind);
   }
 
   /** Tells a request that a working system has dropped from an outage. */
@@ -389,6 +404,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       subject: tries[0],
       node: last.node,
       forbidsJump: hangs(this.view, last),
+      setAside: () => this.setAside(last),
       violation: (waited) =>
         violationOf(
           'A request that succeeded before no longer succeeds.',
@@ -433,6 +449,7 @@ function violationOf(
   return {
     node: failed.node,
     message,
+    cause: causeAt(failed),
     expected,
     seen: formatOperation(failed),
     evidence: eventsOf(...others, failed),

@@ -47,3 +47,8 @@ it('excuses a late error of the request that has met a dead connection, and not 
 
   expect(world.undecided).toEqual([expect.stringContaining('502')]);
 });
+
+it('names the route as the cause, so that accepting its errors hides no others', () => {
+  const world = new MockWorld(noServerErrors()).exchange(ANN, { url: '/orders' }, { status: 500 });
+  expect(world.violation?.cause).toBe('The request is GET /orders.');
+});

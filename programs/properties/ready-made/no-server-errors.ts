@@ -1,7 +1,7 @@
 import type { Micros, PropertyWithWorkload } from '../../../sim/index.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
-import { eventsOf, formatOperation, kindOf, trackOperations } from './operations.ts';
+import { causeAt, eventsOf, formatOperation, kindOf, trackOperations } from './operations.ts';
 import type { Operation } from './operations.ts';
 import { defineExcuse } from '../../../sim/index.ts';
 
@@ -95,6 +95,7 @@ export function noServerErrors(): PropertyWithWorkload {
           report.violate(ID, {
             node: operation.node,
             message: 'A request gets a server error without any fault.',
+            cause: causeAt(operation),
             expected: 'a status below 500',
             seen: formatOperation(operation),
             evidence: eventsOf(operation),

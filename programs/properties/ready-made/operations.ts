@@ -60,6 +60,11 @@ export function kindOf(request: unknown): string {
   return formatTarget(request) ?? JSON.stringify(request);
 }
 
+/** Returns the cause of a violation at this operation. It makes the failures of each route or function a kind of their own. */
+export function causeAt({ request }: Operation): string {
+  return `The request is ${kindOf(request)}.`;
+}
+
 /** Whether the operation has received a response. */
 export function hasResponse({ responseEvent }: Operation): boolean {
   return responseEvent < Infinity;

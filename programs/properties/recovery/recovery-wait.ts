@@ -60,6 +60,8 @@ export interface Outstanding {
   readonly violation: (waited: string) => ViolationDetail;
   /** Sends the requests that would show a recovery, if it does not show by itself. */
   readonly retry?: () => void;
+  /** Makes the property overlook it, because it is an accepted failure. A new wait then begins for whatever else is outstanding. */
+  readonly setAside?: () => void;
 }
 
 /** A property whose verdict a {@link RecoveryWait} decides. */
@@ -108,6 +110,8 @@ export class RecoveryWait {
   private overdue: string | null = null;
   /** Whether the wait is suspended until a silent connection is given up. */
   private awaitsSilence = false;
+  /** Whether the current check has ended with a violation that was set aside. */
+  private hasSetAside = false;
   private readonly jumps: ClockJumps;
   private readonly programs = new WeakSet<RunningProgram>();
   /** The number of entries in `programs`: the starts of programs that checks have seen during waits. */
@@ -183,6 +187,7 @@ export class RecoveryWait {
     const silence = outstanding && silenceBehind(view, () => outstanding.violation(this.waited));
     this.checkAt = Infinity;
     this.awaitsSilence = false;
+    this.hasSetAside = false;
     if (outstanding === null) {
       const when = this.hasJumped
         ? `after all clocks were moved ahead by ${durationOfMicros(this.jumps.total)}`
@@ -196,15 +201,24 @@ export class RecoveryWait {
       this.schedule(view.now + MIN_RETRY_INTERVAL);
     } else if (silence !== null) {
       // The violation is discarded, and takes the property's tick with it.
-      report.violate(id, outstanding.violation(this.waited));
+      this.violate(outstanding, outstanding.violation(this.waited));
       if (!outstanding.isOverdue) report.nothingToCheck?.(id);
     } else if (outstanding.isOverdue && hasDeadline) {
       const hint = outstanding.needsExpiry === true ? undefined : quiet?.hint;
-      report.violate(id, withHint(outstanding.violation(quiet?.label ?? this.waited), hint));
+      this.violate(outstanding, withHint(outstanding.violation(quiet?.label ?? this.waited), hint));
     } else this.waitFor(outstanding);
     if (this.checkAt < Infinity) return;
     [this.stall, this.overdue] = [null, null];
     this.jumps.leave(id);
+    if (this.hasSetAside as boolean) this.check();
+  }
+
+  private violate({ setAside }: Outstanding, violation: ViolationDetail): void {
+    const onAccepted = (): void => {
+      setAside?.();
+      this.hasSetAside = true;
+    };
+    this.report.violate(this.property.id, { ...violation, ...(setAside && { onAccepted }) });
   }
 
   private waitFor(outstanding: Outstanding): void {
@@ -339,7 +353,7 @@ export class RecoveryWait {
     // A longer wait is suggested only if something is left to wait for, or if the events have run out.
     const isSettled = hasExpired || (outstanding.isOverdue && work === null && this.cost < this.maxCost);
     if (isSettled && expiry === undefined && view.latestEnd !== undefined) {
-      report.violate(id, violation);
+      this.violate(outstanding, violation);
       return;
     }
     const bound =
@@ -356,7 +370,7 @@ export class RecoveryWait {
       quiet === undefined
         ? `the system recovery: '${minutes}min'`
         : `the property recoversWithin: '${minutes}min'`;
-    report.violate(id, withHint(violation, `The wait ${ending}. To wait longer, give ${setting}.`));
+    this.violate(outstanding, withHint(violation, `The wait ${ending}. To wait longer, give ${setting}.`));
   }
 }
 

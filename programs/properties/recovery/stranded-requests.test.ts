@@ -7,6 +7,7 @@ import { DECLARED_WAIT } from '../ready-made/answers-monitor.ts';
 import { ANN, BOB, DB } from '../testing/mock-program.ts';
 import type { MockProgram } from '../testing/mock-program.ts';
 import { MockWorld } from '../testing/mock-world.ts';
+import { recoveryFindings } from './recovery-findings.ts';
 import { MAY_BE_INTENDED } from './stranded-requests.ts';
 
 const [WORK, POLL, PAGE] = [{ call: 'work' }, { call: 'poll' }, { url: '/' }];
@@ -31,6 +32,7 @@ it('fails when the response comes, with the wait as it was when the later reques
   const { world } = worldWith();
   expect(overtake(world.emit('onFault'), WORK).violation).toMatchObject({
     message: STUCK,
+    cause: 'The request is work().',
     seen: 'work() had waited for 2 s, and nothing was left that could end the wait, when a later work() arrived; only then, work() returns true',
     evidence: [5, 6, 8],
     clues: [{ label: 'waits for', lines: [expect.stringMatching(/^nothing that can end: ann /) as unknown] }],
@@ -119,6 +121,21 @@ testExcuse(DECLARED_WAIT, {
 it('still fails for a declared wait that only gets errors after the faults', () => {
   expect(withDeclaredPoll({ error: 'down' }).end().violation?.seen).toBe('poll() fails: down');
 });
+
+it.each([
+  ['poll', 0],
+  ['work', 1],
+])(
+  'warns of a declared %s() that never returns only if it does not wait without faults',
+  (call, warnings) => {
+    const { world } = worldWith({ mayWait: [call] });
+    const observer = recoveryFindings();
+    for (const watch of observer.watches) watch(world.worldView);
+    world.emit('onFault').request(ANN, { call });
+    expect(world.end().violation).toBeNull();
+    expect(observer.findings({ properties: [] }).findings).toHaveLength(warnings);
+  },
+);
 
 it('accepts the timeouts of a declared route', () => {
   const { world } = worldWith({ mayWait: ['GET /'] });

@@ -2,7 +2,13 @@ import { durationOfMicros } from '../../../sim/format/text/number-format.ts';
 import { SECOND, defineExcuse } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, Reporter, ViolationDetail, WorldView } from '../../../sim/index.ts';
 import { isFetch } from '../../runtime/requests/requests.ts';
-import { eventsOf, formatOperation, formatOperationRequest, kindOf } from '../ready-made/operations.ts';
+import {
+  causeAt,
+  eventsOf,
+  formatOperation,
+  formatOperationRequest,
+  kindOf,
+} from '../ready-made/operations.ts';
 import type { Operation } from '../ready-made/operations.ts';
 import { ANSWERS_IN_THE_END, responseKind } from '../responses.ts';
 import { WAITS_FOR, placesOfWaiting } from '../waits.ts';
@@ -90,6 +96,19 @@ export class StrandedRequests {
       remedy: declarationHint(kind),
     });
   }
+
+  /** Warns of a declared wait that has never ended, if its kind does not wait without faults. The declaration may hide a bug. */
+  doubtDeclaration(operation: Operation): void {
+    const kind = kindOf(operation.request);
+    if (!this.promptKinds.includes(kind)) return;
+    recordFinding(this.view, {
+      kind: 'stranded-request',
+      key: kind,
+      subjects: [],
+      text: `a wake-up may have been lost: ${formatOperation(operation)}, although it never waits in a run without faults`,
+      remedy: 'Unless it is meant to wait for other requests, remove it from mayWait.',
+    });
+  }
 }
 
 /** Whether a program has completed the request, which has neither timed out nor ended with its process. */
@@ -110,6 +129,7 @@ function violationOf(operation: Operation, { later, places }: Stranding): Violat
   return {
     node: operation.node,
     message: 'A request is stuck until a later one arrives.',
+    cause: causeAt(operation),
     expected: 'a response that needs no later request, as in a run without faults',
     seen: `${formatWait(operation, later)}; only then, ${formatOperation(operation)}`,
     evidence: [...eventsOf(operation), later.requestEvent].sort((a, b) => a - b),

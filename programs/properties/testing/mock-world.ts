@@ -40,6 +40,8 @@ export class MockWorld {
   };
   /** The first violation, which ends the run. */
   violation: (ViolationDetail & { readonly id: string; readonly at: number }) | null = null;
+  /** Says which violations are accepted failures, after which the run continues. */
+  accepts: (violation: ViolationDetail) => boolean = () => false;
   exercised = 0;
   readonly undecided: string[] = [];
   /** The causes of all excused checks. */
@@ -149,7 +151,10 @@ export class MockWorld {
   private reporter(): Reporter {
     const report: Partial<Reporter> = {
       exercise: (_id, times = 1) => void (this.exercised += times),
-      violate: (id, detail) => void (this.violation ??= { id, at: this.view.now / SECOND, ...detail }),
+      violate: (id, detail) => {
+        if (this.accepts(detail)) detail.onAccepted?.();
+        else this.violation ??= { id, at: this.view.now / SECOND, ...detail };
+      },
       excuse: (_id, { effect, cause }, seen) => {
         this.causes.push(cause);
         if (effect === 'undecided') this.undecided.push(seen ?? cause);
