@@ -31,7 +31,8 @@ describe('the regression scenarios', () => {
 
   it.each(regressions)('$name passes with the current code, and exercises $property', (row) => {
     const { name, seed, property } = row;
-    const everything = textOf(name).replace(/^properties: .*$/m, 'properties: all');
+    // A guarantee of speed is checked only if the scenario names it.
+    const everything = textOf(name).replace(/^properties: .*$/m, `properties: all\nexercise: [${property}]`);
     const result = runScenarioText(`${name}.yaml`, everything, seed, prepare);
     expect(result.violation).toBeNull();
     expect(result.properties.find(({ id }) => id === property)?.status).toBe('held');
