@@ -31,6 +31,18 @@ faults:
   - { at: 12s, isolate: '@follower', for: 2s }
   - { at: 25s, crash: '@leader', for: 1s }`;
 
+/** A follower goes offline while a transfer waits for it to catch up, so Raft refuses the leader's proposal. */
+const FAILED_TRANSFER = `cluster: { nodes: 3, config: { raft: { electionTimeout: 5s } } }
+network: { latency: 10ms }
+workload: { clients: 3, rate: 0/s }
+duration: 30s
+faults:
+  - { at: 12s, transfer: { to: ctrl1 } }
+  - { at: 15s, pause: { node: ctrl2, for: 15s } }
+  - { at: 15500ms, transfer: { to: ctrl2, via: ctrl1 } }
+requests:
+${[1, 2, 3].map((n) => `  - { at: 15100ms, client: client${n}, put: { key: 0, value: ${n} } }`).join('\n')}`;
+
 function slowestWrite({ measures }: RunResult): number | undefined {
   const measure = measures['writeMs'];
   return measure === undefined || isShare(measure) ? undefined : measure.max;
@@ -67,6 +79,22 @@ describe('a backlog of committed entries', () => {
     const { violation } = await runControllers(BACKLOG, 'work-gets-done', 'apply-stalls-after-batch');
     expect(violation?.message).toContain('has not applied its committed entries');
     expect(violation?.since).toBeLessThan(25_000_000);
+  });
+});
+
+describe('a status change that Raft has refused', () => {
+  it('is proposed again in time', async () => {
+    const result = await runControllers(FAILED_TRANSFER, ALL);
+    expect(result.violation).toBeNull();
+  });
+
+  it('violates work-gets-done if it is left lying', async () => {
+    const { violation } = await runControllers(
+      FAILED_TRANSFER,
+      'work-gets-done',
+      'offline-write-not-retried',
+    );
+    expect(violation?.message).toContain('has not proposed the new status');
   });
 });
 

@@ -70,7 +70,7 @@ export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster' 
   {
     id: 'work-gets-done',
     sentence:
-      'Whenever a member, and the members that it needs, are undisturbed for long enough, it makes progress with each piece of its work: heartbeats, probes, elections, replication, applying entries, promotions, joins and forwarded requests.',
+      'Whenever a member, and the members that it needs, are undisturbed for long enough, it makes progress with each piece of its work: heartbeats, probes, elections, replication, applying entries, status changes, promotions, joins and forwarded requests.',
     requirements: ['C4', 'S0.7'],
     kind: 'eventually',
   },

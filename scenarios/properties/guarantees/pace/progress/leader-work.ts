@@ -6,6 +6,7 @@ import { longestRoundTrip } from '../../../bounds.ts';
 import type { ClusterContext, Member, MemberState, View } from '../../../cluster.ts';
 import { isActiveAs, lastIndexOf } from '../../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
+import { BEATS_FOR_COMMIT, hasStatusAfter } from '../record/status-entries.ts';
 import { isFreeToChange } from '../record/step.ts';
 import type { Deadlines } from './deadlines.ts';
 
@@ -18,7 +19,7 @@ export interface SampledLeader {
   readonly busyAt: Micros;
 }
 
-/** Checks that a leader makes progress with replication and with changes of the membership. */
+/** Checks that a leader makes progress with replication, with the members' statuses and with changes of the membership. */
 export class LeaderWork {
   private readonly view: View;
   private readonly deadlines: Deadlines;
@@ -54,6 +55,23 @@ export class LeaderWork {
       this.expect(state, what, progress, [member.id], this.resend);
     }
     if (isSettled) this.checkChanges(leader, others);
+    if (leader.controller !== undefined) this.checkStatuses(leader.controller);
+  }
+
+  /** Checks that a leader proposes a status change again if Raft has refused it, once Raft would accept it. */
+  private checkStatuses({ raft, status, fixed }: ControllerState): void {
+    const { role, replica, durable } = raft;
+    if (status.view === null || role.kind !== 'leader' || role.transfer !== null) return;
+    if (role.proposals.length >= raft.fixed.options.maxPending) return;
+    for (const { id, incarnation } of raft.configuration.members) {
+      const online = status.view.online[id];
+      const record = replica.machine.status[id];
+      if (online === undefined || (record?.incarnation === incarnation && record.online === online)) continue;
+      if (hasStatusAfter(durable.log, replica.applied, id)) continue;
+      const what = `proposed the new status of ${this.view.name(id)}`;
+      const within = (BEATS_FOR_COMMIT + 1) * fixed.settings.heartbeat.interval;
+      this.expect(raft, what, `${online} ${status.proposed[id]?.at}`, [], within);
+    }
   }
 
   /** Checks the changes at a leader that is free to make them, and whose members are all running and have its configuration. */

@@ -1,7 +1,8 @@
 // Property: controllers-are-prompt.
 import type { ControllerMessage, ControllerState } from '../../../../../core/controller/index.ts';
 
-import { entryOf, lastIndexOf } from '../../../tracking/log-reading.ts';
+import { lastIndexOf } from '../../../tracking/log-reading.ts';
+import { hasStatusAfter } from '../record/status-entries.ts';
 import { isFreeToChange, sentIn } from '../record/step.ts';
 import type { Cause, Step } from '../record/step.ts';
 import type { Verdicts } from '../verdicts.ts';
@@ -81,13 +82,7 @@ function missingStatusChange(
 }
 
 function hasAppendedStatus({ before, after }: Step, node: number): boolean {
-  const { log } = after.durable;
-  for (let index = lastIndexOf(before.durable.log) + 1; index <= lastIndexOf(log); index += 1) {
-    const entry = entryOf(log, index);
-    if (entry?.kind === 'command' && entry.command.kind === 'status' && entry.command.node === node)
-      return true;
-  }
-  return false;
+  return hasStatusAfter(after.durable.log, lastIndexOf(before.durable.log), node);
 }
 
 function missingJoinStep(step: Step, was: ControllerState, is: ControllerState): string | null {

@@ -4,13 +4,11 @@ import { asImage, diskOf, unwrapped } from '../../../../raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
 import type { ClusterEntry, Image } from '../../../cluster.ts';
 import { entryOf, lastIndexOf, termOf } from '../../../tracking/log-reading.ts';
+import { BEATS_FOR_COMMIT } from '../record/status-entries.ts';
 import type { Step } from '../record/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
 type Durable = ClusterTypes['Durable'];
-
-/** The number of heartbeat intervals for which a leader waits for the commit of a status change. */
-const BEATS_FOR_COMMIT = 4;
 
 /** Checks the saves of a step, and the entries that a leader appends in it. */
 export function checkSaves(step: Step, verdicts: Verdicts): void {
