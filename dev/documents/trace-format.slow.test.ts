@@ -112,8 +112,10 @@ describe('the documented trace format', () => {
     const footers = tableAfter('## Footer');
     for (const record of others) {
       const table = 'schema' in record ? headers : footers;
-      // None of these runs has a substitute for its scenario, or was shrunk.
-      const fields = [...table.keys()].filter((field) => !['substitute', 'nearby', 'origin'].includes(field));
+      // None of these runs accepts a failure, has a substitute for its scenario, or was shrunk.
+      const fields = [...table.keys()].filter(
+        (field) => !['accept', 'substitute', 'nearby', 'origin'].includes(field),
+      );
       expect(Object.keys(record).sort()).toEqual(fields.sort());
     }
     expect(others).toHaveLength(8);
