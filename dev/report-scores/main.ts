@@ -14,11 +14,11 @@ const CATEGORIES = ['liveness', 'safety'] as const;
 
 /**
  * The least shares of the known bugs' screens that name the changed file, and the changed function. They lie below the figures
- * in docs/evidence.md: by about two screens for liveness, and by the error of its sample for safety.
+ * in docs/evidence.md: by about two screens for liveness, and for safety by as much as its thirds can differ.
  */
 const FLOORS: Readonly<Record<Category, { readonly file: number; readonly function: number }>> = {
   liveness: { file: 0.43, function: 0.14 },
-  safety: { file: 0.4, function: 0.25 },
+  safety: { file: 0.47, function: 0.25 },
 };
 
 /** Fewer screens than this say too little to be held to the floors. */
