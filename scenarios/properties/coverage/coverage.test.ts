@@ -24,6 +24,8 @@ const refused = (reason: 'TRANSFER_FAILED' | 'UNKNOWN_OUTCOME'): ClusterTypes['R
   reason,
   leader: null,
 });
+const operated = (wish: object, outcome: object): Note => partial({ kind: 'operator-wish', wish, outcome });
+const transfer = { verb: 'transfer-leadership', to: null };
 const configured = (count: number, index: number, committed: boolean): Note => ({
   kind: 'configuration',
   configuration: { index, members: voters(count), removed: [] },
@@ -124,6 +126,31 @@ it.each<[string, (b: MonitorFixture) => unknown, object]>([
     'a refused read',
     (b) => b.respond(0, b.request(0, read), refused('UNKNOWN_OUTCOME')),
     { 'outcome-unknown': 1 },
+  ],
+  [
+    "an operator's transfer",
+    (b) => b.note(0, operated(transfer, { kind: 'done', unchanged: false })),
+    { 'transfer-done': 1 },
+  ],
+  [
+    "an operator's transfer that has failed",
+    (b) => b.note(0, operated(transfer, { kind: 'refused', refusal: { code: 'TRANSFER_FAILED' } })),
+    { 'transfer-failed': 1 },
+  ],
+  [
+    "an operator's transfer to the member that leads already",
+    (b) => b.note(0, operated(transfer, { kind: 'done', unchanged: true })),
+    {},
+  ],
+  [
+    "an operator's transfer that never began",
+    (b) => b.note(0, operated(transfer, { kind: 'refused', refusal: { code: 'INVALID_CHANGE' } })),
+    {},
+  ],
+  [
+    "an operator's removal",
+    (b) => b.note(0, operated({ verb: 'remove', node: 2 }, { kind: 'done', unchanged: false })),
+    {},
   ],
   [
     'a repeated response',

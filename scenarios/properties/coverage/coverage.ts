@@ -89,6 +89,7 @@ class CoverageMonitor implements ClusterMonitor {
   }
 
   onNote(node: number, note: ClusterTypes['Note']): void {
+    if (note.kind === 'operator-wish') this.onOperation(note);
     if (isMembershipNote(note)) return;
     switch (note.kind) {
       case 'leadership-gained':
@@ -197,6 +198,14 @@ class CoverageMonitor implements ClusterMonitor {
       if (body.reason === 'TRANSFER_FAILED') this.report.exercise('transfer-failed');
       if (body.reason === 'UNKNOWN_OUTCOME') this.report.exercise('outcome-unknown');
     }
+  }
+
+  /** Counts an operator's transfer. The controller takes Raft's response to it, so `onRespond` never sees that. */
+  private onOperation({ wish, outcome }: ClusterTypes['Note'] & { kind: 'operator-wish' }): void {
+    if (wish.verb !== 'transfer-leadership') return;
+    if (outcome.kind === 'done') {
+      if (!outcome.unchanged) this.report.exercise('transfer-done');
+    } else if (outcome.refusal.code === 'TRANSFER_FAILED') this.report.exercise('transfer-failed');
   }
 
   private onConfiguration(node: number, note: ClusterTypes['Note'] & { kind: 'configuration' }): void {
