@@ -11,11 +11,12 @@ export interface LineRange {
 /** Returns the lines of `changed` that differ from the file at `path`. A deletion counts as the line before it. */
 export function changedLines(path: string, changed: string): readonly LineRange[] {
   const options = { input: changed, encoding: 'utf8' } as const;
-  const { stdout } = spawnSync(
+  const { stdout, error } = spawnSync(
     'git',
     ['diff', '--no-index', '--no-color', '--unified=0', '--', path, '-'],
     options,
   );
+  if (error !== undefined) throw error;
   return Array.from(stdout.matchAll(/^@@ \S+ \+(\d+)(?:,(\d+))?/gm), ([, start, count = '1']) => ({
     first: Number(start),
     last: Number(start) + Math.max(0, Number(count) - 1),
