@@ -86,7 +86,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       new Option('--jobs <N>', 'parallel runs, also for shrinking (default: number of processors)'),
       new Option('--resume', 'resume an interrupted campaign with the same options'),
       new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge)'),
-      new Option('--queue <URL>', 'distribute the runs to workers on other machines (see docs/testing.md)'),
+      new Option(
+        '--queue <URL>',
+        'distribute the runs to workers on other machines (see docs/testing-reference.md)',
+      ),
     ],
     'Options for failures:': [
       new Option('--no-shrink', 'do not shrink failures to a minimal run'),

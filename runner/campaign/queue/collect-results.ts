@@ -11,6 +11,13 @@ import { QueueProgress } from './queue-progress.ts';
 /** The interval at which the queue is polled for results. */
 const POLL_MS = 500;
 
+/**
+ * A campaign announces itself again after this many polls without a result. The server may have lost its data, or an
+ * equal campaign may have withdrawn the announcement that they share. And only a write reveals a full or read-only
+ * server, on which no worker can finish.
+ */
+const POLLS_PER_ANNOUNCEMENT = 4;
+
 /** How many of the slowest seeds are kept. */
 const SLOWEST = 10;
 
@@ -48,6 +55,7 @@ export async function collectResults(
   const display = new QueueProgress({ tally, progress, elapsed }, shared, log);
   try {
     await withRetries(() => shared.announce());
+    let emptyPolls = 0;
     while (tally.runs < total && !interrupt.pressed()) {
       const result = await withRetries(() => shared.take());
       if (result !== null) {
@@ -59,6 +67,8 @@ export async function collectResults(
         if (saveIfDue()) await withRetries(() => shared.removeCounted());
         continue;
       }
+      emptyPolls += 1;
+      if (emptyPolls % POLLS_PER_ANNOUNCEMENT === 0) await withRetries(() => shared.announce());
       display.refresh();
       await untilInterrupt(() => pause(POLL_MS));
     }

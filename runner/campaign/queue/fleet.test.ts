@@ -60,3 +60,11 @@ it.each([
     message: `--queue: cannot use redis://queue: ${message}`,
   });
 });
+
+it('ends with the cause if the server refuses only writes, after the seeds are queued', async () => {
+  const refusalOf = (method: string, at: number) =>
+    at > 4_000 && !method.startsWith('get') ? reply('READONLY You cannot write') : null;
+  await expect(simulatedFleet({ workers: 0, seeds: 4, lost: NONE_LOST, refusalOf, seed: 1 })).rejects.toThrow(
+    'READONLY',
+  );
+});

@@ -5,6 +5,7 @@ import { CommandError } from '../../host/command-error.ts';
 import { QueueServer } from './queue-server.ts';
 import { SharedSeeds } from './shared-seeds.ts';
 import { onVirtualClock } from './testing/virtual-timers.ts';
+import { pause } from './until-pressed.ts';
 
 class Queue extends EventEmitter {
   readonly settings: readonly unknown[];
@@ -13,6 +14,10 @@ class Queue extends EventEmitter {
   constructor(_name: string, ...settings: unknown[]) {
     super();
     this.settings = settings;
+  }
+
+  waitUntilReady(): Promise<void> {
+    return new Promise(() => undefined);
   }
 
   disconnect(): Promise<void> {
@@ -46,6 +51,48 @@ it('retries a request, and reports each outage and its end once', () =>
       'redis://queue responds again',
       'no response from redis://queue (broken pipe): retrying',
     ]);
+  }));
+
+/** Polls the server every second, as a worker does, while BullMQ's own requests get a temporary refusal. */
+async function pollWhileRefused(server: QueueServer, seconds: number, refusedSeconds: number): Promise<void> {
+  const queue = server.queue('runs');
+  for (let second = 0; second < seconds; second += 1) {
+    if (second < refusedSeconds) queue.emit('error', Object.assign(new Error('OOM'), { name: 'ReplyError' }));
+    await server.withRetries(() => pause(1000));
+  }
+}
+
+it('reports the refusal of writes and its end once, although reads succeed in between', () =>
+  onVirtualClock(async () => {
+    const { server, lines } = serverAt();
+    await pollWhileRefused(server, 600, 290);
+    expect(lines).toEqual([
+      'a temporary refusal from redis://queue (OOM): retrying',
+      'redis://queue responds again',
+    ]);
+  }));
+
+it('gives up after five minutes of refused writes, although reads succeed in between', () =>
+  onVirtualClock(async (clock) => {
+    await expect(pollWhileRefused(serverAt().server, 600, 600)).rejects.toThrow(
+      'cannot use redis://queue: OOM',
+    );
+    expect(clock()).toBe(300_000);
+  }));
+
+it('retries without a limit if the connection is lost after a temporary refusal', () =>
+  onVirtualClock(async (clock) => {
+    const { server } = serverAt();
+    await pollWhileRefused(server, 1, 1);
+    const request = () =>
+      clock() < 900_000 ? Promise.reject(errorWith('EPIPE')) : Promise.resolve('a result');
+    expect(await server.withRetries(request)).toBe('a result');
+  }));
+
+it('gives up on a server that accepts the first connection, but never responds', () =>
+  onVirtualClock(async (clock) => {
+    await expect(serverAt().server.probe()).rejects.toThrow('no response within 30 s');
+    expect(clock()).toBe(30_000);
   }));
 
 it('closes each connection once, and is silent afterwards', async () => {

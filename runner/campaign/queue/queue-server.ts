@@ -5,13 +5,14 @@ import { CommandError } from '../../host/command-error.ts';
 import { PEERS, advisedVersion, checkPeer } from '../../host/peer-packages.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueRefusal, reasonOf, serverErrorKind } from './server-errors.ts';
+import { ServerOutage } from './server-outage.ts';
 import { pause } from './until-pressed.ts';
 
 /** The delay before a failed request to the server is retried. */
 const RETRY_MS = 1_000;
 
-/** The number of retries in a row after which a temporary reply counts as permanent. They take five minutes. */
-const MAX_TEMPORARY_REPLIES = 300;
+/** The timeout of the first connection. Another kind of server may accept it, and then never respond. */
+const CONNECT_TIMEOUT_MS = 30_000;
 
 /**
  * A worker that does not renew its lock for this long counts as dead, and its ranges go to others. Runs
@@ -31,12 +32,11 @@ export class QueueServer {
   /** The BullMQ error that a job throws after it has put itself back into the queue. */
   readonly WaitingError: (typeof BullMq)['WaitingError'];
   private readonly bullmq: typeof BullMq;
-  private readonly log: (line: string) => void;
+  private readonly outage: ServerOutage;
   private readonly open = new Set<Queue | Worker>();
   /** Ends each request that is being retried. A client whose login is refused would let them wait forever. */
   private readonly pending = new Set<(refusal: QueueRefusal) => void>();
   private refusal: QueueRefusal | null = null;
-  private isLost = false;
   private isClosed = false;
 
   /** `bullmq` is the loaded BullMQ module. */
@@ -44,7 +44,7 @@ export class QueueServer {
     this.address = address;
     this.bullmq = bullmq;
     this.WaitingError = bullmq.WaitingError;
-    this.log = log;
+    this.outage = new ServerOutage(address.shown, log);
   }
 
   /**
@@ -96,20 +96,15 @@ export class QueueServer {
    * @throws {QueueRefusal} if the server refuses this request, or an earlier one that no caller has waited for
    */
   async withRetries<T>(action: () => Promise<T>): Promise<T | null> {
-    let replies = 0;
     while (!this.isClosed) {
       try {
         const result = await this.unlessRefused(action);
-        this.reportRestored();
+        this.outage.onSuccess();
         return result;
       } catch (error) {
         if (error instanceof CommandError || error instanceof TypeError || error instanceof SyntaxError)
           throw error;
-        const kind = serverErrorKind(error);
-        replies = kind === 'lost' ? 0 : replies + 1;
-        if (kind === 'permanent' || replies > MAX_TEMPORARY_REPLIES)
-          throw new QueueRefusal(this.address, error);
-        this.reportLost(error);
+        if (!this.waitsAfter(error)) throw new QueueRefusal(this.address, error);
         await pause(RETRY_MS);
       }
     }
@@ -125,18 +120,23 @@ export class QueueServer {
   /** Closes all remaining connections, and stops reporting on the server. */
   async close(): Promise<void> {
     this.isClosed = true;
+    this.outage.close();
     await Promise.allSettled([...this.open].map((each) => each.disconnect()));
   }
 
   private async probe(): Promise<void> {
     const { Queue } = this.bullmq;
     const probe = new Queue('lockstep', ...this.connection(true));
+    let timer: NodeJS.Timeout | undefined;
     try {
       await new Promise((resolve, reject) => {
+        const message = `no response within ${CONNECT_TIMEOUT_MS / 1000} s; check the port`;
+        timer = setTimeout(() => reject(new Error(message)), CONNECT_TIMEOUT_MS);
         probe.on('error', reject);
         probe.waitUntilReady().then(resolve, reject);
       });
     } finally {
+      clearTimeout(timer);
       void probe.disconnect().catch(() => undefined);
     }
   }
@@ -157,24 +157,17 @@ export class QueueServer {
 
   private track<T extends Queue | Worker>(end: T): T {
     end.on('error', (error) => {
-      if (serverErrorKind(error) === 'permanent') this.refuse(error);
-      else if (isConnectionError(error)) this.reportLost(error);
+      if (isServerError(error) && !this.waitsAfter(error)) this.refuse(error);
     });
     this.open.add(end);
     return end;
   }
 
-  private reportLost(error: unknown): void {
-    if (this.isLost || this.isClosed) return;
-    this.isLost = true;
-    const what = serverErrorKind(error) === 'lost' ? 'no response' : 'a temporary refusal';
-    this.log(`${what} from ${this.address.shown} (${reasonOf(error)}): retrying`);
-  }
-
-  private reportRestored(): void {
-    if (!this.isLost || this.isClosed) return;
-    this.isLost = false;
-    this.log(`${this.address.shown} responds again`);
+  /** Records the error of a request or of a connection, and returns whether the server may still recover from it. */
+  private waitsAfter(error: unknown): boolean {
+    if (serverErrorKind(error) === 'permanent') return false;
+    this.outage.onFailure(error);
+    return !this.outage.isOverdue;
   }
 
   /** Only the first connection checks the server's version and settings, because each check repeats its warnings. */
@@ -212,9 +205,9 @@ function missingPackagesError({ engine }: QueueAddress): CommandError {
 }
 
 /**
- * Whether an error concerns the connection. Other errors have a numeric code, and only mean that a job no
+ * Whether an error concerns the server or the connection. Other errors have a numeric code, and only mean that a job no
  * longer belongs to this worker.
  */
-function isConnectionError(error: Error): boolean {
+function isServerError(error: Error): boolean {
   return !('code' in error && typeof error.code === 'number');
 }

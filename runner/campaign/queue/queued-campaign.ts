@@ -12,13 +12,16 @@ export const CAMPAIGNS = 'lockstep';
 /** The description of a campaign that workers receive through the queue. */
 export interface QueuedCampaign {
   /**
-   * An id derived from the code, the scenario and the options, so that a restarted campaign has the same id.
+   * An id derived from the code, the scenario, its inputs and the options. A restarted campaign has the same id, and
+   * so takes the results of its earlier attempt.
    */
   readonly id: string;
   /** The campaign's name for messages. */
   readonly title: string;
   /** Digest of all code of Lockstep. */
   readonly code: string;
+  /** The known bug that is bundled into that code, if any. */
+  readonly bundledMutant?: string;
   /** The external inputs that the user's system read on the machine that started the campaign. */
   readonly inputs: ExternalInputs;
   readonly setup: CampaignSetup;
@@ -33,12 +36,14 @@ export function queuedCampaign(
   host: Host,
 ): QueuedCampaign {
   const code = host.programDigest;
-  const identity = JSON.stringify([code, scenario.digest, optionsOf(request)]);
+  const inputs = scenario.inputs();
+  const identity = JSON.stringify([code, scenario.digest, inputs, optionsOf(request)]);
   return {
     id: createHash('sha256').update(identity).digest('hex').slice(0, 16),
     title: `${scenario.name}, seeds ${seeds.from}..${seeds.to}`,
     code,
-    inputs: scenario.inputs(),
+    ...(host.mutant !== null && { bundledMutant: host.mutant }),
+    inputs,
     setup,
   };
 }

@@ -40,9 +40,10 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
   };
   let opened: QueueServer | undefined;
   return interruptible(host, async (interrupt) => {
-    const server = await QueueServer.connect(request.queue, log);
-    opened = server;
     const untilInterrupt = untilPressed(interrupt);
+    const server = await untilInterrupt(() => QueueServer.connect(request.queue, log));
+    if (server === null) return;
+    opened = server;
     const campaigns = server.queue(CAMPAIGNS);
     const threads = request.jobs ?? host.processors;
     /** The ids of the campaigns that this machine cannot run. */
@@ -93,10 +94,16 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
  * @throws {CommandError} if Lockstep, the system, the scenario or an external input differs
  */
 async function expectSame(
-  { code, inputs, setup }: QueuedCampaign,
+  { code, bundledMutant, inputs, setup }: QueuedCampaign,
   host: Host,
   backend: SimulationBackend,
 ): Promise<void> {
+  if ((bundledMutant ?? null) !== host.mutant) {
+    const option = bundledMutant === undefined ? 'without --mutant' : `with --mutant ${bundledMutant}`;
+    throw new CommandError('usage', `it was started ${option}, unlike this worker`, {
+      notes: [`Start ${COMMAND} worker ${option}.`],
+    });
+  }
   if (code !== host.programDigest)
     throw new CommandError(
       'usage',

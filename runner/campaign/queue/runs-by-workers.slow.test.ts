@@ -143,6 +143,65 @@ it('counts the runs behind a slow one as progress, and does not repeat them afte
     expect(new Set(second.backend.runs.map(({ seed }) => seed))).toEqual(new Set([20]));
   }));
 
+it('takes no result from an earlier attempt whose system read other inputs', () =>
+  inFleet(async (clock) => {
+    const earlier = [machineOn(clock), machineOn(clock)];
+    const [starter, worker] = [machineOn(clock), machineOn(clock)];
+    for (const { backend } of earlier) {
+      backend.inputs = { LIMIT: 'a' };
+      backend.outcome = (seed) => resultOf(seed, false);
+    }
+    for (const { backend } of [starter, worker]) backend.inputs = { LIMIT: 'b' };
+    void earlier[1]?.work();
+    const interrupted = earlier[0]?.start({ to: 3 });
+    await pause(1400);
+    for (const each of earlier) each.pressCtrlC();
+    await interrupted;
+    void worker.work();
+
+    const { summary } = await starter.start({ to: 3 });
+
+    expect(withoutTimes(summary)).toEqual(await onOneMachine({ to: 3 }));
+  }));
+
+it('stops at Ctrl-C while the first connection gets no response', () =>
+  inFleet(async (clock) => {
+    vi.spyOn(QueueServer, 'connect').mockImplementation(() => new Promise(() => undefined));
+    const [starter, worker] = [machineOn(clock), machineOn(clock)];
+    for (const each of [starter, worker]) void pause(1000).then(each.pressCtrlC);
+    expect(await Promise.allSettled([starter.start(), worker.work()])).toMatchObject([
+      { status: 'rejected', reason: { kind: 'interrupted' } },
+      { status: 'fulfilled' },
+    ]);
+  }));
+
+it('ends although an equal campaign on another machine is interrupted', () =>
+  inFleet(async (clock) => {
+    const other = machineOn(clock);
+    const ended = machineOn(clock).start({ to: 2 });
+    void pause(3000).then(other.pressCtrlC);
+    await other.start({ to: 2 });
+    void machineOn(clock).work();
+    expect(withoutTimes((await ended).summary)).toEqual(await onOneMachine({ to: 2 }));
+  }));
+
+it.each([
+  ['vote-twice', null, 'with --mutant vote-twice'],
+  [null, 'vote-twice', 'without --mutant'],
+])('tells a worker to start as the campaign did, with the known bug %s', (own, other, advice) =>
+  inFleet(async (clock) => {
+    const starter = machineOn(clock, { mutant: own });
+    const worker = machineOn(clock, { mutant: other, programDigest: 'other' });
+    void worker.work();
+    void pause(3000).then(starter.pressCtrlC);
+    await starter.start({ to: 2 });
+    expect(worker.lines.slice(1)).toEqual([
+      expect.stringContaining(`it was started ${advice}`),
+      expect.stringContaining(`worker ${advice}.`),
+    ]);
+  }),
+);
+
 it('runs each seed once if ranges take too long and are split', () =>
   inFleet(async (clock) => {
     const tasks: string[] = [];

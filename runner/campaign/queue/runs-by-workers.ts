@@ -1,4 +1,5 @@
 import type { SimulationBackend } from '../../backend/simulation-backend.ts';
+import { CommandError } from '../../host/command-error.ts';
 import type { RunningCampaign, RunSource } from '../run-source.ts';
 import { collectResults } from './collect-results.ts';
 import { withFailureFiles } from './local-failure-files.ts';
@@ -22,7 +23,10 @@ export async function runsByWorkers(
   const { request, scenario, setup, tally, host, interrupt } = course;
   const seeds = { from: request.from, to: course.seeds.to };
   const log = (line: string): void => host.progress.status(line);
-  const server = await QueueServer.connect(queue, log);
+  const untilInterrupt = untilPressed(interrupt);
+  const server = await untilInterrupt(() => QueueServer.connect(queue, log));
+  if (server === null)
+    throw new CommandError('interrupted', `interrupted while connecting to ${queue.shown}`);
   const campaign = queuedCampaign(request, seeds, scenario, setup, host);
   const shared = new SharedSeeds(server, campaign, seeds, course.seeds.from);
   const shrinking = new SharedShrinking(server, campaign, {
@@ -33,7 +37,6 @@ export async function runsByWorkers(
     interrupt,
     log,
   });
-  const untilInterrupt = untilPressed(interrupt);
   const total = seeds.to - seeds.from + 1;
   let isRefused = false;
   return {

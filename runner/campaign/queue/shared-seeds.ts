@@ -67,7 +67,7 @@ export class SharedSeeds {
     this.due = due;
   }
 
-  /** Announces the campaign to workers. */
+  /** Announces the campaign to workers, unless it is announced already. */
   async announce(): Promise<void> {
     const { campaign } = this;
     await this.campaigns.addBulk([{ name: 'campaign', data: campaign, opts: { jobId: campaign.id } }]);
@@ -85,7 +85,6 @@ export class SharedSeeds {
       this.ahead = [];
       this.done.clear();
       this.mayHaveMore = true;
-      await this.announce();
       return null;
     }
     if (job.finishedOn === undefined) return null;

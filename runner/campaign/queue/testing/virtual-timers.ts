@@ -12,7 +12,7 @@ export async function onVirtualClock<R>(action: (clock: () => number) => Promise
       timers.set(due, [...(timers.get(due) ?? []), timer]);
       return timer;
     },
-    clearTimeout: (timer: object) => void cleared.add(timer),
+    clearTimeout: (timer: object = {}) => void cleared.add(timer),
   });
   try {
     const state = { isOver: false };
