@@ -32,7 +32,7 @@ export interface ConfigurationFindings {
   readonly notes: readonly string[];
   /** Why the runs are incomplete, as a clause, if they are. */
   readonly configurationDefect?: string;
-  /** The `rulesOut` of the first finding that has one. */
+  /** The properties in the `rulesOut` of any finding. */
   readonly ruledOut?: readonly string[];
 }
 
@@ -95,11 +95,11 @@ export function configuredScenario(
         findings.filter(({ incomplete }) => incomplete),
       );
       const more = others.length === 0 ? '' : ` (and ${formatCount(others.length, 'further finding')})`;
-      const ruledOut = [first, ...others].find((each) => each?.rulesOut !== undefined)?.rulesOut;
+      const ruledOut = [...new Set([first, ...others].flatMap((each) => each?.rulesOut ?? []))];
       return {
         notes,
         ...(first && { configurationDefect: first.message + more }),
-        ...(ruledOut && { ruledOut }),
+        ...(ruledOut.length > 0 && { ruledOut }),
       };
     },
   };
