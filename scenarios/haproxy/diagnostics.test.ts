@@ -82,6 +82,7 @@ it.each([
   ['none', 'none init-addr dns', 'refuses `init-addr dns`'],
   ['/controller/raft', '', 'to followers, too'],
   ['bind', 'tcp-request connection reject\nbind', 'turns every client away'],
+  ['bind', 'tcp-request content accept if TRUE\ntcp-request connection reject\nbind', 'every client away'],
   ['c2:1280', 'c2:1280 novel disabled', 'is disabled'],
   [/\n$/, '', 'no line feed'],
   ['\nbackend', `\n${FILE_SEPARATOR}\nbackend`, 'no line feed'],
@@ -114,4 +115,21 @@ it('a comment that accepts nothing gets a warning', () => {
   const { isMet, findings } = judge(WORKING.replace(':443', '$& # lockstep: accept'));
 
   expect({ isMet, findings }).toMatchObject({ isMet: true, findings: [{ line: 5, column: 11 }] });
+});
+
+it.each([
+  ['#lockstep:accept', true],
+  ['## Lockstep: accept. Tested.', true],
+  ['# lockstep: accept because a proxy is in front', true],
+  ['# lockstep: accept: tested', true],
+  ['# TODO do not add lockstep: accept here', false],
+  ['# TODO do not add # lockstep: accept', false],
+  ['# lockstep: accept? not tested yet', false],
+  ['# lockstep: accept-proxy is a doubt', false],
+  ['# lockstep: accepted', false],
+])('whether the comment %j accepts a doubt is %s', (comment, accepts) => {
+  const { isMet, text } = judge(WORKING.replace(':443', `$& accept-proxy ${comment}`));
+
+  expect(isMet).toBe(accepts);
+  expect(text.includes("begin the line's comment with `# lockstep: accept`")).toBe(!accepts);
 });

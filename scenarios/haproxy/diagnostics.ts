@@ -12,8 +12,8 @@ const MAX_QUOTED = 60;
 /** The comment with which a user says that a doubtful line works. */
 const ACCEPTANCE = '# lockstep: accept';
 
-/** Matches a comment that contains {@link ACCEPTANCE}, in any letter case, with or without further text. */
-const ACCEPTING_COMMENT = /\blockstep:[ \t]*accept\b/i;
+/** Matches a comment that begins with {@link ACCEPTANCE}, in any letter case. A reason may follow. */
+const ACCEPTING_COMMENT = /^#[# \t]*lockstep:[ \t]*accept(?:$|[\s,.:;])/i;
 
 /** Collects the errors and the warnings of a file. A repeated message is kept once, at its first position. */
 export class Diagnostics {
@@ -21,10 +21,12 @@ export class Diagnostics {
   private readonly warningsByMessage = new Map<string, FileDiagnostic>();
   /** By line: the position of its accepting comment. */
   private readonly acceptances = new Map<number, Position>();
+  private readonly commentedLines = new Set<number>();
   private readonly acceptedLines = new Set<number>();
 
   /** Takes note of a comment. This must precede the doubts about its line. */
   comment(position: Position, text: string): void {
+    this.commentedLines.add(position.line);
     if (ACCEPTING_COMMENT.test(text)) this.acceptances.set(position.line, position);
   }
 
@@ -37,9 +39,9 @@ export class Diagnostics {
   }
 
   /** Records a reason why a client may not reach the leader. It is listed among the warnings. */
-  defect({ line, column }: Position, message: string): void {
+  defect({ line, column }: Position, message: string, effects: Pick<FileDiagnostic, 'rulesOut'> = {}): void {
     if (!this.warningsByMessage.has(message))
-      this.warningsByMessage.set(message, { message, line, column, incomplete: true });
+      this.warningsByMessage.set(message, { message, line, column, incomplete: true, ...effects });
   }
 
   /**
@@ -53,7 +55,9 @@ export class Diagnostics {
       this.acceptedLines.add(line);
       this.warningsByMessage.set(key, { message: `accepted: ${message}`, line, column });
     } else {
-      const advice = `. If it works, add \`${ACCEPTANCE}\` to the line`;
+      const advice = this.commentedLines.has(line)
+        ? `. If it works, begin the line's comment with \`${ACCEPTANCE}\``
+        : `. If it works, add \`${ACCEPTANCE}\` to the line`;
       this.warningsByMessage.set(key, { message: message + advice, line, column, incomplete: true });
     }
   }

@@ -34,9 +34,10 @@ export function isHaproxyFile(file: string, text: string): boolean {
 export const haproxyFiles: NodeConfiguration<Scenario> = {
   settingsOf(_file, text, environment) {
     const reading = readFiles(text, environment);
-    return 'value' in reading
-      ? { ...reading, value: settingsOf(reading.value, reading.ignored ?? []) }
-      : reading;
+    if (!('value' in reading)) return reading;
+    // Only runs have properties to rule out.
+    const ignored = (reading.ignored ?? []).map(({ rulesOut: _rulesOut, ...finding }) => finding);
+    return { value: settingsOf(reading.value, ignored), ignored };
   },
   applied(scenario, _file, text, environment) {
     const reading = readFiles(text, environment);

@@ -6,6 +6,7 @@ import type { Position } from './diagnostics.ts';
 import { directivesOf, isProxy } from './directives.ts';
 import { LEADER_CHECK, healthCheckOf } from './health-check.ts';
 import type { HealthCheck } from './health-check.ts';
+import type { Defect } from './http-outcome.ts';
 import { checkGlobals } from './path/check-keywords.ts';
 import { checkResolvers } from './path/check-resolvers.ts';
 import { checkServerOptions, countControllers } from './path/check-servers.ts';
@@ -80,15 +81,19 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
   checkStructure(sections, diagnostics);
   checkGlobals(globals, diagnostics);
   followClients(hasFrontend ? frontends : null, { section, servers }, diagnostics);
+  const simulated = check.isSelective && check.passes !== 'all' ? 'http' : 'tcp';
   for (const each of servers) {
+    const own = healthCheckOf(section, each, sections);
     checkServerOptions(each, context, diagnostics);
-    compareServer(each, chosen, diagnostics);
+    compareServer({ server: each, check: own }, chosen, diagnostics);
+    for (const { position, cause } of own.doubts)
+      diagnostics.doubt(position, checkWarning({ passes: 'unknown', cause }, simulated));
   }
   checkResolvers(servers, sections, diagnostics);
   const controllers = countControllers(servers, diagnostics);
-  const simulated = check.isSelective && check.passes !== 'all' ? 'http' : 'tcp';
-  if (check.passes === 'unknown') diagnostics.doubt(check.position, checkWarning(check, simulated));
-  else if (check.passes !== 'leader') diagnostics.defect(check.position, checkWarning(check, simulated));
+  // A run that replaces a defective check by a working one shows nothing about the file's use of the endpoint.
+  const effects = simulated === 'http' ? { rulesOut: ['endpoint-exact'] } : {};
+  if (check.cause !== '') diagnostics.defect(check.position, checkWarning(check, simulated), effects);
   if (diagnostics.errors.length > 0) return { mistakes: diagnostics.errors };
   return {
     value: {
@@ -106,7 +111,7 @@ export function readHaproxy(text: string, environment: Variables = {}): Reading<
 }
 
 /**
- * Returns the first backend whose check finds the leader, or else the first that tests a response, or else the first.
+ * Returns the first backend with a check for the leader, or else the first that tests a response, or else the first.
  * Those that clients reach come before the others, and so does one whose servers track those of another.
  */
 function chooseBackend(
@@ -114,13 +119,13 @@ function chooseBackend(
   frontends: readonly Frontend[],
   diagnostics: Diagnostics,
 ): Candidate | undefined {
-  const all = sections.flatMap((section) => candidateOf(section) ?? []);
+  const all = sections.flatMap((section) => candidateOf(section, sections) ?? []);
   const reached = all.filter(({ section }) => frontends.some((frontend) => leadsTo(frontend, section)));
   const candidates = [...new Set([...reached, ...all])];
   const chosen =
-    reached.find(({ check }) => check.passes === 'leader') ??
+    reached.find(({ check }) => check.isLeaderCheck) ??
     reached.find(({ server }) => server.options.has('track')) ??
-    candidates.find(({ check }) => check.passes === 'leader') ??
+    candidates.find(({ check }) => check.isLeaderCheck) ??
     candidates.find(({ check }) => check.isSelective) ??
     candidates[0];
   const others = candidates.filter((each) => each !== chosen).map(({ section }) => section.name);
@@ -134,30 +139,28 @@ function chooseBackend(
   return chosen;
 }
 
-function candidateOf(section: Section): Candidate | undefined {
+function candidateOf(section: Section, sections: readonly Section[]): Candidate | undefined {
   if (!isProxy(section, 'backend')) return undefined;
   // The problems of the chosen backend are reported when it is read again.
   const servers = serversOf(section, new Diagnostics());
   const checked = servers.filter(({ options }) => options.has('check') && !options.has('disabled'));
   const server =
-    checked.find((each) => healthCheckOf(section, each).passes === 'leader') ?? checked[0] ?? servers[0];
-  return server && { section, server, check: healthCheckOf(section, server) };
+    checked.find((each) => healthCheckOf(section, each, sections).isLeaderCheck) ?? checked[0] ?? servers[0];
+  return server && { section, server, check: healthCheckOf(section, server, sections) };
 }
 
 /** Reports how a server is checked differently from the one that stands for all. */
 function compareServer(
-  server: Server,
-  { section, server: model, check }: Candidate,
+  { server, check: { cause } }: Omit<Candidate, 'section'>,
+  { server: model, check }: Candidate,
   diagnostics: Diagnostics,
 ): void {
   const settingsOf = (each: Server): string => JSON.stringify(serverSettingsOf(each, diagnostics));
   const name = quoted(server.name);
-  const { passes, cause } = healthCheckOf(section, server);
-  if (passes !== 'leader' && cause !== check.cause) {
-    const reason = server.options.has('check') ? cause : 'it has no option `check`';
-    if (passes === 'unknown')
-      diagnostics.doubt(server.keyword, `HAProxy may not know whether ${name} leads: ${cause}`);
-    else diagnostics.defect(server.keyword, `HAProxy cannot tell whether ${name} leads: ${reason}`);
+  if (cause !== '' && cause !== check.cause) {
+    const isChecked = server.options.has('check') || server.options.has('track');
+    const reason = isChecked ? cause : 'it has no option `check`';
+    diagnostics.defect(server.keyword, `HAProxy cannot tell whether ${name} leads: ${reason}`);
   }
   if (settingsOf(server) !== settingsOf(model))
     diagnostics.warn(
@@ -175,7 +178,7 @@ export const CHECK_OUTCOMES: Readonly<Record<HealthCheck['passes'], string>> = {
   unknown: 'may not find the leader',
 };
 
-function checkWarning({ passes, cause }: HealthCheck, simulated: HaproxyBackend['check']): string {
+function checkWarning({ passes, cause }: Defect, simulated: HaproxyBackend['check']): string {
   const assumption = simulated === 'http' ? 'finds the leader' : 'passes for all';
   const simulation = passes === 'all' ? '' : ` The simulation uses a check that ${assumption}.`;
   return `HAProxy ${CHECK_OUTCOMES[passes]}: ${cause}.${simulation} For OpenZiti, use ${LEADER_CHECK} and expect status 200`;

@@ -79,14 +79,16 @@ export function checkDirectives(
   const allowing = new Set<string>();
   for (const directive of directivesOf(proxy)) {
     const { name, keyword, values } = directive;
-    if (/^(?:\w+ accept|allow)\b/.test(values)) allowing.add(name);
+    // Each stage of a connection, such as `tcp-request content`, has rules of its own.
+    const ruleSet = name.startsWith('tcp-') ? `${name} ${directive.value?.text ?? ''}` : name;
+    if (/^(?:\w+ accept|allow)\b/.test(values)) allowing.add(ruleSet);
     if (EVALUATED.includes(name) || (isPassthrough && name === 'tcp-request' && AWAITS_HELLO.test(values)))
       continue;
     if (parsesHttp && redirectsPlainHttp(directive)) continue;
     if (!parsesHttp && HTTP_DIRECTIVES.includes(name))
       diagnostics.warn(keyword, `\`${name}\` has no effect in tcp mode`);
     else if (KNOWN.includes(name))
-      checkKeyword(directive, HARMLESS_DIRECTIVES, diagnostics, allowing.has(name));
+      checkKeyword(directive, HARMLESS_DIRECTIVES, diagnostics, allowing.has(ruleSet));
     else reportUnknown({ ...keyword, text: name }, KNOWN, diagnostics);
   }
 }

@@ -51,7 +51,7 @@ export function checkServerOptions(server: Server, context: ServerContext, diagn
   const { keyword, options } = server;
   const verify = options.get('verify')?.value?.text;
   const verifies =
-    (options.has('ssl') || context.checksWithTls) &&
+    (options.has('ssl') || options.has('check-ssl') || context.checksWithTls) &&
     (verify === undefined ? context.verifiesByDefault : verify !== 'none');
   if (verifies && options.has('ca-file'))
     diagnostics.warn(

@@ -37,7 +37,7 @@ describe("a client's path through HAProxy (S3.3)", () => {
     ['tcp', 'http', /^5: in http mode, HAProxy cannot read/],
     ['/raft', '/raft HTTP/1.1', /^8: .*no `Host` header/],
     ['/raft', '/raft\nhttp-check send ver HTTP/1.1', /^8: .*no `Host` header/],
-    ['/raft', '/raft\nhttp-check connect ssl port 80', /^8: .*port 80` is not evaluated/],
+    ['/raft', '/raft\nhttp-check connect ssl port 80', /^9: .*port 80` is not evaluated/],
     ['none', 'none send-proxy-v2', /^9: `send-proxy-v2` sends the PROXY/],
     ['none', 'none no-check-ssl', /^8: .*does not use TLS/],
     ['none', 'none alpn h2,http/1.1', /^9: `alpn h2,http\/1.1` lets/],
