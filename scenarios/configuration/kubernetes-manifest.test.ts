@@ -11,6 +11,12 @@ ctrl:
   options: { advertiseAddress: 'tls:ctrl1.example:6262' }
 `;
 
+const ROUTER = `v: 3
+identity: { cert: router.pem, key: router.key }
+ctrl:
+  endpoint: tls:ctrl1.example:6262
+`;
+
 const SERVICE = 'apiVersion: v1\nkind: Service\nmetadata: { name: ctrl }\n';
 
 const configMap = (file: string) => `# Source: templates/configmap.yaml
@@ -26,6 +32,9 @@ const read = (text: string) => configurationFiles.settingsOf('manifest.yaml', te
 
 it.each([
   ['among other documents', `---\n${SERVICE}---\n${configMap(FILE)}---\n${SERVICE}`],
+  ['beside that of a router', `${configMap(ROUTER)}---\n${configMap(FILE)}`],
+  ['beside that of another program', `${configMap('cluster: a\ndb: b\n')}---\n${configMap(FILE)}`],
+  ['with an empty value', `${configMap(FILE)}  empty:\nimmutable: true\n`],
   ['with Windows line ends', configMap(FILE).replaceAll('\n', '\r\n')],
   [
     'as JSON',
@@ -47,10 +56,36 @@ it('reports a mistake at its line and column in the manifest', () => {
 it.each([
   [SERVICE, "none of its ConfigMaps has a controller's file"],
   [`${configMap(FILE)}---\n${configMap(FILE)}`, "a second controller's file"],
+  [`${configMap(FILE)}---\n${configMap(FILE.replace('v: 3\n', ''))}`, "a second controller's file"],
+  [`${configMap(FILE)}---\n${configMap(FILE.replace(/ctrl:[^]*/, ''))}`, "a second controller's file"],
+  [configMap(ROUTER), "the file in line 7 is a router's"],
+  [configMap('v: 3\nctrl: {}\nlisteners: [\n'), "the file in line 7 is a router's"],
 ])('refuses a manifest that has not exactly one file', (manifest, message) => {
   expect(read(manifest)).toMatchObject({
     mistakes: [{ message: expect.stringContaining(message) as unknown }],
   });
+});
+
+it.each([
+  ['  web: [{ name: all }]', 'Kubernetes refuses `web`'],
+  ['  events:\n      log: {}', 'Kubernetes refuses `events`'],
+  ['  port: 1280', 'Kubernetes refuses `port`'],
+  ['web: [{ name: all }]', 'a ConfigMap has no field `web`'],
+  ['   trustDomain: example.org', 'invalid YAML'],
+  ['\tweb: []', 'invalid YAML'],
+  ['{{- if .Values.web }}\n    web: []\n{{- end }}', 'this is a template'],
+  ['  more: {{ .Values.more }}', 'this is a template'],
+])('reports the line %j, which is outside the file above it', (line, message) => {
+  const before = `---\n${SERVICE}---\n${configMap(FILE)}`;
+  const position = message.includes('template') ? {} : { line: before.split('\n').length };
+  expect(read(`${before}${line}\n---\n${SERVICE}`)).toMatchObject({
+    mistakes: [{ ...position, message: expect.stringContaining(message) as unknown }],
+  });
+});
+
+it('judges a file without `v` like the file itself', () => {
+  const file = FILE.replace('v: 3\n', '');
+  expect(read(configMap(file))).toEqual(read(file));
 });
 
 it('never throws for a damaged manifest', () => {

@@ -1,25 +1,45 @@
-import { Scalar, isMap, isScalar, isSeq } from 'yaml';
-import type { Node } from 'yaml';
-import { loadYaml, parseAllYaml } from '../../sim/format/yaml/load-yaml.ts';
+import { Scalar, isAlias, isMap, isScalar, isSeq } from 'yaml';
+import type { Node, Pair } from 'yaml';
+import { linesOf, parseAllYaml, positionAt } from '../../sim/format/yaml/load-yaml.ts';
 import type { FileDiagnostic } from '../../sim/index.ts';
+import { ownerOf } from './file-owner.ts';
 import { valueIn } from './key-in.ts';
+import { firstSyntaxError, isTemplate } from './manifest-syntax.ts';
 
 /** A controller's file within a manifest, at the same lines, or the reason why there is no single one. */
 export type Embedded = { readonly text: string } | { readonly mistakes: readonly FileDiagnostic[] };
 
+const CONFIG_MAP_FIELDS = ['apiVersion', 'kind', 'metadata', 'data', 'binaryData', 'immutable'];
+
+/** Matches the line by which a manifest with a syntax error is recognized. */
+const API_VERSION = /^[ \t{]*"?apiVersion"?:/m;
+
 /**
  * Returns the controller's file from the ConfigMaps of a Kubernetes manifest, or null if the text is no manifest. An
- * unrendered template is none, because it is no valid YAML or has no such file.
+ * unrendered template is none.
  */
 export function fileInManifest(text: string): Embedded | null {
   if (!/\bapiVersion\b/.test(text)) return null;
-  const objects = parseAllYaml(text).flatMap(objectsIn);
-  if (objects.length === 0) return null;
-  const [file, other] = objects.flatMap(valuesOfConfigMap).filter(isControllerFile);
+  const roots = parseAllYaml(text);
+  const objects = roots.flatMap(objectsIn);
+  const isMalformed = roots.length === 0 && API_VERSION.test(text);
+  if (objects.length === 0 && !isMalformed) return null;
+  const fields = objects.filter(isConfigMap).flatMap(pairsOf);
+  const entries = fields.filter(({ key }) => String(key) === 'data').flatMap(({ value }) => pairsOf(value));
+  const mistakes = isMalformed ? firstSyntaxError(text) : refusedKeys(text, fields, entries);
+  if (mistakes.length > 0) return isTemplate(text) ? null : { mistakes };
+  return controllerFileAmong(entries.map(({ value }) => value).filter(isScalar), text);
+}
+
+function controllerFileAmong(values: readonly Scalar[], text: string): Embedded {
+  const owners = values.map(({ value }) => ownerOf(String(value)));
+  const [file, other] = values.filter((_, at) => owners[at] === 'controller');
   const lineOf = ({ range }: Scalar): number => text.slice(0, range?.[0]).split('\n').length;
   if (file === undefined) {
-    const message =
-      "this is a Kubernetes manifest, and none of its ConfigMaps has a controller's file, with v and ctrl";
+    const router = values.find((_, at) => owners[at] === 'router');
+    const detail =
+      router === undefined ? ', with v and ctrl' : `: the file in line ${lineOf(router)} is a router's`;
+    const message = `this is a Kubernetes manifest, and none of its ConfigMaps has a controller's file${detail}`;
     return { mistakes: [{ message, line: 1, column: 1 }] };
   }
   if (other !== undefined) {
@@ -40,19 +60,40 @@ function objectsIn(root: Node | null): readonly Node[] {
   return isSeq(items) ? items.items.filter(isMap) : [root];
 }
 
-function valuesOfConfigMap(object: Node): readonly Scalar[] {
-  const [kind, data] = [valueIn(object, 'kind'), valueIn(object, 'data')];
-  if (!isScalar(kind) || kind.value !== 'ConfigMap' || !isMap(data)) return [];
-  return data.items.map(({ value }) => value).filter(isScalar);
+function isConfigMap(object: Node): boolean {
+  const kind = valueIn(object, 'kind');
+  return isScalar(kind) && kind.value === 'ConfigMap';
 }
 
-/** A file with a syntax error counts if it has the two keys, so that the error is reported. */
-function isControllerFile({ value }: Scalar): boolean {
-  if (typeof value !== 'string') return false;
-  const loaded = loadYaml(value, 'configuration', { allowsDuplicates: true });
-  const has = (key: string): boolean =>
-    'document' in loaded
-      ? isMap(loaded.document.contents) && loaded.document.has(key)
-      : value.split('\n').some((line) => line.startsWith(`${key}:`));
-  return has('v') && has('ctrl');
+function pairsOf(node: unknown): readonly Pair[] {
+  return isMap(node) ? node.items : [];
+}
+
+/** Reports the fields and the `data` entries that no ConfigMap can have. A section that loses its indentation is one. */
+function refusedKeys(
+  text: string,
+  fields: readonly Pair[],
+  entries: readonly Pair[],
+): readonly FileDiagnostic[] {
+  const lines = linesOf(text);
+  const report = (key: unknown, cause: string): FileDiagnostic => ({
+    message: `${cause}; if it belongs to the file above it, indent it further`,
+    ...positionAt(lines, (isScalar(key) ? key.range?.[0] : undefined) ?? 0),
+  });
+  const isText = (value: unknown): boolean =>
+    isScalar(value) ? typeof (value.value ?? '') === 'string' : value === null;
+  // An alias repeats a part that is checked at its anchor.
+  return [
+    ...fields
+      .filter(({ key, value }) => !isAlias(value) && !CONFIG_MAP_FIELDS.includes(String(key)))
+      .map(({ key }) => report(key, `a ConfigMap has no field \`${String(key)}\``)),
+    ...entries
+      .filter(({ value }) => !isAlias(value) && !isText(value))
+      .map(({ key }) =>
+        report(
+          key,
+          `Kubernetes refuses \`${String(key)}\`, because each value in a ConfigMap's data must be a string`,
+        ),
+      ),
+  ];
 }
