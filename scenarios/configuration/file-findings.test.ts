@@ -39,6 +39,19 @@ it.each([
   ]);
 });
 
+it.each([
+  ['clutser', ['OpenZiti ignores the unknown value clutser; did you mean cluster?']],
+  ['Cluster', ['OpenZiti ignores the unknown value Cluster; did you mean cluster?']],
+  ['everything', ['OpenZiti ignores the unknown value everything']],
+  ['entityChange', []],
+  ['fabric.circuits', []],
+])('only warns if the subscription type %s is unknown', (type, warnings) => {
+  const text = withEvents(`subscriptions: [{ type: ${type} }], handler: { type: stdout, format: json }`);
+  expect(findingsOf(text)).toEqual(
+    warnings.map((each) => ({ line: 5, column: 42, message: `events.log.subscriptions[0].type: ${each}` })),
+  );
+});
+
 it('names the sections that it has not checked', () => {
   const text = `${withEvents(`${SUBSCRIBED}, handler: { type: amqp }`)}\nmetrics: {}\nnetwork: {}`;
   expect(findingsOf(text)).toEqual([

@@ -10,7 +10,7 @@ import { keyIn, valueIn } from './key-in.ts';
 /** Matches the host names that Go's `url.Parse` accepts unchanged. */
 const HOST = /^[\w.~!$&'()*+,;=<>"\-\u0080-\uffff]*$/;
 
-/** A rule for the values that OpenZiti accepts for a key. Any other value prevents its start. */
+/** A rule for the values that OpenZiti accepts for a key. Any other value prevents its start, unless stated otherwise. */
 export type ValueRule =
   | { readonly is: 'anything' | 'text' | 'truth' | 'address' | 'host' | 'host and port' }
   /** An integer. `orFloat`: it may also be written as a float, such as `4.0`. */
@@ -35,6 +35,8 @@ export type ValueRule =
       readonly elseDefault?: true;
     }
   | { readonly is: 'word'; readonly choices: readonly string[]; readonly anyCase?: true }
+  /** One of some words. OpenZiti starts with any other value too, and ignores it. */
+  | { readonly is: 'known word'; readonly choices: readonly string[] }
   /**
    * A mapping. With `orNothing`, the key may have no value. With `elseIgnored`, any other kind of value is
    * ignored.
@@ -104,11 +106,20 @@ export function validateValue(
         validateValue(rule.of, isNode(item) ? item : undefined, location.item(index), context);
       });
     else if (rule.elseIgnored !== true) reportProblem(node, location, { expected: 'a non-empty list' });
-  } else {
+  } else if (rule.is === 'known word') noteUnknownWord(rule.choices, node, location);
+  else {
     const value = goValueOf(node);
     const problem = validateScalar(rule, value);
     if (problem !== null) reportProblem(node, location, missingQuotesProblem(rule, node, value) ?? problem);
   }
+}
+
+function noteUnknownWord(choices: readonly string[], node: Node | undefined, location: YamlLocation): void {
+  const { text } = goValueOf(node);
+  if (node === undefined || choices.includes(text)) return;
+  const nearest = closestMatch(text, choices);
+  const hint = nearest === null ? '' : `; did you mean ${nearest}?`;
+  location.ignore(node, `OpenZiti ignores the unknown value ${location.quote(node)}${hint}`);
 }
 
 function validateKeys(
@@ -161,7 +172,7 @@ function reportProblem(node: Node | undefined, location: YamlLocation, { expecte
 }
 
 /** A rule for a scalar value. */
-type ScalarRule = Exclude<ValueRule, { is: 'section' | 'entries' | 'list' }>;
+type ScalarRule = Exclude<ValueRule, { is: 'section' | 'entries' | 'list' | 'known word' }>;
 
 /**
  * Returns a specific problem for a valid word that YAML 1.1 parses as a boolean because it lacks quotation

@@ -269,8 +269,17 @@ const eventHandler = section(
   ),
 );
 
-/** An unknown type of subscription only gets a warning in OpenZiti's log. */
-const subscription = section(requiredKey('type', { is: 'anything' }, 'such as cluster'));
+/** The types of event, and then their older names. An unknown type only gets a warning in OpenZiti's log. */
+const EVENT_TYPES = [
+  'alert apiSession authentication circuit cluster connect entityChange entityCount link metrics router sdk',
+  'service session terminator usage',
+  'edge.apiSessions edge.authentications edge.entityCounts edge.sessions fabric.circuits fabric.links',
+  'fabric.routers fabric.terminators fabric.usage services',
+].flatMap((line) => line.split(' '));
+
+const subscription = section(
+  requiredKey('type', { is: 'known word', choices: EVENT_TYPES }, 'such as cluster'),
+);
 
 const events: ValueRule = {
   is: 'entries',

@@ -95,6 +95,11 @@ export const UNUSED_CTRL_OPTIONS: readonly AnyField[] = [
 /** The sections of a controller's file that have no effect in a simulation. */
 export const UNUSED_SECTIONS: readonly AnyField[] = [
   optional('v', count(3, 3), "Version of OpenZiti's format."),
+  optional(
+    'events',
+    anything,
+    'Where OpenZiti sends events. Its handlers and subscriptions are checked, but not simulated.',
+  ),
   ...[
     'additionalTrustDomains',
     'command',
@@ -102,7 +107,6 @@ export const UNUSED_SECTIONS: readonly AnyField[] = [
     'connectEvents',
     'db',
     'edge',
-    'events',
     'healthChecks',
     'identity',
     'metrics',
