@@ -56,8 +56,9 @@ const MUTED: Outbox<ClusterTypes> = {
 
 /**
  * Returns an outsider, as the cluster sees it. The real process starts from `disk`, and responds to a join's
- * checks. One of another deployment also sends its first hellos, as if its seeds were wrong. Nothing else of it is
- * simulated. Its state is wrapped, so that properties about members, such as one leader per term, ignore it.
+ * checks, also during an outage of its API. One of another deployment sends its first hellos, as if its seeds were
+ * wrong. Nothing else of it is simulated. Its state is wrapped, so that properties about members, such as one leader
+ * per term, ignore it.
  */
 export function outsiderProcess(
   name: Outsider,
@@ -74,8 +75,10 @@ export function outsiderProcess(
     },
     step(state, input, now, out) {
       const foreign = asForeign(state);
-      if (foreign === undefined || input.kind !== 'receive' || input.message.kind !== 'join-check')
-        return state;
+      if (foreign === undefined) return state;
+      if (input.kind === 'request' && input.body.kind === 'api-outage')
+        return { foreign: asController(controller.step(foreign, input, now, MUTED)) ?? foreign };
+      if (input.kind !== 'receive' || input.message.kind !== 'join-check') return state;
       // A check does not change the state of the node that responds to it.
       controller.step(foreign, input, now, only('join-finding', out));
       return state;
