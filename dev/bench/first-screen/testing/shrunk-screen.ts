@@ -63,8 +63,8 @@ export function expectWholeScreen(
   // The file lists an operator's requests among its faults, whereas the plan has them among its requests.
   const { plan } = JSON.parse(header) as TraceHeader;
   const items = faults.length + requests.length;
-  // After the plan's requests, a property may send its own, and those can be steps too.
-  const probes = events.filter(({ from }) => from === null).slice(plan.requests.length);
+  // After the file's requests, the recovery or a property may send its own, and those can be steps too.
+  const probes = events.filter(({ from }) => from === null).slice(items - plan.faults.length);
   const others = events.filter((event) => !probes.includes(event));
   expect(countShown(rowsOf(text), others), text).toBe(items);
   expect(text.split('\n').length, text).toBeLessThanOrEqual(40);
