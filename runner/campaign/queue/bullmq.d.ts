@@ -10,6 +10,7 @@ declare module 'bullmq' {
     waitUntilReady(): Promise<unknown>;
     /** Closes the connection at once, without waiting for pending replies. */
     disconnect(): Promise<void>;
+    close(): Promise<void>;
     addBulk(jobs: NewJob[]): Promise<unknown>;
     getJob(id: string): Promise<Job | undefined>;
     getJobs(states: JobState[], start?: number, end?: number, ascending?: boolean): Promise<Job[]>;
@@ -35,6 +36,7 @@ declare module 'bullmq' {
       backend?: BackendFactory,
     );
     on(event: 'error', listener: (error: Error) => void): this;
+    waitUntilReady(): Promise<unknown>;
     disconnect(): Promise<void>;
     close(force?: boolean): Promise<void>;
   }

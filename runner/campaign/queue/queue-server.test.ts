@@ -113,7 +113,16 @@ it('lets BullMQ create its tables in PostgreSQL, and wait for Redis without a li
       (url) => (serverAt(url).server.queue('a') as object as Queue).settings,
     ),
   ).toEqual([
-    [{ connection: { connectionString: 'postgres://queue/db', migrate: true } }, 'the backend'],
+    [
+      {
+        connection: {
+          connectionString: 'postgres://queue/db',
+          migrate: true,
+          verify: expect.any(Function) as unknown,
+        },
+      },
+      'the backend',
+    ],
     [{ connection: { url: 'redis://queue', maxRetriesPerRequest: null }, skipVersionCheck: true }],
   ]);
 });

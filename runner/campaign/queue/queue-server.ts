@@ -4,6 +4,7 @@ import { packageManagerFor } from '../../../reports/package-manager.ts';
 import { CommandError } from '../../host/command-error.ts';
 import { PEERS, advisedVersion, checkPeer } from '../../host/peer-packages.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
+import { reopening } from './reopening.ts';
 import { QueueRefusal, reasonOf, serverErrorKind } from './server-errors.ts';
 import { ServerOutage } from './server-outage.ts';
 import { pause } from './until-pressed.ts';
@@ -71,7 +72,7 @@ export class QueueServer {
   /** Opens the producer side of a queue. */
   queue(name: string): Queue {
     const { Queue } = this.bullmq;
-    return this.track(new Queue(name, ...this.connection()));
+    return this.track(() => new Queue(name, ...this.connection()));
   }
 
   /** Starts processing a queue's jobs on this machine, `jobsAtATime` in parallel. */
@@ -86,7 +87,7 @@ export class QueueServer {
       maxStalledCount: MAX_STALLED,
       runRetryDelay: RETRY_MS,
     };
-    return this.track(new Worker(name, process, settings, backend));
+    return this.track(() => new Worker(name, process, settings, backend));
   }
 
   /**
@@ -155,10 +156,23 @@ export class QueueServer {
     for (const reject of this.pending) reject(this.refusal);
   }
 
-  private track<T extends Queue | Worker>(end: T): T {
-    end.on('error', (error) => {
+  private track<T extends Queue | Worker>(create: () => T): T {
+    const onError = (error: Error): void => {
       if (isServerError(error) && !this.waitsAfter(error)) this.refuse(error);
-    });
+    };
+    const end: T = reopening(
+      () => {
+        const created = create();
+        created.on('error', onError);
+        return created;
+      },
+      async (error) => {
+        if (!this.open.has(end)) return false;
+        onError(error);
+        await pause(RETRY_MS);
+        return this.open.has(end) && !this.isClosed;
+      },
+    );
     this.open.add(end);
     return end;
   }
@@ -180,8 +194,18 @@ export class QueueServer {
     const { url, engine } = this.address;
     if (engine === 'redis')
       return [{ connection: { url, maxRetriesPerRequest: null }, skipVersionCheck: !isFirst }];
-    return [{ connection: { connectionString: url, migrate: true } }, this.bullmq.createPostgresBackend];
+    const connection = { connectionString: url, migrate: true, verify: ignoreErrorEvents };
+    return [{ connection }, this.bullmq.createPostgresBackend];
   }
+}
+
+/**
+ * The pool's hook for each new client. A client that loses its connection rejects its query, and also emits an error,
+ * which would end the process while BullMQ checks its schema.
+ */
+function ignoreErrorEvents(client: Pick<Queue, 'on'>, done: () => void): void {
+  client.on('error', () => undefined);
+  done();
 }
 
 /** BullMQ's client for each engine. */

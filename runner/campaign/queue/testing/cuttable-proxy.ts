@@ -10,13 +10,19 @@ export interface CuttableProxy {
   cut(): void;
 }
 
-/** Starts a proxy on loopback in front of the server with this URL. */
-export async function cuttableProxy(target: string): Promise<CuttableProxy> {
+/**
+ * Starts a proxy on loopback in front of the server with this URL. The connection with the number `flaky`, counted from
+ * 1, is closed at the client's second message, which is the first one after a login.
+ */
+export async function cuttableProxy(target: string, flaky = 0): Promise<CuttableProxy> {
   const url = new URL(target);
   const port = Number(url.port);
   const sockets = new Set<Socket>();
+  let accepted = 0;
   const listener = createServer((near) => {
     const far = connect(port, '127.0.0.1');
+    accepted += 1;
+    if (accepted === flaky) near.once('data', () => near.once('data', () => near.destroy()));
     for (const [from, to] of [
       [near, far],
       [far, near],

@@ -75,7 +75,11 @@ export class MemoryQueues {
       this.queues.set(name, jobs);
       return jobs;
     };
-    const connection = { on: () => undefined, disconnect: () => Promise.resolve() };
+    const connection = {
+      on: () => undefined,
+      waitUntilReady: () => Promise.resolve(),
+      disconnect: () => Promise.resolve(),
+    };
     function Queue(name: string): object {
       return { ...connection, ...withRefusals(queueEnd(jobsOf(name), isLost), refusalOf) };
     }

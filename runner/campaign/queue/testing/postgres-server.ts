@@ -1,9 +1,10 @@
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import type { ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { chownSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { waitUntilListening, freePort } from './ports.ts';
 
 /** Where Debian puts the programs of each version. */
@@ -43,6 +44,9 @@ export class PostgresServer {
     const place = ['-D', data, '-k', directory, '-h', '127.0.0.1', '-p', String(port)];
     const started = spawn(join(programs, 'postgres'), [...place, '-c', 'fsync=off'], options);
     await waitUntilListening(port, started);
+    // The server listens before it accepts logins, and `pg_isready` then exits with 1.
+    const address = ['--host', '127.0.0.1', '--port', String(port)];
+    while (spawnSync(join(programs, 'pg_isready'), address).status === 1) await sleep(20);
     return new PostgresServer(port, directory, started, programs);
   }
 
