@@ -36,6 +36,7 @@ declare module 'bullmq' {
       backend?: BackendFactory,
     );
     on(event: 'error', listener: (error: Error) => void): this;
+    on(event: 'completed', listener: () => void): this;
     waitUntilReady(): Promise<unknown>;
     disconnect(): Promise<void>;
     close(force?: boolean): Promise<void>;

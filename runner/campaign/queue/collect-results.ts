@@ -14,7 +14,7 @@ const POLL_MS = 500;
 /**
  * A campaign announces itself again after this many polls without a result. The server may have lost its data, or an
  * equal campaign may have withdrawn the announcement that they share. And only a write reveals a full or read-only
- * server, on which no worker can finish.
+ * server.
  */
 const POLLS_PER_ANNOUNCEMENT = 4;
 
@@ -53,12 +53,18 @@ export async function collectResults(
     untilInterrupt(() => server.withRetries(action));
   let slowest: readonly SlowSeed[] = [];
   const display = new QueueProgress({ tally, progress, elapsed }, shared, log);
+  let emptyPolls = 0;
+  // A retry looks for a result first, because workers can still finish their jobs on a full server.
+  const poll = async (): ReturnType<SharedSeeds['take']> => {
+    const result = await shared.take();
+    if (result === null && emptyPolls % POLLS_PER_ANNOUNCEMENT === 0) await shared.announce();
+    return result;
+  };
   try {
-    await withRetries(() => shared.announce());
-    let emptyPolls = 0;
     while (tally.runs < total && !interrupt.pressed()) {
-      const result = await withRetries(() => shared.take());
+      const result = await withRetries(poll);
       if (result !== null) {
+        server.noteProgress();
         inputs.add(result.inputs);
         tally.append(result.state, result.hashes, (failure) => ({ ...failure, files: {} }));
         slowest = [...slowest, ...result.slowest].sort((a, b) => b.realMs - a.realMs).slice(0, SLOWEST);
@@ -68,7 +74,6 @@ export async function collectResults(
         continue;
       }
       emptyPolls += 1;
-      if (emptyPolls % POLLS_PER_ANNOUNCEMENT === 0) await withRetries(() => shared.announce());
       display.refresh();
       await untilInterrupt(() => pause(POLL_MS));
     }

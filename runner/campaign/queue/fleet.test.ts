@@ -68,3 +68,10 @@ it('ends with the cause if the server refuses only writes, after the seeds are q
     'READONLY',
   );
 });
+
+it('collects what the workers finish although the server takes no new jobs', async () => {
+  const refusalOf = (method: string, at: number) =>
+    at > 1_000 && method === 'addBulk' ? reply('OOM command not allowed') : null;
+  const fleet = { workers: 0, replacementAt: 9_000, seeds: 4, lost: NONE_LOST, refusalOf, seed: 1 };
+  expect((await simulatedFleet(fleet)).isComplete).toBe(true);
+});

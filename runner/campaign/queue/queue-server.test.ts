@@ -80,6 +80,27 @@ it('gives up after five minutes of refused writes, although reads succeed in bet
     expect(clock()).toBe(300_000);
   }));
 
+it('keeps waiting for as long as work progresses between refusals', () =>
+  onVirtualClock(async (clock) => {
+    const { server } = serverAt();
+    for (let part = 0; part < 3; part += 1) {
+      await pollWhileRefused(server, 200, 200);
+      server.noteProgress();
+    }
+    expect(clock()).toBe(600_000);
+  }));
+
+it('closes although a connection that was never ready does not disconnect', () =>
+  onVirtualClock(async (clock) => {
+    const { server } = serverAt();
+    const [released] = ['a', 'b'].map((name) =>
+      Object.assign(server.queue(name), { disconnect: () => new Promise(() => undefined) }),
+    );
+    await server.release(released as never);
+    await server.close();
+    expect(clock()).toBe(4000);
+  }));
+
 it('retries without a limit if the connection is lost after a temporary refusal', () =>
   onVirtualClock(async (clock) => {
     const { server } = serverAt();

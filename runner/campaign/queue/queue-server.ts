@@ -7,7 +7,7 @@ import type { QueueAddress } from '../../backend/queue-address.ts';
 import { reopening } from './reopening.ts';
 import { QueueRefusal, reasonOf, serverErrorKind } from './server-errors.ts';
 import { ServerOutage } from './server-outage.ts';
-import { pause } from './until-pressed.ts';
+import { pause, withCleanupTimeout } from './until-pressed.ts';
 
 /** The delay before a failed request to the server is retried. */
 const RETRY_MS = 1_000;
@@ -87,7 +87,16 @@ export class QueueServer {
       maxStalledCount: MAX_STALLED,
       runRetryDelay: RETRY_MS,
     };
-    return this.track(() => new Worker(name, process, settings, backend));
+    return this.track(() => {
+      const worker = new Worker(name, process, settings, backend);
+      worker.on('completed', () => this.noteProgress());
+      return worker;
+    });
+  }
+
+  /** Records that a job has been finished. Temporary refusals are retried for as long as that keeps happening. */
+  noteProgress(): void {
+    this.outage.restartLimit();
   }
 
   /**
@@ -115,14 +124,15 @@ export class QueueServer {
   /** Closes one queue or worker connection. */
   async release(end: Queue | Worker): Promise<void> {
     this.open.delete(end);
-    await end.disconnect().catch(() => undefined);
+    // BullMQ first waits for a connection that has never been ready.
+    await withCleanupTimeout(() => end.disconnect());
   }
 
   /** Closes all remaining connections, and stops reporting on the server. */
   async close(): Promise<void> {
     this.isClosed = true;
     this.outage.close();
-    await Promise.allSettled([...this.open].map((each) => each.disconnect()));
+    await Promise.all([...this.open].map((each) => this.release(each)));
   }
 
   private async probe(): Promise<void> {
@@ -131,7 +141,7 @@ export class QueueServer {
     let timer: NodeJS.Timeout | undefined;
     try {
       await new Promise((resolve, reject) => {
-        const message = `no response within ${CONNECT_TIMEOUT_MS / 1000} s; check the port`;
+        const message = `no response within ${CONNECT_TIMEOUT_MS / 1000} s; the port may be wrong, or the server may still be loading`;
         timer = setTimeout(() => reject(new Error(message)), CONNECT_TIMEOUT_MS);
         probe.on('error', reject);
         probe.waitUntilReady().then(resolve, reject);

@@ -12,8 +12,8 @@ export const CAMPAIGNS = 'lockstep';
 /** The description of a campaign that workers receive through the queue. */
 export interface QueuedCampaign {
   /**
-   * An id derived from the code, the scenario, its inputs and the options. A restarted campaign has the same id, and
-   * so takes the results of its earlier attempt.
+   * An id derived from the code, the scenario, the inputs that it has read while loading, and the options. A restarted
+   * campaign has the same id, and so takes the results of its earlier attempt.
    */
   readonly id: string;
   /** The campaign's name for messages. */

@@ -51,7 +51,10 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
     /** The campaigns that want workers, the oldest first. */
     const announced = async (): Promise<QueuedCampaign[]> => {
       const jobs = await campaigns.getJobs(['waiting'], 0, -1, true);
-      return jobs.map(({ data }) => data as QueuedCampaign).filter(({ id }) => !refusedIds.has(id));
+      const all = jobs.map(({ data }) => data as QueuedCampaign);
+      // A withdrawn campaign has lost its messages, so it needs the refusal again if it is restarted.
+      for (const refused of refusedIds) if (!all.some(({ id }) => id === refused)) refusedIds.delete(refused);
+      return all.filter(({ id }) => !refusedIds.has(id));
     };
     log(`waiting for campaigns at ${request.queue.shown}; Ctrl-C ends this worker`);
     let lastId: string | undefined;

@@ -121,6 +121,17 @@ it('says once why each worker refuses, and that none is connected', () =>
     expect(refusing.flatMap(({ backend }) => backend.runs)).toEqual([]);
   }));
 
+it('says again why a worker refuses when the campaign is restarted', () =>
+  inFleet(async (clock) => {
+    void machineOn(clock, { programDigest: 'old' }).work();
+    for (const starter of [machineOn(clock), machineOn(clock)]) {
+      void pause(4000).then(starter.pressCtrlC);
+      await starter.start({ to: 2 });
+      expect(starter.lines).toEqual([expect.stringMatching(/cannot join.*different build/)]);
+      await pause(2000);
+    }
+  }));
+
 it('counts the runs behind a slow one as progress, and does not repeat them after Ctrl-C', () =>
   inFleet(async (clock, queues) => {
     const [starter, second] = [machineOn(clock), machineOn(clock)];

@@ -50,6 +50,13 @@ export class ServerOutage {
     if (this.quietTimer === undefined) this.end();
   }
 
+  /** Counts the time limit of temporary refusals from the next one. */
+  restartLimit(): void {
+    clearTimeout(this.limitTimer);
+    this.limitTimer = undefined;
+    this.isOverdue = false;
+  }
+
   /** Stops reporting. */
   close(): void {
     this.state = 'closed';
@@ -63,9 +70,8 @@ export class ServerOutage {
   }
 
   private clearTimers(): void {
-    clearTimeout(this.limitTimer);
+    this.restartLimit();
     clearTimeout(this.quietTimer);
-    this.limitTimer = this.quietTimer = undefined;
-    this.isOverdue = false;
+    this.quietTimer = undefined;
   }
 }

@@ -139,6 +139,7 @@ function queueEnd(jobs: Jobs, isLost: () => boolean): object {
     remove: (id: string) =>
       afterRoundTrip(() => {
         if (jobs.byId.get(id)?.finishedOn !== undefined) jobs.counts.completed -= 1;
+        jobs.logs.delete(id);
         return Number(jobs.byId.delete(id));
       }),
   };
