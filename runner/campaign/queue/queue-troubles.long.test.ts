@@ -174,6 +174,9 @@ it('a Redis server in cluster mode is refused with the cause', async () => {
     String(await freePort()),
   );
   await redis.execute('CLUSTER', 'ADDSLOTSRANGE', '0', '16383');
+  await expect
+    .poll(() => redis.execute('CLUSTER', 'INFO'), { timeout: 20_000 })
+    .toContain('cluster_state:ok');
   const starter = new QueueMachine(redis.url);
 
   const code = await starter.start(...CAMPAIGN).finally(() => redis.remove());
