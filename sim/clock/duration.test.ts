@@ -18,6 +18,32 @@ it.each(['', '60', '1d', '-1s', '1 5s', '1e30h', 60, null])('does not read %j', 
   expect(readDuration(text)).toBeNull();
 });
 
+it.each(['10mins', '2minutes', '5 m s', '5m in', '1. 5s', '3secs', '1hr', '1M', '1constructor'])(
+  'does not read %j as another unit or number',
+  (text) => {
+    expect(readDuration(text)).toBeNull();
+  },
+);
+
+it('reads a sum of components only if the table has each whole unit', () => {
+  const table = new Map(
+    Object.entries({ h: 3600e6, m: 60e6, min: 60e6, s: 1e6, ms: 1e3, us: 1, µs: 1, μs: 1 }),
+  );
+  const unit = fc.oneof(
+    fc.constantFrom(...table.keys()),
+    fc.string({ unit: fc.constantFrom(...table.keys(), 'in', 'ec', 'r', 'S'), minLength: 1, maxLength: 3 }),
+  );
+  const space = fc.constantFrom('', ' ', ' \t');
+  const components = fc.array(fc.tuple(fc.nat(999), space, unit, space), { minLength: 1, maxLength: 3 });
+  fc.assert(
+    fc.property(components, (parts) => {
+      const sum = parts.reduce((soFar, [count, , name]) => soFar + count * (table.get(name) ?? NaN), 0);
+      expect(readDuration(parts.flat().join(''))).toBe(Number.isNaN(sum) ? null : sum);
+    }),
+    { seed: 1, numRuns: 3000 },
+  );
+});
+
 it('reads what it formats', () => {
   const micros = fc.integer({ min: 0, max: 1e13 });
   fc.assert(

@@ -1,4 +1,3 @@
-import { missing } from '../errors/missing.ts';
 import { MILLISECOND, MINUTE, SECOND } from './micros.ts';
 import type { Micros } from './micros.ts';
 
@@ -8,16 +7,19 @@ export const HOUR: Micros = 60 * MINUTE;
 /**
  * Go's duration units, with their lengths in nanoseconds. Go accepts both signs for micro: U+00B5 and U+03BC.
  */
-const UNITS: Readonly<Record<string, bigint>> = {
-  h: 3_600_000_000_000n,
-  m: 60_000_000_000n,
-  s: 1_000_000_000n,
-  ms: 1_000_000n,
-  us: 1_000n,
-  '\u00b5s': 1_000n,
-  '\u03bcs': 1_000n,
-  ns: 1n,
-};
+const GO_UNITS: ReadonlyMap<string, bigint> = new Map([
+  ['h', 3_600_000_000_000n],
+  ['m', 60_000_000_000n],
+  ['s', 1_000_000_000n],
+  ['ms', 1_000_000n],
+  ['us', 1_000n],
+  ['\u00b5s', 1_000n],
+  ['\u03bcs', 1_000n],
+  ['ns', 1n],
+]);
+
+/** The units of options and arguments: Go's, and `min`, which reports print. */
+const OPTION_UNITS: ReadonlyMap<string, bigint> = new Map([...GO_UNITS, ['min', 60_000_000_000n]]);
 
 /**
  * The longest duration that can be parsed: one year. It exceeds any run, and is far below the largest safe
@@ -43,7 +45,7 @@ export const DURATION_PATTERN = '\\+?((\\d+(\\.\\d*)?|\\.\\d+)(h|ms|m|s|us|Âµs|Î
  * and for a duration that is negative, finer than a microsecond or longer than {@link LONGEST_DURATION}.
  */
 export function parseDuration(text: string): Micros | null {
-  const scaled = scaledSumOf(text);
+  const scaled = scaledSumOf(text, GO_UNITS);
   if (scaled === null || scaled % SCALED_MICRO !== 0n) return null;
   const micros = Number(scaled / SCALED_MICRO);
   return micros > LONGEST_DURATION ? null : micros;
@@ -57,11 +59,17 @@ export type Duration =
 
 /**
  * Parses the text of any option or argument that is a duration, and rounds it to microseconds. Beside Go's notation, it
- * accepts `min` and spaces. Returns null for any other value, including a number.
+ * accepts `min`, and spaces around units. Returns null for any other value, including a number.
  */
 export function readDuration(text: unknown): Micros | null {
   if (typeof text !== 'string') return null;
-  const scaled = scaledSumOf(text.replace(/(?<!\d)\s+|\s+(?![\d.])/g, '').replace('min', 'm'));
+  // A space inside a number or a unit stays, and makes the text invalid.
+  const compact = text
+    .split(/\s+/)
+    .join(' ')
+    .trim()
+    .replace(/(?<=[\d.]) (?=\p{L})|(?<=[\p{L}+-]) (?=[\d.])/gu, '');
+  const scaled = scaledSumOf(compact, OPTION_UNITS);
   const micros = scaled === null ? NaN : Number((scaled + SCALED_MICRO / 2n) / SCALED_MICRO);
   return Number.isSafeInteger(micros) ? micros : null;
 }
@@ -95,7 +103,7 @@ export function microsOf(option: string, value: unknown, unit: Micros = 1): Micr
 }
 
 /** Sums the components of a duration in Go's notation. Returns null if the text is invalid or negative. */
-function scaledSumOf(text: string): bigint | null {
+function scaledSumOf(text: string, units: ReadonlyMap<string, bigint>): bigint | null {
   if (text.length > MAX_TEXT_LENGTH) return null;
   const negative = text.startsWith('-');
   let rest = /^[+-]/.test(text) ? text.slice(1) : text;
@@ -103,11 +111,12 @@ function scaledSumOf(text: string): bigint | null {
   // The sum is in nanoseconds, with more decimal places than the text can have, so it is exact.
   let scaled = 0n;
   while (rest !== '') {
-    const match = /^(\d*)(?:\.(\d*))?(h|ms|m|s|us|\u00b5s|\u03bcs|ns)/.exec(rest);
+    const match = /^(\d*)(?:\.(\d*))?([^\d.]+)/.exec(rest);
     if (match === null) return null;
     const [piece, whole = '', fraction = '', name = ''] = match;
-    if (whole === '' && fraction === '') return null;
-    scaled += BigInt(whole + fraction.padEnd(MAX_TEXT_LENGTH, '0')) * (UNITS[name] ?? missing('unit'));
+    const unit = units.get(name);
+    if (unit === undefined || (whole === '' && fraction === '')) return null;
+    scaled += BigInt(whole + fraction.padEnd(MAX_TEXT_LENGTH, '0')) * unit;
     rest = rest.slice(piece.length);
   }
   return negative && scaled > 0n ? null : scaled;
