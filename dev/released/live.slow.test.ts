@@ -58,6 +58,7 @@ it.each([
   { version: 3, folder: 'stored/members/2052be90', machine: 'streaming', keys: 14 },
   { version: 3, folder: 'stored/members/ac490a1c', machine: 'streaming', keys: 14 },
   { version: 3, folder: 'stored/members/e56089d0', machine: 'streaming', keys: 14 },
+  { version: 3, folder: 'stored/members/543b9a78', machine: 'streaming', keys: 14 },
 ])('members start from $folder (version $version) with all of their data', async (stored) => {
   const members = await membersIn(stored.folder);
   const voters = await Promise.all(members.map((each) => expectKeys(each, stored.machine, stored.keys)));
@@ -69,6 +70,7 @@ it.each([
   { version: 2, commit: '2052be90', machine: 'streaming' },
   { version: 2, commit: 'ac490a1c', machine: 'streaming' },
   { version: 2, commit: 'e56089d0', machine: 'streaming' },
+  { version: 2, commit: '543b9a78', machine: 'streaming' },
 ])('the backup of $commit (version $version) is restored with all of its data', async (stored) => {
   const [settings] = (await membersIn('restored')) as [Required<RecoverySettings>];
   await restoreMember(settings, file(`stored/members/${stored.commit}/members.backup`), () => true);

@@ -14,6 +14,7 @@ const PROJECTS = [
   '413a96f4',
   '2dfc334f',
   'e56089d0',
+  '543b9a78',
 ].map((release) => fileURLToPath(new URL(`../${release}/project`, import.meta.url)));
 
 /** Returns a sandbox with a copy of the project folder in which the releases stored their files. */

@@ -1,5 +1,6 @@
 import type { ANYTHING } from '../../../sim/index.ts';
 import type * as today from '../../../sim/index.ts';
+import type * as consensus from '../../../sim/consensus/declared-cluster.ts';
 import * as fc from 'fast-check';
 
 type Micros$1 = number;
@@ -11,6 +12,10 @@ declare const HOUR: Micros$1;
 declare const LONGEST_DURATION: Micros$1;
 declare const DURATION_PATTERN = "\\+?((\\d+(\\.\\d*)?|\\.\\d+)(h|ms|m|s|us|\u00B5s|\u03BCs|ns))+";
 declare function parseDuration(text: string): Micros$1 | null;
+type Duration = `${number}${'us' | 'ms' | 's' | 'm' | 'min' | 'h'}` | `${number}${'m' | 'min'}${number}s` | `${number}h${number}${'m' | 'min'}`;
+declare function readDuration(text: unknown): Micros$1 | null;
+declare function microsOfText(option: string, text: unknown, min?: Micros$1): Micros$1;
+declare function microsOf(option: string, value: unknown, unit?: Micros$1): Micros$1;
 declare function formatDuration(micros: Micros$1): string;
 declare function moment(micros: Micros$1): string;
 
@@ -66,7 +71,7 @@ declare class HiddenState {
     toJSON(): object;
 }
 interface NamedOutbox<T extends ProcessTypes> extends Outbox$1<T> {
-    readonly setTimer: (timer: number | string, min: Micros$1, max: Micros$1) => void;
+    readonly setTimer: (timer: number | string, min: Micros$1 | Duration, max: Micros$1 | Duration) => void;
     readonly clearTimer: (timer: number | string) => void;
 }
 interface NamedProcess<T extends ProcessTypes> extends Process<T> {
@@ -266,6 +271,7 @@ interface HostServices<T extends ProcessTypes> {
     readonly powerLosses: number;
     readonly version: NodeVersion | null;
     readonly statedRequests: readonly unknown[];
+    readonly sparesMocks?: boolean;
     readonly profile: ProgramTiming;
     readonly followsFault: () => boolean;
     readonly isRecovering: () => boolean;
@@ -359,10 +365,12 @@ interface Violation {
     readonly protects?: string;
     readonly remedy?: string;
     readonly pattern?: string;
+    readonly signature?: string;
     readonly event: number;
     readonly evidence?: readonly number[];
     readonly subject?: readonly string[];
     readonly since?: Micros$1;
+    readonly request?: number;
     readonly versions?: Readonly<Record<string, VersionState>>;
     readonly clues?: readonly Clue[];
 }
@@ -514,15 +522,41 @@ interface ExcusedChecks {
 }
 declare function sumOfExcused(all: readonly ExcusedChecks[]): readonly ExcusedChecks[];
 
+interface Obligations {
+    readonly required: readonly string[];
+    readonly expected?: readonly string[];
+    readonly faults?: readonly number[] | 'some';
+    readonly operations?: readonly number[];
+    readonly definition?: DefinitionScope;
+}
+interface DefinitionScope {
+    readonly generatesFaults: boolean;
+    readonly requests: 'generated' | 'listed' | 'omitted';
+    readonly doubts?: readonly ObligationResult[];
+}
+interface ObligationResult {
+    readonly id: string;
+    readonly isMet: boolean;
+    readonly reason: string;
+    readonly remedy?: string;
+    readonly isRequired?: true;
+    readonly isFinal?: true;
+    readonly needsCampaign?: true;
+    readonly isWarning?: true;
+    readonly property?: string;
+}
+
 type PropertyKind = 'always' | 'eventually' | 'sometimes';
 type PropertyTier = 'documented' | 'guarantee' | 'lemma' | 'conformance';
 interface PropertyInfo {
     readonly id: string;
     readonly sentence: string;
+    readonly precondition?: string;
     readonly requirements: readonly string[];
     readonly kind: PropertyKind;
     readonly tier?: PropertyTier;
     readonly ruleFile?: string;
+    readonly onlyIfNamed?: boolean;
     readonly bounds?: Readonly<Record<string, number>>;
     readonly objective?: {
         readonly measure: string;
@@ -563,7 +597,7 @@ interface Monitor<T extends ProcessTypes> {
     readonly overtime?: (end: Micros$1) => Micros$1;
     readonly excuses?: (property: PropertyInfo, violation: ViolationDetail) => boolean;
     readonly excuseFor?: (property: PropertyInfo, violation: ViolationDetail) => Excuse | null;
-    readonly clues?: (property: PropertyInfo, node: NodeIndex | null) => readonly Clue[];
+    readonly clues?: (property: PropertyInfo, node: NodeIndex | null, violation?: ViolationDetail) => readonly Clue[];
     readonly onEnd?: () => void;
 }
 interface Reporter {
@@ -579,6 +613,7 @@ interface Reporter {
     readonly neverStarts?: (node: NodeIndex) => void;
     readonly nothingToCheck?: (property: string) => void;
     readonly couldNotFail?: (property: string, reason: string | null) => void;
+    readonly obligation?: (result: ObligationResult) => void;
     readonly excuse?: (property: string, excuse: Excuse, seen?: string) => void;
     readonly undecided?: (property: string, reason: string) => void;
     readonly exempt?: (property: string, settings: string) => void;
@@ -611,8 +646,10 @@ interface ViolationDetail {
     readonly evidence?: readonly number[];
     readonly subject?: readonly string[];
     readonly since?: Micros$1;
+    readonly request?: number;
     readonly clues?: readonly Clue[];
     readonly more?: () => Pick<ViolationDetail, 'remedy' | 'pattern' | 'evidence'>;
+    readonly onAccepted?: () => void;
     readonly partsOf?: (node: NodeIndex) => readonly (readonly string[])[];
 }
 interface PropertyFamily<T extends ProcessTypes> {
@@ -636,6 +673,8 @@ interface SettlingProcess<T extends ProcessTypes> extends Process<T> {
     readonly takesPaths?: boolean;
     readonly instanceOf?: string;
     readonly hasUserState?: boolean;
+    readonly statesBefore?: (this: void, state: unknown) => readonly unknown[];
+    readonly peersInBackoff?: (this: void, state: unknown) => readonly NodeIndex[];
     readonly pausesInStep?: boolean;
     readonly isDatabase?: boolean;
     defaultProperties?(this: void, system: {
@@ -707,6 +746,7 @@ interface ProgramProfile {
     readonly dependencies?: readonly string[];
     readonly listening?: readonly string[];
     readonly clockRereads?: ReadonlyMap<string, number>;
+    readonly promptKinds?: readonly string[];
 }
 interface Calibration {
     readonly start: Micros$1;
@@ -921,6 +961,7 @@ interface NetworkProfile {
         readonly latency: MicrosRange;
     }[];
     readonly loss: number;
+    readonly lossEndsWithFaults?: boolean;
     readonly duplicate: number;
     readonly order: 'any' | 'fifo';
     readonly bandwidth?: number;
@@ -941,6 +982,7 @@ interface System<T extends ProcessTypes> {
     readonly nodes: readonly NodeSpec<T>[];
     readonly deployment?: readonly (readonly string[])[];
     readonly requests?: readonly unknown[];
+    readonly sparesMocks?: boolean;
     readonly messageKinds: readonly string[];
     readonly kindOf: (payload: T['Message'] | T['Request'] | T['Response']) => number;
     readonly digestOf: (payload: T['Message'] | T['Request'] | T['Response']) => number;
@@ -952,6 +994,7 @@ interface System<T extends ProcessTypes> {
     readonly symbols?: readonly NodeRef[];
     readonly states?: ReadonlyMap<string, StateDefinition<T>>;
     readonly faultModel?: FaultModel<T['State']>;
+    readonly instances?: readonly (readonly string[])[];
     readonly roles?: readonly NodeRef[];
     roleChange?(node: NodeIndex, before: T['State'] | undefined, after: T['State']): {
         readonly role: string | null;
@@ -1010,6 +1053,18 @@ interface Interruptible {
 }
 type EventOrder = readonly OrderedStep[];
 
+interface AcceptedFailure {
+    readonly failure: string;
+    readonly reason: string;
+}
+interface AcceptedResult extends AcceptedFailure {
+    readonly first?: {
+        readonly atMicros: Micros$1;
+        readonly message: string;
+        readonly endsRun?: true;
+    };
+}
+
 interface RunSpec<T extends ProcessTypes> {
     readonly seed: number | string;
     readonly system: System<T>;
@@ -1019,6 +1074,7 @@ interface RunSpec<T extends ProcessTypes> {
     readonly order?: EventOrder;
     readonly families: readonly PropertyFamily<T>[];
     readonly properties?: readonly string[];
+    readonly accept?: readonly AcceptedFailure[];
     readonly watch?: Watch<T> | readonly Watch<T>[];
     readonly trace?: TraceSink;
     readonly words?: ReportFormatters;
@@ -1068,10 +1124,12 @@ interface RunResult {
     readonly properties: readonly PropertyResult[];
     readonly measures: Readonly<Record<string, Measure>>;
     readonly violation: Violation | null;
+    readonly accepted?: readonly AcceptedResult[];
     readonly counts: WorldCounts;
     readonly stalled?: true;
     readonly neverStarted?: string;
     readonly skippedSteps?: readonly number[];
+    readonly monitorObligations?: readonly ObligationResult[];
     readonly waitingFor: string | null;
 }
 
@@ -1121,6 +1179,7 @@ interface RunningStep {
     readonly abort: (error: Error) => void;
 }
 declare class World<T extends ProcessTypes> {
+    step(): boolean;
     readonly view: WorldView<T>;
     readonly additions: Additions<T>;
     readonly hideInspections: (hide: Inspect) => void;
@@ -1130,8 +1189,8 @@ declare class World<T extends ProcessTypes> {
     get waitingFor(): string | null;
     get hasPrograms(): boolean;
     programOf(node: string): SettlingProcess<T> | null;
-    step(): boolean;
     branchOff(seed: string, kept?: KeptPlan): void;
+    endNow(): void;
     settle(): void;
     result(): RunResult;
     observations(): ReadonlyMap<string, readonly number[]>;
@@ -1218,6 +1277,13 @@ interface ServedCount {
     readonly served: number;
     readonly excluded?: Readonly<Partial<Record<ExclusionCause, number>>>;
     readonly failures?: readonly FailedRequests[];
+    readonly causes?: readonly ExplainedRequests[];
+}
+interface ExplainedRequests {
+    readonly cause: string;
+    readonly setting?: string;
+    readonly times: number;
+    readonly firstSeed?: number | string;
 }
 interface FailedRequests {
     readonly reason: string;
@@ -1298,13 +1364,21 @@ interface TextSetting extends SettingBase {
 }
 type Setting = NumberSetting | ChoiceSetting | FlagSetting | TextSetting;
 type Settings = Readonly<Record<string, Setting>>;
-type SettingValues<S extends Settings = Settings> = {
+interface DurationSetting extends SettingBase {
+    readonly kind: 'duration';
+    readonly default: Time | readonly [min: Time, max: Time];
+    readonly from?: Time;
+    readonly to?: Time;
+}
+type Time = number | Duration;
+type DeclaredSettings = Readonly<Record<string, Setting | DurationSetting>>;
+type SettingValues<S extends DeclaredSettings = Settings> = {
     readonly [K in keyof S]: ValueOf<S[K]>;
 };
-type ValueOf<S extends Setting> = S extends {
+type ValueOf<S extends Setting | DurationSetting> = S extends {
     readonly kind: 'choice';
     readonly of: readonly (infer W)[];
-} ? W : S extends NumberSetting ? number : S extends FlagSetting ? boolean : S extends TextSetting ? string : number | boolean | string;
+} ? W : S extends NumberSetting | DurationSetting ? number : S extends FlagSetting ? boolean : S extends TextSetting ? string : number | boolean | string;
 type StatedSettings = Readonly<Record<string, number | string | boolean | Range>>;
 declare function drawnFrom([min, max]: Range, stream: Stream, kind?: Setting['kind']): number;
 
@@ -1421,21 +1495,6 @@ declare function withoutRestarts<I extends {
     readonly plan: FaultPlan;
 }>(input: I, restarts: LaterRestarts | undefined): I;
 
-interface Obligations {
-    readonly required: readonly string[];
-    readonly expected?: readonly string[];
-    readonly faults?: readonly number[] | 'some';
-    readonly operations?: readonly number[];
-}
-interface ObligationResult {
-    readonly id: string;
-    readonly isMet: boolean;
-    readonly reason: string;
-    readonly remedy?: string;
-    readonly isRequired?: true;
-    readonly isFinal?: true;
-}
-
 declare const TRACE_SCHEMA = 1;
 interface FailureRate {
     readonly failures: number;
@@ -1453,6 +1512,7 @@ interface TraceHeader {
     readonly nearby?: FailureRate;
     readonly origin?: string;
     readonly obligations?: Obligations;
+    readonly accept?: readonly AcceptedFailure[];
 }
 interface TraceFooter {
     readonly verdict: RunResult['verdict'];
@@ -1751,16 +1811,16 @@ interface InvariantDetails {
 interface InvariantView<State, Response = unknown> extends StateView<State> {
     readonly responses: readonly RequestWithResponse<Response>[];
 }
-interface InvariantWithMemory<State, Memory, Response = Parsed$1> {
+interface InvariantWithMemory<State, Memory, Response = Parsed$2> {
     readonly initial: Memory;
     readonly remember: (this: void, world: InvariantView<State, Response>, memory: Memory) => Memory;
     readonly holds: (this: void, world: InvariantView<State, Response>, memory: Memory) => InvariantResult;
 }
 type InvariantResult = boolean | InvariantDetails | null;
 type Invariant = Pick<InvariantWithMemory<unknown, unknown, unknown>, 'holds'> & Partial<InvariantWithMemory<unknown, unknown, unknown>>;
-type Parsed$1 = ReturnType<typeof JSON.parse>;
-declare function always$1<State = unknown, Response = Parsed$1>(sentence: string, holds: (world: InvariantView<State, Response>) => boolean | InvariantDetails | null): PropertyFamily<ProcessTypes>;
-declare function always$1<State, Memory, Response = Parsed$1>(sentence: string, invariant: InvariantWithMemory<State, Memory, Response>): PropertyFamily<ProcessTypes>;
+type Parsed$2 = ReturnType<typeof JSON.parse>;
+declare function always$1<State = unknown, Response = Parsed$2>(sentence: string, holds: (world: InvariantView<State, Response>) => boolean | InvariantDetails | null): PropertyFamily<ProcessTypes>;
+declare function always$1<State, Memory, Response = Parsed$2>(sentence: string, invariant: InvariantWithMemory<State, Memory, Response>): PropertyFamily<ProcessTypes>;
 interface Condition {
     readonly declaredBy: string;
     readonly sentence: string;
@@ -1773,12 +1833,15 @@ interface ConditionMonitor {
     readonly hasReadTime: () => boolean;
     readonly onlyHidden: () => readonly string[];
     readonly whyCannotFail: () => string | null;
+    readonly noteStep: (node: NodeIndex, before: unknown, after: unknown) => void;
+    readonly fieldObligations: () => readonly ObligationResult[];
 }
 declare function conditionMonitor({ declaredBy, sentence, invariant, resultError }: Condition, view: WorldView<ProcessTypes>, exercise: () => void): ConditionMonitor;
 declare function propertyIdOf(sentence: string): string;
 
 type FaultOption = FaultKey | 'clientCrash' | 'startup';
-type StatedFault = FaultOption | 'powerOutage' | 'restartAll' | 'pauseInCallback';
+type StatedFault = FaultOption | Pattern;
+type Pattern = 'powerOutage' | 'restartAll' | 'pauseInCallback' | 'longOutage' | 'overload';
 interface FaultSelection {
     readonly except?: readonly StatedFault[];
     readonly also?: readonly StatedFault[];
@@ -1803,6 +1866,7 @@ interface SearchSubject {
     })[];
     readonly faultModel: FaultModel;
     readonly defaults: SearchDefaults;
+    readonly statesFifo?: boolean;
     readonly label?: (state: unknown) => string | undefined;
 }
 interface SearchedNode extends NodeSpec<ProcessTypes> {
@@ -1935,6 +1999,7 @@ interface FileDiagnostic {
     readonly line: number;
     readonly column: number;
     readonly incomplete?: true;
+    readonly rulesOut?: readonly string[];
 }
 interface ScenarioChoices {
     readonly nodes: number | null;
@@ -1986,6 +2051,7 @@ interface ScenarioForm<S extends CommonScenario, I extends SystemInput, C> {
     readonly groupsOf?: (property: PropertyInfo) => readonly (string | undefined)[];
     readonly propertiesIn: (input: I) => readonly PropertyInfo[];
     readonly required: (scenario: S, chosen: readonly string[] | null) => readonly string[];
+    readonly scopeOf?: (scenario: S) => DefinitionScope | undefined;
     readonly inputOf: (scenario: S, seed: number | string, choices: Pick<ScenarioChoices, 'nodes' | 'durationMicros'>, quick?: boolean) => I;
     readonly reduce: (scenario: S, input: I, violation: Violation, directory: string, simulator?: string) => InputReduction<I, C>;
     readonly configurationOf: (chosen: ChosenInput<I>) => unknown;
@@ -2018,6 +2084,7 @@ interface InputReduction<I extends SystemInput, C> {
     readonly start: C;
     readonly inputOf: (candidate: C) => I;
     readonly withPlanOf?: (candidate: C, input: I) => C;
+    readonly withSizeOf?: (candidate: C, other: I) => C | null;
     readonly isSame: (violation: Violation) => boolean;
     readonly search: (failing: Failing<C, Violation>) => Shrinker<C, Violation>;
     readonly fileOf: (candidate: C, nearby?: FailureRate) => string | null;
@@ -2026,6 +2093,7 @@ interface SystemWithForm<T extends ProcessTypes, S extends CommonScenario, I ext
     readonly form: ScenarioForm<S, I, C>;
     readonly nodes: (input: I) => System<T>;
     readonly properties: (input: I) => readonly PropertyFamily<T>[];
+    readonly accept?: readonly AcceptedFailure[];
     readonly words?: (input: I) => ReportFormatters;
     readonly clients?: (input: I) => number;
     readonly nodeNoun?: (input: I) => string;
@@ -2075,10 +2143,13 @@ interface Consensus {
         readonly learners?: Names;
         readonly oldVoters?: Names;
     } | null | undefined;
-    readonly electionTimeout?: Micros$1;
+    readonly electionTimeout?: Micros$1 | Duration;
     readonly write?: (this: void, serial: number) => object;
     readonly operations?: ConsensusOperations;
 }
+type ParsedConsensus = Consensus & {
+    readonly electionTimeout?: Micros$1;
+};
 
 interface InputParts<Body = unknown> {
     readonly network: NetworkProfile;
@@ -2100,6 +2171,11 @@ interface StatedNetwork {
     readonly order?: NetworkProfile['order'];
 }
 
+interface Audit {
+    readonly watches?: readonly Watch<ProcessTypes>[];
+    readonly results: (result: RunResult, findings: readonly Finding[]) => readonly ObligationResult[];
+}
+
 interface NodeDefinition {
     readonly process: Process<ProcessTypes>;
     readonly next?: Process<ProcessTypes>;
@@ -2108,25 +2184,28 @@ interface NodeDefinition {
     readonly autostart?: boolean;
 }
 type Nodes = Readonly<Record<string, Process<ProcessTypes> | NodeDefinition>>;
-type Given<S extends Settings, Part> = Part | ((settings: SettingValues<S>) => Part);
+type Given<S extends DeclaredSettings, Part> = Part | ((settings: SettingValues<S>) => Part);
 interface RunFinder extends Monitor<ProcessTypes> {
     readonly found: () => readonly Finding[];
 }
-interface SystemTemplate<S extends Settings = Settings> {
+interface SystemTemplate<S extends DeclaredSettings = Settings> {
     readonly nodes: Given<S, Nodes>;
     readonly properties: Given<S, readonly PropertyFamily<ProcessTypes>[]>;
+    readonly defaultProperties?: boolean | 'auto';
+    readonly accept?: readonly AcceptedFailure[];
     readonly consensus?: Consensus;
     readonly headlines?: readonly Headline[];
     readonly requests?: Given<S, Readonly<Record<string, readonly unknown[]>>>;
     readonly deployment?: DeploymentSteps;
-    readonly faults?: StatedFaults;
+    readonly faults?: StatedFaults | 'none';
     readonly network?: StatedNetwork;
     readonly diskModel?: DiskModel;
     readonly atMost?: FaultLimits;
     readonly isRecovering?: (this: void, state: never) => boolean;
     readonly explore?: SearchDefaults;
-    readonly chaos?: Micros$1;
-    readonly recovery?: Micros$1;
+    readonly duration?: Duration | Micros$1;
+    readonly chaos?: Duration | Micros$1;
+    readonly recovery?: Duration | Micros$1 | 'auto';
     readonly generate?: (random: Stream, input: InputParts) => Partial<InputParts>;
     readonly simplify?: (input: InputParts) => Iterable<Partial<InputParts>>;
     readonly messageKinds?: readonly string[];
@@ -2167,6 +2246,7 @@ interface DefinedSystem {
     readonly knownBugs?: KnownBugs;
     readonly form?: AnyForm;
     readonly observe?: (input: SystemInput, whole: boolean) => RunObserver<ProcessTypes>;
+    readonly audit?: (input: SystemInput, scope: DefinitionScope) => Audit;
     readonly obligations?: (input: SystemInput, result: RunResult) => readonly ObligationResult[];
     readonly clientTerms?: ClientTerms;
     readonly variations?: (input: SystemInput) => readonly Variation[];
@@ -2179,10 +2259,44 @@ interface DefinedSystem {
     readonly simplify: (input: SystemInput) => Iterable<SystemInput>;
     readonly build: (input: SystemInput, quick?: boolean) => RunSpec<ProcessTypes>;
 }
-type SystemParts<S extends Settings = Settings> = Omit<SystemTemplate<S>, 'properties'> & Partial<Pick<SystemTemplate<S>, 'properties'>>;
+type SystemParts<S extends DeclaredSettings = Settings> = Omit<SystemTemplate<S>, 'properties'> & Partial<Pick<SystemTemplate<S>, 'properties'>>;
 
-declare function defineSystem<const S extends Settings = Settings>(parts: SystemParts<S>): DefinedSystem;
-declare function defineSystem<T extends ProcessTypes, S extends CommonScenario, I extends SystemInput, C>(parts: SystemWithForm<T, S, I, C>): DefinedSystem;
+type Json = string | number | boolean | null | undefined | readonly Json[] | {
+    readonly [key: string]: Json;
+};
+type LiteralRequests = Readonly<Record<string, readonly Json[]>>;
+type HttpKey = 'url' | 'method' | 'headers' | 'json' | 'body' | 'timeout' | 'expectedStatus' | 'as';
+type CallKey = 'call' | 'with' | 'whenLoaded';
+type Shortened<Word extends string, Before extends string = ''> = Word extends `${infer First}${infer Rest}` ? `${Before}${Rest}` | Shortened<Rest, `${Before}${First}`> : never;
+type Variants<Word extends string> = Lowercase<Word> | Shortened<Lowercase<Word>>;
+type IsInSeries<Name extends string> = Name extends `${string}${string}${infer Rest}` ? Rest extends '' ? true : LastOf<Rest> extends Uppercase<LastOf<Rest>> ? true : false : true;
+type LastOf<Word extends string> = Word extends `${infer First}${infer Rest}` ? Rest extends '' ? First : LastOf<Rest> : '';
+type MeantBy<Key, Name> = Key extends string ? Name extends string ? IsInSeries<Key> extends true ? never : [Variants<Key> & Variants<Name>] extends [never] ? never : Name : never : never;
+type KeysOf<Request> = Request extends unknown ? string extends keyof Request ? never : RequiredKeys<Request> : never;
+type RequiredKeys<Request> = {
+    [K in keyof Request]-?: undefined extends Request[K] ? never : K;
+}[keyof Request];
+type Without<Request, Known> = [Exclude<KeysOf<Request>, Known>] extends [never] ? unknown : {
+    readonly [K in Exclude<KeysOf<Request>, Known> & string]?: never;
+};
+type CheckedRequest<Request> = [Request] extends [{
+    readonly url: string;
+} | {
+    readonly call: string;
+}] ? Without<Request, HttpKey | CallKey> : unknown;
+type CheckedRequests<Nodes, Requests> = string extends keyof Requests ? unknown : {
+    readonly [Key in keyof Requests]: Key extends keyof Nodes ? Nodes[Key] extends {
+        readonly settled: unknown;
+    } ? Requests[Key] extends readonly (infer Request)[] ? readonly CheckedRequest<Request>[] : unknown : unknown : [MeantBy<Key, keyof Nodes>] extends [never] ? unknown : {
+        readonly 'there is no such node; did you mean': MeantBy<Key, keyof Nodes>;
+    };
+};
+
+declare function defineSystem<const S extends DeclaredSettings = Settings, Nodes = unknown, Requests extends LiteralRequests = LiteralRequests>(parts: SystemParts<S> & {
+    readonly nodes: Nodes;
+    readonly requests?: (Requests | object) & NoInfer<CheckedRequests<Nodes, Requests>>;
+}): DefinedSystem;
+declare function defineSystem<T extends ProcessTypes, S extends CommonScenario = never, I extends SystemInput = SystemInput, C = unknown>(parts: SystemWithForm<T, S, I, C>, ...none: [S] extends [never] ? [never] : []): DefinedSystem;
 declare function isDefinedSystem(value: unknown): value is DefinedSystem;
 
 declare const REQUESTS_DELIVERED = "requests-delivered";
@@ -2206,6 +2320,7 @@ interface Workload {
 interface PropertyWithWorkload extends PropertyFamily<ProcessTypes> {
     readonly workload?: Workload;
     readonly recovery?: Micros$1;
+    readonly monitor: (view: WorldView<ProcessTypes>, report: Reporter, selected: ReadonlySet<string>, profile?: ProgramProfile) => Monitor<ProcessTypes>;
 }
 
 declare function requestsForObjectives(requests: readonly TimedRequest[], objectives?: Objectives): readonly TimedRequest[];
@@ -2413,7 +2528,7 @@ declare function shrunkTitle(name: string, seed: number | string, violation: Vio
     readonly summary: string;
 };
 
-declare function signatureOf({ property, node, message, evidence, pattern, }: Pick<Violation, 'property' | 'node' | 'message' | 'evidence' | 'pattern'>): string;
+declare function signatureOf({ property, node, message, evidence, pattern, signature, }: Pick<Violation, 'property' | 'node' | 'message' | 'evidence' | 'pattern' | 'signature'>): string;
 declare function withCause<V extends Pick<Violation, 'message' | 'cause' | 'pattern'>>(violation: V): V;
 
 declare function simplerFaults(timed: TimedFault, end: Micros$1): Generator<TimedFault>;
@@ -2671,6 +2786,81 @@ declare class RunawayError extends Error {
 
 declare function overInTime(fault: Fault, left: Micros$1): Fault;
 
+interface Senders {
+    readonly nodes: WorkloadRun['nodes'];
+    readonly requests: Readonly<Record<string, readonly unknown[]>>;
+    readonly properties: readonly PropertyWithWorkload[];
+}
+
+interface Latitude {
+    readonly kinds: readonly FaultOption[];
+    readonly isListed: boolean;
+    readonly hasPattern: boolean;
+    readonly mayEndEarly: boolean;
+    readonly statesLoss: boolean;
+}
+
+interface Surroundings extends Senders {
+    readonly nodes: readonly NodeSpec<ProcessTypes>[];
+    readonly isServed: ((response: unknown) => boolean) | undefined;
+}
+declare class DeclaredCluster {
+    readonly symbols: readonly NodeRef[];
+    constructor(declared: ParsedConsensus, surroundings: Surroundings);
+    get formatters(): ReportFormatters;
+    withProperties(own: readonly PropertyFamily<ProcessTypes>[]): readonly PropertyFamily<ProcessTypes>[];
+    extend(system: System<ProcessTypes>, input: SystemInput): System<ProcessTypes>;
+    responseAudit(): Audit;
+    aim(input: SystemInput, latitude: Latitude): SystemInput;
+}
+
+interface BareDuration {
+    readonly option: string;
+    readonly micros: Micros$1;
+}
+
+type Optional = 'isRecovering' | 'generate' | 'simplify' | 'isServed' | 'findings' | 'scenarios' | 'knownBugs';
+interface Parsed$1 {
+    readonly consensus: ParsedConsensus | undefined;
+    readonly faults: StatedFaults;
+    readonly network: Partial<NetworkProfile>;
+    readonly atMost: FaultLimits | undefined;
+    readonly duration: Micros$1;
+    readonly recovery: Micros$1 | 'auto';
+    readonly settings: Settings | undefined;
+    readonly objectives: Objectives | undefined;
+}
+type NormalDefinition = Required<Omit<SystemTemplate, keyof Parsed$1 | Optional | 'chaos'>> & {
+    readonly [K in Optional]: SystemTemplate[K] | undefined;
+} & Parsed$1 & {
+    readonly isFaultless: boolean;
+    readonly bareDurations: readonly BareDuration[];
+};
+
+interface ConfiguredSystem {
+    readonly nodes: readonly {
+        readonly name: string;
+        readonly process: Process<ProcessTypes>;
+    }[];
+    readonly specs: readonly NodeSpec<ProcessTypes>[];
+    readonly deployment: readonly (readonly string[])[];
+    readonly names: readonly string[];
+    readonly members: readonly string[];
+    readonly clients: readonly string[];
+    readonly servers: readonly string[];
+    readonly instances: readonly (readonly string[])[];
+    readonly databases: readonly string[];
+    readonly programs: readonly SettlingProcess<ProcessTypes>[];
+    readonly cluster: DeclaredCluster | null;
+    readonly requests: Readonly<Record<string, readonly unknown[]>>;
+    readonly properties: readonly PropertyWithWorkload[];
+    readonly listedProperties: readonly PropertyFamily<ProcessTypes>[];
+    readonly advisoryProperties: readonly PropertyFamily<ProcessTypes>[];
+    readonly propertiesBeforeLoad: readonly PropertyFamily<ProcessTypes>[];
+    readonly systemFor: (input: SystemInput) => System<ProcessTypes>;
+    readonly searchSubject: () => SearchSubject;
+}
+
 declare function maxBurst(serviceTime: Micros$1): number;
 
 interface ServiceChoices {
@@ -2684,10 +2874,15 @@ interface ServiceChoices {
     readonly instances?: readonly (readonly string[])[];
     readonly clockRereads?: ProgramProfile['clockRereads'];
     readonly delays?: readonly Micros$1[];
-    readonly hasFinalFaults?: boolean;
+    readonly hasOverload?: boolean;
+    readonly hasLongOutages?: boolean;
     readonly dependencies?: readonly string[];
     readonly mayKill?: boolean;
     readonly mayLengthen?: boolean;
+    readonly sparseTraffic?: {
+        readonly workloads: readonly string[];
+        readonly promptKinds: readonly string[];
+    };
     readonly repeatable: readonly Omit<TimedRequest, 'at'>[];
 }
 interface ServiceFaultGenerator {
@@ -2705,6 +2900,8 @@ declare const index_d$2_ACTOR: typeof ACTOR;
 declare const index_d$2_ANYTHING: typeof ANYTHING;
 declare const index_d$2_ANY_CLIENT: typeof ANY_CLIENT;
 type index_d$2_Absence = Absence;
+type index_d$2_AcceptedFailure = AcceptedFailure;
+type index_d$2_AcceptedResult = AcceptedResult;
 type index_d$2_Activity = Activity;
 type index_d$2_AdjustedSetting = AdjustedSetting;
 type index_d$2_AlikeAttempts = AlikeAttempts;
@@ -2764,6 +2961,7 @@ type index_d$2_DiskProfile = DiskProfile;
 type index_d$2_Disturbance = Disturbance;
 type index_d$2_Divergence = Divergence;
 type index_d$2_DownServers = DownServers;
+type index_d$2_Duration = Duration;
 type index_d$2_EventOrder = EventOrder;
 type index_d$2_Excuse = Excuse;
 type index_d$2_ExcusedChecks = ExcusedChecks;
@@ -2798,7 +2996,7 @@ type index_d$2_FileDiagnostic = FileDiagnostic;
 type index_d$2_FileMistake = FileMistake;
 type index_d$2_Finding = Finding;
 type index_d$2_FindingSection = FindingSection;
-type index_d$2_Given<S extends Settings, Part> = Given<S, Part>;
+type index_d$2_Given<S extends DeclaredSettings, Part> = Given<S, Part>;
 declare const index_d$2_HOUR: typeof HOUR;
 type index_d$2_Headline = Headline;
 type index_d$2_HeadlineRole = HeadlineRole;
@@ -2817,7 +3015,7 @@ type index_d$2_InputParts<Body = unknown> = InputParts<Body>;
 type index_d$2_InputReduction<I extends SystemInput, C> = InputReduction<I, C>;
 type index_d$2_InvariantDetails = InvariantDetails;
 type index_d$2_InvariantView<State, Response = unknown> = InvariantView<State, Response>;
-type index_d$2_InvariantWithMemory<State, Memory, Response = Parsed$1> = InvariantWithMemory<State, Memory, Response>;
+type index_d$2_InvariantWithMemory<State, Memory, Response = Parsed$2> = InvariantWithMemory<State, Memory, Response>;
 type index_d$2_KeyValueInput = KeyValueInput;
 type index_d$2_KeyValueOutput = KeyValueOutput;
 type index_d$2_KnownBugs = KnownBugs;
@@ -2954,7 +3152,7 @@ type index_d$2_ServiceLevel = ServiceLevel;
 type index_d$2_SessionPhase = SessionPhase;
 type index_d$2_Setting = Setting;
 type index_d$2_SettingLine = SettingLine;
-type index_d$2_SettingValues<S extends Settings = Settings> = SettingValues<S>;
+type index_d$2_SettingValues<S extends DeclaredSettings = Settings> = SettingValues<S>;
 type index_d$2_Settings = Settings;
 type index_d$2_SettlingProcess<T extends ProcessTypes> = SettlingProcess<T>;
 type index_d$2_Share = Share;
@@ -2987,7 +3185,7 @@ type index_d$2_System<T extends ProcessTypes> = System<T>;
 type index_d$2_SystemDefinition = SystemDefinition;
 type index_d$2_SystemInput = SystemInput;
 type index_d$2_SystemModule<T extends ProcessTypes, S, C> = SystemModule<T, S, C>;
-type index_d$2_SystemParts<S extends Settings = Settings> = SystemParts<S>;
+type index_d$2_SystemParts<S extends DeclaredSettings = Settings> = SystemParts<S>;
 type index_d$2_SystemRun<T extends ProcessTypes> = SystemRun<T>;
 type index_d$2_SystemScenario<T extends ProcessTypes, C> = SystemScenario<T, C>;
 type index_d$2_SystemWithForm<T extends ProcessTypes, S extends CommonScenario, I extends SystemInput, C> = SystemWithForm<T, S, I, C>;
@@ -3103,6 +3301,8 @@ declare const index_d$2_mapNodes: typeof mapNodes;
 declare const index_d$2_maxBurst: typeof maxBurst;
 declare const index_d$2_meets: typeof meets;
 declare const index_d$2_messageState: typeof messageState;
+declare const index_d$2_microsOf: typeof microsOf;
+declare const index_d$2_microsOfText: typeof microsOfText;
 declare const index_d$2_missedBy: typeof missedBy;
 declare const index_d$2_moment: typeof moment;
 declare const index_d$2_namesMember: typeof namesMember;
@@ -3126,6 +3326,7 @@ declare const index_d$2_prolonged: typeof prolonged;
 declare const index_d$2_propertiesOf: typeof propertiesOf;
 declare const index_d$2_propertiesUnder: typeof propertiesUnder;
 declare const index_d$2_propertyIdOf: typeof propertyIdOf;
+declare const index_d$2_readDuration: typeof readDuration;
 declare const index_d$2_readObjectives: typeof readObjectives;
 declare const index_d$2_redrawn: typeof redrawn;
 declare const index_d$2_register: typeof register;
@@ -3164,8 +3365,8 @@ declare const index_d$2_witnessSearch: typeof witnessSearch;
 declare const index_d$2_wordsWithin: typeof wordsWithin;
 declare const index_d$2_worldFidelity: typeof worldFidelity;
 declare namespace index_d$2 {
-  export { index_d$2_ACTOR as ACTOR, index_d$2_ANYTHING as ANYTHING, index_d$2_ANY_CLIENT as ANY_CLIENT, index_d$2_AttemptCounter as AttemptCounter, index_d$2_BASIC_STEPS as BASIC_STEPS, index_d$2_BUILT_IN as BUILT_IN, index_d$2_BranchedRun as BranchedRun, index_d$2_ChosenSteps as ChosenSteps, index_d$2_ClientWaits as ClientWaits, index_d$2_CoverageSet as CoverageSet, index_d$2_DEFAULT_DISK_MODEL as DEFAULT_DISK_MODEL, LEADER as DEFAULT_RECEIVER, index_d$2_DEPLOYMENT_COMPLETES as DEPLOYMENT_COMPLETES, index_d$2_DISK_MODELS as DISK_MODELS, index_d$2_DURATION_PATTERN as DURATION_PATTERN, index_d$2_DecisiveEventSearch as DecisiveEventSearch, index_d$2_Explainer as Explainer, index_d$2_FAULTS as FAULTS, index_d$2_FAULT_KEYS as FAULT_KEYS, index_d$2_FAULT_KINDS as FAULT_KINDS, index_d$2_FaultPeriods as FaultPeriods, index_d$2_HOUR as HOUR, index_d$2_HiddenState as HiddenState, index_d$2_HistoryError as HistoryError, index_d$2_ImpureProcessError as ImpureProcessError, index_d$2_LONGEST_DURATION as LONGEST_DURATION, index_d$2_LinearizabilityWatch as LinearizabilityWatch, index_d$2_LocatedError as LocatedError, index_d$2_MILLISECOND as MILLISECOND, index_d$2_MINUTE as MINUTE, index_d$2_MOST_PARTS as MOST_PARTS, index_d$2_NO_CRASH as NO_CRASH, index_d$2_NO_STORM as NO_STORM, index_d$2_OPERATION_KINDS as OPERATION_KINDS, index_d$2_OPERATION_STEPS as OPERATION_STEPS, index_d$2_OUT_OF_MEMORY as OUT_OF_MEMORY, index_d$2_OrderSearch as OrderSearch, index_d$2_PEER as PEER, index_d$2_PROGRAM_ENDED as PROGRAM_ENDED, index_d$2_REQUESTS_DELIVERED as REQUESTS_DELIVERED, index_d$2_RepeatedDraws as RepeatedDraws, index_d$2_RunawayError as RunawayError, index_d$2_SEARCH_LIMIT as SEARCH_LIMIT, index_d$2_SECOND as SECOND, index_d$2_SESSION_PHASES as SESSION_PHASES, index_d$2_SHARE_EXPECTED as SHARE_EXPECTED, index_d$2_SHARE_PATTERN as SHARE_PATTERN, index_d$2_SLOW_RECOVERY as SLOW_RECOVERY, index_d$2_SearchError as SearchError, index_d$2_SearchWorker as SearchWorker, index_d$2_Shrinker as Shrinker, index_d$2_SpecError as SpecError, index_d$2_StateLog as StateLog, index_d$2_Stream as Stream, index_d$2_TRACE_SCHEMA as TRACE_SCHEMA, index_d$2_TermLeaders as TermLeaders, index_d$2_TraceError as TraceError, index_d$2_TraceWriter as TraceWriter, index_d$2_TrialWatch as TrialWatch, index_d$2_UNDECIDED as UNDECIDED, index_d$2_UNENDED_OUTAGE as UNENDED_OUTAGE, index_d$2_UnseenState as UnseenState, index_d$2_VeiledTrial as VeiledTrial, index_d$2_WORLD_FIDELITY as WORLD_FIDELITY, index_d$2_World as World, always$1 as always, index_d$2_atOnce as atOnce, index_d$2_beginReplay as beginReplay, index_d$2_boundsOf as boundsOf, index_d$2_buildFault as buildFault, index_d$2_calmerProfiles as calmerProfiles, index_d$2_checkInSlices as checkInSlices, index_d$2_checkLinearizability as checkLinearizability, index_d$2_clientObserver as clientObserver, index_d$2_compareAndSetRegister as compareAndSetRegister, index_d$2_complaintAboutBounds as complaintAboutBounds, index_d$2_conditionMonitor as conditionMonitor, index_d$2_continuedDigest as continuedDigest, index_d$2_counterOf as counterOf, index_d$2_createWorld as createWorld, index_d$2_defineExcuse as defineExcuse, index_d$2_defineSystem as defineSystem, index_d$2_descriptorOf as descriptorOf, index_d$2_digestOfPayload as digestOfPayload, index_d$2_digestOfText as digestOfText, index_d$2_digestWith as digestWith, index_d$2_drawFault as drawFault, index_d$2_drawnFrom as drawnFrom, index_d$2_eachTried as eachTried, index_d$2_effectOf as effectOf, index_d$2_endsConnection as endsConnection, index_d$2_farFewerItems as farFewerItems, index_d$2_faultKey as faultKey, index_d$2_faultName as faultName, index_d$2_faultWord as faultWord, index_d$2_fewerItems as fewerItems, index_d$2_fewestNeeded as fewestNeeded, index_d$2_fieldsOf as fieldsOf, index_d$2_firstOf as firstOf, index_d$2_followedBy as followedBy, index_d$2_formatDuration as formatDuration, index_d$2_formatOutageFault as formatOutageFault, index_d$2_inTurn as inTurn, index_d$2_inputShrinker as inputShrinker, index_d$2_intervalsOf as intervalsOf, index_d$2_isDefinedSystem as isDefinedSystem, index_d$2_isFaultKey as isFaultKey, index_d$2_isFrozenWrite as isFrozenWrite, index_d$2_isLinkOf as isLinkOf, index_d$2_isLowerLimit as isLowerLimit, index_d$2_isObjective as isObjective, index_d$2_isObjectiveId as isObjectiveId, index_d$2_isParticipant as isParticipant, index_d$2_isPlannedOperation as isPlannedOperation, index_d$2_isSettling as isSettling, index_d$2_isShare as isShare, index_d$2_isShrunk as isShrunk, index_d$2_isValueField as isValueField, index_d$2_joined as joined, index_d$2_keyValueStore as keyValueStore, index_d$2_kindOfFailure as kindOfFailure, index_d$2_lengthOf as lengthOf, index_d$2_limitsOf as limitsOf, index_d$2_lookAlikeIn as lookAlikeIn, index_d$2_mapNodes as mapNodes, index_d$2_maxBurst as maxBurst, index_d$2_meets as meets, index_d$2_messageState as messageState, index_d$2_missedBy as missedBy, index_d$2_moment as moment, index_d$2_namesMember as namesMember, index_d$2_nearbyInput as nearbyInput, index_d$2_nodesOfFault as nodesOfFault, index_d$2_objectiveFamily as objectiveFamily, index_d$2_objectiveId as objectiveId, index_d$2_objectiveProperties as objectiveProperties, index_d$2_objectivesOf as objectivesOf, index_d$2_outagesIn as outagesIn, index_d$2_overInTime as overInTime, index_d$2_overlapOf as overlapOf, index_d$2_parseDuration as parseDuration, index_d$2_parseFigure as parseFigure, index_d$2_parseInSlices as parseInSlices, index_d$2_parseShare as parseShare, index_d$2_parseTrace as parseTrace, index_d$2_phaseOf as phaseOf, index_d$2_plannedOperation as plannedOperation, index_d$2_prolonged as prolonged, index_d$2_propertiesOf as propertiesOf, index_d$2_propertiesUnder as propertiesUnder, index_d$2_propertyIdOf as propertyIdOf, index_d$2_readObjectives as readObjectives, index_d$2_redrawn as redrawn, index_d$2_register as register, index_d$2_repeated as repeated, index_d$2_replayTrace as replayTrace, index_d$2_requestsForObjectives as requestsForObjectives, index_d$2_retimed as retimed, index_d$2_roundDuration as roundDuration, index_d$2_rounderTimes as rounderTimes, index_d$2_run as run, index_d$2_shareOf as shareOf, index_d$2_shortened as shortened, index_d$2_shrunkTitle as shrunkTitle, index_d$2_signatureOf as signatureOf, index_d$2_simplerFaults as simplerFaults, index_d$2_simplerWaits as simplerWaits, index_d$2_smallerNumbers as smallerNumbers, index_d$2_statisticOf as statisticOf, index_d$2_stoppedNode as stoppedNode, index_d$2_streams as streams, index_d$2_strictly as strictly, index_d$2_sumOfExcused as sumOfExcused, index_d$2_summarise as summarise, index_d$2_traceLine as traceLine, index_d$2_validateBounds as validateBounds, index_d$2_waitedIn as waitedIn, index_d$2_withCause as withCause, index_d$2_withHeadlines as withHeadlines, index_d$2_withIntervals as withIntervals, index_d$2_withKnownHooks as withKnownHooks, index_d$2_withMeasuresCheckedAtEnd as withMeasuresCheckedAtEnd, index_d$2_withProcesses as withProcesses, index_d$2_withoutFaultSteps as withoutFaultSteps, index_d$2_withoutRestarts as withoutRestarts, index_d$2_witnessSearch as witnessSearch, index_d$2_wordsWithin as wordsWithin, index_d$2_worldFidelity as worldFidelity };
-  export type { index_d$2_Absence as Absence, index_d$2_Activity as Activity, index_d$2_AdjustedSetting as AdjustedSetting, index_d$2_AlikeAttempts as AlikeAttempts, index_d$2_AnsweredRequest as AnsweredRequest, index_d$2_AnyForm as AnyForm, index_d$2_ArmableFault as ArmableFault, index_d$2_AttemptKind as AttemptKind, index_d$2_Attempts as Attempts, index_d$2_Attention as Attention, index_d$2_AwaitedState as AwaitedState, index_d$2_BadWindow as BadWindow, index_d$2_Bound as Bound, index_d$2_BoundName as BoundName, index_d$2_Branch as Branch, index_d$2_Calibration as Calibration, index_d$2_CatalogueEntry as CatalogueEntry, index_d$2_Cause as Cause, index_d$2_Cell as Cell, index_d$2_ChosenInput as ChosenInput, index_d$2_ClientTerms as ClientTerms, index_d$2_ClientWait as ClientWait, index_d$2_ClockFormat as ClockFormat, index_d$2_ClockProfile as ClockProfile, index_d$2_Clue as Clue, index_d$2_Column as Column, index_d$2_CommonScenario as CommonScenario, index_d$2_CompareAndSetInput as CompareAndSetInput, index_d$2_CompareAndSetOutput as CompareAndSetOutput, index_d$2_Consensus as Consensus, index_d$2_ConsensusOperations as ConsensusOperations, index_d$2_Counter as Counter, index_d$2_Coverage as Coverage, index_d$2_DefinedSystem as DefinedSystem, index_d$2_DeploymentSteps as DeploymentSteps, index_d$2_Descriptor as Descriptor, Disk$1 as Disk, index_d$2_DiskModel as DiskModel, index_d$2_DiskMoment as DiskMoment, index_d$2_DiskProfile as DiskProfile, index_d$2_Disturbance as Disturbance, index_d$2_Divergence as Divergence, index_d$2_DownServers as DownServers, index_d$2_EventOrder as EventOrder, index_d$2_Excuse as Excuse, index_d$2_ExcusedChecks as ExcusedChecks, index_d$2_ExpectedService as ExpectedService, index_d$2_FailedAttempts as FailedAttempts, index_d$2_Failing as Failing, index_d$2_FailureRate as FailureRate, index_d$2_FailureShare as FailureShare, index_d$2_Fault as Fault, index_d$2_FaultEffect as FaultEffect, index_d$2_FaultField as FaultField, index_d$2_FaultKey as FaultKey, index_d$2_FaultLimits as FaultLimits, index_d$2_FaultName as FaultName, index_d$2_FaultPlan as FaultPlan, index_d$2_FaultSelection as FaultSelection, index_d$2_FaultText as FaultText, index_d$2_FaultTrigger as FaultTrigger, index_d$2_FaultWord as FaultWord, index_d$2_Features as Features, index_d$2_FieldDraws as FieldDraws, index_d$2_FieldType as FieldType, index_d$2_FieldValues as FieldValues, index_d$2_FileDiagnostic as FileDiagnostic, index_d$2_FileMistake as FileMistake, index_d$2_Finding as Finding, index_d$2_FindingSection as FindingSection, index_d$2_Given as Given, index_d$2_Headline as Headline, index_d$2_HeadlineRole as HeadlineRole, index_d$2_History as History, index_d$2_HistoryEvent as HistoryEvent, index_d$2_HostOutbox as HostOutbox, index_d$2_ImpureCall as ImpureCall, index_d$2_Ink as Ink, Input$1 as Input, index_d$2_InputParts as InputParts, index_d$2_InputReduction as InputReduction, index_d$2_InvariantDetails as InvariantDetails, index_d$2_InvariantView as InvariantView, index_d$2_InvariantWithMemory as InvariantWithMemory, index_d$2_KeyValueInput as KeyValueInput, index_d$2_KeyValueOutput as KeyValueOutput, index_d$2_KnownBugs as KnownBugs, index_d$2_LaterRestarts as LaterRestarts, index_d$2_LimitedStatistic as LimitedStatistic, index_d$2_LinearizabilityOptions as LinearizabilityOptions, index_d$2_LinearizabilityResult as LinearizabilityResult, index_d$2_LinearizabilityVerdict as LinearizabilityVerdict, index_d$2_LinkCondition as LinkCondition, index_d$2_LinkRef as LinkRef, index_d$2_LinkView as LinkView, index_d$2_ListOf as ListOf, index_d$2_Measure as Measure, index_d$2_MeasureLimit as MeasureLimit, Micros$1 as Micros, index_d$2_MicrosRange as MicrosRange, index_d$2_Monitor as Monitor, index_d$2_NamedOutbox as NamedOutbox, index_d$2_NamedProcess as NamedProcess, index_d$2_Narrator as Narrator, index_d$2_NetworkProfile as NetworkProfile, index_d$2_NodeConfiguration as NodeConfiguration, index_d$2_NodeDefinition as NodeDefinition, index_d$2_NodeIndex as NodeIndex, index_d$2_NodeRef as NodeRef, index_d$2_NodeSettings as NodeSettings, index_d$2_NodeSpec as NodeSpec, index_d$2_NodeVersion as NodeVersion, NonMember$1 as NonMember, index_d$2_Objectives as Objectives, index_d$2_ObligationResult as ObligationResult, index_d$2_Obligations as Obligations, index_d$2_Operation as Operation, index_d$2_OperationKind as OperationKind, index_d$2_OperatorAnswers as OperatorAnswers, index_d$2_OrderedStep as OrderedStep, index_d$2_Outage as Outage, Outbox$1 as Outbox, index_d$2_Paint as Paint, index_d$2_Part as Part, index_d$2_Participants as Participants, index_d$2_Pass as Pass, index_d$2_PeerCondition as PeerCondition, index_d$2_PlannedOperation as PlannedOperation, index_d$2_Process as Process, index_d$2_ProcessName as ProcessName, index_d$2_ProcessTypes as ProcessTypes, index_d$2_ProgramHabits as ProgramHabits, index_d$2_ProgramProfile as ProgramProfile, index_d$2_ProgramRecord as ProgramRecord, index_d$2_ProgramTiming as ProgramTiming, index_d$2_PropertyFamily as PropertyFamily, index_d$2_PropertyInfo as PropertyInfo, index_d$2_PropertyKind as PropertyKind, index_d$2_PropertyResult as PropertyResult, index_d$2_PropertyTier as PropertyTier, index_d$2_PropertyWithWorkload as PropertyWithWorkload, index_d$2_ReadFile as ReadFile, index_d$2_Reading as Reading, index_d$2_Recovery as Recovery, index_d$2_Reduction as Reduction, index_d$2_RefusedRequest as RefusedRequest, index_d$2_RegisterInput as RegisterInput, index_d$2_RegisterOutput as RegisterOutput, index_d$2_Remark as Remark, index_d$2_Replay as Replay, index_d$2_ReplayInProgress as ReplayInProgress, index_d$2_ReportFormatters as ReportFormatters, index_d$2_ReportLayout as ReportLayout, index_d$2_ReportText as ReportText, index_d$2_Reporter as Reporter, index_d$2_RequestWithResponse as RequestWithResponse, index_d$2_RunAccount as RunAccount, index_d$2_RunCounts as RunCounts, index_d$2_RunFacts as RunFacts, index_d$2_RunFinder as RunFinder, index_d$2_RunFindings as RunFindings, index_d$2_RunObserver as RunObserver, index_d$2_RunResult as RunResult, index_d$2_RunSpan as RunSpan, index_d$2_RunSpec as RunSpec, index_d$2_RunningStep as RunningStep, index_d$2_Scalar as Scalar, index_d$2_ScalarState as ScalarState, index_d$2_ScenarioCatalogue as ScenarioCatalogue, index_d$2_ScenarioChoices as ScenarioChoices, index_d$2_ScenarioForm as ScenarioForm, index_d$2_Search as Search, index_d$2_SearchBounds as SearchBounds, index_d$2_SearchCourse as SearchCourse, index_d$2_SearchDefaults as SearchDefaults, index_d$2_SearchParameters as SearchParameters, index_d$2_SearchProgress as SearchProgress, index_d$2_SearchSetup as SearchSetup, index_d$2_SearchSubject as SearchSubject, index_d$2_SearchTask as SearchTask, index_d$2_SearchTaskResponse as SearchTaskResponse, index_d$2_SequentialModel as SequentialModel, index_d$2_ServedClient as ServedClient, index_d$2_ServedCount as ServedCount, index_d$2_ServedOperations as ServedOperations, index_d$2_ServerStart as ServerStart, index_d$2_ServiceChoices as ServiceChoices, index_d$2_ServiceLevel as ServiceLevel, index_d$2_SessionPhase as SessionPhase, index_d$2_Setting as Setting, index_d$2_SettingLine as SettingLine, index_d$2_SettingValues as SettingValues, index_d$2_Settings as Settings, index_d$2_SettlingProcess as SettlingProcess, index_d$2_Share as Share, index_d$2_SkippedItem as SkippedItem, index_d$2_Sliced as Sliced, index_d$2_SlowestOperation as SlowestOperation, index_d$2_Span as Span, index_d$2_StateDefinition as StateDefinition, index_d$2_StateFields as StateFields, index_d$2_StateParts as StateParts, index_d$2_StateView as StateView, index_d$2_StatedNetwork as StatedNetwork, index_d$2_StatedObjectives as StatedObjectives, index_d$2_StatedSettings as StatedSettings, index_d$2_StepObserver as StepObserver, index_d$2_StoryEntry as StoryEntry, index_d$2_Streams as Streams, index_d$2_StrikePoint as StrikePoint, index_d$2_Subsystem as Subsystem, index_d$2_Summary as Summary, index_d$2_System as System, index_d$2_SystemDefinition as SystemDefinition, index_d$2_SystemInput as SystemInput, index_d$2_SystemModule as SystemModule, index_d$2_SystemParts as SystemParts, index_d$2_SystemRun as SystemRun, index_d$2_SystemScenario as SystemScenario, index_d$2_SystemWithForm as SystemWithForm, index_d$2_SystemWords as SystemWords, index_d$2_TaskAnswer as TaskAnswer, index_d$2_TimedFault as TimedFault, index_d$2_TimedRequest as TimedRequest, index_d$2_ToldAction as ToldAction, index_d$2_Trace as Trace, index_d$2_TraceEvent as TraceEvent, index_d$2_TraceEvents as TraceEvents, index_d$2_TraceFooter as TraceFooter, index_d$2_TraceHeader as TraceHeader, index_d$2_TraceSink as TraceSink, index_d$2_TraceText as TraceText, index_d$2_TracedAction as TracedAction, index_d$2_Trial as Trial, index_d$2_TrialOutcome as TrialOutcome, index_d$2_UnservedOperations as UnservedOperations, index_d$2_Variables as Variables, index_d$2_Variation as Variation, index_d$2_Version as Version, index_d$2_VersionState as VersionState, index_d$2_Violation as Violation, index_d$2_ViolationDetail as ViolationDetail, index_d$2_Watch as Watch, index_d$2_WatchOptions as WatchOptions, index_d$2_WithServiceFaults as WithServiceFaults, index_d$2_Workload as Workload, index_d$2_WorkloadRun as WorkloadRun, index_d$2_WorldCounts as WorldCounts, index_d$2_WorldProfile as WorldProfile, index_d$2_WorldView as WorldView, index_d$2_WorstClients as WorstClients, index_d$2_WriteGap as WriteGap };
+  export { index_d$2_ACTOR as ACTOR, index_d$2_ANYTHING as ANYTHING, index_d$2_ANY_CLIENT as ANY_CLIENT, index_d$2_AttemptCounter as AttemptCounter, index_d$2_BASIC_STEPS as BASIC_STEPS, index_d$2_BUILT_IN as BUILT_IN, index_d$2_BranchedRun as BranchedRun, index_d$2_ChosenSteps as ChosenSteps, index_d$2_ClientWaits as ClientWaits, index_d$2_CoverageSet as CoverageSet, index_d$2_DEFAULT_DISK_MODEL as DEFAULT_DISK_MODEL, LEADER as DEFAULT_RECEIVER, index_d$2_DEPLOYMENT_COMPLETES as DEPLOYMENT_COMPLETES, index_d$2_DISK_MODELS as DISK_MODELS, index_d$2_DURATION_PATTERN as DURATION_PATTERN, index_d$2_DecisiveEventSearch as DecisiveEventSearch, index_d$2_Explainer as Explainer, index_d$2_FAULTS as FAULTS, index_d$2_FAULT_KEYS as FAULT_KEYS, index_d$2_FAULT_KINDS as FAULT_KINDS, index_d$2_FaultPeriods as FaultPeriods, index_d$2_HOUR as HOUR, index_d$2_HiddenState as HiddenState, index_d$2_HistoryError as HistoryError, index_d$2_ImpureProcessError as ImpureProcessError, index_d$2_LONGEST_DURATION as LONGEST_DURATION, index_d$2_LinearizabilityWatch as LinearizabilityWatch, index_d$2_LocatedError as LocatedError, index_d$2_MILLISECOND as MILLISECOND, index_d$2_MINUTE as MINUTE, index_d$2_MOST_PARTS as MOST_PARTS, index_d$2_NO_CRASH as NO_CRASH, index_d$2_NO_STORM as NO_STORM, index_d$2_OPERATION_KINDS as OPERATION_KINDS, index_d$2_OPERATION_STEPS as OPERATION_STEPS, index_d$2_OUT_OF_MEMORY as OUT_OF_MEMORY, index_d$2_OrderSearch as OrderSearch, index_d$2_PEER as PEER, index_d$2_PROGRAM_ENDED as PROGRAM_ENDED, index_d$2_REQUESTS_DELIVERED as REQUESTS_DELIVERED, index_d$2_RepeatedDraws as RepeatedDraws, index_d$2_RunawayError as RunawayError, index_d$2_SEARCH_LIMIT as SEARCH_LIMIT, index_d$2_SECOND as SECOND, index_d$2_SESSION_PHASES as SESSION_PHASES, index_d$2_SHARE_EXPECTED as SHARE_EXPECTED, index_d$2_SHARE_PATTERN as SHARE_PATTERN, index_d$2_SLOW_RECOVERY as SLOW_RECOVERY, index_d$2_SearchError as SearchError, index_d$2_SearchWorker as SearchWorker, index_d$2_Shrinker as Shrinker, index_d$2_SpecError as SpecError, index_d$2_StateLog as StateLog, index_d$2_Stream as Stream, index_d$2_TRACE_SCHEMA as TRACE_SCHEMA, index_d$2_TermLeaders as TermLeaders, index_d$2_TraceError as TraceError, index_d$2_TraceWriter as TraceWriter, index_d$2_TrialWatch as TrialWatch, index_d$2_UNDECIDED as UNDECIDED, index_d$2_UNENDED_OUTAGE as UNENDED_OUTAGE, index_d$2_UnseenState as UnseenState, index_d$2_VeiledTrial as VeiledTrial, index_d$2_WORLD_FIDELITY as WORLD_FIDELITY, index_d$2_World as World, always$1 as always, index_d$2_atOnce as atOnce, index_d$2_beginReplay as beginReplay, index_d$2_boundsOf as boundsOf, index_d$2_buildFault as buildFault, index_d$2_calmerProfiles as calmerProfiles, index_d$2_checkInSlices as checkInSlices, index_d$2_checkLinearizability as checkLinearizability, index_d$2_clientObserver as clientObserver, index_d$2_compareAndSetRegister as compareAndSetRegister, index_d$2_complaintAboutBounds as complaintAboutBounds, index_d$2_conditionMonitor as conditionMonitor, index_d$2_continuedDigest as continuedDigest, index_d$2_counterOf as counterOf, index_d$2_createWorld as createWorld, index_d$2_defineExcuse as defineExcuse, index_d$2_defineSystem as defineSystem, index_d$2_descriptorOf as descriptorOf, index_d$2_digestOfPayload as digestOfPayload, index_d$2_digestOfText as digestOfText, index_d$2_digestWith as digestWith, index_d$2_drawFault as drawFault, index_d$2_drawnFrom as drawnFrom, index_d$2_eachTried as eachTried, index_d$2_effectOf as effectOf, index_d$2_endsConnection as endsConnection, index_d$2_farFewerItems as farFewerItems, index_d$2_faultKey as faultKey, index_d$2_faultName as faultName, index_d$2_faultWord as faultWord, index_d$2_fewerItems as fewerItems, index_d$2_fewestNeeded as fewestNeeded, index_d$2_fieldsOf as fieldsOf, index_d$2_firstOf as firstOf, index_d$2_followedBy as followedBy, index_d$2_formatDuration as formatDuration, index_d$2_formatOutageFault as formatOutageFault, index_d$2_inTurn as inTurn, index_d$2_inputShrinker as inputShrinker, index_d$2_intervalsOf as intervalsOf, index_d$2_isDefinedSystem as isDefinedSystem, index_d$2_isFaultKey as isFaultKey, index_d$2_isFrozenWrite as isFrozenWrite, index_d$2_isLinkOf as isLinkOf, index_d$2_isLowerLimit as isLowerLimit, index_d$2_isObjective as isObjective, index_d$2_isObjectiveId as isObjectiveId, index_d$2_isParticipant as isParticipant, index_d$2_isPlannedOperation as isPlannedOperation, index_d$2_isSettling as isSettling, index_d$2_isShare as isShare, index_d$2_isShrunk as isShrunk, index_d$2_isValueField as isValueField, index_d$2_joined as joined, index_d$2_keyValueStore as keyValueStore, index_d$2_kindOfFailure as kindOfFailure, index_d$2_lengthOf as lengthOf, index_d$2_limitsOf as limitsOf, index_d$2_lookAlikeIn as lookAlikeIn, index_d$2_mapNodes as mapNodes, index_d$2_maxBurst as maxBurst, index_d$2_meets as meets, index_d$2_messageState as messageState, index_d$2_microsOf as microsOf, index_d$2_microsOfText as microsOfText, index_d$2_missedBy as missedBy, index_d$2_moment as moment, index_d$2_namesMember as namesMember, index_d$2_nearbyInput as nearbyInput, index_d$2_nodesOfFault as nodesOfFault, index_d$2_objectiveFamily as objectiveFamily, index_d$2_objectiveId as objectiveId, index_d$2_objectiveProperties as objectiveProperties, index_d$2_objectivesOf as objectivesOf, index_d$2_outagesIn as outagesIn, index_d$2_overInTime as overInTime, index_d$2_overlapOf as overlapOf, index_d$2_parseDuration as parseDuration, index_d$2_parseFigure as parseFigure, index_d$2_parseInSlices as parseInSlices, index_d$2_parseShare as parseShare, index_d$2_parseTrace as parseTrace, index_d$2_phaseOf as phaseOf, index_d$2_plannedOperation as plannedOperation, index_d$2_prolonged as prolonged, index_d$2_propertiesOf as propertiesOf, index_d$2_propertiesUnder as propertiesUnder, index_d$2_propertyIdOf as propertyIdOf, index_d$2_readDuration as readDuration, index_d$2_readObjectives as readObjectives, index_d$2_redrawn as redrawn, index_d$2_register as register, index_d$2_repeated as repeated, index_d$2_replayTrace as replayTrace, index_d$2_requestsForObjectives as requestsForObjectives, index_d$2_retimed as retimed, index_d$2_roundDuration as roundDuration, index_d$2_rounderTimes as rounderTimes, index_d$2_run as run, index_d$2_shareOf as shareOf, index_d$2_shortened as shortened, index_d$2_shrunkTitle as shrunkTitle, index_d$2_signatureOf as signatureOf, index_d$2_simplerFaults as simplerFaults, index_d$2_simplerWaits as simplerWaits, index_d$2_smallerNumbers as smallerNumbers, index_d$2_statisticOf as statisticOf, index_d$2_stoppedNode as stoppedNode, index_d$2_streams as streams, index_d$2_strictly as strictly, index_d$2_sumOfExcused as sumOfExcused, index_d$2_summarise as summarise, index_d$2_traceLine as traceLine, index_d$2_validateBounds as validateBounds, index_d$2_waitedIn as waitedIn, index_d$2_withCause as withCause, index_d$2_withHeadlines as withHeadlines, index_d$2_withIntervals as withIntervals, index_d$2_withKnownHooks as withKnownHooks, index_d$2_withMeasuresCheckedAtEnd as withMeasuresCheckedAtEnd, index_d$2_withProcesses as withProcesses, index_d$2_withoutFaultSteps as withoutFaultSteps, index_d$2_withoutRestarts as withoutRestarts, index_d$2_witnessSearch as witnessSearch, index_d$2_wordsWithin as wordsWithin, index_d$2_worldFidelity as worldFidelity };
+  export type { index_d$2_Absence as Absence, index_d$2_AcceptedFailure as AcceptedFailure, index_d$2_AcceptedResult as AcceptedResult, index_d$2_Activity as Activity, index_d$2_AdjustedSetting as AdjustedSetting, index_d$2_AlikeAttempts as AlikeAttempts, index_d$2_AnsweredRequest as AnsweredRequest, index_d$2_AnyForm as AnyForm, index_d$2_ArmableFault as ArmableFault, index_d$2_AttemptKind as AttemptKind, index_d$2_Attempts as Attempts, index_d$2_Attention as Attention, index_d$2_AwaitedState as AwaitedState, index_d$2_BadWindow as BadWindow, index_d$2_Bound as Bound, index_d$2_BoundName as BoundName, index_d$2_Branch as Branch, index_d$2_Calibration as Calibration, index_d$2_CatalogueEntry as CatalogueEntry, index_d$2_Cause as Cause, index_d$2_Cell as Cell, index_d$2_ChosenInput as ChosenInput, index_d$2_ClientTerms as ClientTerms, index_d$2_ClientWait as ClientWait, index_d$2_ClockFormat as ClockFormat, index_d$2_ClockProfile as ClockProfile, index_d$2_Clue as Clue, index_d$2_Column as Column, index_d$2_CommonScenario as CommonScenario, index_d$2_CompareAndSetInput as CompareAndSetInput, index_d$2_CompareAndSetOutput as CompareAndSetOutput, index_d$2_Consensus as Consensus, index_d$2_ConsensusOperations as ConsensusOperations, index_d$2_Counter as Counter, index_d$2_Coverage as Coverage, index_d$2_DefinedSystem as DefinedSystem, index_d$2_DeploymentSteps as DeploymentSteps, index_d$2_Descriptor as Descriptor, Disk$1 as Disk, index_d$2_DiskModel as DiskModel, index_d$2_DiskMoment as DiskMoment, index_d$2_DiskProfile as DiskProfile, index_d$2_Disturbance as Disturbance, index_d$2_Divergence as Divergence, index_d$2_DownServers as DownServers, index_d$2_Duration as Duration, index_d$2_EventOrder as EventOrder, index_d$2_Excuse as Excuse, index_d$2_ExcusedChecks as ExcusedChecks, index_d$2_ExpectedService as ExpectedService, index_d$2_FailedAttempts as FailedAttempts, index_d$2_Failing as Failing, index_d$2_FailureRate as FailureRate, index_d$2_FailureShare as FailureShare, index_d$2_Fault as Fault, index_d$2_FaultEffect as FaultEffect, index_d$2_FaultField as FaultField, index_d$2_FaultKey as FaultKey, index_d$2_FaultLimits as FaultLimits, index_d$2_FaultName as FaultName, index_d$2_FaultPlan as FaultPlan, index_d$2_FaultSelection as FaultSelection, index_d$2_FaultText as FaultText, index_d$2_FaultTrigger as FaultTrigger, index_d$2_FaultWord as FaultWord, index_d$2_Features as Features, index_d$2_FieldDraws as FieldDraws, index_d$2_FieldType as FieldType, index_d$2_FieldValues as FieldValues, index_d$2_FileDiagnostic as FileDiagnostic, index_d$2_FileMistake as FileMistake, index_d$2_Finding as Finding, index_d$2_FindingSection as FindingSection, index_d$2_Given as Given, index_d$2_Headline as Headline, index_d$2_HeadlineRole as HeadlineRole, index_d$2_History as History, index_d$2_HistoryEvent as HistoryEvent, index_d$2_HostOutbox as HostOutbox, index_d$2_ImpureCall as ImpureCall, index_d$2_Ink as Ink, Input$1 as Input, index_d$2_InputParts as InputParts, index_d$2_InputReduction as InputReduction, index_d$2_InvariantDetails as InvariantDetails, index_d$2_InvariantView as InvariantView, index_d$2_InvariantWithMemory as InvariantWithMemory, index_d$2_KeyValueInput as KeyValueInput, index_d$2_KeyValueOutput as KeyValueOutput, index_d$2_KnownBugs as KnownBugs, index_d$2_LaterRestarts as LaterRestarts, index_d$2_LimitedStatistic as LimitedStatistic, index_d$2_LinearizabilityOptions as LinearizabilityOptions, index_d$2_LinearizabilityResult as LinearizabilityResult, index_d$2_LinearizabilityVerdict as LinearizabilityVerdict, index_d$2_LinkCondition as LinkCondition, index_d$2_LinkRef as LinkRef, index_d$2_LinkView as LinkView, index_d$2_ListOf as ListOf, index_d$2_Measure as Measure, index_d$2_MeasureLimit as MeasureLimit, Micros$1 as Micros, index_d$2_MicrosRange as MicrosRange, index_d$2_Monitor as Monitor, index_d$2_NamedOutbox as NamedOutbox, index_d$2_NamedProcess as NamedProcess, index_d$2_Narrator as Narrator, index_d$2_NetworkProfile as NetworkProfile, index_d$2_NodeConfiguration as NodeConfiguration, index_d$2_NodeDefinition as NodeDefinition, index_d$2_NodeIndex as NodeIndex, index_d$2_NodeRef as NodeRef, index_d$2_NodeSettings as NodeSettings, index_d$2_NodeSpec as NodeSpec, index_d$2_NodeVersion as NodeVersion, NonMember$1 as NonMember, index_d$2_Objectives as Objectives, index_d$2_ObligationResult as ObligationResult, index_d$2_Obligations as Obligations, index_d$2_Operation as Operation, index_d$2_OperationKind as OperationKind, index_d$2_OperatorAnswers as OperatorAnswers, index_d$2_OrderedStep as OrderedStep, index_d$2_Outage as Outage, Outbox$1 as Outbox, index_d$2_Paint as Paint, index_d$2_Part as Part, index_d$2_Participants as Participants, index_d$2_Pass as Pass, index_d$2_PeerCondition as PeerCondition, index_d$2_PlannedOperation as PlannedOperation, index_d$2_Process as Process, index_d$2_ProcessName as ProcessName, index_d$2_ProcessTypes as ProcessTypes, index_d$2_ProgramHabits as ProgramHabits, index_d$2_ProgramProfile as ProgramProfile, index_d$2_ProgramRecord as ProgramRecord, index_d$2_ProgramTiming as ProgramTiming, index_d$2_PropertyFamily as PropertyFamily, index_d$2_PropertyInfo as PropertyInfo, index_d$2_PropertyKind as PropertyKind, index_d$2_PropertyResult as PropertyResult, index_d$2_PropertyTier as PropertyTier, index_d$2_PropertyWithWorkload as PropertyWithWorkload, index_d$2_ReadFile as ReadFile, index_d$2_Reading as Reading, index_d$2_Recovery as Recovery, index_d$2_Reduction as Reduction, index_d$2_RefusedRequest as RefusedRequest, index_d$2_RegisterInput as RegisterInput, index_d$2_RegisterOutput as RegisterOutput, index_d$2_Remark as Remark, index_d$2_Replay as Replay, index_d$2_ReplayInProgress as ReplayInProgress, index_d$2_ReportFormatters as ReportFormatters, index_d$2_ReportLayout as ReportLayout, index_d$2_ReportText as ReportText, index_d$2_Reporter as Reporter, index_d$2_RequestWithResponse as RequestWithResponse, index_d$2_RunAccount as RunAccount, index_d$2_RunCounts as RunCounts, index_d$2_RunFacts as RunFacts, index_d$2_RunFinder as RunFinder, index_d$2_RunFindings as RunFindings, index_d$2_RunObserver as RunObserver, index_d$2_RunResult as RunResult, index_d$2_RunSpan as RunSpan, index_d$2_RunSpec as RunSpec, index_d$2_RunningStep as RunningStep, index_d$2_Scalar as Scalar, index_d$2_ScalarState as ScalarState, index_d$2_ScenarioCatalogue as ScenarioCatalogue, index_d$2_ScenarioChoices as ScenarioChoices, index_d$2_ScenarioForm as ScenarioForm, index_d$2_Search as Search, index_d$2_SearchBounds as SearchBounds, index_d$2_SearchCourse as SearchCourse, index_d$2_SearchDefaults as SearchDefaults, index_d$2_SearchParameters as SearchParameters, index_d$2_SearchProgress as SearchProgress, index_d$2_SearchSetup as SearchSetup, index_d$2_SearchSubject as SearchSubject, index_d$2_SearchTask as SearchTask, index_d$2_SearchTaskResponse as SearchTaskResponse, index_d$2_SequentialModel as SequentialModel, index_d$2_ServedClient as ServedClient, index_d$2_ServedCount as ServedCount, index_d$2_ServedOperations as ServedOperations, index_d$2_ServerStart as ServerStart, index_d$2_ServiceChoices as ServiceChoices, index_d$2_ServiceLevel as ServiceLevel, index_d$2_SessionPhase as SessionPhase, index_d$2_Setting as Setting, index_d$2_SettingLine as SettingLine, index_d$2_SettingValues as SettingValues, index_d$2_Settings as Settings, index_d$2_SettlingProcess as SettlingProcess, index_d$2_Share as Share, index_d$2_SkippedItem as SkippedItem, index_d$2_Sliced as Sliced, index_d$2_SlowestOperation as SlowestOperation, index_d$2_Span as Span, index_d$2_StateDefinition as StateDefinition, index_d$2_StateFields as StateFields, index_d$2_StateParts as StateParts, index_d$2_StateView as StateView, index_d$2_StatedNetwork as StatedNetwork, index_d$2_StatedObjectives as StatedObjectives, index_d$2_StatedSettings as StatedSettings, index_d$2_StepObserver as StepObserver, index_d$2_StoryEntry as StoryEntry, index_d$2_Streams as Streams, index_d$2_StrikePoint as StrikePoint, index_d$2_Subsystem as Subsystem, index_d$2_Summary as Summary, index_d$2_System as System, index_d$2_SystemDefinition as SystemDefinition, index_d$2_SystemInput as SystemInput, index_d$2_SystemModule as SystemModule, index_d$2_SystemParts as SystemParts, index_d$2_SystemRun as SystemRun, index_d$2_SystemScenario as SystemScenario, index_d$2_SystemWithForm as SystemWithForm, index_d$2_SystemWords as SystemWords, index_d$2_TaskAnswer as TaskAnswer, index_d$2_TimedFault as TimedFault, index_d$2_TimedRequest as TimedRequest, index_d$2_ToldAction as ToldAction, index_d$2_Trace as Trace, index_d$2_TraceEvent as TraceEvent, index_d$2_TraceEvents as TraceEvents, index_d$2_TraceFooter as TraceFooter, index_d$2_TraceHeader as TraceHeader, index_d$2_TraceSink as TraceSink, index_d$2_TraceText as TraceText, index_d$2_TracedAction as TracedAction, index_d$2_Trial as Trial, index_d$2_TrialOutcome as TrialOutcome, index_d$2_UnservedOperations as UnservedOperations, index_d$2_Variables as Variables, index_d$2_Variation as Variation, index_d$2_Version as Version, index_d$2_VersionState as VersionState, index_d$2_Violation as Violation, index_d$2_ViolationDetail as ViolationDetail, index_d$2_Watch as Watch, index_d$2_WatchOptions as WatchOptions, index_d$2_WithServiceFaults as WithServiceFaults, index_d$2_Workload as Workload, index_d$2_WorkloadRun as WorkloadRun, index_d$2_WorldCounts as WorldCounts, index_d$2_WorldProfile as WorldProfile, index_d$2_WorldView as WorldView, index_d$2_WorstClients as WorstClients, index_d$2_WriteGap as WriteGap };
 }
 
 type InitialFiles = Readonly<Record<string, string | Uint8Array>>;
@@ -3217,7 +3418,19 @@ interface CodeMeter {
     };
 }
 
-interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<WithServiceFaults> {
+interface AuditedRun {
+    readonly definition: NormalDefinition;
+    readonly system: ConfiguredSystem;
+    readonly input: SystemInput;
+    readonly scope: DefinitionScope;
+    readonly hasRequests: boolean;
+    readonly lengthensOutages: boolean;
+}
+interface WithAudit {
+    readonly audit: (this: void, run: AuditedRun) => Audit;
+}
+
+interface ProgramProcess extends SettlingProcess<ProcessTypes>, Partial<WithServiceFaults>, Partial<WithAudit> {
     readonly sharedFiles?: InitialFiles;
     readonly schemaFiles?: () => readonly string[];
     readonly goVersion?: () => string | undefined;
@@ -3256,7 +3469,7 @@ interface HttpRequest$1 {
     readonly headers?: Readonly<Record<string, string>>;
     readonly json?: unknown;
     readonly body?: string;
-    readonly timeout?: number;
+    readonly timeout?: Duration | number;
     readonly expectedStatus?: number;
     readonly as?: string;
 }
@@ -3267,8 +3480,6 @@ interface HttpResponse$1<Body = unknown> {
     readonly method?: string;
     readonly url?: string;
 }
-
-type Duration = `${number}${'ms' | 's' | 'min'}`;
 
 interface ProgramOptions {
     readonly next?: string;
@@ -3281,6 +3492,7 @@ interface ProgramOptions {
     readonly coverage?: readonly string[];
     readonly files?: InitialFiles;
     readonly envFile?: string | readonly string[];
+    readonly restartAfter?: Duration;
     readonly restart?: Duration | false;
     readonly tolerate?: readonly (string | RegExp)[];
     readonly machine?: string;
@@ -3295,7 +3507,7 @@ interface HttpClientOptions extends Pick<ProgramOptions, 'env' | 'files'> {
 }
 declare function httpClient(options?: HttpClientOptions): ProgramProcess;
 
-interface GoProgramOptions extends Pick<ProgramOptions, 'args' | 'env' | 'files' | 'restart' | 'tolerate'> {
+interface GoProgramOptions extends Pick<ProgramOptions, 'args' | 'env' | 'files' | 'restartAfter' | 'restart' | 'tolerate'> {
     readonly state?: (reported: never) => unknown;
     readonly coverage?: readonly string[];
 }
@@ -3565,7 +3777,13 @@ declare function sometimes$1(sentence: string): PropertyFamily<ProcessTypes>;
 
 declare function linearizable<State, Input, Output>(model: SequentialModel<State, Input, Output>): PropertyFamily<ProcessTypes>;
 
-declare function runSystem(system: DefinedSystem, seed: number | string): Promise<RunResult>;
+interface JudgedResult extends RunResult {
+    readonly complete: boolean;
+    readonly undecided: readonly string[];
+    readonly warnings: readonly string[];
+}
+
+declare function runSystem(system: DefinedSystem, seed: number | string): Promise<JudgedResult>;
 
 declare function inTheEnd<State = unknown, Response = ReturnType<typeof JSON.parse>>(description: string, check: (world: InvariantView<State, Response>) => boolean | InvariantDetails | null): PropertyFamily<ProcessTypes>;
 
@@ -3573,11 +3791,14 @@ type Ask = string | ProgramRequest;
 
 interface QuietOptions {
     readonly at?: readonly string[];
+    readonly recoversWithin?: Duration;
     readonly quiet?: Duration;
 }
+type DeadlineOptions = Pick<QuietOptions, 'recoversWithin' | 'quiet'>;
 
 interface AnswersOptions extends QuietOptions {
     readonly ask?: Ask;
+    readonly mayWait?: readonly string[];
 }
 declare function answersInTheEnd(options?: AnswersOptions): PropertyWithWorkload;
 
@@ -3608,7 +3829,7 @@ interface JobOptions extends QuietOptions {
 declare function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload;
 declare function doneAtMostOnce(options?: Partial<JobOptions>): PropertyWithWorkload;
 
-declare function noLeaks(options?: Pick<QuietOptions, 'quiet'>): PropertyWithWorkload;
+declare function noLeaks(options?: DeadlineOptions): PropertyWithWorkload;
 
 declare function noServerErrors(): PropertyWithWorkload;
 
@@ -3650,6 +3871,10 @@ interface FetchOptions {
     readonly body?: string;
     readonly timeout?: Duration;
 }
+type ScriptFault = Fault | WithText<Fault>;
+type WithText<F> = {
+    readonly [K in keyof F]: K extends 'for' | 'up' | 'down' ? F[K] | Duration : K extends 'latency' ? readonly [min: Micros$1 | Duration, max: Micros$1 | Duration] : F[K];
+};
 type Group = string | readonly string[];
 interface ScriptWorld {
     readonly start: (name: string, node: ProgramProcess) => Promise<void>;
@@ -3666,7 +3891,7 @@ interface ScriptWorld {
     readonly upgrade: (node: string) => Promise<void>;
     readonly downgrade: (node: string) => Promise<void>;
     readonly pause: (node: string, time: Duration) => Promise<void>;
-    readonly inject: (fault: Fault) => Promise<void>;
+    readonly inject: (fault: ScriptFault) => Promise<void>;
     readonly state: (node: string) => unknown;
     readonly logs: (node: string) => readonly string[];
     readonly now: Micros$1;
@@ -3676,13 +3901,16 @@ interface SimulateOptions {
     readonly properties?: readonly PropertyFamily<ProcessTypes>[];
     readonly timeout?: Duration;
     readonly diskModel?: DiskModel;
+    readonly requireComplete?: boolean;
 }
-declare function simulate(seed: number | string, script: (world: ScriptWorld) => Promise<unknown>, options?: SimulateOptions): Promise<RunResult>;
+declare function simulate(seed: number | string, script: (world: ScriptWorld) => Promise<unknown>, options?: SimulateOptions): Promise<JudgedResult>;
 
 declare function timeOfDay(world: {
     clock(node: string): Micros$1;
 }, node: string): number;
 
+type index_d$1_AcceptedFailure = AcceptedFailure;
+type index_d$1_AcceptedResult = AcceptedResult;
 type index_d$1_AnsweredRequest<Response = unknown> = AnsweredRequest<Response>;
 type index_d$1_AnswersOptions = AnswersOptions;
 type index_d$1_Ask = Ask;
@@ -3697,6 +3925,7 @@ type index_d$1_DefinedSystem = DefinedSystem;
 type index_d$1_DeploymentSteps = DeploymentSteps;
 type index_d$1_DiskModel = DiskModel;
 type index_d$1_DiskProfile = DiskProfile;
+type index_d$1_Duration = Duration;
 type index_d$1_EventOrder = EventOrder;
 type index_d$1_Fault = Fault;
 type index_d$1_FaultLimits = FaultLimits;
@@ -3721,8 +3950,9 @@ type index_d$1_HttpServiceOptions<State extends object = object> = HttpServiceOp
 type index_d$1_InputParts<Body = unknown> = InputParts<Body>;
 type index_d$1_InvariantDetails = InvariantDetails;
 type index_d$1_InvariantView<State, Response = unknown> = InvariantView<State, Response>;
-type index_d$1_InvariantWithMemory<State, Memory, Response = Parsed$1> = InvariantWithMemory<State, Memory, Response>;
+type index_d$1_InvariantWithMemory<State, Memory, Response = Parsed$2> = InvariantWithMemory<State, Memory, Response>;
 type index_d$1_JobOptions = JobOptions;
+type index_d$1_JudgedResult = JudgedResult;
 type index_d$1_LinearizabilityOptions<State = never> = LinearizabilityOptions<State>;
 type index_d$1_LinearizabilityResult<Input, Output, State = unknown> = LinearizabilityResult<Input, Output, State>;
 type index_d$1_LinearizabilityVerdict = LinearizabilityVerdict;
@@ -3782,7 +4012,7 @@ type index_d$1_ServiceAnswer = ServiceAnswer;
 type index_d$1_ServiceFault = ServiceFault;
 type index_d$1_ServiceRequest<State = unknown> = ServiceRequest<State>;
 type index_d$1_Setting = Setting;
-type index_d$1_SettingValues<S extends Settings = Settings> = SettingValues<S>;
+type index_d$1_SettingValues<S extends DeclaredSettings = Settings> = SettingValues<S>;
 type index_d$1_Settings = Settings;
 type index_d$1_SharedDiskOptions = SharedDiskOptions;
 type index_d$1_SimulateOptions = SimulateOptions;
@@ -3800,7 +4030,7 @@ type index_d$1_Subsystem = Subsystem;
 type index_d$1_System<T extends ProcessTypes> = System<T>;
 type index_d$1_SystemDefinition = SystemDefinition;
 type index_d$1_SystemInput = SystemInput;
-type index_d$1_SystemParts<S extends Settings = Settings> = SystemParts<S>;
+type index_d$1_SystemParts<S extends DeclaredSettings = Settings> = SystemParts<S>;
 type index_d$1_SystemWords = SystemWords;
 type index_d$1_TimedFault = TimedFault;
 type index_d$1_TimedRequest = TimedRequest;
@@ -3847,7 +4077,7 @@ declare const index_d$1_storageService: typeof storageService;
 declare const index_d$1_timeOfDay: typeof timeOfDay;
 declare namespace index_d$1 {
   export { index_d$1_HistoryError as HistoryError, index_d$1_LinearizabilityWatch as LinearizabilityWatch, index_d$1_MILLISECOND as MILLISECOND, index_d$1_MINUTE as MINUTE, Stream as RandomSource, index_d$1_SECOND as SECOND, index_d$1_SpecError as SpecError, always$1 as always, index_d$1_answersInTheEnd as answersInTheEnd, index_d$1_checkLinearizability as checkLinearizability, index_d$1_compareAndSetRegister as compareAndSetRegister, index_d$1_confirmedIsKept as confirmedIsKept, index_d$1_converges as converges, index_d$1_defineSystem as defineSystem, index_d$1_doneAtLeastOnce as doneAtLeastOnce, index_d$1_doneAtMostOnce as doneAtMostOnce, index_d$1_experiment as experiment, index_d$1_goProgram as goProgram, index_d$1_haproxy as haproxy, index_d$1_httpClient as httpClient, index_d$1_httpService as httpService, index_d$1_inTheEnd as inTheEnd, index_d$1_keyValueStore as keyValueStore, index_d$1_linearizable as linearizable, index_d$1_linearizableStore as linearizableStore, index_d$1_mariadb as mariadb, index_d$1_migration as migration, index_d$1_mongodb as mongodb, index_d$1_noLeaks as noLeaks, index_d$1_noServerErrors as noServerErrors, index_d$1_oneOwner as oneOwner, index_d$1_paymentService as paymentService, index_d$1_pgbouncer as pgbouncer, index_d$1_postgres as postgres, index_d$1_program as program, index_d$1_redis as redis, index_d$1_redisSentinel as redisSentinel, index_d$1_register as register, index_d$1_run as run, index_d$1_runSystem as runSystem, index_d$1_sharedDisk as sharedDisk, index_d$1_simulate as simulate, index_d$1_smtpService as smtpService, sometimes$1 as sometimes, index_d$1_storageService as storageService, index_d$1_timeOfDay as timeOfDay };
-  export type { index_d$1_AnsweredRequest as AnsweredRequest, index_d$1_AnswersOptions as AnswersOptions, index_d$1_Ask as Ask, index_d$1_AwaitedState as AwaitedState, index_d$1_ClockFormat as ClockFormat, index_d$1_ClockProfile as ClockProfile, index_d$1_ConfirmedIsKeptOptions as ConfirmedIsKeptOptions, index_d$1_Consensus as Consensus, index_d$1_ConsensusOperations as ConsensusOperations, index_d$1_ConvergesOptions as ConvergesOptions, index_d$1_DefinedSystem as DefinedSystem, index_d$1_DeploymentSteps as DeploymentSteps, Disk$1 as Disk, index_d$1_DiskModel as DiskModel, index_d$1_DiskProfile as DiskProfile, index_d$1_EventOrder as EventOrder, index_d$1_Fault as Fault, index_d$1_FaultLimits as FaultLimits, index_d$1_FaultName as FaultName, index_d$1_FaultPlan as FaultPlan, index_d$1_FaultSelection as FaultSelection, index_d$1_FetchOptions as FetchOptions, index_d$1_Finding as Finding, index_d$1_Flow as Flow, index_d$1_FlowRequestOptions as FlowRequestOptions, index_d$1_FlowResponse as FlowResponse, index_d$1_GoProgramOptions as GoProgramOptions, index_d$1_HaproxyOptions as HaproxyOptions, index_d$1_Headline as Headline, index_d$1_History as History, index_d$1_HistoryEvent as HistoryEvent, index_d$1_HttpAnswer as HttpAnswer, index_d$1_HttpClientOptions as HttpClientOptions, HttpResponse$1 as HttpResponse, index_d$1_HttpServiceOptions as HttpServiceOptions, Input$1 as Input, index_d$1_InputParts as InputParts, index_d$1_InvariantDetails as InvariantDetails, index_d$1_InvariantView as InvariantView, index_d$1_InvariantWithMemory as InvariantWithMemory, index_d$1_JobOptions as JobOptions, index_d$1_LinearizabilityOptions as LinearizabilityOptions, index_d$1_LinearizabilityResult as LinearizabilityResult, index_d$1_LinearizabilityVerdict as LinearizabilityVerdict, index_d$1_LinearizableStoreOptions as LinearizableStoreOptions, index_d$1_LinkRef as LinkRef, index_d$1_MailMessage as MailMessage, index_d$1_MariadbOptions as MariadbOptions, Micros$1 as Micros, index_d$1_MicrosRange as MicrosRange, index_d$1_MigrateCommand as MigrateCommand, index_d$1_MigrationOptions as MigrationOptions, index_d$1_Mishap as Mishap, index_d$1_MongodbOptions as MongodbOptions, index_d$1_MongodbQuery as MongodbQuery, index_d$1_Monitor as Monitor, index_d$1_NetworkProfile as NetworkProfile, index_d$1_NodeDefinition as NodeDefinition, index_d$1_NodeIndex as NodeIndex, index_d$1_NodeRef as NodeRef, index_d$1_NodeSpec as NodeSpec, index_d$1_Objectives as Objectives, index_d$1_OneOwnerOptions as OneOwnerOptions, index_d$1_OpenApiState as OpenApiState, index_d$1_Operation as Operation, index_d$1_OrderedStep as OrderedStep, NamedOutbox as Outbox, index_d$1_PaymentServiceOptions as PaymentServiceOptions, index_d$1_PaymentState as PaymentState, index_d$1_PgbouncerOptions as PgbouncerOptions, index_d$1_PostgresOptions as PostgresOptions, index_d$1_PostgresReplicaOptions as PostgresReplicaOptions, NamedProcess as Process, index_d$1_ProcessTypes as ProcessTypes, ProgramProcess as ProgramNode, index_d$1_ProgramOptions as ProgramOptions, index_d$1_ProgramRequest as ProgramRequest, index_d$1_PropertyFamily as PropertyFamily, index_d$1_PropertyInfo as PropertyInfo, index_d$1_PropertyKind as PropertyKind, index_d$1_PropertyResult as PropertyResult, index_d$1_PropertyTier as PropertyTier, index_d$1_RedisOptions as RedisOptions, index_d$1_RedisSentinelOptions as RedisSentinelOptions, index_d$1_ReportFormatters as ReportFormatters, index_d$1_Reporter as Reporter, index_d$1_RequestWithResponse as RequestWithResponse, index_d$1_RunFinder as RunFinder, index_d$1_RunResult as RunResult, index_d$1_RunSpan as RunSpan, index_d$1_RunSpec as RunSpec, index_d$1_ScriptWorld as ScriptWorld, index_d$1_SearchBounds as SearchBounds, index_d$1_SearchDefaults as SearchDefaults, index_d$1_SequentialModel as SequentialModel, index_d$1_ServiceAnswer as ServiceAnswer, index_d$1_ServiceFault as ServiceFault, index_d$1_ServiceRequest as ServiceRequest, index_d$1_Setting as Setting, index_d$1_SettingValues as SettingValues, index_d$1_Settings as Settings, index_d$1_SharedDiskOptions as SharedDiskOptions, index_d$1_SimulateOptions as SimulateOptions, index_d$1_SmtpServiceOptions as SmtpServiceOptions, index_d$1_SmtpState as SmtpState, index_d$1_StateFields as StateFields, index_d$1_StateView as StateView, index_d$1_StatedNetwork as StatedNetwork, index_d$1_StatedObjectives as StatedObjectives, index_d$1_StorageServiceOptions as StorageServiceOptions, index_d$1_StorageState as StorageState, index_d$1_Subsystem as Subsystem, index_d$1_System as System, index_d$1_SystemDefinition as SystemDefinition, index_d$1_SystemInput as SystemInput, index_d$1_SystemParts as SystemParts, index_d$1_SystemWords as SystemWords, index_d$1_TimedFault as TimedFault, index_d$1_TimedRequest as TimedRequest, index_d$1_Violation as Violation, index_d$1_ViolationDetail as ViolationDetail, index_d$1_WorldProfile as WorldProfile, index_d$1_WorldView as WorldView };
+  export type { index_d$1_AcceptedFailure as AcceptedFailure, index_d$1_AcceptedResult as AcceptedResult, index_d$1_AnsweredRequest as AnsweredRequest, index_d$1_AnswersOptions as AnswersOptions, index_d$1_Ask as Ask, index_d$1_AwaitedState as AwaitedState, index_d$1_ClockFormat as ClockFormat, index_d$1_ClockProfile as ClockProfile, index_d$1_ConfirmedIsKeptOptions as ConfirmedIsKeptOptions, index_d$1_Consensus as Consensus, index_d$1_ConsensusOperations as ConsensusOperations, index_d$1_ConvergesOptions as ConvergesOptions, index_d$1_DefinedSystem as DefinedSystem, index_d$1_DeploymentSteps as DeploymentSteps, Disk$1 as Disk, index_d$1_DiskModel as DiskModel, index_d$1_DiskProfile as DiskProfile, index_d$1_Duration as Duration, index_d$1_EventOrder as EventOrder, index_d$1_Fault as Fault, index_d$1_FaultLimits as FaultLimits, index_d$1_FaultName as FaultName, index_d$1_FaultPlan as FaultPlan, index_d$1_FaultSelection as FaultSelection, index_d$1_FetchOptions as FetchOptions, index_d$1_Finding as Finding, index_d$1_Flow as Flow, index_d$1_FlowRequestOptions as FlowRequestOptions, index_d$1_FlowResponse as FlowResponse, index_d$1_GoProgramOptions as GoProgramOptions, index_d$1_HaproxyOptions as HaproxyOptions, index_d$1_Headline as Headline, index_d$1_History as History, index_d$1_HistoryEvent as HistoryEvent, index_d$1_HttpAnswer as HttpAnswer, index_d$1_HttpClientOptions as HttpClientOptions, HttpResponse$1 as HttpResponse, index_d$1_HttpServiceOptions as HttpServiceOptions, Input$1 as Input, index_d$1_InputParts as InputParts, index_d$1_InvariantDetails as InvariantDetails, index_d$1_InvariantView as InvariantView, index_d$1_InvariantWithMemory as InvariantWithMemory, index_d$1_JobOptions as JobOptions, index_d$1_JudgedResult as JudgedResult, index_d$1_LinearizabilityOptions as LinearizabilityOptions, index_d$1_LinearizabilityResult as LinearizabilityResult, index_d$1_LinearizabilityVerdict as LinearizabilityVerdict, index_d$1_LinearizableStoreOptions as LinearizableStoreOptions, index_d$1_LinkRef as LinkRef, index_d$1_MailMessage as MailMessage, index_d$1_MariadbOptions as MariadbOptions, Micros$1 as Micros, index_d$1_MicrosRange as MicrosRange, index_d$1_MigrateCommand as MigrateCommand, index_d$1_MigrationOptions as MigrationOptions, index_d$1_Mishap as Mishap, index_d$1_MongodbOptions as MongodbOptions, index_d$1_MongodbQuery as MongodbQuery, index_d$1_Monitor as Monitor, index_d$1_NetworkProfile as NetworkProfile, index_d$1_NodeDefinition as NodeDefinition, index_d$1_NodeIndex as NodeIndex, index_d$1_NodeRef as NodeRef, index_d$1_NodeSpec as NodeSpec, index_d$1_Objectives as Objectives, index_d$1_OneOwnerOptions as OneOwnerOptions, index_d$1_OpenApiState as OpenApiState, index_d$1_Operation as Operation, index_d$1_OrderedStep as OrderedStep, NamedOutbox as Outbox, index_d$1_PaymentServiceOptions as PaymentServiceOptions, index_d$1_PaymentState as PaymentState, index_d$1_PgbouncerOptions as PgbouncerOptions, index_d$1_PostgresOptions as PostgresOptions, index_d$1_PostgresReplicaOptions as PostgresReplicaOptions, NamedProcess as Process, index_d$1_ProcessTypes as ProcessTypes, ProgramProcess as ProgramNode, index_d$1_ProgramOptions as ProgramOptions, index_d$1_ProgramRequest as ProgramRequest, index_d$1_PropertyFamily as PropertyFamily, index_d$1_PropertyInfo as PropertyInfo, index_d$1_PropertyKind as PropertyKind, index_d$1_PropertyResult as PropertyResult, index_d$1_PropertyTier as PropertyTier, index_d$1_RedisOptions as RedisOptions, index_d$1_RedisSentinelOptions as RedisSentinelOptions, index_d$1_ReportFormatters as ReportFormatters, index_d$1_Reporter as Reporter, index_d$1_RequestWithResponse as RequestWithResponse, index_d$1_RunFinder as RunFinder, index_d$1_RunResult as RunResult, index_d$1_RunSpan as RunSpan, index_d$1_RunSpec as RunSpec, index_d$1_ScriptWorld as ScriptWorld, index_d$1_SearchBounds as SearchBounds, index_d$1_SearchDefaults as SearchDefaults, index_d$1_SequentialModel as SequentialModel, index_d$1_ServiceAnswer as ServiceAnswer, index_d$1_ServiceFault as ServiceFault, index_d$1_ServiceRequest as ServiceRequest, index_d$1_Setting as Setting, index_d$1_SettingValues as SettingValues, index_d$1_Settings as Settings, index_d$1_SharedDiskOptions as SharedDiskOptions, index_d$1_SimulateOptions as SimulateOptions, index_d$1_SmtpServiceOptions as SmtpServiceOptions, index_d$1_SmtpState as SmtpState, index_d$1_StateFields as StateFields, index_d$1_StateView as StateView, index_d$1_StatedNetwork as StatedNetwork, index_d$1_StatedObjectives as StatedObjectives, index_d$1_StorageServiceOptions as StorageServiceOptions, index_d$1_StorageState as StorageState, index_d$1_Subsystem as Subsystem, index_d$1_System as System, index_d$1_SystemDefinition as SystemDefinition, index_d$1_SystemInput as SystemInput, index_d$1_SystemParts as SystemParts, index_d$1_SystemWords as SystemWords, index_d$1_TimedFault as TimedFault, index_d$1_TimedRequest as TimedRequest, index_d$1_Violation as Violation, index_d$1_ViolationDetail as ViolationDetail, index_d$1_WorldProfile as WorldProfile, index_d$1_WorldView as WorldView };
 }
 
 declare const always: (sentence: string, condition: unknown, details?: unknown) => void;
@@ -4485,147 +4715,6 @@ interface DiscoveryState {
     readonly repairing: boolean;
 }
 
-interface ForwardingSettings {
-    readonly timeout: Micros;
-    readonly retryInterval: Micros;
-}
-interface PendingForward<Payload> {
-    readonly request: number;
-    readonly tag: number;
-    readonly forwardId: number;
-    readonly payload: Payload;
-    readonly deadline: Micros;
-    readonly retryAt: Micros;
-    readonly contactAttempts: number;
-    readonly hintedLeader: NodeId;
-    readonly hintedTerm: number;
-    readonly hintedCluster: number;
-    readonly cluster: number;
-    readonly sentTerm: number;
-    readonly firstLeader: NodeId;
-    readonly firstTerm: number;
-    readonly succeededAt: number;
-    readonly unchanged: boolean;
-}
-interface ForwardingState<Payload> {
-    readonly count: number;
-    readonly pending: readonly PendingForward<Payload>[];
-}
-interface Redirect {
-    readonly ask: number;
-    readonly leader: NodeId;
-    readonly term: number;
-    readonly cluster: number;
-}
-interface Requester {
-    readonly from: NodeId;
-    readonly forwardId: number;
-}
-interface CachedResponse<Response> extends Requester {
-    readonly response: Response;
-}
-interface ResponseCache<Response> {
-    readonly term: number;
-    readonly entries: readonly CachedResponse<Response>[];
-}
-
-type OperatorVerb = {
-    readonly verb: 'remove';
-    readonly node: NodeId;
-} | {
-    readonly verb: 'transfer-leadership';
-    readonly to: NodeId | null;
-} | {
-    readonly verb: 'set-suffrage';
-    readonly node: NodeId;
-    readonly suffrage: 'voter' | 'learner';
-};
-type OperatorRefusalCode = 'NO_LEADER' | 'TIMEOUT' | 'BUSY' | 'CHANGE_IN_PROGRESS' | 'NOT_CAUGHT_UP' | 'NOT_A_MEMBER' | 'INVALID_CHANGE' | 'TRANSFER_FAILED';
-interface OperatorRefusal {
-    readonly code: OperatorRefusalCode;
-    readonly found: string;
-    readonly remedy: string;
-}
-type OperatorOutcome = {
-    readonly kind: 'done';
-    readonly index: number;
-    readonly unchanged: boolean;
-} | {
-    readonly kind: 'refused';
-    readonly refusal: OperatorRefusal;
-};
-interface OperateRequest {
-    readonly kind: 'operate';
-    readonly tag: number;
-    readonly wish: OperatorVerb;
-}
-interface OperateResponse {
-    readonly kind: 'operated';
-    readonly tag: number;
-    readonly outcome: OperatorOutcome;
-}
-type OperateMessage = {
-    readonly kind: 'operate-ask';
-    readonly ask: number;
-    readonly term: number;
-    readonly cluster?: number;
-    readonly firstLeader: NodeId;
-    readonly wish: OperatorVerb;
-} | ({
-    readonly kind: 'operate-redirect';
-} & Redirect) | {
-    readonly kind: 'operate-done';
-    readonly ask: number;
-    readonly index: number;
-    readonly unchanged: boolean;
-} | {
-    readonly kind: 'operate-refused';
-    readonly ask: number;
-    readonly term: number;
-    readonly refusal: OperatorRefusal;
-};
-interface OperateSettings extends ForwardingSettings {
-    readonly leaderTimeout: Micros;
-}
-interface OperateNote {
-    readonly kind: 'operator-wish';
-    readonly wish: OperatorVerb;
-    readonly outcome: OperatorOutcome;
-}
-
-interface ActiveOperation {
-    readonly token: number;
-    readonly requester: Requester;
-    readonly operation: OperatorVerb;
-    readonly deadline: Micros;
-    readonly retryAt: Micros;
-    readonly waiting: boolean;
-    readonly hasChangedConfiguration: boolean;
-    readonly lacksVoters: boolean;
-}
-interface LeaderOperations {
-    readonly term: number;
-    readonly count: number;
-    readonly operations: readonly ActiveOperation[];
-    readonly responses: ResponseCache<OperatorOutcome>;
-}
-
-interface OperatingState {
-    readonly forwarding: ForwardingState<OperatorVerb>;
-    readonly serving: LeaderOperations;
-    readonly wakeAt: Micros;
-}
-
-interface PreferredSettings {
-    readonly preferredLeaderDelay: Micros;
-}
-interface PreferredState {
-    readonly candidate: NodeId;
-    readonly since: Micros;
-    readonly backoff: number;
-    readonly attemptedAt: Micros;
-}
-
 interface EvictionSettings {
     readonly after: Micros | null;
     readonly minimumVoters: number;
@@ -4818,6 +4907,50 @@ interface GossipNote {
     readonly kind: 'gossip';
     readonly node: NodeId;
     readonly standing: SwimState | 'forgotten';
+}
+
+interface ForwardingSettings {
+    readonly timeout: Micros;
+    readonly retryInterval: Micros;
+}
+interface PendingForward<Payload> {
+    readonly request: number;
+    readonly tag: number;
+    readonly forwardId: number;
+    readonly payload: Payload;
+    readonly deadline: Micros;
+    readonly retryAt: Micros;
+    readonly contactAttempts: number;
+    readonly hintedLeader: NodeId;
+    readonly hintedTerm: number;
+    readonly hintedCluster: number;
+    readonly cluster: number;
+    readonly sentTerm: number;
+    readonly firstLeader: NodeId;
+    readonly firstTerm: number;
+    readonly succeededAt: number;
+    readonly unchanged: boolean;
+}
+interface ForwardingState<Payload> {
+    readonly count: number;
+    readonly pending: readonly PendingForward<Payload>[];
+}
+interface Redirect {
+    readonly ask: number;
+    readonly leader: NodeId;
+    readonly term: number;
+    readonly cluster: number;
+}
+interface Requester {
+    readonly from: NodeId;
+    readonly forwardId: number;
+}
+interface CachedResponse<Response> extends Requester {
+    readonly response: Response;
+}
+interface ResponseCache<Response> {
+    readonly term: number;
+    readonly entries: readonly CachedResponse<Response>[];
 }
 
 type ClusterId = number;
@@ -5044,6 +5177,103 @@ interface JoiningState {
     readonly wakeAt: Micros;
 }
 
+type OperatorVerb = {
+    readonly verb: 'remove';
+    readonly node: NodeId;
+} | {
+    readonly verb: 'transfer-leadership';
+    readonly to: NodeId | null;
+} | {
+    readonly verb: 'set-suffrage';
+    readonly node: NodeId;
+    readonly suffrage: 'voter' | 'learner';
+};
+type OperatorRefusalCode = 'NO_LEADER' | 'TIMEOUT' | 'BUSY' | 'CHANGE_IN_PROGRESS' | 'NOT_CAUGHT_UP' | 'NOT_A_MEMBER' | 'INVALID_CHANGE' | 'TRANSFER_FAILED';
+interface OperatorRefusal {
+    readonly code: OperatorRefusalCode;
+    readonly found: string;
+    readonly remedy: string;
+}
+type OperatorOutcome = {
+    readonly kind: 'done';
+    readonly index: number;
+    readonly unchanged: boolean;
+} | {
+    readonly kind: 'refused';
+    readonly refusal: OperatorRefusal;
+};
+interface OperateRequest {
+    readonly kind: 'operate';
+    readonly tag: number;
+    readonly wish: OperatorVerb;
+}
+interface OperateResponse {
+    readonly kind: 'operated';
+    readonly tag: number;
+    readonly outcome: OperatorOutcome;
+}
+type OperateMessage = {
+    readonly kind: 'operate-ask';
+    readonly ask: number;
+    readonly term: number;
+    readonly cluster?: number;
+    readonly firstLeader: NodeId;
+    readonly wish: OperatorVerb;
+} | ({
+    readonly kind: 'operate-redirect';
+} & Redirect) | {
+    readonly kind: 'operate-done';
+    readonly ask: number;
+    readonly index: number;
+    readonly unchanged: boolean;
+} | {
+    readonly kind: 'operate-refused';
+    readonly ask: number;
+    readonly term: number;
+    readonly refusal: OperatorRefusal;
+};
+interface OperateSettings extends ForwardingSettings {
+    readonly leaderTimeout: Micros;
+}
+interface OperateNote {
+    readonly kind: 'operator-wish';
+    readonly wish: OperatorVerb;
+    readonly outcome: OperatorOutcome;
+}
+
+interface ActiveOperation {
+    readonly token: number;
+    readonly requester: Requester;
+    readonly operation: OperatorVerb;
+    readonly deadline: Micros;
+    readonly retryAt: Micros;
+    readonly waiting: boolean;
+    readonly hasChangedConfiguration: boolean;
+    readonly lacksVoters: boolean;
+}
+interface LeaderOperations {
+    readonly term: number;
+    readonly count: number;
+    readonly operations: readonly ActiveOperation[];
+    readonly responses: ResponseCache<OperatorOutcome>;
+}
+
+interface OperatingState {
+    readonly forwarding: ForwardingState<OperatorVerb>;
+    readonly serving: LeaderOperations;
+    readonly wakeAt: Micros;
+}
+
+interface PreferredSettings {
+    readonly preferredLeaderDelay: Micros;
+}
+interface PreferredState {
+    readonly candidate: NodeId;
+    readonly since: Micros;
+    readonly backoff: number;
+    readonly attemptedAt: Micros;
+}
+
 interface MembershipState {
     readonly discovery: DiscoveryState;
     readonly bootstrap: BootstrapState;
@@ -5091,6 +5321,12 @@ interface LeaderlessSettings {
     readonly warnAfter: Micros;
     readonly criticalAfter: Micros;
     readonly settledAfter: Micros;
+}
+
+interface LinkHistory {
+    readonly slowFor: Micros;
+    readonly countedAt: Micros;
+    readonly wasPrompt: boolean;
 }
 
 interface StatusHeartbeat {
@@ -5151,6 +5387,7 @@ interface PeerStatus {
     readonly provenAt: Micros;
     readonly awaitedAt: Micros;
     readonly delay: number;
+    readonly history?: LinkHistory | undefined;
     readonly heardSentAt: Micros;
     readonly lastSentAt: Micros;
     readonly lastAt: Micros;
@@ -5352,6 +5589,11 @@ type ControllerNote = RaftNote | MembershipNote | {
     readonly event: ClusterEvent;
 };
 
+interface AwaitedCommit {
+    readonly node: NodeId;
+    readonly index: LogIndex;
+}
+
 interface ControllerState {
     readonly fixed: ControllerFixed;
     readonly raft: RaftState<Replicated>;
@@ -5363,6 +5605,7 @@ interface ControllerState {
     readonly settled: LogIndex;
     readonly view: ClusterView | null;
     readonly forwarded?: ForwardedRequests | undefined;
+    readonly awaited?: readonly AwaitedCommit[] | undefined;
 }
 interface ControllerFixed {
     readonly settings: ControllerSettings;
@@ -5659,7 +5902,7 @@ interface PlannedRun {
     readonly seed: number | string;
     readonly nodes: number;
     readonly spares?: number;
-    readonly duration: Micros$1;
+    readonly duration: Micros$1 | Duration;
     readonly plan: FaultPlan;
 }
 interface ControllerCluster extends DefinedSystem {
@@ -5678,25 +5921,25 @@ interface ControllerClusterOptions {
 }
 declare function controllerCluster(options: ControllerClusterOptions): ControllerCluster;
 
-type controllers_d_ClusterProperty = ClusterProperty;
-type controllers_d_ClusterTypes = ClusterTypes;
-type controllers_d_ControllerCluster = ControllerCluster;
-type controllers_d_ControllerClusterOptions = ControllerClusterOptions;
-type controllers_d_ControllerNote = ControllerNote;
-type controllers_d_ControllerState = ControllerState;
-type controllers_d_ListedController = ListedController;
-type controllers_d_ListedMember = ListedMember;
-type controllers_d_OperatorAction = OperatorAction;
-type controllers_d_PlannedRun = PlannedRun;
-type controllers_d_RunningController = RunningController;
-declare const controllers_d_asController: typeof asController;
-declare const controllers_d_controllerCluster: typeof controllerCluster;
-declare const controllers_d_controllersOf: typeof controllersOf;
-declare const controllers_d_listControllers: typeof listControllers;
-declare const controllers_d_listMembers: typeof listMembers;
-declare namespace controllers_d {
-  export { controllers_d_asController as asController, controllers_d_controllerCluster as controllerCluster, controllers_d_controllersOf as controllersOf, controllers_d_listControllers as listControllers, controllers_d_listMembers as listMembers };
-  export type { controllers_d_ClusterProperty as ClusterProperty, controllers_d_ClusterTypes as ClusterTypes, controllers_d_ControllerCluster as ControllerCluster, controllers_d_ControllerClusterOptions as ControllerClusterOptions, controllers_d_ControllerNote as ControllerNote, controllers_d_ControllerState as ControllerState, controllers_d_ListedController as ListedController, controllers_d_ListedMember as ListedMember, controllers_d_OperatorAction as OperatorAction, controllers_d_PlannedRun as PlannedRun, controllers_d_RunningController as RunningController };
+type controllers_ClusterProperty = ClusterProperty;
+type controllers_ClusterTypes = ClusterTypes;
+type controllers_ControllerCluster = ControllerCluster;
+type controllers_ControllerClusterOptions = ControllerClusterOptions;
+type controllers_ControllerNote = ControllerNote;
+type controllers_ControllerState = ControllerState;
+type controllers_ListedController = ListedController;
+type controllers_ListedMember = ListedMember;
+type controllers_OperatorAction = OperatorAction;
+type controllers_PlannedRun = PlannedRun;
+type controllers_RunningController = RunningController;
+declare const controllers_asController: typeof asController;
+declare const controllers_controllerCluster: typeof controllerCluster;
+declare const controllers_controllersOf: typeof controllersOf;
+declare const controllers_listControllers: typeof listControllers;
+declare const controllers_listMembers: typeof listMembers;
+declare namespace controllers {
+  export { controllers_asController as asController, controllers_controllerCluster as controllerCluster, controllers_controllersOf as controllersOf, controllers_listControllers as listControllers, controllers_listMembers as listMembers };
+  export type { controllers_ClusterProperty as ClusterProperty, controllers_ClusterTypes as ClusterTypes, controllers_ControllerCluster as ControllerCluster, controllers_ControllerClusterOptions as ControllerClusterOptions, controllers_ControllerNote as ControllerNote, controllers_ControllerState as ControllerState, controllers_ListedController as ListedController, controllers_ListedMember as ListedMember, controllers_OperatorAction as OperatorAction, controllers_PlannedRun as PlannedRun, controllers_RunningController as RunningController };
 }
 
 declare const MAX_COMMAND_BYTES = 1048576;
@@ -5748,19 +5991,25 @@ interface MemberSettings<M extends MachineTypes> {
         readonly ca: string;
     };
     readonly members: Readonly<Record<string, string>>;
+    readonly join?: boolean;
     readonly learners?: readonly string[];
     readonly listen?: string;
-    readonly timeout?: number;
+    readonly timeout?: Duration | number;
     readonly onLeader?: (leader: string | null) => void;
     readonly log?: (line: string) => void;
-    readonly raft?: Partial<RaftOptions>;
+    readonly raft?: RaftOverrides;
 }
+type RaftOverrides = {
+    readonly [K in keyof RaftOptions]?: K extends `${string}${'Interval' | 'Timeout' | 'Delay'}` ? RaftOptions[K] | Duration : RaftOptions[K];
+};
 interface StreamingMemberSettings<M extends StreamingMachineTypes> extends Omit<MemberSettings<M>, 'machine'> {
     readonly machine: StreamingMachine<M>;
 }
 interface MemberMetrics extends NodeStatus {
     readonly saves: number;
     readonly saveSeconds: number;
+    readonly refusedConnections: number;
+    readonly release: string;
 }
 interface RaftMember<M extends MachineTypes> {
     readonly name: string;
@@ -5875,6 +6124,7 @@ interface Gate<D, T extends ProcessTypes> {
     readonly examples?: readonly D[];
     readonly exercise?: readonly string[];
     readonly requireComplete?: boolean;
+    readonly accept?: readonly AcceptedFailure[];
     readonly vocabulary?: Vocabulary;
 }
 interface GateSummary {
@@ -5918,8 +6168,16 @@ interface Explored {
     readonly isComplete: boolean;
     readonly states: number;
     readonly depth: number;
+    readonly unchecked: readonly string[];
 }
 declare function explore(system: DefinedSystem, options?: ExploreOptions): Promise<Explored>;
+
+interface DocumentedInput {
+    readonly seed: number;
+    readonly plan: FaultPlan;
+    readonly features?: readonly string[];
+    readonly trials?: boolean;
+}
 
 interface DocumentedPropertiesOptions {
     readonly config?: string;
@@ -5929,10 +6187,7 @@ interface DocumentedPropertiesOptions {
     readonly conformance?: boolean;
     readonly acceptance?: boolean;
 }
-declare function documentedProperties(options?: DocumentedPropertiesOptions): Gate<{
-    readonly seed: number;
-    readonly plan: FaultPlan;
-}, ProcessTypes>;
+declare function documentedProperties(options?: DocumentedPropertiesOptions): Gate<DocumentedInput, ProcessTypes>;
 
 declare class Counterexample extends Error {
     constructor(lines: readonly string[], from: (...values: never[]) => unknown);
@@ -5940,13 +6195,12 @@ declare class Counterexample extends Error {
 }
 
 type FaultKind = FaultName;
-
 interface FaultPlanOptions {
     readonly nodes: readonly string[];
-    readonly span: Micros$1;
-    readonly timeout?: Micros$1;
+    readonly span: Micros$1 | Duration;
+    readonly timeout?: Micros$1 | Duration;
     readonly favourites?: readonly NodeRef[];
-    readonly near?: readonly Micros$1[];
+    readonly near?: readonly (Micros$1 | Duration)[];
     readonly messageKinds?: readonly string[];
     readonly kinds?: readonly FaultKind[];
     readonly driftPpm?: number;
@@ -5958,17 +6212,17 @@ declare function faultPlans(options: FaultPlanOptions, requests?: fc.Arbitrary<r
 interface ScheduleOptions {
     readonly nodes: readonly NodeRef[];
     readonly bodies: fc.Arbitrary<unknown>;
-    readonly span: Micros$1;
+    readonly span: Micros$1 | Duration;
     readonly atMost?: number;
 }
 declare function schedules(options: ScheduleOptions): fc.Arbitrary<readonly TimedRequest[]>;
 
 interface WorldOptions {
-    readonly latency?: Micros$1;
+    readonly latency?: Micros$1 | Duration;
     readonly loss?: number;
     readonly duplicate?: number;
     readonly reorder?: boolean;
-    readonly diskLatency?: Micros$1;
+    readonly diskLatency?: Micros$1 | Duration;
     readonly driftPpm?: number;
 }
 declare function networkProfiles(options?: WorldOptions): fc.Arbitrary<NetworkProfile>;
@@ -5979,6 +6233,7 @@ declare function seeds(): fc.Arbitrary<number>;
 
 type index_d_Counterexample = Counterexample;
 declare const index_d_Counterexample: typeof Counterexample;
+type index_d_DocumentedInput = DocumentedInput;
 type index_d_DocumentedPropertiesOptions = DocumentedPropertiesOptions;
 type index_d_DrawnGate = DrawnGate;
 type index_d_DrawnParts = DrawnParts;
@@ -6004,7 +6259,7 @@ declare const index_d_seeds: typeof seeds;
 declare const index_d_worldProfiles: typeof worldProfiles;
 declare namespace index_d {
   export { index_d_Counterexample as Counterexample, index_d_FAULT_KINDS as FAULT_KINDS, index_d_clockProfiles as clockProfiles, index_d_diskProfiles as diskProfiles, index_d_documentedProperties as documentedProperties, index_d_explore as explore, index_d_faultPlans as faultPlans, gate$1 as gate, index_d_networkProfiles as networkProfiles, index_d_schedules as schedules, index_d_seeds as seeds, index_d_worldProfiles as worldProfiles };
-  export type { index_d_DocumentedPropertiesOptions as DocumentedPropertiesOptions, index_d_DrawnGate as DrawnGate, index_d_DrawnParts as DrawnParts, index_d_ExploreOptions as ExploreOptions, index_d_Explored as Explored, index_d_FaultKind as FaultKind, index_d_FaultPlanOptions as FaultPlanOptions, index_d_Gate as Gate, index_d_GateSummary as GateSummary, index_d_ScheduleOptions as ScheduleOptions, index_d_SystemGate as SystemGate, index_d_Vocabulary as Vocabulary, index_d_WorldOptions as WorldOptions };
+  export type { index_d_DocumentedInput as DocumentedInput, index_d_DocumentedPropertiesOptions as DocumentedPropertiesOptions, index_d_DrawnGate as DrawnGate, index_d_DrawnParts as DrawnParts, index_d_ExploreOptions as ExploreOptions, index_d_Explored as Explored, index_d_FaultKind as FaultKind, index_d_FaultPlanOptions as FaultPlanOptions, index_d_Gate as Gate, index_d_GateSummary as GateSummary, index_d_ScheduleOptions as ScheduleOptions, index_d_SystemGate as SystemGate, index_d_Vocabulary as Vocabulary, index_d_WorldOptions as WorldOptions };
 }
 
 declare function gate(name: string, system: DefinedSystem | string, options?: SystemGate): void;
@@ -6016,6 +6271,7 @@ declare namespace nodeTest_d {
   export type { nodeTest_d_SystemGate as SystemGate };
 }
 
-export { assert_d as assert, controllers_d as controllers, index_d$1 as lockstep, nodeTest_d as nodeTest, raft_d as raft, index_d$2 as sim, index_d as vitest };
+export { assert_d as assert, controllers, index_d$1 as lockstep, nodeTest_d as nodeTest, raft_d as raft, index_d$2 as sim, index_d as vitest };
 interface Stream extends today.Stream {}
 interface Shrinker<C, F> extends today.Shrinker<C, F> {}
+interface DeclaredCluster extends consensus.DeclaredCluster {}

@@ -26,6 +26,11 @@ type Fits<Value extends Wanted, Wanted> = [Value, Wanted];
 
 /** What users write: whatever they could write is still taken. */
 export type Written = [
+  Fits<released.lockstep.AcceptedFailure, lockstep.AcceptedFailure>,
+  Fits<released.lockstep.Duration, lockstep.Duration>,
+  Fits<released.sim.AcceptedFailure, sim.AcceptedFailure>,
+  Fits<released.sim.Duration, sim.Duration>,
+  Fits<released.vitest.DocumentedInput, vitest.DocumentedInput>,
   Fits<released.lockstep.ConsensusOperations, lockstep.ConsensusOperations>,
   Fits<released.sim.ConsensusOperations, sim.ConsensusOperations>,
   Fits<released.sim.DiskModel, sim.DiskModel>,
@@ -296,6 +301,9 @@ export type Written = [
 
 /** What users are given: all that it had is still there. */
 export type Given = [
+  Fits<lockstep.AcceptedResult, released.lockstep.AcceptedResult>,
+  Fits<lockstep.JudgedResult, released.lockstep.JudgedResult>,
+  Fits<sim.AcceptedResult, released.sim.AcceptedResult>,
   Fits<sim.ObligationResult, released.sim.ObligationResult>,
   Fits<sim.Obligations, released.sim.Obligations>,
   Fits<sim.ExcusedChecks, released.sim.ExcusedChecks>,
