@@ -1,10 +1,12 @@
 import {
   cpSync,
   existsSync,
+  mkdirSync,
   readFileSync,
   readdirSync,
   renameSync,
   rmSync,
+  symlinkSync,
   truncateSync,
   writeFileSync,
 } from 'node:fs';
@@ -84,6 +86,19 @@ describe.runIf(ON_LINUX)('a running member', () => {
       await expect(member.stopped).rejects.toThrow('has been deleted or replaced while it was in use');
     },
   );
+
+  it('keeps serving, and loses nothing, when a symbolic link on the way to its folder is removed', async () => {
+    const local = await LocalMembers.named('a');
+    mkdirSync(local.path('a'));
+    symlinkSync(local.path('a'), local.path('link'));
+    const raft = { ...local.settings('a').raft, snapshotThreshold: 3, trailingLogs: 1 };
+    const member = await local.startStreaming('a', listMachine(), { folder: local.path('link'), raft });
+    await member.propose('first');
+    rmSync(local.path('link'));
+    for (const text of numbersBelow(20)) await member.propose(text);
+    await member.stop();
+    expect(await (await local.startStreaming('a', listMachine())).read(null)).toHaveLength(21);
+  });
 
   it('refuses to start from an older copy that was put in place while it ran, until its own files are back', async () => {
     const { local, folder, member, start } = await streamingMember();

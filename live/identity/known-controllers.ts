@@ -1,4 +1,4 @@
-import { readFile, rename, writeFile } from 'node:fs/promises';
+import { readFile, realpath, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { NodeIndex } from '../../sim/index.ts';
 import { PRIVATE_FILE } from '../storage/durable-folder.ts';
@@ -25,7 +25,7 @@ export class KnownControllers {
   }
 
   static async in(folder: string, own: string): Promise<KnownControllers> {
-    const path = join(folder, FILE);
+    const path = join(await realpath(folder).catch(() => folder), FILE);
     const known = await readFile(path, 'utf8')
       .then(idsIn)
       .catch(() => []);

@@ -277,7 +277,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { image } = folder.state;
     try {
       this.splits.checkStart(image?.raft.incarnation);
-      await this.host.open(path, image === null ? null : { state: image.raft.snapshot.machine });
+      await this.host.open(folder.path, image === null ? null : { state: image.raft.snapshot.machine });
     } catch (error) {
       await folder.close();
       throw error;

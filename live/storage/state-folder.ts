@@ -43,7 +43,8 @@ export class StateFolder<Image extends MemberImage> {
   readonly state: StateFile<Image>;
   readonly clock: LocalClock;
   readonly addresses: AddressBook;
-  private readonly path: string;
+  /** The directory's path without symbolic links. A link that led to it may be removed while the node runs. */
+  readonly path: string;
   private readonly kind: StateKind<Image>;
   private readonly lock: FolderLock;
   private checks: NodeJS.Timeout | undefined;
@@ -68,19 +69,20 @@ export class StateFolder<Image extends MemberImage> {
   }
 
   /**
-   * Locks and opens a data directory. `path` must be absolute, and `owner` is the node's URI.
+   * Locks and opens a data directory. `given` must be an absolute path, and `owner` is the node's URI.
    *
    * @throws {StartError | StateFileError} with instructions for the operator
    */
   static async open<Image extends MemberImage>(
-    path: string,
+    given: string,
     owner: string,
     kind: StateKind<Image>,
     warn: (line: string) => void,
   ): Promise<StateFolder<Image>> {
-    const lock = await lockFolder(path);
+    const lock = await lockFolder(given);
     let state: StateFile<Image> | undefined;
     try {
+      const { path } = lock;
       if (lock.weakness !== null) warn(lock.weakness);
       state = await StateFile.open({ path: join(path, kind.file), owner, changes: kind.changes });
       if (state.tornBytes > 0)

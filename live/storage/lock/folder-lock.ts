@@ -21,6 +21,8 @@ const held = new Set<string>();
 
 /** The lock of a data directory. */
 export interface FolderLock {
+  /** The folder's path without symbolic links. */
+  readonly path: string;
   /** Why the kernel does not hold this lock, so that it does not work between containers, or null if it does. */
   readonly weakness: string | null;
   /** Returns whether the lock's files are still in place. If not, another process can get the folder. */
@@ -41,7 +43,7 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
     const real = await realpath(folder);
     if (held.has(real)) throw inUse(folder, `process ${process.pid}`);
     held.add(real);
-    return await acquire(folder, () => held.delete(real));
+    return await acquire(real, () => held.delete(real));
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (!NOT_WRITABLE.has(code)) throw error;
@@ -66,6 +68,7 @@ async function acquire(folder: string, onRelease: () => void): Promise<FolderLoc
     const name = kernel?.name ?? null;
     if (attempt.kind === 'in-use' || !(await file.claim(name))) throw inUse(folder, await holderText(file));
     return {
+      path: folder,
       weakness:
         attempt.kind === 'unsupported'
           ? `${folder} cannot hold a socket (${attempt.reason}), so its lock does not keep out processes in other containers`
