@@ -63,6 +63,8 @@ describe.runIf(ON_LINUX)('a running member', () => {
     'its state file is overwritten': (folder, older) =>
       writeFileSync(state(folder), readFileSync(state(older))),
     'its state file is replaced': (folder, older) => renameSync(state(older), state(folder)),
+  };
+  const MACHINE_CHANGES: Record<string, (folder: string) => void> = {
     'its snapshot is deleted': each(/^snapshot-/, rmSync),
     'its snapshot is cut': each(/^snapshot-/, (path) => truncateSync(path, 20)),
     'its journal is deleted': each(/^commands-/, rmSync),
@@ -76,6 +78,25 @@ describe.runIf(ON_LINUX)('a running member', () => {
     await expect(member.stopped).rejects.toThrow(
       /has been deleted or replaced while it was in use.*repair\.md/,
     );
+  });
+
+  it.each(Object.keys(MACHINE_CHANGES))('halts before it compacts its log, once %s', async (change) => {
+    const { folder, member } = await streamingMember();
+    MACHINE_CHANGES[change](folder);
+    const writeMany = async () => {
+      for (const text of numbersBelow(4)) await member.propose(text);
+    };
+    await expect(writeMany()).rejects.toMatchObject({ name: 'RaftError' });
+    await expect(member.stopped).rejects.toThrow('has been deleted or replaced while it was in use');
+  });
+
+  it('leaves an older copy unchanged that has overwritten its state file just before a write', async () => {
+    const { local, folder, member } = await streamingMember();
+    const older = readFileSync(state(local.path('older')));
+    writeFileSync(state(folder), older);
+    await member.propose('lost').catch(() => undefined);
+    await member.stopped.catch(() => undefined);
+    expect(readFileSync(state(folder)).equals(older)).toBe(true);
   });
 
   it.each([/^member\.state$/, /^snapshot-/, /^process$/, /^lock-/])(

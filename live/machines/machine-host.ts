@@ -32,7 +32,8 @@ export interface MachineHost<M extends MachineTypes> {
    */
   save(state: unknown, write: () => Promise<void>): Promise<void>;
   /**
-   * Checks that the machine's own files, which the next start needs, are still in place. `save` does so too.
+   * Checks that the machine's own files, which the next start needs, are still in place. `save` does so too
+   * before it saves a new snapshot. Other saves do not depend on these files.
    *
    * @throws {DamagedStateFile} if one has been deleted or replaced
    */

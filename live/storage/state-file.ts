@@ -145,21 +145,45 @@ export class StateFile<Image> {
 
   private async write(image: Image): Promise<void> {
     const change = changeRecord(this.last, image, this.settings);
-    // The first check protects a file that somebody else has put there, and the second one the acknowledgement.
-    this.checkInPlace();
-    this.isWriting = true;
     if (this.file === null || this.size + change.length > this.limit) {
-      await this.rewrite(image);
+      // A rewrite would replace a file that somebody else has put there.
+      this.checkInPlace();
+      await this.whileWriting(this.rewrite(image));
+      this.checkInPlace();
     } else {
-      // A synchronous write only copies the record to the page cache, which is faster than waiting for
-      // another thread.
-      appendFileSync(this.file.fd, change);
-      await this.file.datasync();
-      this.size += change.length;
+      await this.append(this.file, change);
     }
-    this.isWriting = false;
-    this.checkInPlace();
     this.last = image;
+  }
+
+  /** Appends a record. One check after its sync suffices, because the record can be taken back from a foreign file. */
+  private async append(file: FileHandle, record: Buffer): Promise<void> {
+    // A synchronous write only copies the record to the page cache, which is faster than waiting for
+    // another thread.
+    appendFileSync(file.fd, record);
+    this.size += record.length;
+    await this.whileWriting(file.datasync());
+    try {
+      this.checkInPlace();
+    } catch (error) {
+      await this.takeBack(file, record).catch(() => undefined);
+      throw error;
+    }
+  }
+
+  /** Removes the last record if somebody has overwritten the open file, so that it does not continue an older copy. */
+  private async takeBack(file: FileHandle, record: Buffer): Promise<void> {
+    const content = await readFile(this.settings.path);
+    if ((await file.stat()).size !== content.length || !content.subarray(-record.length).equals(record))
+      return;
+    await file.truncate(content.length - record.length);
+    await file.datasync();
+  }
+
+  private async whileWriting(work: Promise<void>): Promise<void> {
+    this.isWriting = true;
+    await work;
+    this.isWriting = false;
   }
 
   private async resumeFrom(content: Buffer): Promise<void> {

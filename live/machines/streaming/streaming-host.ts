@@ -92,11 +92,11 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    * one.
    */
   async save(state: unknown, write: () => Promise<void>): Promise<void> {
-    const isNew = state !== this.saved;
-    if (isNew) await this.withCause(this.live.journal.flush());
-    await write();
+    if (state === this.saved) return write();
+    await this.withCause(this.live.journal.flush());
+    // The new snapshot drops entries from the log, which are then only in these files.
     this.checkFiles();
-    if (!isNew) return;
+    await write();
     this.saved = state as StoredStateRef;
     this.inBackground(this.live.runMaintenance(() => this.oldestNeeded()));
     if (!this.catchUp.isRunning) this.inBackground(this.cleanUp(null));

@@ -25,13 +25,15 @@ function lostFiles(plan: Plan, streams: boolean): void {
   plan.call(FORMED, CLIENT, 'transferTo', random.pick([host, host, plan.host()]));
   // Some changes meet a save in progress.
   if (random.chance(0.5)) plan.call(at - random.int(0, 100 * MILLISECOND), CLIENT, 'burst', host, 10);
+  const change = streams && random.chance(0.3) ? 'deleted-machine' : random.pick(CHANGES);
+  plan.call(at, host, 'changeFiles', change);
+  // A write is saved in the state file. The files of the machine are checked once a second.
   plan.call(
-    at,
+    at + (change === 'deleted-machine' ? SECOND : 0) + MILLISECOND,
+    CLIENT,
+    'expectNoAcknowledgement',
     host,
-    'changeFiles',
-    streams && random.chance(0.3) ? 'deleted-machine' : random.pick(CHANGES),
   );
-  plan.call(at + MILLISECOND, CLIENT, 'expectNoAcknowledgement', host);
 }
 
 /** A follower that has been away needs a snapshot, and that of the leader is damaged. */
