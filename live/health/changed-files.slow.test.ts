@@ -15,6 +15,7 @@ import { describe, expect, it } from 'vitest';
 import { ON_LINUX } from '../../dev/vitest/host.ts';
 import { listMachine, numbersBelow } from '../machines/testing/list-machine.ts';
 import { LocalMembers, eventually } from '../member/testing/local-members.ts';
+import { startHolder } from '../storage/lock/testing/lock-holder.ts';
 
 const pathsIn = (folder: string, name: RegExp): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' })
@@ -99,7 +100,7 @@ describe.runIf(ON_LINUX)('a running member', () => {
     expect(readFileSync(state(folder)).equals(older)).toBe(true);
   });
 
-  it.each([/^member\.state$/, /^snapshot-/, /^process$/, /^lock-/])(
+  it.each([/^member\.state$/, /^snapshot-/])(
     'halts without any write once its file %s is deleted',
     async (name) => {
       const { folder, member } = await streamingMember();
@@ -107,6 +108,26 @@ describe.runIf(ON_LINUX)('a running member', () => {
       await expect(member.stopped).rejects.toThrow('has been deleted or replaced while it was in use');
     },
   );
+
+  it.each([/^process$/, /^lock-/, /^(process$|lock-)/])(
+    'takes its lock again, and keeps serving, once its files %s are deleted',
+    async (name) => {
+      const { local, folder, member } = await streamingMember();
+      each(name, rmSync)(folder);
+      await eventually(() => expect(local.lines.join()).toContain('has been taken again'));
+      await member.propose('next');
+      await expect(startHolder(folder)).rejects.toThrow(`is in use by process ${process.pid}:`);
+    },
+  );
+
+  it('halts if another process has taken its deleted lock', async () => {
+    const { local, folder, member } = await streamingMember();
+    const other = local.path('other');
+    await startHolder(other);
+    each(/^(process$|lock-)/, rmSync)(folder);
+    for (const name of readdirSync(other)) renameSync(join(other, name), join(folder, name));
+    await expect(member.stopped).rejects.toThrow('cannot be taken again');
+  });
 
   it('keeps serving, and loses nothing, when a symbolic link on the way to its folder is removed', async () => {
     const local = await LocalMembers.named('a');

@@ -12,7 +12,18 @@ import { displacedFile } from './state-file-error.ts';
  * @throws {DamagedStateFile} if the file is not as expected
  */
 export function checkInPlace(path: string, isExpected: (found: Stats | undefined) => boolean): void {
-  if (!isExpected(statSync(path, { throwIfNoEntry: false }))) throw displacedFile(path);
+  if (!isInPlace(path, isExpected)) throw displacedFile(path);
+}
+
+/** Like {@link checkInPlace}, but returns the result. */
+export function isInPlace(path: string, isExpected: (found: Stats | undefined) => boolean): boolean {
+  try {
+    return isExpected(statSync(path, { throwIfNoEntry: false }));
+  } catch (error) {
+    // A changed mode of a parent folder hides the file, but leaves it intact, and the next start names that cause.
+    if ((error as NodeJS.ErrnoException).code === 'EACCES') return true;
+    throw error;
+  }
 }
 
 /** Like {@link checkInPlace}, for a file that is only ever appended to, and whose first `bytes` are needed. */

@@ -44,10 +44,11 @@ export function displacedFile(path: string): DamagedStateFile {
 }
 
 /** Creates the error for a running node whose data directory is no longer locked. */
-export function lostLock(folder: string): StateFileError {
+export function lostLock(folder: string, cause?: unknown): StateFileError {
   return new StateFileError(
-    `the lock of ${folder} has been deleted or replaced while it was in use`,
+    `the lock of ${folder} has been deleted or replaced while it was in use, and cannot be taken again`,
     'find out what has changed it, and make sure that no other process uses the folder. If the other files are unchanged, start again. Otherwise, replace this member (docs/repair.md)',
+    { cause },
   );
 }
 

@@ -47,6 +47,8 @@ export class StateFolder<Image extends MemberImage> {
   readonly path: string;
   private readonly kind: StateKind<Image>;
   private readonly lock: FolderLock;
+  private readonly warn: (line: string) => void;
+  private retaking: Promise<void> | null = null;
   private checks: NodeJS.Timeout | undefined;
   private marking: Promise<void> = Promise.resolve();
 
@@ -58,6 +60,7 @@ export class StateFolder<Image extends MemberImage> {
       clock: LocalClock;
       addresses: AddressBook;
       lock: FolderLock;
+      warn: (line: string) => void;
     },
   ) {
     this.path = path;
@@ -66,6 +69,7 @@ export class StateFolder<Image extends MemberImage> {
     this.clock = opened.clock;
     this.addresses = opened.addresses;
     this.lock = opened.lock;
+    this.warn = opened.warn;
   }
 
   /**
@@ -103,6 +107,7 @@ export class StateFolder<Image extends MemberImage> {
         addresses: await AddressBook.in(path),
         clock: await LocalClock.open(join(path, 'clock')),
         lock,
+        warn,
       });
     } catch (error) {
       await state?.close();
@@ -126,23 +131,24 @@ export class StateFolder<Image extends MemberImage> {
   async save(image: Image): Promise<void> {
     await this.addresses.written;
     // Before the first save, only the lock shows that the folder is still the one that was opened.
-    if (this.state.image === null) this.checkLock();
+    if (this.state.image === null && !this.lock.isHeld()) throw lostLock(this.path);
     await this.state.save(image);
   }
 
   /**
-   * Halts a node as soon as its folder, its lock or its state file has been deleted or replaced. `checkOtherFiles`
-   * throws if that has happened to a further file that the next start needs.
+   * Halts a node as soon as its folder or its state file has been deleted or replaced, or another process has taken its
+   * lock. `checkOtherFiles` throws if a further file that the next start needs is no longer in place.
    */
   watch(process: { halt(reason: string): void }, checkOtherFiles = (): void => {}): void {
+    const check = async (): Promise<void> => {
+      this.state.checkInPlace();
+      checkOtherFiles();
+      await this.keepLock();
+    };
     this.checks = setInterval(() => {
-      try {
-        this.state.checkInPlace();
-        checkOtherFiles();
-        this.checkLock();
-      } catch (error) {
+      check().catch((error: unknown) => {
         process.halt(haltReason(error));
-      }
+      });
     }, CHECK_MS).unref();
   }
 
@@ -180,6 +186,7 @@ export class StateFolder<Image extends MemberImage> {
     await this.state.idle();
     this.markIfDisplaced();
     await Promise.all([this.state.close(), this.clock.close(), this.marking]);
+    await this.retaking?.catch(() => undefined);
     await this.lock.release();
   }
 
@@ -195,8 +202,21 @@ export class StateFolder<Image extends MemberImage> {
     }
   }
 
-  private checkLock(): void {
-    if (!this.lock.isHeld()) throw lostLock(this.path);
+  /**
+   * Takes the lock again if it has been deleted, as by a job that cleans up old files. If another process has written
+   * to the folder meanwhile, the checks of the files notice that.
+   *
+   * @throws {StateFileError} if another process has the lock, or the folder is gone
+   */
+  private async keepLock(): Promise<void> {
+    if (this.retaking === null && this.lock.isHeld()) return;
+    this.retaking ??= this.lock.retake();
+    await this.retaking.catch((error: unknown) => {
+      throw lostLock(this.path, error);
+    });
+    if (this.retaking === null) return;
+    this.retaking = null;
+    this.warn(`the lock of ${this.path} was deleted, and has been taken again: find out what has deleted it`);
   }
 
   /** Writes a marker file. A failure is ignored, because the node stops anyway, and its folder may be gone. */

@@ -138,13 +138,15 @@ export class StateCopy<M extends StreamingMachineTypes> {
   }
 
   /**
-   * Checks that the files from which this state can be rebuilt are still in place.
+   * Checks that the files from which the states at `position` and after it can be rebuilt are still in place.
    *
    * @throws {DamagedStateFile} if one has been deleted or replaced
    */
-  checkFiles(): void {
-    for (const snapshot of this.snapshots) checkHolds(this.pathOf(snapshot), snapshot.bytes);
-    this.journal.checkFiles(this.snapshots[0]?.position ?? 0);
+  checkFiles(position: number): void {
+    const first = this.snapshotFor(position)?.position ?? 0;
+    for (const snapshot of this.snapshots)
+      if (snapshot.position >= first) checkHolds(this.pathOf(snapshot), snapshot.bytes);
+    this.journal.checkFiles(first);
   }
 
   /**
@@ -182,7 +184,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const kept = this.snapshotFor(needed());
     const dropped = this.snapshots.filter(({ position }) => position < (kept?.position ?? 0));
     this.snapshots = this.snapshots.slice(dropped.length);
-    for (const each of dropped) await rm(this.pathOf(each));
+    for (const each of dropped) await rm(this.pathOf(each), { force: true });
     // The commands since the previous snapshot are kept, so that a follower that lags slightly needs no
     // snapshot.
     await this.journal.dropBefore(Math.min(needed(), dropped.at(-1)?.position ?? 0));

@@ -103,7 +103,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   checkFiles(): void {
-    this.live.checkFiles();
+    this.live.checkFiles(this.saved?.$lockstepPosition ?? 0);
   }
 
   query(_state: unknown, query: M['Query']): M['Answer'] {

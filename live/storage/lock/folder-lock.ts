@@ -1,9 +1,9 @@
-import { statSync } from 'node:fs';
 import { realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { StartError } from '../../start-error.ts';
 import { makeDurableFolder } from '../durable-folder.ts';
+import { isInPlace } from '../file-in-place.ts';
 import { lockByExclusiveFile } from './exclusive-file.ts';
 import type { KernelLock, LockAttempt } from './kernel-lock.ts';
 import { ProcessFile } from './process-file.ts';
@@ -27,6 +27,12 @@ export interface FolderLock {
   readonly weakness: string | null;
   /** Returns whether the lock's files are still in place. If not, another process can get the folder. */
   isHeld(): boolean;
+  /**
+   * Takes the lock again after its files have been deleted. It never creates the folder.
+   *
+   * @throws {StartError} if another process has the lock now
+   */
+  retake(): Promise<void>;
   /** Releases the lock, even if its files cannot be removed. */
   release(): Promise<void>;
 }
@@ -43,7 +49,23 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
     const real = await realpath(folder);
     if (held.has(real)) throw inUse(folder, `process ${process.pid}`);
     held.add(real);
-    return await acquire(real, () => held.delete(real));
+    let claim = await acquire(real).catch((error: unknown) => {
+      held.delete(real);
+      throw error;
+    });
+    return {
+      path: real,
+      weakness: claim.weakness,
+      isHeld: () => claim.isHeld(),
+      async retake() {
+        await claim.release();
+        claim = await acquire(real);
+      },
+      async release() {
+        await claim.release();
+        held.delete(real);
+      },
+    };
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (!NOT_WRITABLE.has(code)) throw error;
@@ -54,13 +76,13 @@ export async function lockFolder(folder: string): Promise<FolderLock> {
   }
 }
 
-async function acquire(folder: string, onRelease: () => void): Promise<FolderLock> {
+async function acquire(folder: string): Promise<Omit<FolderLock, 'path' | 'retake'>> {
   const file = new ProcessFile(folder);
   let kernel: KernelLock | null = null;
   const release = async (): Promise<void> => {
     await file.release();
     await kernel?.release();
-    onRelease();
+    kernel = null;
   };
   try {
     const attempt = await lockInKernel(folder);
@@ -68,7 +90,6 @@ async function acquire(folder: string, onRelease: () => void): Promise<FolderLoc
     const name = kernel?.name ?? null;
     if (attempt.kind === 'in-use' || !(await file.claim(name))) throw inUse(folder, await holderText(file));
     return {
-      path: folder,
       weakness:
         attempt.kind === 'unsupported'
           ? `${folder} cannot hold a socket (${attempt.reason}), so its lock does not keep out processes in other containers`
@@ -92,7 +113,7 @@ async function lockInKernel(folder: string): Promise<LockAttempt> {
 
 /** Windows lets nobody delete the file of a lock, and may refuse to describe it. */
 function isPresent(path: string): boolean {
-  return process.platform === 'win32' || statSync(path, { throwIfNoEntry: false }) !== undefined;
+  return process.platform === 'win32' || isInPlace(path, (found) => found !== undefined);
 }
 
 async function holderText(file: ProcessFile): Promise<string> {
