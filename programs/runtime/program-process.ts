@@ -27,6 +27,7 @@ import type { ProjectView } from './modules/project-files.ts';
 import { programOf, programsByState } from './program-states.ts';
 import { abandonRequest } from './requests/abandon.ts';
 import { exportedFunctionNames, handlePlanRequest } from './requests/requests.ts';
+import { ProgramInputs } from './program-inputs.ts';
 import { taps } from './tap.ts';
 import { RunningProgram } from './running-program.ts';
 import { FAULT_TIMERS, RESTART_CONTROLS } from './signals.ts';
@@ -128,9 +129,22 @@ export function createProgramProcess(
     return (out.version?.running === 'next' ? code.next?.code : undefined) ?? code;
   };
 
+  const recorders = new Map<ProjectView, ProgramInputs>();
+  const inputsOf = ({ project, view, command, directory = '/' }: Code): ProgramInputs | null => {
+    const files = project ?? view;
+    if (files === undefined) return null;
+    if (!recorders.has(files)) {
+      const envFiles = [...(invocation.envFiles ?? []), ...(command?.envFiles ?? [])];
+      const paths = envFiles.map((path) => posix.resolve(directory, path));
+      recorders.set(files, new ProgramInputs(files, { ...command?.env, ...invocation.env }, paths));
+    }
+    return recorders.get(files) ?? null;
+  };
+
   const launch = (kernel: Kernel, disk: Disk): RunningProgram => {
     const own = runningCode(kernel);
-    disk.project = filesOf(own);
+    const inputs = inputsOf(own);
+    disk.project = inputs;
     const files = new Files(disk, resolveMounts(mounts, kernel, statedAt));
     files.directory = own.directory ?? '/';
     kernel.sharesFiles = machine !== undefined || files.mounts.size > 0;
@@ -146,6 +160,7 @@ export function createProgramProcess(
           envFiles: [...(invocation.envFiles ?? []), ...own.command.envFiles],
         }),
         ...(added !== undefined && { env: { ...own.command?.env, ...invocation.env, ...added } }),
+        ...(inputs !== null && { onVariableRead: (name, value) => inputs.recordVariable(name, value) }),
         file: own.file ?? invocation.file,
         pid: kernel.host.nextPid(kernel.self),
       },
@@ -206,6 +221,11 @@ export function createProgramProcess(
       code = { ...code, ...code.loaded?.() };
       return code.digest;
     },
+    inputs: () =>
+      [code, code?.next?.code].flatMap((each) => {
+        const inputs = each && inputsOf(each);
+        return inputs ? [{ file: posix.basename(each.file ?? invocation.file), inputs }] : [];
+      }),
     async measure(meter) {
       for (const each of [code, code?.next?.code]) await each?.measure?.(meter);
     },
@@ -262,7 +282,7 @@ export function createProgramProcess(
       const active = childProcesses.programFor(program, input);
       if (active !== program) kernel.markWoken();
       files.disk.begin(active.kernel);
-      files.disk.project = filesOf(runningCode(kernel));
+      files.disk.project = inputsOf(runningCode(kernel));
       // The machine handles these itself, however busy the program is.
       const control =
         input.kind === 'timer' ? RESTART_CONTROLS.find((name) => name === input.name) : undefined;
@@ -339,10 +359,6 @@ export function stateJson(state: unknown): string {
       return Number.isSafeInteger(Number(value)) ? Number(value) : String(value);
     });
   }
-}
-
-function filesOf({ project, view }: Code): ProjectView | null {
-  return project ?? view ?? null;
 }
 
 /** Resolves the paths in the option `files` against the program's working directory. */

@@ -13,6 +13,8 @@ export interface Invocation {
   readonly env: Readonly<Record<string, string>>;
   /** The paths of env files from which further variables are loaded. */
   readonly envFiles?: readonly string[];
+  /** Called when the program reads a variable of `process.env`. */
+  readonly onVariableRead?: (name: string, value: unknown) => void;
   /** The files on the program's disk at its first start. */
   readonly files: InitialFiles;
   readonly restart?: Duration | false | undefined;

@@ -13,6 +13,10 @@ export interface ProgramSupport {
   observers(isHandWritten: boolean): readonly RunObserver<ProcessTypes>[];
   /** Returns the ids of the properties of programs that a campaign need not exercise. */
   optionalProperties(listsFaults: boolean): readonly string[];
+  /** Returns the files and variables that a system's programs have read so far. */
+  inputsOf(system: DefinedSystem): ExternalInputs;
+  /** Returns the values that the named inputs of its programs have on this machine. */
+  currentInputsOf(system: DefinedSystem, names: readonly string[]): ExternalInputs;
   /** Executes a run twice more, and describes where the two executions first differ. */
   causesOfDifference(spec: () => RunSpec<ProcessTypes>): Promise<readonly string[]>;
 }

@@ -120,6 +120,8 @@ export interface OpenScenario {
   readonly substitute?: string;
   /** A digest of the scenario's content, including a user's configuration. */
   readonly digest: string;
+  /** Set for a user's system, whose runs can depend on the machine. */
+  readonly hasInputs?: true;
   /** Returns the external inputs that a user's system has read so far. */
   readonly inputs: () => ExternalInputs;
   /** Returns the values that the named inputs have on this machine, even if no run has read them here. */

@@ -30,9 +30,12 @@ import { writeCampaignPage } from './campaign-page-file.ts';
 import { CampaignRecord } from './record/campaign-record.ts';
 import type { CampaignProgressFile } from './record/progress-file.ts';
 import type { RunningCampaign, RunSource } from './run-source.ts';
+import { sampleOf } from './sample-run.ts';
+import type { SampleRun } from './sample-run.ts';
 import { identityOf, writeShard } from './shards/shard-file.ts';
 import { runsByThreads } from './workers/runs-by-threads.ts';
-import type { CampaignSetup } from './workers/worker-pool.ts';
+import { singleThreadPool } from './workers/single-thread-pool.ts';
+import type { CampaignSetup, WorkerPool } from './workers/worker-pool.ts';
 
 /** The summary of a campaign, and the options that repeat one of its runs. */
 export interface CampaignOutcome {
@@ -112,18 +115,37 @@ async function executeCampaign(
     untilFailure: request.untilFailure === true,
   };
   expectSomethingToCover(request, new CampaignTally(frame));
+  const points = pointsToMeasure(request, scenario);
+  const rerun = host.gate ?? rerunOptions(request);
+  const setup: CampaignSetup = {
+    scenario: request.scenario,
+    changes: changesOf(request),
+    digest: scenario.digest,
+    ...(request.mutant !== null && { mutant: request.mutant }),
+    ...(request.upgradeFrom !== undefined && { upgradeFrom: request.upgradeFrom }),
+    ...(points && { coverage: true }),
+    out: request.out,
+    rerun,
+  };
+  const here: Pick<WorkerPool, 'runs'> = {
+    runs: (range) => singleThreadPool(setup, host, { open: () => scenario }, interrupt).runs(range),
+  };
   const record = new CampaignRecord(request, scenario, host);
-  const before = savedProgress(record, request, host);
+  const before = await savedProgress(record, request, host, here);
+  // The built-in system reads no inputs, so its code decides its runs.
+  const isOwn = scenario.hasInputs === true;
+  let sample = before?.sample;
+  if (isOwn && shard !== undefined && shard.from !== from) sample ??= await sampleOfShard(shard.from, here);
   const tally = before === null ? new CampaignTally(frame) : CampaignTally.from(frame, before.state);
   tally.addDoubts(request.doubts ?? []);
   if (request.resume || tally.runs > 0) host.progress.notes([formatResumption(record, tally, from)]);
   const inputs = new InputCollector(request.scenario, before?.inputs);
   /** The hashes of the runs so far. Only a shard needs them, for merging. */
   const hashes = shard === undefined ? undefined : [...(before?.hashes ?? [])];
-  const points = pointsToMeasure(request, scenario);
   const pointTally = points && new PointTally(points);
   if (before?.pointCounts !== undefined) pointTally?.append(before.pointCounts);
-  const extraFields = (): Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts'> => ({
+  const extraFields = (): Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts' | 'sample'> => ({
+    ...(sample && { sample }),
     ...(hashes === undefined ? {} : { hashes }),
     inputs: inputs.all,
     ...(pointTally && { pointCounts: pointTally.counts }),
@@ -139,17 +161,6 @@ async function executeCampaign(
     what: 'runs',
     atMost: request.untilCovered || request.untilFailure === true,
   });
-  const rerun = host.gate ?? rerunOptions(request);
-  const setup: CampaignSetup = {
-    scenario: request.scenario,
-    changes: changesOf(request),
-    digest: scenario.digest,
-    ...(request.mutant !== null && { mutant: request.mutant }),
-    ...(request.upgradeFrom !== undefined && { upgradeFrom: request.upgradeFrom }),
-    ...(points && { coverage: true }),
-    out: request.out,
-    rerun,
-  };
   const source = await sourceFor({
     request,
     scenario,
@@ -164,6 +175,10 @@ async function executeCampaign(
     seeds: { from: from + tally.runs, to: to ?? MAX_SEED },
     ...(hashes === undefined ? {} : { hashes }),
     ...(pointTally && { pointTally }),
+    here,
+    noteRun(run) {
+      if (isOwn && run.seed === (shard?.from ?? from)) sample = sampleOf(run);
+    },
     saveIfDue: () => record.saveIfDue(tally, elapsed(), extraFields()),
     close: () => {
       record.close(tally, elapsed(), extraFields());
@@ -225,17 +240,18 @@ async function executeCampaign(
  * Returns the saved progress from which the campaign resumes, or null if it starts over. A queued campaign
  * always resumes, because the queue keeps its workers' results.
  */
-function savedProgress(
+async function savedProgress(
   record: CampaignRecord,
   { resume, queue }: CampaignRequest,
   host: Host,
-): CampaignProgressFile | null {
-  if (resume && queue === undefined) return record.read();
+  here: Pick<WorkerPool, 'runs'>,
+): Promise<CampaignProgressFile | null> {
+  if (resume && queue === undefined) return record.readAndRepeat(here);
   if (!record.exists) return null;
   let why = 'the progress of an earlier run of this campaign';
   if (queue !== undefined) {
     try {
-      return record.read();
+      return await record.readAndRepeat(here);
     } catch (error) {
       if (!(error instanceof CommandError)) throw error;
       why = `${error.message.replace(/^--resume: /, '')}; its results`;
@@ -244,6 +260,12 @@ function savedProgress(
   // A user who forgets --resume must not lose hours of work.
   host.progress.notes([`starting over: ${why} is kept in ${String(record.setAside())}`]);
   return null;
+}
+
+/** Runs the first shard's first seed. If that ends without a verdict, the first shard reports it. */
+async function sampleOfShard(seed: number, here: Pick<WorkerPool, 'runs'>): Promise<SampleRun | undefined> {
+  const [run] = (await here.runs({ from: seed, to: seed, isRerun: true })).runs;
+  return run && sampleOf(run);
 }
 
 /** Rejects `--until-reached` for a scenario without coverage goals, since that campaign would never end. */

@@ -5,7 +5,7 @@ import type { Interrupt } from '../host/interrupt.ts';
 import type { CampaignRequest } from '../backend/run-request.ts';
 import type { Progress } from '../host/progress.ts';
 import type { OpenScenario } from '../backend/simulation-backend.ts';
-import type { CampaignSetup, SeedRange } from './workers/worker-pool.ts';
+import type { CampaignSetup, CompletedRun, SeedRange, WorkerPool } from './workers/worker-pool.ts';
 
 /** The state of a running campaign, which a {@link RunSource} reads and updates. */
 export interface RunningCampaign {
@@ -27,6 +27,10 @@ export interface RunningCampaign {
   readonly elapsed: () => number;
   /** Whether the runs counted so far meet the campaign's stop condition. */
   readonly isSatisfied: () => boolean;
+  /** Executes runs in this thread, to compare them with those of other machines. */
+  readonly here: Pick<WorkerPool, 'runs'>;
+  /** Takes each run of this machine. That of the first seed is saved with the progress. */
+  readonly noteRun: (run: CompletedRun) => void;
   /** Saves the progress if the save interval has passed. Returns whether it did. */
   readonly saveIfDue: () => boolean;
   /** Saves the progress for the last time. Runs that are counted later are not saved. */

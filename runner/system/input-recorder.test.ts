@@ -143,12 +143,8 @@ describe.each([
     expect(machineAfter('loaded').current(Object.keys(worker.all))).toEqual({});
   });
 
-  it('is still compared between the runs that have read it', () => {
-    const [one, other] = ['a', 'b'].map((text) => machineAfter('loaded', `write ${text}`, 'read').all);
-
-    expect(differingInput(one ?? {}, other ?? {})).toMatch(
-      /^the written value of the (variable OWN|file own)$/,
-    );
+  it('is no input of the runs that have written it', () => {
+    expect(machineAfter('loaded', 'write a', 'read').all).toEqual({});
   });
 
   it('is an ordinary input if it is written while the system loads', () => {
@@ -166,4 +162,34 @@ describe.each([
 
     expect(one).toEqual(other);
   });
+});
+
+it('lets a system assign a variable that is already set', () => {
+  vi.stubEnv('OWN', 'of the shell');
+
+  new InputRecorder('/', () => true).process.env['OWN'] = 'of the system';
+
+  expect(process.env['OWN']).toBe('of the system');
+  vi.unstubAllEnvs();
+});
+
+it.each<[string, (files: typeof fs, path: string) => unknown]>([
+  ['appends to', (files, path) => files.appendFileSync(path, 'a')],
+  ['copies to', (files, path) => files.copyFileSync(join(path, '../../text'), path)],
+  ['renames to', (files, path) => files.renameSync(join(path, '../../text'), path)],
+  ['opens for writing', (files, path) => files.closeSync(files.openSync(path, 'w'))],
+])('takes no input from a file that a run %s, nor from its folder', (_how, write) => {
+  const directory = temporaryProject({ text: 'a', 'sub/other': '' });
+  const recorder = new InputRecorder(directory, () => true);
+  const files = recorder.moduleFor('fs', { ...fs }) as typeof fs;
+  const path = join(directory, 'sub/own');
+  recorder.finishLoading();
+
+  files.existsSync(path);
+  write(files, path);
+  files.readFileSync(path);
+  files.readdirSync(join(directory, 'sub'));
+  files.readFileSync(join(directory, 'sub/other'));
+
+  expect(Object.keys(recorder.all)).toEqual(['the file sub/other']);
 });

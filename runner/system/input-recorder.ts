@@ -16,15 +16,22 @@ const READERS: Record<string, (options: unknown) => string> = {
   existsSync: () => INPUT_KINDS.presence,
 };
 
-/**
- * The start of the name of an input that a run has written before it was read. A machine that has made no run does not
- * have this value, so it is compared only between processes that have read it.
- */
-const WRITTEN = 'the written value of ';
+/** The functions with which a module can change files, each with the positions of the arguments that it changes. */
+const WRITERS: Record<string, readonly number[]> = {
+  writeFileSync: [0],
+  appendFileSync: [0],
+  copyFileSync: [1],
+  cpSync: [1],
+  renameSync: [0, 1],
+  mkdirSync: [0],
+  rmSync: [0],
+  rmdirSync: [0],
+  unlinkSync: [0],
+};
 
 /**
  * Records the environment variables and files that a system's code reads. With different values, the same
- * seed gives a different run.
+ * seed gives a different run. What a run has written is no input, because it depends on the seeds that a machine has run.
  */
 export class InputRecorder {
   /** The proxy that the system's code sees as `process`. */
@@ -32,8 +39,10 @@ export class InputRecorder {
   private readonly digests = new Map<string, string | null>();
   /** The values that {@link current} has returned. */
   private readonly compared = new Map<string, string | null>();
-  /** The names of the files that runs have written. */
+  /** The paths that runs have changed. */
   private readonly writtenFiles = new Set<string>();
+  /** The names of the inputs that were read while the system loaded. */
+  private readInLoad: ReadonlySet<string> = new Set();
   /** The environment with which the runs start. Undefined while the system loads. */
   private variablesAfterLoad: NodeJS.ProcessEnv | undefined;
   private readonly directory: string;
@@ -56,6 +65,8 @@ export class InputRecorder {
         if (typeof name === 'string') this.recordVariable(name, variables[name]);
         return name in variables;
       },
+      // With the proxy as its receiver, an assignment would redefine the variable, which Node refuses.
+      set: (variables, name, value) => Reflect.set(variables, name, value),
     });
     this.process = new Proxy(process, {
       get: (target, name) => (name === 'env' ? env : (Reflect.get(target, name) as unknown)),
@@ -65,6 +76,7 @@ export class InputRecorder {
   /** Marks the end of the loading, which every machine does. What is written later exists only where runs are made. */
   finishLoading(): void {
     this.variablesAfterLoad = { ...process.env };
+    this.readInLoad = new Set(this.digests.keys());
   }
 
   get all(): ExternalInputs {
@@ -101,18 +113,23 @@ export class InputRecorder {
             return content;
           } finally {
             const shown = this.nameOf(path);
-            if (shown !== null)
-              this.record(kindOf(options[0]) + shown, content, this.writtenFiles.has(shown));
+            const kind = kindOf(options[0]);
+            if (shown !== null) this.record(kind + shown, content, () => this.isWritten(kind, shown));
           }
         };
         return [name, recorded];
       }),
     );
-    const write = Reflect.get(module, 'writeFileSync') as Callable;
-    functions.set('writeFileSync', (path, ...rest) => {
-      write(path, ...rest);
-      const shown = this.nameOf(path);
-      if (shown !== null && this.variablesAfterLoad !== undefined) this.writtenFiles.add(shown);
+    for (const [name, positions] of Object.entries(WRITERS))
+      functions.set(name, (...values) => {
+        const result = (Reflect.get(module, name) as Callable)(...values);
+        for (const position of positions) this.recordWrite(values[position]);
+        return result;
+      });
+    functions.set('openSync', (path, flags, ...rest) => {
+      const descriptor = (Reflect.get(module, 'openSync') as Callable)(path, flags, ...rest);
+      if (typeof flags === 'string' && /[wa]/.test(flags)) this.recordWrite(path);
+      return descriptor;
     });
     return new Proxy(module, {
       get: (target, name) => functions.get(String(name)) ?? (Reflect.get(target, name) as unknown),
@@ -129,17 +146,32 @@ export class InputRecorder {
     return relativePath(this.directory, resolve(file));
   }
 
+  private recordWrite(path: unknown): void {
+    const shown = this.nameOf(path);
+    if (shown === null || this.variablesAfterLoad === undefined || this.writtenFiles.has(shown)) return;
+    this.writtenFiles.add(shown);
+    // A run that looks for its own file first finds it only if an earlier run has left it.
+    const presence = INPUT_KINDS.presence + shown;
+    if (!this.readInLoad.has(presence)) this.digests.set(presence, null);
+  }
+
+  /** Whether runs have changed a path, or for a listing, anything below it. */
+  private isWritten(kind: string, path: string): boolean {
+    if (this.writtenFiles.has(path)) return true;
+    const isListing = kind === INPUT_KINDS.folder || kind === INPUT_KINDS.tree;
+    return isListing && [...this.writtenFiles].some((each) => path === '' || each.startsWith(`${path}/`));
+  }
+
   private recordVariable(name: string, value: unknown): void {
     const before = this.variablesAfterLoad;
-    const isWritten = before !== undefined && variableOf(name, before) !== variableOf(name);
+    const isWritten = (): boolean => before !== undefined && variableOf(name, before) !== variableOf(name);
     this.record(INPUT_KINDS.variable + name, value, isWritten);
   }
 
-  private record(name: string, value: unknown, isWritten: boolean): void {
-    if (this.digests.has(name) || this.digests.has(WRITTEN + name)) return;
-    const isOwn = this.isOwnCode(new Error(name));
+  private record(name: string, value: unknown, isWritten: () => boolean): void {
+    if (this.digests.has(name)) return;
+    const isInput = !isWritten() && this.isOwnCode(new Error(name));
     // The digest must not depend on the options of the read, such as an encoding, or `current` could not repeat it.
-    const digest = isOwn ? (currentDigest(name, this.directory) ?? digestOf(value)) : null;
-    this.digests.set(isWritten ? WRITTEN + name : name, digest);
+    this.digests.set(name, isInput ? (currentDigest(name, this.directory) ?? digestOf(value)) : null);
   }
 }

@@ -5,6 +5,7 @@ import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts'
 import { SURVIVES_BLACKHOLE } from '../../programs/properties/silent-connections.ts';
 import type { ProgramSupport } from '../backend/loaded-system.ts';
 import { causesOfDifference } from './first-difference.ts';
+import { currentInputsOfPrograms, inputsOfPrograms } from './program-input-digests.ts';
 
 /** The support for programs that every user's system gets. */
 export const PROGRAM_SUPPORT: ProgramSupport = {
@@ -15,5 +16,7 @@ export const PROGRAM_SUPPORT: ProgramSupport = {
     PROGRAMS_RESTART,
     ...(listsFaults ? [SURVIVES_BLACKHOLE] : []),
   ],
+  inputsOf: inputsOfPrograms,
+  currentInputsOf: currentInputsOfPrograms,
   causesOfDifference,
 };

@@ -30,8 +30,13 @@ const ONLY_PLAIN = "'process.env' only accepts a configurable, writable, and enu
 const NO_ACCESSOR = "'process.env' does not accept an accessor(getter/setter) descriptor";
 
 /** Creates `process.env`, which converts assigned values to strings. */
-function environmentOf(variables: Readonly<Record<string, string>>): Record<string, string> {
+function environmentOf({ env: variables, onVariableRead }: Invocation): Record<string, string> {
   return new Proxy(Object.assign(Object.create({}) as Record<string, string>, variables), {
+    get(env, name) {
+      const value: unknown = Reflect.get(env, name);
+      if (typeof name === 'string' && !(name in Object.prototype)) onVariableRead?.(name, value);
+      return value;
+    },
     set: (env, name, value) =>
       name === '' ? true : Reflect.set(env, `${name as string}`, `${value as string}`),
     defineProperty(env, name, property) {
@@ -144,9 +149,10 @@ let specialProperties: readonly string[] | undefined;
 /** Creates the `process` object for one start of a program. */
 export function processOf(
   kernel: Kernel,
-  { file, argv0 = 'node', args, env, pid = 100 + kernel.self, ppid = 1, output: captureOutput }: Invocation,
+  invocation: Invocation,
   termination: Pick<Termination, 'exit' | 'stop'>,
 ): SimulatedProcess {
+  const { file, argv0 = 'node', args, pid = 100 + kernel.self, ppid = 1, output: captureOutput } = invocation;
   const uptime = (): number => (kernel.read() - kernel.startedAt) / 1e6;
   const hrtime = (given?: readonly [number, number]): [number, number] => {
     const since = given ?? [0, 0];
@@ -178,7 +184,7 @@ export function processOf(
       argv0,
       execArgv: [],
       execPath: '/usr/bin/node',
-      env: environmentOf(env),
+      env: environmentOf(invocation),
       exitCode: undefined as SimulatedProcess['exitCode'],
       title: 'node',
       debugPort: 9229,

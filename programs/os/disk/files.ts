@@ -131,6 +131,8 @@ export class Files {
       throw systemError('EISDIR', call, path);
     if (node?.kind === 'file' && (flags & O_DIRECTORY) !== 0) throw systemError('ENOTDIR', call, path);
     if (node === null && (flags & O_CREAT) === 0) throw this.failure('ENOENT', call, path);
+    if (node?.kind === 'file' && node.projectPath !== undefined)
+      this.disk.project?.recordOpen?.(node.projectPath);
     const opened = node ?? this.create(location, 'file', mode);
     if (node === null) this.report('create', path);
     if (opened.kind === 'file' && (flags & O_TRUNC) !== 0 && opened.size > 0) {

@@ -12,12 +12,17 @@ export interface ProjectView {
   at(path: string): ProjectFile | null;
   /** Returns the candidate names in a folder, sorted. */
   namesIn(path: string): readonly string[];
+  /** Called when a program opens one of these files. */
+  recordOpen?(path: string): void;
 }
 
 /** The folders that directory listings omit because they are large. Their contents can still be read. */
 const UNLISTED: ReadonlySet<string> = new Set(['node_modules', '.git']);
 
-const ENV_FILE = /\/\.env\.[^/]*$|\.env$/;
+/** Whether a path has the usual name of a file with environment variables. */
+export function isEnvFile(path: string): boolean {
+  return /\/\.env\.[^/]*$|\.env$/.test(path);
+}
 
 /**
  * The files of a program's project, as its simulated disk shows them. Nothing outside of the project and its packages can be read, and
@@ -41,7 +46,7 @@ export class ProjectFiles implements ProjectView {
     const own = this.layout.candidates(path).find((file) => this.isVisible(path, file));
     if (own !== undefined || this.workingTree === null) return own ?? null;
     const { files, envFiles } = this.workingTree;
-    return ENV_FILE.test(path) || envFiles.includes(path) ? files.fileAt(path) : null;
+    return isEnvFile(path) || envFiles.includes(path) ? files.fileAt(path) : null;
   }
 
   /**

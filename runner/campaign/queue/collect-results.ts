@@ -2,6 +2,7 @@ import type { SlowSeed } from '../../../reports/index.ts';
 import { changedInput } from '../../backend/external-inputs.ts';
 import { CommandError } from '../../host/command-error.ts';
 import type { RunningCampaign } from '../run-source.ts';
+import { differenceFrom, SAME_ENVIRONMENT } from '../sample-run.ts';
 import { deserializeError } from '../../threads/serialized-error.ts';
 import type { QueueServer } from './queue-server.ts';
 import type { RangeResult } from './range-result.ts';
@@ -21,11 +22,14 @@ const POLL_MS = 500;
  */
 const POLLS_PER_ANNOUNCEMENT = 4;
 
+/** This machine repeats a worker's run whenever the number of runs has grown by this factor. */
+const SAMPLE_FACTOR = 4;
+
 /** How many of the slowest seeds are kept. */
 const SLOWEST = 10;
 
 /** The state of a running campaign, such as its tally, into which the results of queue workers are merged. */
-interface CampaignParts extends Pick<RunningCampaign, 'inputs' | 'elapsed' | 'saveIfDue'> {
+interface CampaignParts extends Pick<RunningCampaign, 'inputs' | 'elapsed' | 'saveIfDue' | 'here'> {
   readonly scenario: Pick<RunningCampaign['scenario'], 'name' | 'currentInputs'>;
   readonly tally: Pick<RunningCampaign['tally'], 'runs' | 'append' | 'progress'>;
   readonly progress: Pick<RunningCampaign['progress'], 'update'>;
@@ -47,10 +51,11 @@ interface QueueParts {
  * Merges the workers' results in seed order, until all have arrived or Ctrl-C is pressed. Returns the slowest
  * seeds.
  *
- * @throws {CommandError} the error of a run that ended without a verdict, or that read other inputs
+ * @throws {CommandError} the error of a run that ended without a verdict, that read other inputs, or that
+ *   differs here; or if no worker joins after one has refused
  */
 export async function collectResults(
-  { scenario, tally, inputs, progress, interrupt, elapsed, saveIfDue }: CampaignParts,
+  { scenario, tally, inputs, progress, interrupt, elapsed, saveIfDue, here }: CampaignParts,
   { server, shared, shrinking, untilInterrupt, log, total }: QueueParts,
 ): Promise<readonly SlowSeed[]> {
   const withRetries = <T>(action: () => Promise<T>): Promise<T | null> =>
@@ -58,6 +63,7 @@ export async function collectResults(
   let slowest: readonly SlowSeed[] = [];
   const display = new QueueProgress({ tally, progress, elapsed }, shared, log);
   let emptyPolls = 0;
+  let nextSample = 2;
   // A retry looks for a result first, because workers can still finish their jobs on a full server.
   const poll = async (): ReturnType<SharedSeeds['take']> => {
     const result = await shared.take();
@@ -71,6 +77,11 @@ export async function collectResults(
         server.noteProgress();
         expectSameInputs(result, scenario);
         inputs.add(result.inputs);
+        const runs = tally.runs + result.hashes.length;
+        if (runs >= nextSample) {
+          nextSample = runs * SAMPLE_FACTOR;
+          await expectSameSample(result, here);
+        }
         tally.append(result.state, result.hashes, (failure) => ({ ...failure, files: {} }));
         slowest = [...slowest, ...result.slowest].sort((a, b) => b.realMs - a.realMs).slice(0, SLOWEST);
         if (result.fault !== null) throw deserializeError(result.fault);
@@ -79,6 +90,7 @@ export async function collectResults(
         continue;
       }
       emptyPolls += 1;
+      display.expectWorker();
       display.refresh();
       await untilInterrupt(() => pause(POLL_MS));
     }
@@ -102,4 +114,9 @@ function expectSameInputs({ inputs }: RangeResult, scenario: CampaignParts['scen
       notes: ['Use the same value on all machines, and start the campaign again.'],
     },
   );
+}
+
+async function expectSameSample({ sample }: RangeResult, here: CampaignParts['here']): Promise<void> {
+  const difference = sample === undefined ? null : await differenceFrom(sample, 'on a worker', here);
+  if (difference !== null) throw new CommandError('scenario', difference, { notes: [SAME_ENVIRONMENT] });
 }

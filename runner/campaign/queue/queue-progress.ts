@@ -1,9 +1,22 @@
 import { COMMAND } from '../../../reports/index.ts';
+import { CommandError } from '../../host/command-error.ts';
 import type { RunningCampaign } from '../run-source.ts';
 import type { SharedSeeds } from './shared-seeds.ts';
 
 /** How often workers are counted. */
 const COUNT_EVERY_MS = 5_000;
+
+/** How long a campaign waits for a worker after one has refused to join. */
+const AFTER_REFUSAL_MS = 300_000;
+
+/** Ends a campaign that only unsuitable workers have tried to join. */
+export class NoWorkerError extends CommandError {
+  constructor(refusal: string) {
+    super('usage', `no worker has joined in the five minutes since one could not: ${refusal}`, {
+      notes: ['Correct that worker, and start it again. The same command then continues this campaign.'],
+    });
+  }
+}
 
 /** The parts of a running campaign that its progress needs. */
 export interface ProgressParts extends Pick<RunningCampaign, 'elapsed'> {
@@ -19,6 +32,9 @@ export class QueueProgress {
   private state: 'idle' | 'busy' | 'ended' = 'idle';
   private workers: number | null = null;
   private countedAt: number;
+  /** The first refusal since a worker last took part, with its time and the number of runs by then. */
+  private refusal: { readonly text: string; readonly at: number; readonly runs: number } | null = null;
+  private error: NoWorkerError | null = null;
 
   constructor(campaign: ProgressParts, shared: SharedSeeds, log: (line: string) => void) {
     this.campaign = campaign;
@@ -38,6 +54,11 @@ export class QueueProgress {
     });
   }
 
+  /** @throws {NoWorkerError} if the wait for a worker after a refusal is over */
+  expectWorker(): void {
+    if (this.error !== null) throw this.error;
+  }
+
   /** Discards the update that may be in progress. */
   end(): void {
     this.state = 'ended';
@@ -46,7 +67,11 @@ export class QueueProgress {
   private async update(): Promise<void> {
     const { shared, log } = this;
     const { tally, progress, elapsed } = this.campaign;
-    for (const refusal of await shared.refusals().catch(() => [])) log(`a worker cannot join: ${refusal}`);
+    for (const text of await shared.refusals().catch(() => [])) {
+      log(`a worker cannot join: ${text}`);
+      this.refusal ??= { text, at: elapsed(), runs: tally.runs };
+    }
+    await this.checkRefusal();
     if (elapsed() - this.countedAt > COUNT_EVERY_MS) {
       this.countedAt = elapsed();
       const before = this.workers;
@@ -63,5 +88,16 @@ export class QueueProgress {
       ...tally.progress,
       ...(workers !== null && { workers }),
     });
+  }
+
+  private async checkRefusal(): Promise<void> {
+    const { refusal, shared, campaign } = this;
+    if (refusal === null || campaign.elapsed() - refusal.at < AFTER_REFUSAL_MS) return;
+    const workers = await shared.workers();
+    // A server that does not respond says nothing about the workers.
+    const hasWorker = workers === null ? await shared.isInProgress().catch(() => null) : workers > 0;
+    if (hasWorker === null) return;
+    if (hasWorker || campaign.tally.runs > refusal.runs) this.refusal = null;
+    else this.error = new NoWorkerError(refusal.text);
   }
 }

@@ -1,9 +1,12 @@
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import type { CountedRuns } from '../record/progress-file.ts';
+import type { SampleRun } from '../sample-run.ts';
 import type { SerializedError } from '../../threads/serialized-error.ts';
 
 /** A worker's result for a range of seeds. */
 export interface RangeResult extends Required<CountedRuns> {
+  /** The last of these runs, which the campaign may repeat. Absent if there is none. */
+  readonly sample?: SampleRun;
   /** The error that ended the next run without a verdict, or null if there was none. */
   readonly fault: SerializedError | null;
   /** The wall-clock time of the runs in milliseconds. */

@@ -4,6 +4,8 @@ import type { CommandError } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import { serializeError } from '../../threads/serialized-error.ts';
 import { SlowestSeeds } from '../campaign-page-file.ts';
+import { sampleOf } from '../sample-run.ts';
+import type { SampleRun } from '../sample-run.ts';
 import { RepeatCheck } from '../workers/repeat-check.ts';
 import type { CampaignSetup, PartialRangeResult, SeedRange } from '../workers/worker-pool.ts';
 import type { WorkerTasks } from '../workers/worker-tasks.ts';
@@ -41,6 +43,7 @@ export class RangeRunner {
     const pool = { size: 1, runs: (range: SeedRange) => tasks.runs(range) };
     const start = host.clock();
     let fault: CommandError | null = null;
+    let sample: SampleRun | undefined;
     try {
       for (let seed = from; seed <= to; seed += 1) {
         if (seed > from && host.clock() - start > MAX_MS) break;
@@ -51,6 +54,7 @@ export class RangeRunner {
           slowest.add(run);
           tally.add({ ...run, files: {} });
           hashes.push(run.result.hash);
+          sample = sampleOf(run);
         }
       }
     } catch (error) {
@@ -60,6 +64,7 @@ export class RangeRunner {
     const text = packResult({
       state: tally.state(),
       hashes,
+      ...(sample && { sample }),
       slowest: slowest.list(),
       inputs: tasks.scenario.inputs(),
       fault: fault === null ? null : serializeError(fault),

@@ -1,11 +1,14 @@
 import { hostname } from 'node:os';
 import { COMMAND } from '../../../reports/index.ts';
-import { differingInput } from '../../backend/external-inputs.ts';
+import { changedInput } from '../../backend/external-inputs.ts';
 import type { SimulationBackend } from '../../backend/simulation-backend.ts';
 import { CommandError } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import { interruptible } from '../../host/interrupt.ts';
+import type { Interrupt } from '../../host/interrupt.ts';
+import { differenceFrom, SAME_ENVIRONMENT } from '../sample-run.ts';
 import { campaignThreads } from '../workers/campaign-threads.ts';
+import type { WorkerPool } from '../workers/worker-pool.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { CAMPAIGNS } from './queued-campaign.ts';
@@ -74,6 +77,7 @@ export function runWorker(request: WorkerRequest, host: Host, backend: Simulatio
       try {
         await expectSame(next, host, backend);
         const pool = await campaignThreads(threads, next.setup, startThreads);
+        await expectSameRun(next, pool, interrupt);
         await joinCampaign(next, { server, host, pool, interrupt, untilInterrupt, log, isWanted });
       } catch (error) {
         if (!(error instanceof CommandError)) throw error;
@@ -122,7 +126,7 @@ async function expectSame(
       `${path}, or a file that it needs, differs between this machine (${scenario.digest}) and the campaign (${digest})`,
       { notes },
     );
-  const input = differingInput(inputs, scenario.inputs());
+  const input = changedInput(inputs, scenario);
   if (input !== null)
     throw new CommandError(
       'scenario',
@@ -131,4 +135,24 @@ async function expectSame(
         notes: [`Give it the same value on this machine, and start ${COMMAND} worker again.`],
       },
     );
+}
+
+/**
+ * Checks that this machine reproduces the campaign's sample. Otherwise, it closes the pool.
+ *
+ * @throws {CommandError} if the run has another result here, or none
+ */
+async function expectSameRun(
+  { sample }: QueuedCampaign,
+  pool: WorkerPool,
+  interrupt: Interrupt,
+): Promise<void> {
+  interrupt.onPress(() => pool.stop());
+  try {
+    const difference = await differenceFrom(sample, "on the campaign's machine", pool);
+    if (difference !== null) throw new CommandError('scenario', difference, { notes: [SAME_ENVIRONMENT] });
+  } catch (error) {
+    await pool.close();
+    throw error;
+  }
 }

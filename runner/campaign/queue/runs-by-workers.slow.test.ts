@@ -62,7 +62,7 @@ function inFleet(test: (clock: () => number, queues: MemoryQueues) => Promise<vo
     .mockImplementation((address, log) => Promise.resolve(new QueueServer(address, queues.client(), log)));
   onTestFinished(() => connect.mockRestore());
   return onVirtualClock((clock) =>
-    Promise.race([test(clock, queues), pause(300_000).then(() => expect.unreachable('the fleet hangs'))]),
+    Promise.race([test(clock, queues), pause(600_000).then(() => expect.unreachable('the fleet hangs'))]),
   );
 }
 
@@ -121,6 +121,41 @@ it('says once why each worker refuses, and that none is connected', () =>
     expect(refusing.flatMap(({ backend }) => backend.runs)).toEqual([]);
   }));
 
+it('ends five minutes after a worker has given another result for the announced seed', () =>
+  inFleet(async (clock) => {
+    const [starter, other] = [machineOn(clock), machineOn(clock)];
+    other.backend.outcome = (seed) => ({ ...resultOf(seed, false), hash: 'other' });
+    void other.work();
+
+    await expect(starter.start()).rejects.toMatchObject({
+      kind: 'usage',
+      message: expect.stringMatching(/no worker has joined.*seed 1 passed.*the hash other here/) as unknown,
+    });
+
+    expect(Math.floor(clock() / 60_000)).toBe(5);
+    expect(other.backend.runs.map(({ seed }) => seed)).toEqual([1]);
+  }));
+
+it('waits for a slow worker that has joined after a refusal', () =>
+  inFleet(async (clock) => {
+    void machineOn(clock, { programDigest: 'old' }).work();
+    void machineOn(clock, {}, (task) => (task.includes('isRerun') ? 1 : 400_000)).work();
+
+    const { summary } = await machineOn(clock).start({ to: 1 });
+
+    expect(summary.seeds.done).toBe(1);
+  }));
+
+it('ends if a sampled run of a worker has another result here', () =>
+  inFleet(async (clock) => {
+    const worker = machineOn(clock);
+    const { outcome } = worker.backend;
+    worker.backend.outcome = (seed) => ({ ...outcome(seed), ...(seed > 3 && { outcomeHash: 'other' }) });
+    void worker.work();
+
+    await expect(machineOn(clock).start()).rejects.toThrow(/^seed 8 passed .*other on a worker, but passed/);
+  }));
+
 it('says again why a worker refuses when the campaign is restarted', () =>
   inFleet(async (clock) => {
     void machineOn(clock, { programDigest: 'old' }).work();
@@ -151,7 +186,7 @@ it('counts the runs behind a slow one as progress, and does not repeat them afte
     expect(withoutTimes((await starter.start({ shrinkMs: 0 })).summary)).toEqual(
       await onOneMachine({ shrinkMs: 0 }),
     );
-    expect(new Set(second.backend.runs.map(({ seed }) => seed))).toEqual(new Set([20]));
+    expect(new Set(second.backend.runs.map(({ seed }) => seed))).toEqual(new Set([1, 20]));
   }));
 
 it('takes no result from an earlier attempt whose system read other inputs', () =>
@@ -259,16 +294,21 @@ it('runs each seed once if ranges take too long and are split', () =>
     worker.backend.outcome = (seed) => resultOf(seed, false);
     void worker.work();
     const request = { from: 11, to: 140 };
-    const { summary } = await machineOn(clock).start(request);
-    // Each of the two threads repeats its first run, to check determinism.
-    expect(worker.backend.runs).toHaveLength(132);
+    const starter = machineOn(clock);
+    starter.backend.outcome = worker.backend.outcome;
+    const { summary } = await starter.start(request);
+    // The worker reproduces the first seed, and each of its two threads repeats its first run.
+    expect(worker.backend.runs).toHaveLength(133);
     expect(tasks.join()).toMatch(/"from":11,"to":13.*"from":1[23],"to":13/);
     expect(withoutTimes(summary)).toEqual(await onOneMachine(request, worker.backend));
   }));
 
 it('lets only an idle worker move to another campaign', () =>
   inFleet(async (clock) => {
-    const [busy, idle] = [machineOn(clock, {}, () => 60_000), machineOn(clock)];
+    const [busy, idle] = [
+      machineOn(clock, {}, (task) => (task.includes('isRerun') ? 1 : 60_000)),
+      machineOn(clock),
+    ];
     void machineOn(clock).start({ shrinkMs: 0 });
     await pause(100);
     void busy.work();
@@ -302,7 +342,9 @@ it('warns of a failure that a worker could not shrink', () =>
 
 it('reports failures without files after Ctrl-C during their rerun', () =>
   inFleet(async (clock) => {
-    const starter = machineOn(clock, { yieldNow: () => Promise.resolve(void starter.pressCtrlC()) });
+    const starter = machineOn(clock);
+    const { outcome } = starter.backend;
+    starter.backend.outcome = (seed) => (seed === 3 && starter.pressCtrlC(), outcome(seed));
     void machineOn(clock).work();
     const { summary, isCutShort } = await starter.start({ to: 6 });
     expect(isCutShort).toBe(false);
@@ -317,11 +359,12 @@ it.each([
   ],
   ['starter', /and violated after 7 here/, () => ({ ...resultOf(3, true), events: 7 })],
   ['starter', /internal error.* seed 3 .*a bug/, () => expect.fail('a bug')],
-  ['worker', /internal error.* seed 1 .*a bug/, () => expect.fail('a bug')],
+  ['worker', /internal error.* seed 3 .*a bug/, () => expect.fail('a bug')],
 ] as const)('ends because of the %s with %s, and empties the queue', (name, message, outcome) =>
   inFleet(async (clock, queues) => {
     const machines = { starter: machineOn(clock), worker: machineOn(clock) };
-    machines[name].backend.outcome = outcome;
+    const usual = machines[name].backend.outcome;
+    machines[name].backend.outcome = (seed) => (seed === 3 ? outcome() : usual(seed));
     void machines.worker.work();
     await expect(machines.starter.start({ to: 3 })).rejects.toThrow(message);
     expect(queues.jobIds).toEqual([]);
@@ -332,7 +375,10 @@ it('ends if the traced rerun of a failure has another result', () =>
   inFleet(async (clock) => {
     const { backend, start } = machineOn(clock);
     const { outcome } = backend;
-    backend.outcome = (seed) => ({ ...outcome(seed), hash: String(backend.runs.length) });
+    backend.outcome = (seed) => ({
+      ...outcome(seed),
+      ...(seed === 3 && { hash: String(backend.runs.length) }),
+    });
     void machineOn(clock).work();
     await expect(start({ to: 3 })).rejects.toMatchObject({ kind: 'nondeterminism' });
   }));
@@ -347,6 +393,8 @@ it('does not split ranges that are quick', () =>
     );
     worker.backend.outcome = (seed) => resultOf(seed, false);
     void worker.work();
-    await machineOn(clock).start({ to: 70 });
+    const starter = machineOn(clock);
+    starter.backend.outcome = worker.backend.outcome;
+    await starter.start({ to: 70 });
     expect(tasks).toBeLessThan(70);
   }));

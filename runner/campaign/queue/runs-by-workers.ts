@@ -1,11 +1,15 @@
 import type { SimulationBackend } from '../../backend/simulation-backend.ts';
 import { CommandError } from '../../host/command-error.ts';
 import type { RunningCampaign, RunSource } from '../run-source.ts';
+import { runQuietly, sampleOf } from '../sample-run.ts';
+import type { SampleRun } from '../sample-run.ts';
+import { RepeatCheck } from '../workers/repeat-check.ts';
 import { collectResults } from './collect-results.ts';
 import { withFailureFiles } from './local-failure-files.ts';
 import type { QueueAddress } from '../../backend/queue-address.ts';
 import { QueueServer } from './queue-server.ts';
 import { queuedCampaign } from './queued-campaign.ts';
+import { NoWorkerError } from './queue-progress.ts';
 import { SharedSeeds } from './shared-seeds.ts';
 import { SharedShrinking } from './shared-shrinking.ts';
 import { withCleanupTimeout, untilPressed } from './until-pressed.ts';
@@ -27,7 +31,11 @@ export async function runsByWorkers(
   const server = await untilInterrupt(() => QueueServer.connect(queue, log));
   if (server === null)
     throw new CommandError('interrupted', `interrupted while connecting to ${queue.shown}`);
-  const campaign = queuedCampaign(request, seeds, scenario, setup, host);
+  const sample = await announcedSample(course).catch(async (error: unknown) => {
+    await server.close();
+    throw error;
+  });
+  const campaign = queuedCampaign(course, seeds, sample);
   const shared = new SharedSeeds(server, campaign, seeds, course.seeds.from);
   const shrinking = new SharedShrinking(server, campaign, {
     scenario,
@@ -43,7 +51,7 @@ export async function runsByWorkers(
     count: () =>
       collectResults(course, { server, shared, shrinking, untilInterrupt, log, total }).catch(
         (error: unknown) => {
-          isRefused = error instanceof QueueRefusal;
+          isRefused = error instanceof QueueRefusal || error instanceof NoWorkerError;
           throw error;
         },
       ),
@@ -60,4 +68,15 @@ export async function runsByWorkers(
       await server.close();
     },
   };
+}
+
+/** Runs the campaign's first seed for the workers to reproduce. No worker could if the system is not deterministic. */
+async function announcedSample(course: RunningCampaign): Promise<SampleRun> {
+  const { request, scenario, setup, host, here } = course;
+  const seed = request.shard?.from ?? request.from;
+  const run = await runQuietly(seed, here);
+  if (run === null) throw new CommandError('interrupted', `interrupted in the run of seed ${seed}`);
+  if (scenario.hasInputs) await new RepeatCheck(scenario, setup.rerun, host).take(run, { ...here, size: 1 });
+  course.noteRun(run);
+  return sampleOf(run);
 }

@@ -136,6 +136,12 @@ export class SharedSeeds {
     return this.queue.getWorkersCount().catch(() => null);
   }
 
+  /** Whether a worker has taken a range that it has not finished. */
+  async isInProgress(): Promise<boolean> {
+    const { active = 0 } = await this.queue.getJobCounts('active');
+    return active > 0;
+  }
+
   /** Removes the counted jobs from the queue. Call it once their results are saved. */
   async removeCounted(): Promise<void> {
     await Promise.all(this.counted.map((id) => this.queue.remove(id)));

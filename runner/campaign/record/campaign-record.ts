@@ -11,12 +11,14 @@ import { writeFileWhole } from '../../files/output-file.ts';
 import type { Host } from '../../host/host.ts';
 import { isSystemPath } from '../../files/system-path.ts';
 import type { OpenScenario } from '../../backend/simulation-backend.ts';
+import { differenceFrom } from '../sample-run.ts';
+import type { WorkerPool } from '../workers/worker-pool.ts';
 import type { CampaignProgressFile } from './progress-file.ts';
 import { parseProgress, serializeProgress } from './progress-file.ts';
 import { formatKeyValue } from '../../backend/key-value.ts';
 
 /** The fields of a record besides the tally's state. */
-type ExtraFields = Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts'>;
+type ExtraFields = Pick<CampaignProgressFile, 'hashes' | 'inputs' | 'pointCounts' | 'sample'>;
 
 /** The interval at which the record is saved. A campaign that ends sooner has no record. */
 const WRITE_EVERY_MS = 2_000;
@@ -71,6 +73,7 @@ export class CampaignRecord {
    */
   setAside(): string | null {
     if (!this.exists) return null;
+    this.writtenAt = 0;
     let ending = '.old';
     // Do not overwrite a record that was set aside earlier.
     for (let next = 2; existsSync(joinPath(this.directory, this.name + ending)); next += 1)
@@ -101,11 +104,20 @@ export class CampaignRecord {
           : input !== null
             ? `${input}, which ${this.scenario} reads, has changed`
             : null;
-    if (changed !== null)
-      throw new CommandError('usage', `--resume: ${changed} since ${this.shown} was written`, {
-        notes: ['Earlier and new runs would not be comparable: omit --resume to start over.'],
-      });
+    if (changed !== null) throw this.changeError(changed);
     this.writtenAt = content.elapsedMs;
+    return content;
+  }
+
+  /**
+   * Like {@link read}, but also repeats the record's sample in `pool`.
+   *
+   * @throws {CommandError} of kind `usage` if that gives another result
+   */
+  async readAndRepeat(pool: Pick<WorkerPool, 'runs'>): Promise<CampaignProgressFile | null> {
+    const content = this.read();
+    const difference = content?.sample ? await differenceFrom(content.sample, 'then', pool) : null;
+    if (difference !== null) throw this.changeError(`the runs have changed (${difference})`);
     return content;
   }
 
@@ -160,6 +172,12 @@ export class CampaignRecord {
       if (other !== null && !areSiblingShards(other.options, this.known.options))
         throw this.mismatchError(shown, differences(other.options, this.known.options));
     }
+  }
+
+  private changeError(change: string): CommandError {
+    return new CommandError('usage', `--resume: ${change} since ${this.shown} was written`, {
+      notes: ['Earlier and new runs would not be comparable: omit --resume to start over.'],
+    });
   }
 
   private mismatchError(shown: string, differ: readonly string[]): CommandError {

@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { CampaignState, PointCounts, SlowSeed } from '../../../reports/index.ts';
 import type { ExternalInputs } from '../../backend/external-inputs.ts';
+import type { SampleRun } from '../sample-run.ts';
 
 /**
  * The tallied results of consecutive runs of a campaign: all runs so far, one shard, or one worker's range.
@@ -25,6 +26,8 @@ export interface CampaignProgressFile extends CountedRuns {
   readonly options: Readonly<Record<string, string>>;
   /** The wall-clock time that the campaign has taken so far, in milliseconds. */
   readonly elapsedMs: number;
+  /** The run of the whole campaign's first seed. Absent if it is unknown, and in shards of the built-in system. */
+  readonly sample?: SampleRun;
   /** The code that the runs have reached. Absent without `--coverage`. */
   readonly pointCounts?: PointCounts;
 }

@@ -52,13 +52,18 @@ function checkAndSort(
 ): GatheredCampaign['parts'] {
   const [first] = parts;
   const { of } = first.content.shard;
+  const sampled = parts.find(({ content }) => content.sample !== undefined) ?? first;
   const found = new Map<number, ShardFile>();
   /** The first shard that has read each input. A shard knows only the inputs that its own runs have read. */
   const firstReaders = new Map<string, ShardFile>();
   for (const part of parts) {
     const inputs = Object.keys(part.content.inputs ?? {});
     for (const name of inputs) if (!firstReaders.has(name)) firstReaders.set(name, part);
-    for (const earlier of new Set([first, ...inputs.flatMap((name) => firstReaders.get(name) ?? [])])) {
+    for (const earlier of new Set([
+      first,
+      sampled,
+      ...inputs.flatMap((name) => firstReaders.get(name) ?? []),
+    ])) {
       const difference = differenceOf(earlier.content, part.content);
       if (difference !== null)
         throw new CommandError(
@@ -99,5 +104,8 @@ function differenceOf(one: ShardContent, other: ShardContent): string | null {
   if (one.pointCounts?.runs.length !== other.pointCounts?.runs.length)
     return 'they have measured different code';
   const input = differingInput(one.inputs ?? {}, other.inputs ?? {});
-  return input === null ? null : `${input}, which the system reads, differed between them`;
+  if (input !== null) return `${input}, which the system reads, differed between them`;
+  if (one.sample === undefined || other.sample === undefined || one.sample.result === other.sample.result)
+    return null;
+  return `seed ${one.sample.seed} ${other.sample.result} for one, but ${one.sample.result} for the other`;
 }

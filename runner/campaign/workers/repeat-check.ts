@@ -1,8 +1,8 @@
 import type { Rerun } from '../../../reports/index.ts';
-import type { RunResult } from '../../../sim/index.ts';
 import type { OpenScenario } from '../../backend/simulation-backend.ts';
 import type { Host } from '../../host/host.ts';
 import { causesOfNondeterminism, expectSame } from '../../run/execute.ts';
+import { runQuietly } from '../sample-run.ts';
 import type { CompletedRun, WorkerPool } from './worker-pool.ts';
 
 /**
@@ -40,9 +40,9 @@ export class RepeatCheck {
     const prepared = scenario.prepare(seed);
     const { system } = prepared;
     if (system.kind !== 'processes') {
-      const second = this.passed > 1 ? null : await secondResult(seed, pool);
+      const second = this.passed > 1 ? null : await runQuietly(seed, pool);
       if (second !== null)
-        await expectSame(execution, result, second, () => causesOfNondeterminism(prepared));
+        await expectSame(execution, result, second.result, () => causesOfNondeterminism(prepared));
       return;
     }
     // If another thread made the first run, this thread's modules are still fresh. Repeat twice, so that data
@@ -52,11 +52,4 @@ export class RepeatCheck {
       await expectSame(execution, result, second, () => causes);
     }
   }
-}
-
-/** Repeats a seed's run and returns its result, or null if Ctrl-C came first. */
-async function secondResult(seed: number, pool: Pick<WorkerPool, 'runs'>): Promise<RunResult | null> {
-  const { runs, fault } = await pool.runs({ from: seed, to: seed, isRerun: true });
-  if (fault !== null && fault.kind !== 'interrupted') throw fault;
-  return runs[0]?.result ?? null;
 }

@@ -42,6 +42,7 @@ export async function runsByThreads(
           enough: isSatisfied,
           take: async (run) => {
             inputs.add(run.inputs);
+            course.noteRun(run);
             await repeatCheck.take(run, pool);
             const files = await filesOf(run, course, pool).catch((error: unknown) => {
               // The failure must not be lost with its files.

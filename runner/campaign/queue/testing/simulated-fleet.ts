@@ -176,6 +176,7 @@ async function coordinate(
     elapsed,
     interrupt: { pressed: () => elapsed() > GIVE_UP_MS },
     inputs: new InputCollector('fleet', undefined),
+    here: { runs: () => Promise.resolve({ runs: [], fault: null }) },
     progress: { update: log },
     saveIfDue: everyTwoSeconds(elapsed),
   };
