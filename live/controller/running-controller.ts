@@ -205,6 +205,7 @@ export class RunningController {
     this.health = new DiskHealth({
       raft: () => this.runtime.state?.raft,
       notify: this.network.notify.bind(this.network),
+      notifyDuplicates: this.network.notifyDuplicates.bind(this.network),
       transferLeadership: (to) => {
         this.runtime.submit({ kind: 'operate', tag: 0, wish: { verb: 'transfer-leadership', to } });
       },

@@ -30,6 +30,7 @@ async function afterSaves({
     (id) =>
       new DiskHealth({
         raft: () => cluster.state(id),
+        notifyDuplicates: () => {},
         notify: (to, notice) => {
           nodes[to].onNotice(id, notice);
         },

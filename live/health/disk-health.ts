@@ -2,7 +2,7 @@ import { hasVoter } from '../../core/raft/index.ts';
 import type { AppendRequest, AppendResponse, MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { HealthNotice } from './health-notice.ts';
-import { LostEntryDetector } from './lost-entries.ts';
+import { LostEntryDetector, acknowledgesNewEntries } from './lost-entries.ts';
 import { LostStateDetector } from './lost-state.ts';
 import { SaveTimes } from './save-times.ts';
 
@@ -14,6 +14,7 @@ export interface HealthPort<M extends MachineTypes> {
   /** Returns Raft's state, or undefined before the start. */
   raft(): RaftState<M> | undefined;
   notify(to: NodeIndex, notice: HealthNotice): void;
+  notifyDuplicates(of: NodeIndex, notice: HealthNotice): void;
   transferLeadership(to: NodeIndex): void;
   /** Called when this node has lost entries that it has acknowledged. It must take no further part. */
   onLostEntries(): void;
@@ -63,8 +64,12 @@ export class DiskHealth<M extends MachineTypes> {
 
   onAppendResponse(from: NodeIndex, response: AppendResponse): void {
     const raft = this.port.raft();
-    if (raft === undefined || !this.lost.recordResponse(from, response, raft)) return;
+    if (raft === undefined) return;
     const { incarnation } = response;
+    // An ignored copy of the follower gets no entries, so it lacks these. It would vote once it is no longer ignored.
+    if (acknowledgesNewEntries(from, response, raft))
+      this.port.notifyDuplicates(from, { kind: 'lost-entries', incarnation });
+    if (!this.lost.recordResponse(from, response, raft)) return;
     this.port.notify(from, { kind: 'lost-entries', incarnation });
     if (this.logged.get(from) === incarnation) return;
     this.logged.set(from, incarnation);

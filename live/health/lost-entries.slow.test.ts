@@ -65,6 +65,24 @@ it('a member on an older copy of its folder halts, refuses to start, and returns
   expect(await catchUp()).toEqual(['kept']);
 });
 
+it('a copy of a running member halts once that member has acknowledged a further write', async () => {
+  const local = await LocalMembers.named('a', 'b', 'spare');
+  const { a: first, b: second, spare } = local.settings('a').members;
+  const settings = { members: { a: first, b: second }, learners: ['b'] };
+  const a = await local.start('a', settings);
+  const before = await local.start('b', settings);
+  await before.read('count');
+  await before.stop();
+  await cp(local.path('b'), local.path('copy'), { recursive: true });
+  await (await local.start('b', settings)).read('count');
+
+  const members = { a: first, b: spare };
+  const copy = await local.start('b', { ...settings, members, folder: local.path('copy') });
+  await eventually(() => expect(local.lines.join()).toContain('two processes run with the certificate of b'));
+  await a.propose('later');
+  await expect(copy.stopped).rejects.toThrow('lacks writes that it has acknowledged');
+});
+
 /** Lets an only voter write two words, and then changes its state file. */
 async function onlyVoter(change: (content: Buffer) => Buffer) {
   const local = await LocalMembers.named('a');

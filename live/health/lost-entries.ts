@@ -37,3 +37,14 @@ export class LostEntryDetector {
     return false;
   }
 }
+
+/** Returns whether a follower's response is its first acknowledgement of an entry that this leader has created. */
+export function acknowledgesNewEntries<M extends MachineTypes>(
+  from: NodeIndex,
+  { success, term, incarnation, index }: AppendResponse,
+  { role, durable }: RaftState<M>,
+): boolean {
+  if (!success || role.kind !== 'leader' || term !== durable.term) return false;
+  const peer = role.progress[from];
+  return peer?.incarnation === incarnation && index > peer.match && index >= role.firstIndex;
+}

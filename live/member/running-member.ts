@@ -153,6 +153,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.health = new DiskHealth({
       raft: () => this.runtime.state?.raft,
       notify: this.network.notify.bind(this.network),
+      notifyDuplicates: this.network.notifyDuplicates.bind(this.network),
       transferLeadership: (target) => {
         this.runtime.submit({ kind: 'transfer', tag: 0, target });
       },

@@ -179,6 +179,11 @@ export class PeerNetwork {
     this.links.newest(to)?.notify(notice);
   }
 
+  /** Sends a notice to each ignored process that runs with the certificate of a connected peer. */
+  notifyDuplicates(of: NodeIndex, notice: HealthNotice): void {
+    for (const link of this.links.duplicatesOf(of)) link.notify(notice);
+  }
+
   /** Returns the number of bytes waiting to be sent to a peer. */
   unsent(to: NodeIndex): number {
     return this.links.newest(to)?.unsent ?? 0;

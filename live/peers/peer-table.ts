@@ -28,6 +28,8 @@ export class PeerTable {
     PeerLink,
     { readonly node: NodeIndex; readonly timer: NodeJS.Timeout }
   >();
+  /** The waiting connections whose process is known to have run at the same time as the accepted one. */
+  private readonly duplicates = new Map<PeerLink, NodeIndex>();
 
   constructor(events: TableEvents) {
     this.events = events;
@@ -50,6 +52,11 @@ export class PeerTable {
     return this.accepted.get(node)?.some(({ isHeard }) => isHeard) ?? false;
   }
 
+  /** Returns the connections of further processes that run with a peer's certificate. */
+  duplicatesOf(node: NodeIndex): readonly PeerLink[] {
+    return [...this.duplicates].filter(([, each]) => each === node).map(([link]) => link);
+  }
+
   /** Adds a connection whose hello has arrived. Returns whether it is its process's first, a further one, or waits. */
   add(node: NodeIndex, link: PeerLink): 'first' | 'further' | 'waiting' {
     const links = this.accepted.get(node) ?? [];
@@ -68,7 +75,9 @@ export class PeerTable {
       return 'first';
     }
     const timer = setTimeout(() => {
-      if (this.isHeard(node)) this.events.duplicate(link, this.newest(node) ?? current);
+      if (!this.isHeard(node)) return;
+      this.duplicates.set(link, node);
+      this.events.duplicate(link, this.newest(node) ?? current);
     }, DUPLICATE_MS);
     this.waiting.set(link, { node, timer });
     return 'waiting';
@@ -78,6 +87,7 @@ export class PeerTable {
   remove(node: NodeIndex, link: PeerLink): void {
     clearTimeout(this.waiting.get(link)?.timer);
     this.waiting.delete(link);
+    this.duplicates.delete(link);
     const left = (this.accepted.get(node) ?? []).filter((each) => each !== link);
     if (left.length > 0) {
       this.accepted.set(node, left);
