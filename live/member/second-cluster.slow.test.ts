@@ -64,6 +64,24 @@ it('members that have each started a cluster of their own warn when they meet', 
     await eventually(() => expect(local.lines.join('\n')).toContain(`${name} belongs to a second cluster`));
 });
 
+it('a leftover member of an abandoned cluster stops nobody in the cluster that was founded after it', async () => {
+  const local = await LocalMembers.named('a', 'b', 'c', 'd');
+  const { a, b, c, d } = local.settings('a').members;
+  const found = async (members: Record<string, string>) => {
+    const all = await Promise.all(Object.keys(members).map((name) => local.start(name, { members })));
+    for (const member of all) await member.propose(member.name);
+    return all;
+  };
+  await Promise.all((await found({ a, b, c })).map((member) => member.stop()));
+  for (const name of ['a', 'b']) await rename(local.path(name), local.path(`${name}.trial`));
+  const real = await found({ a, b, d });
+
+  await local.start('c', { members: { a, b, c }, join: true });
+  await eventually(() => expect(local.lines.join('\n')).toContain('c belongs to a second cluster'));
+  for (const member of real) await member.propose('later');
+  expect(await real[0].read('count')).toBe(6);
+});
+
 it('refuses a value of join that is not a boolean, such as the text of an environment variable', async () => {
   const local = await LocalMembers.named('a');
   await expect(local.start('a', { join: 'false' })).rejects.toThrow('join has to be true or false');

@@ -74,7 +74,9 @@ export class SplitGuard {
     for (const [node, { id, cluster }] of this.peers) {
       const own = this.identityFor(node);
       if (own === null || this.hasHalted) return;
-      if (yieldsTo(own, cluster)) this.halt(own.incarnation, id);
+      // Several founders can be a real cluster that has met a leftover member of an abandoned one.
+      const isAlone = this.node.membership()?.decided?.founders.length === 1;
+      if (isAlone && yieldsTo(own, cluster)) this.halt(own.incarnation, id);
       else if (areInDifferentClusters(own, cluster)) this.report(id, cluster, yieldsTo(cluster, own));
     }
   }
@@ -92,7 +94,7 @@ export class SplitGuard {
     this.reported.add(incarnation);
     this.node.warn(
       isYielding
-        ? `${peer} has started a second cluster from an empty folder, and stops: replace it (docs/repair.md)`
+        ? `${peer} has started a second cluster from an empty folder: if it did so alone, it stops; replace it (docs/repair.md)`
         : `${peer} belongs to a second cluster, which shares no writes with this one: stop one of the clusters, and replace its members (docs/repair.md)`,
     );
   }
