@@ -19,6 +19,8 @@ export type {
   VoteResponse,
 } from './types/message.ts';
 export type { RaftNote } from './types/note.ts';
+export type { PausingMachine } from './types/pausing-machine.ts';
+export { APPLY } from './types/timers.ts';
 export type { RaftOptions } from './types/options.ts';
 export type { RaftRequest, RaftResponse, Refusal } from './types/request.ts';
 export type { Session, Sessions } from './types/sessions.ts';

@@ -1,5 +1,8 @@
+import type { OutcomeNotice } from '../machines/outcomes/peer-reports.ts';
+
 /** A message about a node's disk, which nodes exchange beside those of their processes. Version 0.1.0 ignores it. */
 export type HealthNotice =
+  | OutcomeNotice
   /** The leader has proof that this incarnation of the receiver lacks entries that it has acknowledged. */
   | { readonly kind: 'lost-entries'; readonly incarnation: number }
   /** The leader's saves are slow. Each receiver whose own are fast responds with `fast-saves`. */

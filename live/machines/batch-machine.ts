@@ -1,4 +1,4 @@
-import type { Machine, MachineTypes } from '../../core/raft/index.ts';
+import type { MachineTypes } from '../../core/raft/index.ts';
 
 /** The result of a command or query: its value, or the message of the error that it threw. */
 export type Outcome<Value> = { readonly value: Value } | { readonly error: string };
@@ -18,28 +18,6 @@ export interface Batched<M extends MachineTypes> {
   readonly Result: readonly Outcome<M['Result']>[] | null;
   readonly Query: readonly M['Query'][];
   readonly Answer: readonly Outcome<M['Answer']>[];
-}
-
-/**
- * Wraps a state machine so that it handles batches of commands and queries. A command that throws changes
- * nothing, on any member.
- */
-export function batchMachine<M extends MachineTypes>(machine: Machine<M>): Machine<Batched<M>> {
-  return {
-    initial: machine.initial,
-    apply(state, commands) {
-      let last = state;
-      const result = commands.map((command) =>
-        outcomeOf(() => {
-          const applied = machine.apply(last, command);
-          last = applied.state;
-          return applied.result;
-        }),
-      );
-      return { state: last, result };
-    },
-    query: (state, queries) => queries.map((query) => outcomeOf(() => machine.query(state, query))),
-  };
 }
 
 /** Calls `calculate`, and returns its value or the message of the error that it throws. */

@@ -1,7 +1,8 @@
-import type { Machine, MachineTypes, RaftState, SnapshotRequest } from '../../core/raft/index.ts';
+import type { MachineTypes, PausingMachine, RaftState, SnapshotRequest } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { Fetch } from './fetch-channel.ts';
 import type { Batched } from './batch-machine.ts';
+import type { OutcomeCheck } from './outcomes/outcome-check.ts';
 
 /**
  * Raft's InstallSnapshot request. In place of the state, it may carry a reference to data that the follower
@@ -15,7 +16,7 @@ export type SnapshotOffer<M extends MachineTypes> = SnapshotRequest<Batched<M>>;
  */
 export interface MachineHost<M extends MachineTypes> {
   /** The state machine that Raft runs, which wraps the user's machine. */
-  readonly machine: Machine<Batched<M>>;
+  readonly machine: PausingMachine<Batched<M>>;
   /** The size of the applied log entries, in bytes, above which the log is compacted. */
   readonly logBytes: number;
   /**
@@ -38,6 +39,8 @@ export interface MachineHost<M extends MachineTypes> {
    * @throws {DamagedStateFile} if one has been deleted or replaced
    */
   checkFiles(): void;
+  /** Returns the key of the batch that follows a log index, at which the machine has this state. See `Failures`. */
+  keyAfter(index: number, state: unknown): number;
   /** Evaluates a query against the member's local state. */
   query(state: unknown, query: M['Query']): M['Answer'];
   /** Sends a snapshot offer to a follower on behalf of Raft. */
@@ -60,6 +63,7 @@ export interface MachineHost<M extends MachineTypes> {
 export interface HostPort<M extends MachineTypes> {
   raft(): RaftState<Batched<M>>;
   readonly fetch: Fetch;
+  readonly outcomes: Pick<OutcomeCheck, 'settle' | 'replay' | 'skipTo'>;
   send(to: NodeIndex, offer: SnapshotOffer<M>): void;
   /** Returns whether a peer is connected and runs a version that can fetch snapshots in parts. */
   fetches(peer: NodeIndex): boolean;
@@ -86,3 +90,8 @@ export const HOLD_MS = 60_000;
  */
 export const MIXED_MACHINES =
   'one member has a plain machine and another a streaming one: all members of a cluster need the same kind';
+
+/** The method `apply` of a host's machine, for which Raft calls `applyOrPause` instead. */
+export function neverApplied(): never {
+  throw new Error('a batch is applied only together with its log entry');
+}

@@ -1,13 +1,14 @@
 import { randomUUID } from 'node:crypto';
-import type { Machine, MachineTypes } from '../../core/raft/index.ts';
+import type { Machine, MachineTypes, PausingMachine } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import { StateFileError } from '../storage/state-file-error.ts';
 import { CatchUp } from './catch-up.ts';
-import { HOLD_MS, MIXED_MACHINES, PART_BYTES } from './machine-host.ts';
+import { HOLD_MS, MIXED_MACHINES, PART_BYTES, neverApplied } from './machine-host.ts';
 import type { HostPort, MachineHost, SnapshotOffer } from './machine-host.ts';
-import { batchMachine } from './batch-machine.ts';
+import { outcomeOf } from './batch-machine.ts';
 import type { Batched } from './batch-machine.ts';
+import { BatchRun } from './outcomes/batch-run.ts';
 import { isStoredStateRef } from './streaming/stored-state-ref.ts';
 
 /**
@@ -39,7 +40,7 @@ interface Outgoing<M extends MachineTypes> extends Transfer {
 
 /** Hosts a state machine whose state is plain data. Raft's snapshots contain the state itself. */
 export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
-  readonly machine: Machine<Batched<M>>;
+  readonly machine: PausingMachine<Batched<M>>;
   /**
    * The log size in bytes that triggers a compaction. It is large because each compaction writes the whole
    * state.
@@ -50,10 +51,26 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   private readonly catchUp: CatchUp<M>;
   private readonly outgoing = new Map<NodeIndex, Outgoing<M>>();
   private incoming: Transfer | null = null;
+  /** The batch that is being applied, with the state after the commands that have run. */
+  private current: {
+    readonly key: number;
+    readonly run: BatchRun<M['Command'], M['Result']>;
+    state: unknown;
+  } | null = null;
 
   constructor(machine: Machine<M>, port: HostPort<M>) {
     this.own = machine;
-    this.machine = batchMachine(machine);
+    this.machine = {
+      initial: machine.initial,
+      apply: neverApplied,
+      applyOrPause: (state, { command, term, version = 0 }, key) => {
+        const batch = this.current?.key === key ? this.current : this.begin(key, state, command);
+        if (!port.outcomes.settle({ key, term, version }, batch.run)) return null;
+        this.current = null;
+        return { state: batch.state, result: batch.run.outcomes };
+      },
+      query: (state, queries) => queries.map((query) => outcomeOf(() => machine.query(state, query))),
+    };
     this.port = port;
     this.catchUp = new CatchUp(port, (from, offer) => this.fetchPart(from, offer));
   }
@@ -74,6 +91,10 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   /** The state file holds the whole state, so there are no other files. */
   checkFiles(): void {}
 
+  keyAfter(index: number): number {
+    return index + 1;
+  }
+
   query(state: unknown, query: M['Query']): M['Answer'] {
     return this.own.query(state, query);
   }
@@ -89,7 +110,8 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   }
 
   onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
-    const { machine } = offer.snapshot;
+    const { machine, index } = offer.snapshot;
+    this.port.outcomes.skipTo(index + 1);
     if (isStoredStateRef(machine)) this.port.halt(MIXED_MACHINES);
     else if (isPartsReference(machine)) this.catchUp.onOffer(from, offer);
     else this.port.receive(from, offer);
@@ -117,6 +139,21 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     for (const { expiry } of this.outgoing.values()) clearTimeout(expiry);
     this.outgoing.clear();
     await this.catchUp.stop();
+  }
+
+  private begin(
+    key: number,
+    state: unknown,
+    commands: readonly M['Command'][],
+  ): NonNullable<typeof this.current> {
+    const run = new BatchRun(commands, (command) => {
+      const applied = this.own.apply(batch.state, command);
+      batch.state = applied.state;
+      return { value: applied.result };
+    });
+    const batch = { key, run, state };
+    this.current = batch;
+    return batch;
   }
 
   /**

@@ -30,9 +30,19 @@ export interface CheckedSettings {
  * @throws {RaftError} with a message that says what to change
  */
 export function validateSettings<M extends MachineTypes>(
-  { machine, members, learners = [], listen, raft, join = false, timeout = '10s' }: AnyMemberSettings<M>,
+  settings: AnyMemberSettings<M>,
   name: string,
 ): CheckedSettings {
+  const {
+    machine,
+    machineVersion = 1,
+    members,
+    learners = [],
+    listen,
+    raft,
+    join = false,
+    timeout = '10s',
+  } = settings;
   const options = raftOptionsOf(raft);
   const errors = optionErrors(options);
   if (errors.length > 0) throw cannotStart(`raft: ${errors.join('; ')}`);
@@ -45,6 +55,8 @@ export function validateSettings<M extends MachineTypes>(
       'the initial state of the machine has to be plain JSON data: no Map, no Date. For other states, a machine has snapshot() and restore() instead of initial (docs/raft.md)',
     );
   }
+  if (!Number.isSafeInteger(machineVersion) || machineVersion < 1)
+    throw cannotStart(`machineVersion has to be an integer from 1, and is ${JSON.stringify(machineVersion)}`);
   if (typeof join !== 'boolean')
     throw cannotStart(`join has to be true or false, and is ${JSON.stringify(join)}`);
   const own = members[name];

@@ -11,6 +11,10 @@ export type ClientMessage<M extends MachineTypes> =
 /** The services of a member that {@link LeaderRequests} uses to reach the leader. */
 export interface RequestPort<M extends MachineTypes> {
   readonly self: NodeIndex;
+  /** The member's `machineVersion`, or 0. */
+  readonly version: number;
+  /** Returns whether the member cannot apply commands, so that it must take no requests for its state machine. */
+  isSuspended(): boolean;
   /** Returns the current leader, or -1 if none is known. */
   leader(): NodeIndex;
   /** Submits a request to the local process, and returns the request's id. */
@@ -66,7 +70,7 @@ export class LeaderRequests<M extends MachineTypes> {
     for (let attempt = 1; !progress.isOver(); attempt += 1) {
       const leader = this.port.leader();
       if (leader >= 0) progress.sent();
-      const response = leader < 0 ? undefined : await this.requestOnce(leader, body, timeout);
+      const response = leader < 0 ? undefined : await this.requestOnce(leader, this.stamped(body), timeout);
       if (response === null) {
         timeout = Math.min(2 * timeout, MAX_TIMEOUT_MS);
         continue;
@@ -88,7 +92,7 @@ export class LeaderRequests<M extends MachineTypes> {
       return;
     }
     const { id, body } = message;
-    this.port.request(body, (response) => {
+    this.serve(this.stamped(body), (response) => {
       this.port.send(from, { kind: 'answer', id, response });
     });
   }
@@ -96,6 +100,19 @@ export class LeaderRequests<M extends MachineTypes> {
   /** Wakes all waiting requests, because the leader has changed or was lost. */
   leaderChanged(): void {
     for (const listener of [...this.listeners]) listener();
+  }
+
+  /** Raises the version of a command to this member's. Its proposer and the leader both do that. */
+  private stamped(body: RaftRequest<M>): RaftRequest<M> {
+    const { version } = this.port;
+    return body.kind === 'command' && (body.version ?? 0) < version ? { ...body, version } : body;
+  }
+
+  /** Submits a request to the local process, and returns its id, or -1 if it is refused at once. */
+  private serve(body: RaftRequest<M>, onResponse: (response: RaftResponse<M>) => void): number {
+    if (body.kind === 'transfer' || !this.port.isSuspended()) return this.port.request(body, onResponse);
+    onResponse({ kind: 'refused', tag: body.tag, reason: 'BUSY', leader: null });
+    return -1;
   }
 
   /** Sends a request once. Resolves with null on a timeout, or if the leader changes first. */
@@ -122,7 +139,7 @@ export class LeaderRequests<M extends MachineTypes> {
       let own = -1;
       this.listeners.add(changed);
       if (leader === this.port.self) {
-        own = this.port.request(body, end);
+        own = this.serve(body, end);
       } else {
         this.pending.set(id, end);
         this.port.send(leader, { kind: 'ask', id, body });

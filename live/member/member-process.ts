@@ -9,7 +9,7 @@ import type {
   BootstrapContext,
   BootstrapMessage,
 } from '../../core/controller/bootstrap/index.ts';
-import { compact, initialDurable, isLeader, raft, wasRemoved } from '../../core/raft/index.ts';
+import { APPLY, compact, initialDurable, isLeader, raft, wasRemoved } from '../../core/raft/index.ts';
 import type {
   Machine,
   MachineTypes,
@@ -107,6 +107,8 @@ export class MemberProcess<M extends MachineTypes> implements Process<MemberType
       const { id, body } = input;
       if (body.kind === 'contact') return withContact(state, body);
       if (body.kind === 'compact') return withRaft(state, compact(state.raft, body.base, port));
+      if (body.kind === 'resume')
+        return withRaft(state, this.raft.step(state.raft, { kind: 'timer', timer: APPLY }, now, port));
       if (body.kind === 'quorum-timeout') return withRaft(state, withQuorumTimeout(state.raft, body.timeout));
       return withRaft(state, this.raft.step(state.raft, { kind: 'request', id, body }, now, port));
     }

@@ -25,7 +25,7 @@ export interface MemberTypes<M extends MachineTypes> {
   readonly State: MemberState<M>;
   readonly Durable: MemberDurable<M>;
   readonly Message: RaftMessage<M> | BootstrapMessage | BlankMember;
-  readonly Request: RaftRequest<M> | Compaction | QuorumTimeout | PeerContact;
+  readonly Request: RaftRequest<M> | Compaction | Resumption | QuorumTimeout | PeerContact;
   readonly Response: RaftResponse<M>;
   readonly Note: RaftNote | BootstrapNote;
 }
@@ -34,6 +34,11 @@ export interface MemberTypes<M extends MachineTypes> {
 export interface Compaction {
   readonly kind: 'compact';
   readonly base: number;
+}
+
+/** A request to try again to apply the entry that the state machine has postponed. It gets no response. */
+export interface Resumption {
+  readonly kind: 'resume';
 }
 
 /** A request to change how long a leader waits for a quorum before it steps down. It gets no response. */

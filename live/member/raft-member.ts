@@ -10,6 +10,12 @@ export interface MemberSettings<M extends MachineTypes> {
    * that throws changes nothing, and `propose` rejects with its error.
    */
   readonly machine: Machine<M>;
+  /**
+   * Version of the state machine, an integer from 1. Raise it whenever `apply` accepts other commands than before, so
+   * that members of both versions agree on which commands have failed. A command that throws must then change nothing,
+   * also with a {@link StreamingMachine}. Default: none, which is older than 1.
+   */
+  readonly machineVersion?: number;
   /** Data directory, for this member only. Created if it does not exist. */
   readonly folder: string;
   /**
@@ -70,6 +76,11 @@ export interface MemberMetrics extends NodeStatus {
   readonly saveSeconds: number;
   /** Number of connections that it has refused since its start, or closed because they were too slow or too many. */
   readonly refusedConnections: number;
+  /**
+   * Why it applies no further commands, or null if it does. A member is suspended if `apply` throws for a command that
+   * has succeeded on another member, or that comes from a higher `machineVersion`.
+   */
+  readonly suspension: string | null;
   /** The release of Lockstep that it runs, such as `0.3.0`. */
   readonly release: string;
 }

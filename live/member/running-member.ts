@@ -12,6 +12,7 @@ import { FetchChannel } from '../machines/fetch-channel.ts';
 import type { FetchMessage } from '../machines/fetch-channel.ts';
 import type { HostPort, MachineHost } from '../machines/machine-host.ts';
 import type { Batched } from '../machines/batch-machine.ts';
+import { OutcomeCheck } from '../machines/outcomes/outcome-check.ts';
 import { PlainHost } from '../machines/plain-host.ts';
 import { StreamingHost } from '../machines/streaming/streaming-host.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
@@ -23,7 +24,6 @@ import { SplitGuard } from '../peers/split-guard.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
 import { RELEASE } from '../release.ts';
-import { writeNewFile } from '../storage/durable-folder.ts';
 import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
 import { toWireValue } from './wire-value.ts';
 import { BootstrapLog } from './bootstrap-log.ts';
@@ -40,12 +40,14 @@ import { MemberProcess, waitsFor } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
 import { PacedAppends } from './paced-appends.ts';
+import { promotionWarning } from './promotion-warning.ts';
 import { noLeaderError } from './proposals.ts';
 import { quorumGrace } from './quorum-grace.ts';
 import { RaftError } from './raft-error.ts';
 import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member.ts';
 import { RequestQueues } from './request-queues.ts';
 import { watch } from './watch.ts';
+import { writeBackup } from './write-backup.ts';
 
 /** How long a stopping member waits for its leadership transfer and pending requests, in milliseconds. */
 const HANDOVER_MS = 3_000;
@@ -71,6 +73,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly splits: SplitGuard;
   private readonly appends: PacedAppends<Batched<M>>;
   private readonly host: MachineHost<M>;
+  private readonly outcomes: OutcomeCheck;
   private readonly fetches: FetchChannel;
   private readonly certificates: IdentityWatcher;
   private readonly runtime: ProcessRuntime<MemberTypes<Batched<M>>>;
@@ -94,7 +97,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   /** Settles `stopped`. Whichever of `stopGracefully` and `halt` sets `end` calls it, after closing. */
   private settle: { resolve(): void; reject(error: RaftError): void } = { resolve() {}, reject() {} };
 
-  private hasWarnedOfPromoted = false;
+  private readonly warnOfPromoted: () => void;
 
   constructor(settings: AnyMemberSettings<M>, checked: CheckedSettings, identity: LoadedIdentity) {
     this.settings = settings;
@@ -107,6 +110,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { log = () => {} } = settings;
     const { addresses, options, timeout } = checked;
     this.timeout = timeout;
+    this.warnOfPromoted = promotionWarning(settings.learners ?? [], () => this.voters);
     this.names = new MemberNames(addresses.keys(), (node) => this.folder?.addresses.get(node)?.id);
     this.splits = new SplitGuard({
       folder: resolve(settings.folder),
@@ -144,7 +148,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.receive(from, message as Message<M>);
       },
       notice: (from, notice) => {
-        this.health.onNotice(from, notice);
+        if (notice.kind === 'get-failures' || notice.kind === 'failures')
+          this.outcomes.onNotice(from, notice);
+        else this.health.onNotice(from, notice);
       },
       log: (line) => {
         log(line);
@@ -170,7 +176,16 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       },
       (from, request) => this.host.serve(from, request),
     );
-    const { machine } = settings;
+    const { machine, machineVersion: version = 0 } = settings;
+    this.outcomes = new OutcomeCheck({
+      version,
+      raft: () => this.raft,
+      keyAfter: (index, state) => this.host.keyAfter(index, state),
+      network: this.network,
+      submit: (request) => this.runtime.submit(request),
+      nameOf: (node) => this.names.of(node),
+      log,
+    });
     const port = this.hostPort(log);
     this.host =
       'initial' in machine
@@ -209,6 +224,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     });
     this.requests = new LeaderRequests({
       self: nodeNumber(this.name),
+      version,
+      isSuspended: () => this.outcomes.suspension !== null,
       leader: () => this.runtime.state?.raft.leader ?? -1,
       request: (body, resolveResponse) => this.runtime.request(body, resolveResponse),
       forget: (request) => {
@@ -233,6 +250,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return {
       ...statusOf(this.raft, this.network.heard(), this.certificates.secondsLeft),
       ...this.counts,
+      suspension: this.outcomes.suspension,
       release: RELEASE,
     };
   }
@@ -256,9 +274,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(this.name), disk, randomInt(1, INCARNATIONS));
     this.bootstrapLog.start();
+    this.outcomes.start();
     const limit = new LogLimit(this.host.logBytes);
     this.runtime.observe((state) => {
-      const base = state === null ? null : limit.exceeded(state.raft);
+      if (state === null) return;
+      this.outcomes.onDurable(state.raft);
+      const base = limit.exceeded(state.raft);
       if (base !== null) this.runtime.submit({ kind: 'compact', base });
     });
     this.folder.watch(this.runtime, this.host.checkFiles.bind(this.host));
@@ -278,6 +299,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { image } = folder.state;
     try {
       this.splits.checkStart(image?.raft.incarnation);
+      await this.outcomes.open(folder.path, image?.raft.incarnation);
       await this.host.open(folder.path, image === null ? null : { state: image.raft.snapshot.machine });
     } catch (error) {
       await folder.close();
@@ -301,6 +323,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     return {
       raft: () => this.raft,
       fetch: this.fetches.fetch,
+      outcomes: this.outcomes,
       send: (to, offer) => {
         this.network.send(to, offer);
       },
@@ -381,14 +404,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
     if (state === null) throw noLeaderError();
     const head = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
-    await writeNewFile(resolve(file), this.host.backup(head, state.raft.durable.snapshot.machine)).catch(
-      (error: Error) => {
-        throw (
-          this.end ??
-          new RaftError('COMMAND_FAILED', `the backup needs a new file that can be written: ${error.message}`)
-        );
-      },
-    );
+    await writeBackup(file, this.host.backup(head, state.raft.durable.snapshot.machine), () => this.end);
   }
 
   stop(): Promise<void> {
@@ -431,6 +447,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     await this.network.close();
     await this.saving.catch(() => undefined);
     await this.host.close();
+    await this.outcomes.close();
     await this.folder?.close();
   }
 
@@ -469,16 +486,6 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.requests.leaderChanged();
     this.warnOfPromoted();
     this.settings.onLeader?.(leader);
-  }
-
-  /** A member that loses its folder takes its role, and that of the others, from `learners` again. */
-  private warnOfPromoted(): void {
-    const name = this.settings.learners?.find((each) => this.voters.includes(each));
-    if (name === undefined || this.hasWarnedOfPromoted) return;
-    this.hasWarnedOfPromoted = true;
-    process.emitWarning(
-      `startMember: ${name} is a voter now: remove it from the option learners on all members`,
-    );
   }
 
   private halt(reason: string): void {

@@ -65,10 +65,10 @@ export async function writeNewFile(path: string, content: Buffer | AsyncIterable
 }
 
 /** Writes a small private file, in place of any old one. A crash leaves either the old or the new content. */
-export async function replaceFile(path: string, text: string): Promise<void> {
+export async function replaceFile(path: string, content: string | Buffer): Promise<void> {
   const file = await open(`${path}.new`, 'w', PRIVATE_FILE);
   try {
-    await file.writeFile(text);
+    await file.writeFile(content);
     await file.sync();
   } finally {
     await file.close();

@@ -78,7 +78,8 @@ function findRetriedProposal<M extends MachineTypes>(
 
 function entryFor<M extends MachineTypes>(request: ClientProposal<M>, term: Term): Entry<M> {
   if (request.kind === 'open-session') return { kind: 'open-session', term };
-  const { session, sequence, command } = request;
+  const { session, sequence, command, version } = request;
+  if (version !== undefined) return { kind: 'command', term, session, sequence, command, version };
   return { kind: 'command', term, session, sequence, command };
 }
 

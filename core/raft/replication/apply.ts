@@ -4,6 +4,7 @@ import { NO_SESSION } from '../types/log.ts';
 import type { Entry } from '../types/log.ts';
 import type { LogIndex } from '../types/log-index.ts';
 import type { MachineTypes } from '../types/machine.ts';
+import { tryToApply } from '../types/pausing-machine.ts';
 import type { RaftOutbox } from '../types/raft-process.ts';
 import { findSession, openSession, recordResult } from '../state/session-table.ts';
 import type { Proposal, RaftState, Replica } from '../types/state.ts';
@@ -42,6 +43,10 @@ export function applyBatch<M extends MachineTypes>(state: RaftState<M>, out: Raf
     while (proposals[completed]?.index === index) completed += 1;
     const waiting = completed === first ? NO_PROPOSALS : proposals.slice(first, completed);
     replica = applyEntry(state, replica, entry, index, waiting, out);
+    if (replica.applied < index) {
+      completed = first;
+      break;
+    }
   }
 
   const role =
@@ -89,7 +94,7 @@ function applyEntry<M extends MachineTypes>(
   }
 }
 
-/** Applies a command unless its session shows that it has been applied before (dissertation, 6.3). */
+/** Applies a command unless its session shows that it has been applied before (dissertation, 6.3), or the machine postpones it. */
 function applyCommand<M extends MachineTypes>(
   state: RaftState<M>,
   replica: Replica<M>,
@@ -100,9 +105,10 @@ function applyCommand<M extends MachineTypes>(
 ): Replica<M> {
   const { machine, sessions } = replica;
   if (entry.session === NO_SESSION) {
-    const { state: after, result } = state.fixed.machine.apply(machine, entry.command);
-    respondWithResult(waiting, index, result, out);
-    return { applied: index, machine: after, sessions };
+    const after = tryToApply(state.fixed.machine, machine, entry, index);
+    if (after === null) return replica;
+    respondWithResult(waiting, index, after.result, out);
+    return { applied: index, machine: after.state, sessions };
   }
   const position = findSession(sessions, entry.session);
   const session = sessions[position];
@@ -125,7 +131,8 @@ function applyCommand<M extends MachineTypes>(
       sessions: recordResult(sessions, position, session.sequence, result, index),
     };
   }
-  const applied = state.fixed.machine.apply(machine, entry.command);
+  const applied = tryToApply(state.fixed.machine, machine, entry, index);
+  if (applied === null) return replica;
   respondWithResult(waiting, index, applied.result, out);
   return {
     applied: index,

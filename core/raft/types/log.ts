@@ -25,6 +25,8 @@ export type Entry<M extends MachineTypes> =
       readonly session: number;
       readonly sequence: number;
       readonly command: M['Command'];
+      /** The version of the state machine for which the command is meant, if its request has stated one. */
+      readonly version?: number;
     }
   /** Opens a client session, whose id is this entry's index (dissertation, 6.3). */
   | { readonly kind: 'open-session'; readonly term: Term }

@@ -21,6 +21,8 @@ export type RaftRequest<M extends MachineTypes> =
       readonly session: number;
       readonly sequence: number;
       readonly command: M['Command'];
+      /** The version of the state machine for which the command is meant. Raft only stores it with the command. */
+      readonly version?: number;
     }
   /** A linearizable read. */
   | { readonly kind: 'read'; readonly tag: number; readonly query: M['Query'] }

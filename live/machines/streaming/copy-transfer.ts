@@ -1,13 +1,18 @@
 import { open, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 import { PRIVATE_FILE, SYNC_BYTES, makeDurableFolder, syncFolder } from '../../storage/durable-folder.ts';
 import { PART_BYTES } from '../machine-host.ts';
+import type { Settle } from '../outcomes/batch-run.ts';
 import { batchesIn } from './journal.ts';
 import type { Batches } from './journal.ts';
 import { snapshotName, parseSnapshotName } from './snapshot-file.ts';
 import type { SnapshotFile } from './snapshot-file.ts';
 import type { StateCopy } from './state-copy.ts';
 import type { StreamingMachineTypes } from './streaming-machine.ts';
+
+/** The time after which a postponed batch is tried again, in milliseconds. */
+const RETRY_MS = 20;
 
 /** A fetch request for part of another member's copy of a streaming machine's state. */
 export type CopyRequest =
@@ -93,12 +98,14 @@ export async function download(
 
 /**
  * Fetches command batches from another member and applies them to a local copy of the state, which never
- * advances beyond `target` applied batches. Returns false if the other member lacks the batches.
+ * advances beyond `target` applied batches. Returns false if the other member lacks the batches. It waits at a batch that
+ * `settle` postpones.
  */
 export async function fetchCommands<M extends StreamingMachineTypes>(
   fetchFromPeer: FetchFromPeer,
   copy: StateCopy<M>,
   target: number,
+  settle: Settle,
   isOver: () => boolean,
 ): Promise<boolean> {
   const found = (await fetchFromPeer({ what: 'batches', position: copy.position })) as
@@ -107,9 +114,10 @@ export async function fetchCommands<M extends StreamingMachineTypes>(
     | undefined;
   if (found === null) return false;
   if (found === undefined || isOver()) return true;
-  // Raft may have applied some of the fetched batches in the meantime.
-  for (const batch of batchesIn(found.text).slice(copy.position - found.first, target - found.first))
-    copy.catchUp(batch as M['Command'][]);
+  const batches = batchesIn(found.text) as readonly M['Command'][][];
+  // Raft may apply some of the fetched batches in the meantime.
+  while (copy.position < Math.min(target, found.end) && !isOver())
+    if (copy.apply(batches[copy.position - found.first] ?? [], settle) === null) await pause(RETRY_MS);
   await copy.journal.written();
   return true;
 }

@@ -81,7 +81,7 @@ export class Journal {
     folder: string,
     from: number,
     to: number,
-    apply: (batch: unknown) => void,
+    apply: (batch: unknown, position: number) => void,
   ): Promise<Journal> {
     const journal = new Journal(folder, from);
     const all = (await readdir(folder)).flatMap((name) => /^commands-(\d+)$/.exec(name)?.slice(1) ?? []);
@@ -178,13 +178,13 @@ export class Journal {
   }
 
   /** Applies the batches of the segment that begins at the current position, up to position `end`. */
-  private async replay(end: number, apply: (batch: unknown) => void): Promise<void> {
+  private async replay(end: number, apply: (batch: unknown, position: number) => void): Promise<void> {
     const segment = this.position;
     let offset = 0;
     for await (const record of storedRecords(this.pathOf(segment))) {
       const first = this.position;
       const batches = batchesIn(textOf(record));
-      for (const batch of batches.slice(0, end - first)) apply(batch);
+      for (const [at, batch] of batches.slice(0, end - first).entries()) apply(batch, first + at);
       this.position = Math.min(end, first + batches.length);
       const isCut = first + batches.length > end;
       this.locate({ first, end: this.position, segment, offset, bytes: record.length, isCut });

@@ -7,6 +7,8 @@ import { missingFile } from '../../storage/state-file-error.ts';
 import { VerifiedRanges } from '../../storage/stored-records.ts';
 import { outcomeOf } from '../batch-machine.ts';
 import type { Outcome } from '../batch-machine.ts';
+import { BatchRun } from '../outcomes/batch-run.ts';
+import type { BatchId, Settle } from '../outcomes/batch-run.ts';
 import { Journal } from './journal.ts';
 import { readSnapshot, snapshotName, parseSnapshotName, writeSnapshot } from './snapshot-file.ts';
 import type { SnapshotFile } from './snapshot-file.ts';
@@ -33,6 +35,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
    * should not all write a snapshot at the same moment.
    */
   private readonly snapshotJitter = 1 + Math.random() / 4;
+  /** The next batch, once it has begun. The state may then be between two positions, and must get no snapshot. */
+  private current: { readonly text: string; readonly run: BatchRun<M['Command'], M['Result']> } | null = null;
   private maintenance: Promise<void> | null = null;
 
   private constructor(
@@ -66,6 +70,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     machine: StreamingMachine<M>,
     folder: string,
     position: number,
+    replay: Settle = acceptFailures,
   ): Promise<StateCopy<M>> {
     const names = await readdir(folder).catch((error: unknown) => {
       throw missingFile(folder, error);
@@ -79,8 +84,11 @@ export class StateCopy<M extends StreamingMachineTypes> {
     const state = await readSnapshot<M['Item'], M['State']>(path, (items) => machine.restore(items));
     for (const name of names)
       if (name.startsWith('snapshot-') && name !== basename(path)) await rm(join(folder, name));
-    const journal = await Journal.open(folder, found.position, position, (batch) => {
-      for (const command of batch as M['Command'][]) outcomeOf(() => machine.apply(state, command));
+    const journal = await Journal.open(folder, found.position, position, (batch, key) => {
+      const run = new BatchRun(batch as M['Command'][], (command) => ({
+        value: machine.apply(state, command),
+      }));
+      replay({ key, version: 0, term: null }, run);
     });
     const snapshot = { ...found, bytes: (await stat(path)).size };
     return new StateCopy(machine, folder, { state, snapshot, journal });
@@ -94,20 +102,17 @@ export class StateCopy<M extends StreamingMachineTypes> {
     return this.journal.position;
   }
 
-  apply(commands: readonly M['Command'][]): readonly Outcome<M['Result']>[] {
-    const text = JSON.stringify(commands);
+  /** Applies the next batch, and returns its outcomes. If it returns null, it must be called again for that batch. */
+  apply(
+    commands: readonly M['Command'][],
+    settle = acceptFailures,
+    entry: Omit<BatchId, 'key'> = { version: 0, term: null },
+  ): readonly Outcome<M['Result']>[] | null {
+    const { text, run } = (this.current ??= this.begin(JSON.stringify(commands)));
+    if (!settle({ key: this.position, version: entry.version, term: entry.term }, run)) return null;
+    this.current = null;
     this.journal.add(text);
-    // The machine gets copies, because it may keep and later mutate parts of a command, which must not change
-    // the log.
-    return (JSON.parse(text) as M['Command'][]).map((command) =>
-      outcomeOf(() => copyResult(this.machine.apply(this.state, command), 'apply')),
-    );
-  }
-
-  /** Applies a fetched batch of commands without copying them or collecting their results. */
-  catchUp(commands: readonly M['Command'][]): void {
-    this.journal.add(JSON.stringify(commands));
-    for (const command of commands) outcomeOf(() => this.machine.apply(this.state, command));
+    return run.outcomes;
   }
 
   query(query: M['Query']): M['Answer'] {
@@ -166,11 +171,23 @@ export class StateCopy<M extends StreamingMachineTypes> {
     await this.journal.close();
   }
 
+  private begin(text: string): NonNullable<typeof this.current> {
+    // The machine gets copies, because it may keep and later mutate parts of a command, which must not change
+    // the log.
+    const run = new BatchRun(JSON.parse(text) as M['Command'][], (command) => {
+      const result = this.machine.apply(this.state, command);
+      return outcomeOf(() => copyResult(result, 'apply'));
+    });
+    return { text, run };
+  }
+
   private async renew(needed: () => number): Promise<void> {
     const { signal } = this.closing;
     if (signal.aborted) return;
     const last = this.snapshots.at(-1);
-    if (last !== undefined && this.journal.bytesSince(last.position) >= this.snapshotJitter * last.bytes) {
+    const isDue =
+      last !== undefined && this.journal.bytesSince(last.position) >= this.snapshotJitter * last.bytes;
+    if (isDue && this.current === null) {
       this.journal.rotate();
       const write = async (): Promise<SnapshotFile> =>
         writeSnapshot(this.folder, this.position, this.machine.snapshot(this.state), signal);
@@ -190,6 +207,9 @@ export class StateCopy<M extends StreamingMachineTypes> {
     await this.journal.dropBefore(Math.min(needed(), dropped.at(-1)?.position ?? 0));
   }
 }
+
+/** Settles a batch without asking anybody: whatever throws has failed. */
+const acceptFailures: Settle = (_batch, run) => run.continue(() => true) === null;
 
 /**
  * Returns a deep copy of a value that the machine returned, so that later changes of the state do not affect

@@ -1,13 +1,14 @@
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { Machine } from '../../../core/raft/index.ts';
+import type { PausingMachine } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { DamagedStateFile, StateFileError, haltReason } from '../../storage/state-file-error.ts';
 import { CatchUp } from '../catch-up.ts';
-import { HOLD_MS, MIXED_MACHINES } from '../machine-host.ts';
+import { HOLD_MS, MIXED_MACHINES, neverApplied } from '../machine-host.ts';
 import type { HostPort, MachineHost, SnapshotOffer } from '../machine-host.ts';
 import { outcomeOf } from '../batch-machine.ts';
 import type { Batched } from '../batch-machine.ts';
+import type { Settle } from '../outcomes/batch-run.ts';
 import { backupRecords, moveMachineAside } from './copy-backup.ts';
 import { serveCopyRequest, download, fetchCommands, fetchSnapshotFile } from './copy-transfer.ts';
 import type { FetchFromPeer, CopyRequest } from './copy-transfer.ts';
@@ -27,7 +28,7 @@ import type { StreamingMachine, StreamingMachineTypes } from './streaming-machin
  * installs the offer.
  */
 export class StreamingHost<M extends StreamingMachineTypes> implements MachineHost<M> {
-  readonly machine: Machine<Batched<M>>;
+  readonly machine: PausingMachine<Batched<M>>;
   readonly logBytes = 8 * 1024 * 1024;
   private readonly own: StreamingMachine<M>;
   private readonly port: HostPort<M>;
@@ -62,9 +63,12 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
       get initial() {
         return initial();
       },
-      apply: (state, commands) => {
+      apply: neverApplied,
+      applyOrPause: (state, { command, term, version = 0 }) => {
         const { $lockstepPosition: position, copy } = state as StoredStateRef;
-        const result = position < this.live.position ? null : this.live.apply(commands);
+        const isAhead = position < this.live.position;
+        const result = isAhead ? null : this.live.apply(command, this.settle, { term, version });
+        if (!isAhead && result === null) return null;
         return { state: { $lockstepPosition: position + 1, copy } satisfies StoredStateRef, result };
       },
       query: (_state, queries) => queries.map((query) => outcomeOf(() => this.live.query(query))),
@@ -79,7 +83,12 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     } else if (isStoredStateRef(saved.state)) {
       this.saved = saved.state;
       const { copy, $lockstepPosition: position } = saved.state;
-      this.opened = await StateCopy.open(this.own, join(this.folder, copy), position);
+      this.opened = await StateCopy.open(
+        this.own,
+        join(this.folder, copy),
+        position,
+        this.port.outcomes.replay,
+      );
     } else {
       const advice = 'start it with the machine that wrote it. A streaming machine needs a new cluster';
       throw new StateFileError(`${folder} holds the state of a plain machine`, advice);
@@ -104,6 +113,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
 
   checkFiles(): void {
     this.live.checkFiles(this.saved?.$lockstepPosition ?? 0);
+  }
+
+  keyAfter(_index: number, state: unknown): number {
+    return (state as StoredStateRef).$lockstepPosition;
   }
 
   query(_state: unknown, query: M['Query']): M['Answer'] {
@@ -163,6 +176,12 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     if (error instanceof DamagedStateFile) this.port.halt(haltReason(error));
   }
 
+  /** A copy that was loaded from a leader's snapshot continues at a later position than the last batch. */
+  private readonly settle: Settle = (batch, run) => {
+    this.port.outcomes.skipTo(batch.key);
+    return this.port.outcomes.settle(batch, run);
+  };
+
   private get live(): StateCopy<M> {
     if (this.opened === null) throw new Error('a machine is used only after it has been opened');
     return this.opened;
@@ -186,7 +205,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     };
     const copy = this.copyFor(target);
     if (copy !== null && copy.position >= target) return () => this.adopt(copy, target);
-    if (copy === null || !(await fetchCommands(fetchFromPeer, copy, target, isOver)))
+    if (copy === null || !(await fetchCommands(fetchFromPeer, copy, target, this.settle, isOver)))
       await this.fetchCopy(fetchFromPeer, target, isOver);
     return null;
   }
@@ -236,6 +255,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    */
   private adopt(copy: StateCopy<M>, position: number): StoredStateRef {
     const before = this.live;
+    this.port.outcomes.skipTo(copy.position);
     if (copy !== before) {
       this.opened = copy;
       this.second = null;

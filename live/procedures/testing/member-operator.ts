@@ -37,6 +37,12 @@ export class MemberOperator implements Operator {
     return this.run(name, { join: true, learners: as === 'learner' ? [name] : [] });
   }
 
+  /** Restarts a member with another version of the service. */
+  async deploy(name: string, machineVersion: number): Promise<void> {
+    await this.site.stop(name);
+    await this.run(name, { join: true, machineVersion });
+  }
+
   /** Does nothing, because a member rejoins by itself. */
   prepareReplacement(): Promise<void> {
     return Promise.resolve();
@@ -61,7 +67,10 @@ export class MemberOperator implements Operator {
   }
 
   /** Starts a member with the initial list plus its own name and address. */
-  private run(name: string, options: Pick<ServiceFile, 'join' | 'learners'>): Promise<void> {
+  private run(
+    name: string,
+    options: Pick<ServiceFile, 'join' | 'learners' | 'machineVersion'>,
+  ): Promise<void> {
     const { site } = this;
     const file: ServiceFile = {
       folder: site.path(name),

@@ -10,13 +10,13 @@ import type { RecoveryPlan } from '../../recovery/recovery-plan.ts';
 
 /*
  * A user's service on `lockstep/raft`: `service.mjs FILE [recover | restore BACKUP] [--yes]`. It has the controller's
- * routes, so that one test operates both.
+ * routes, so that one test operates both. Each `machineVersion` writes commands that the earlier ones refuse.
  */
 
 interface Store {
   readonly State: Map<string, number>;
   readonly Item: readonly [key: string, value: number];
-  readonly Command: readonly [key: string, value: number];
+  readonly Command: readonly [key: string, value: number, format?: number];
   readonly Result: null;
   readonly Query: string;
   readonly Answer: number | null;
@@ -28,7 +28,8 @@ export interface ServiceFile extends Omit<MemberSettings<Store>, 'machine'> {
 }
 
 const machine: StreamingMachine<Store> = {
-  apply(state, [key, value]) {
+  apply(state, [key, value, format = 0]) {
+    if (format > (settings.machineVersion ?? 0)) throw new Error(`unknown format ${format}`);
     state.set(key, value);
     return null;
   },
@@ -63,13 +64,15 @@ async function dataOf(member: RaftMember<Store>, route: string, key: string, bod
     case 'GET store':
       return { value: await member.read(key) };
     case 'PUT store':
-      return member.propose([key, Number(body)]);
+      return member.propose([key, Number(body), settings.machineVersion ?? 0]);
     case 'GET members':
       return [...voters, ...learners].map((id) => ({
         id,
         isVoter: voters.includes(id),
         isLeader: id === leader,
       }));
+    case 'GET suspension':
+      return member.metrics().suspension;
     case 'POST call':
       return member[key as 'remove' | 'promote' | 'demote' | 'transferLeadership' | 'backup'](body);
     default:

@@ -1,0 +1,107 @@
+/**
+ * Which commands have thrown in a range of batches. A batch is identified by its *key*, which is the same on all
+ * members: its log index with a plain machine, and its position with a streaming one.
+ */
+export interface Failures {
+  /** The keys from `from` up to, but excluding, `to` are covered. */
+  readonly from: number;
+  readonly to: number;
+  /** Each batch in which commands have thrown, in the order of the keys, with the offsets of those commands. */
+  readonly batches: readonly FailedBatch[];
+}
+
+type FailedBatch = readonly [key: number, offsets: readonly number[]];
+
+/** The number of failed commands that a member remembers. Beyond it, the older half is forgotten. */
+const MAX_FAILURES = 100_000;
+
+/** The number of failed commands in one message, which may be exceeded by one batch. */
+const MAX_SENT_FAILURES = 2_000;
+
+const NONE: readonly number[] = [];
+
+/** Returns the offsets of the commands that have thrown in a batch, or undefined if it is not covered. */
+export function failuresAt({ from, to, batches }: Failures, key: number): readonly number[] | undefined {
+  if (key < from || key >= to) return undefined;
+  const found = batches[firstFrom(batches, key)];
+  return found?.[0] === key ? found[1] : NONE;
+}
+
+/** Returns the position of the first batch whose key is at least `key`. */
+function firstFrom(batches: readonly FailedBatch[], key: number): number {
+  let [low, high] = [0, batches.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((batches[middle]?.[0] ?? key) < key) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** The {@link Failures} of the latest batches whose outcome a member has settled. It has no gaps. */
+export class FailureRecord implements Failures {
+  from: number;
+  to: number;
+  batches: FailedBatch[];
+  private count: number;
+  /** The key before which batches may be passed without being run, because a snapshot covers them. */
+  private skipped = 0;
+
+  constructor({ from, to, batches }: Failures = { from: 0, to: 0, batches: [] }) {
+    this.from = from;
+    this.to = to;
+    this.batches = [...batches];
+    this.count = countOf(batches);
+  }
+
+  /** Announces that the batches before a key may never be added. */
+  skipTo(key: number): void {
+    this.skipped = Math.max(this.skipped, key);
+  }
+
+  /** Covers the keys before `next`, which have no further failures. After a gap, the record begins again. */
+  advance(next: number): void {
+    if (this.skipped > this.to && next >= this.skipped) this.forgetBefore(this.skipped);
+    this.to = Math.max(this.to, next);
+  }
+
+  /** Adds a batch, unless a later one has been added. */
+  add(key: number, offsets: readonly number[]): void {
+    if (key < this.to) return;
+    this.advance(key);
+    this.to = key + 1;
+    if (offsets.length === 0) return;
+    this.batches.push([key, offsets]);
+    this.count += offsets.length;
+    if (this.count > MAX_FAILURES) this.forgetBefore(this.batches[this.batches.length >>> 1]?.[0] ?? key);
+  }
+
+  /** Returns the part from a key on, as far as it fits into a message. */
+  excerpt(key: number): Failures {
+    const from = Math.max(key, this.from);
+    const first = firstFrom(this.batches, from);
+    let end = first;
+    for (let count = 0; end < this.batches.length && count < MAX_SENT_FAILURES; end += 1)
+      count += this.batches[end]?.[1].length ?? 0;
+    return { from, to: this.batches[end]?.[0] ?? this.to, batches: this.batches.slice(first, end) };
+  }
+
+  /** Forgets the batches from a key on. */
+  forgetFrom(key: number): void {
+    if (key >= this.to) return;
+    this.batches = this.batches.slice(0, firstFrom(this.batches, key));
+    this.count = countOf(this.batches);
+    this.from = Math.min(this.from, key);
+    this.to = key;
+  }
+
+  private forgetBefore(key: number): void {
+    this.from = key;
+    this.batches = this.batches.slice(firstFrom(this.batches, key));
+    this.count = countOf(this.batches);
+  }
+}
+
+function countOf(batches: readonly FailedBatch[]): number {
+  return batches.reduce((sum, [, offsets]) => sum + offsets.length, 0);
+}
