@@ -148,13 +148,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.receive(from, message as Message<M>);
       },
       notice: (from, notice) => {
-        if (notice.kind === 'get-failures' || notice.kind === 'failures')
-          this.outcomes.onNotice(from, notice);
-        else this.health.onNotice(from, notice);
+        this.outcomes.onNotice(from, notice);
+        this.health.onNotice(from, notice);
       },
-      log: (line) => {
-        log(line);
-      },
+      log: (line) => log(line),
     });
     this.health = new DiskHealth({
       raft: () => this.runtime.state?.raft,

@@ -1,6 +1,7 @@
 import { isLeader } from '../../../core/raft/index.ts';
 import type { MachineTypes, RaftRequest, RaftState } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
+import type { HealthNotice } from '../../health/health-notice.ts';
 import type { Resumption } from '../../member/member-types.ts';
 import type { PeerNetwork } from '../../peers/peer-network.ts';
 import { StartError } from '../../start-error.ts';
@@ -9,7 +10,7 @@ import { FailureFile } from './failure-file.ts';
 import { FailureRecord, failuresAt } from './failure-record.ts';
 import type { Failures } from './failure-record.ts';
 import { PeerReports } from './peer-reports.ts';
-import type { FailureReport, OutcomeNotice } from './peer-reports.ts';
+import type { FailureReport } from './peer-reports.ts';
 
 /** The services of a member that {@link OutcomeCheck} uses. */
 export interface OutcomePort {
@@ -128,11 +129,10 @@ export class OutcomeCheck {
     );
   };
 
-  onNotice(from: NodeIndex, notice: OutcomeNotice): void {
-    if (notice.kind === 'get-failures') {
+  onNotice(from: NodeIndex, notice: HealthNotice): void {
+    if (notice.kind === 'get-failures')
       this.port.network.notify(from, this.report(notice.round, notice.from));
-      return;
-    }
+    if (notice.kind !== 'failures') return;
     this.peers.add(from, notice);
     if (notice.round === 0) this.compare(from, notice.failures);
     if (this.waiting !== null) this.port.submit({ kind: 'resume' });

@@ -58,7 +58,7 @@ describe.each<Kind>(['plain', 'streaming'])('a service with a %s machine', (kind
           isDeclared,
           ...versions,
         );
-        for (const name of ['a', 'b', 'c']) {
+        for (const name of ['a', 'b', 'c'] as const) {
           const failed = members[name].propose('bad');
           await Promise.all([
             expect(failed).rejects.toMatchObject({ code: 'COMMAND_FAILED', message: 'unknown bad' }),
@@ -66,7 +66,7 @@ describe.each<Kind>(['plain', 'streaming'])('a service with a %s machine', (kind
           ]);
         }
         await run('b', 2);
-        for (const name of ['a', 'b', 'c']) expect(await wordsAt(name)).toEqual(['a', 'b', 'c']);
+        for (const name of ['a', 'b', 'c'] as const) expect(await wordsAt(name)).toEqual(['a', 'b', 'c']);
         expect(warnings.mock.calls).toEqual([]);
       },
     );
@@ -96,8 +96,8 @@ describe.each<Kind>(['plain', 'streaming'])('a service with a %s machine', (kind
     await write([`large ${'x'.repeat(50_000)}`, ...MANY]);
     await expect(members.a.propose('new')).rejects.toMatchObject({ code: 'COMMAND_FAILED' });
     await write(kind === 'plain' ? [] : MANY);
-    for (const name of ['a', 'b']) await run(name, 2);
-    for (const name of ['a', 'b', 'c']) expect(await wordsAt(name)).not.toContain('new');
+    for (const name of ['a', 'b'] as const) await run(name, 2);
+    for (const name of ['a', 'b', 'c'] as const) expect(await wordsAt(name)).not.toContain('new');
     expect(warnings.mock.calls).toEqual([]);
   });
 

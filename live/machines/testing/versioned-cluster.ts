@@ -1,4 +1,5 @@
 import { expect, onTestFinished, vi } from 'vitest';
+import type { MockInstance } from 'vitest';
 import type { MachineTypes } from '../../../core/raft/index.ts';
 import type { RaftMember } from '../../member/raft-member.ts';
 import { LocalMembers, eventually } from '../../member/testing/local-members.ts';
@@ -18,8 +19,26 @@ export type Kind = 'plain' | 'streaming';
 
 type Name = 'a' | 'b' | 'c';
 
+/** A running cluster of that service, and the steps of its tests. */
+export interface VersionedCluster {
+  readonly local: LocalMembers;
+  readonly members: Readonly<Record<Name, RaftMember<Words>>>;
+  readonly warnings: MockInstance;
+  /** Restarts a member with a version. */
+  readonly run: (name: Name, version: number) => Promise<void>;
+  readonly write: (words: readonly string[], via?: Name) => Promise<void>;
+  /** Returns the words in a member's own state. */
+  readonly wordsAt: (name: Name) => Promise<unknown>;
+  /** Waits until a member is suspended. */
+  readonly suspensionOf: (name: Name) => Promise<unknown>;
+}
+
 /** Starts the members a, b and c with the given versions of the service, and makes a the leader. */
-export async function versionedCluster(kind: Kind, isDeclared: boolean, ...versions: number[]) {
+export async function versionedCluster(
+  kind: Kind,
+  isDeclared: boolean,
+  ...versions: number[]
+): Promise<VersionedCluster> {
   const warnings = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
   onTestFinished(() => warnings.mockRestore());
   const names = (['a', 'b', 'c'] as const).slice(0, versions.length);
@@ -47,7 +66,6 @@ export async function versionedCluster(kind: Kind, isDeclared: boolean, ...versi
   const write = async (words: readonly string[], via: Name = 'a') => {
     for (const word of words) await members[via].propose(word);
   };
-  /** Returns the words in a member's own state. */
   async function wordsAt(name: Name) {
     await lead(name);
     return members[name].read('all');
@@ -56,5 +74,5 @@ export async function versionedCluster(kind: Kind, isDeclared: boolean, ...versi
     eventually(() => expect(members[name].metrics().suspension).toContain('unknown new'));
   await Promise.all(names.map((name, at) => run(name, versions[at] ?? 1)));
   await lead('a');
-  return { local, members, warnings, run, lead, write, wordsAt, suspensionOf };
+  return { local, members, warnings, run, write, wordsAt, suspensionOf };
 }

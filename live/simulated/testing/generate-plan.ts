@@ -7,6 +7,7 @@ import type { Role } from './deployment.ts';
 import { fileThemes } from './file-themes.ts';
 import type { DataLoss } from './machine/supervisor.ts';
 import { FAILOVER_SECONDS, FORMED, LONG_FAULT_END, Plan } from './plan.ts';
+import { serviceUpgrade } from './service-upgrade.ts';
 
 /** A long partition is rare, because it costs as much as several other runs. */
 const LONG_PARTITION = { chance: 0.05, duration: 30 * MINUTE };
@@ -157,7 +158,11 @@ export function generatePlan(role: Role, random: RandomSource, input: InputParts
   // A shorter run has no room for a theme, and only forms and audits the cluster.
   if (input.chaos < MINUTE) return { faults: [] };
   const plan = new Plan(random, role, input.faults);
-  const themes = [...THEMES, ...fileThemes(input)];
+  const themes = [
+    ...THEMES,
+    ...fileThemes(input),
+    ...(role === 'member' ? [[serviceUpgrade, 2] as const] : []),
+  ];
   // A snapshot takes several syncs, so one in every few saves would outlast the default timeouts on slow disks.
   random.weighted(input.settings?.['compacts'] === 1 ? themes : [...themes, [slowCluster, 2]])(plan);
   addWorkload(plan);

@@ -11,6 +11,7 @@ import type { ApiResponse } from '../api-client.ts';
 import { PEER_PORT, WEB_PORT, ownDeployment } from '../deployment.ts';
 import { check } from '../observations.ts';
 import { join, listed, mayStartSecondCluster, recordCluster, repairSecondCluster } from './joining.ts';
+import { isUpgraded } from './service-version.ts';
 import { plainStore, streamingStore } from './store-machines.ts';
 import type { Store } from './store-machines.ts';
 import { DATA, supervise } from './supervisor.ts';
@@ -18,6 +19,7 @@ import { DATA, supervise } from './supervisor.ts';
 /* This program is a user's service on `lockstep/raft`. It has the controller's routes, so that one client tests both. */
 
 export { changeFiles, damageSnapshots } from './file-changes.ts';
+export { upgradeService } from './service-version.ts';
 export { loseData } from './supervisor.ts';
 
 const { compacts, streams } = ownDeployment();
@@ -36,6 +38,7 @@ function start(): Promise<RaftMember<Store>> {
       console.log(`the leader is ${leader}`);
       if (leader !== null) recordCluster();
     },
+    ...(isUpgraded && { machineVersion: 2 }),
     ...(compacts && { raft: { snapshotThreshold: 10, trailingLogs: 3 } }),
   };
   return streams
@@ -54,7 +57,13 @@ async function respond(member: RaftMember<Store>, request: IncomingMessage): Pro
     case 'GET store':
       return ok({ value: await member.read(key) });
     case 'PUT store':
-      return ok(await member.propose({ kind: 'put', key, value: Number(await text(request)) }));
+      return ok(
+        await member.propose({
+          kind: isUpgraded ? 'new-put' : 'put',
+          key,
+          value: Number(await text(request)),
+        }),
+      );
     case 'GET members':
       return ok(member.voters.map((id) => ({ id, isVoter: true })));
     case 'POST leader':

@@ -1,18 +1,24 @@
 import type { Machine } from '../../../../core/raft/index.ts';
 import type { StreamingMachine } from '../../../machines/streaming/streaming-machine.ts';
 import { check } from '../observations.ts';
+import { isUpgraded } from './service-version.ts';
 
 /** The types of a store of numbers. No two commands `put` have the same key and value. */
 export interface Store {
   readonly State: Record<string, number>;
   readonly Item: [key: string, value: number];
-  readonly Command: { readonly kind: 'put' | 'add'; readonly key: string; readonly value: number };
+  readonly Command: {
+    readonly kind: 'put' | 'add' | 'new-put';
+    readonly key: string;
+    readonly value: number;
+  };
   readonly Result: null;
   readonly Query: string;
   readonly Answer: number | null;
 }
 
 function valueAfter(state: Store['State'], { kind, key, value }: Store['Command']): number {
+  if (kind === 'new-put' && !isUpgraded) throw new Error(`unknown command ${kind}`);
   if (kind === 'add') return (state[key] ?? 0) + value;
   check('applied-at-most-once', state[key] !== value, `the write of ${value} to key ${key} is applied twice`);
   return value;
