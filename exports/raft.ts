@@ -33,7 +33,12 @@ export type {
 } from '../live/member/raft-member.ts';
 export { recoverMember, restoreMember } from '../live/member/recover-member.ts';
 export type { RecoverySettings } from '../live/member/recover-member.ts';
-export type { ConfirmRecovery, Recovered, RecoveryPlan } from '../live/recovery/recovery-plan.ts';
+export type {
+  ConfirmRecovery,
+  Recovered,
+  RecoveryOptions,
+  RecoveryPlan,
+} from '../live/recovery/recovery-plan.ts';
 export { startMember } from '../live/member/start-member.ts';
 
 // The pure Raft core.

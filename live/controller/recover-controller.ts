@@ -9,7 +9,7 @@ import { loadIdentity } from '../identity/identity-files.ts';
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { recoverNode } from '../recovery/recover.ts';
-import type { ConfirmRecovery, Recovered } from '../recovery/recovery-plan.ts';
+import type { ConfirmRecovery, Recovered, RecoveryOptions } from '../recovery/recovery-plan.ts';
 import { CONTROLLER_STATE } from './controller-state.ts';
 import type { LiveControllerConfig } from './running-controller.ts';
 
@@ -23,6 +23,7 @@ export async function recoverController(
   { identity: files, dataDir, settings }: LiveControllerConfig,
   backup: string | null,
   confirm: ConfirmRecovery,
+  options: RecoveryOptions = {},
 ): Promise<Recovered | null> {
   const identity = await loadIdentity(files);
   const known = await KnownControllers.in(dataDir, identity.id);
@@ -33,6 +34,7 @@ export async function recoverController(
       folder: resolve(dataDir),
       kind: CONTROLLER_STATE,
       nameOf: (other) => known.nameOf(other),
+      originOf: ({ membership: { founding, joining } }) => ({ bootstrap: founding, joined: joining.cluster }),
       imageOf(alone, { at }) {
         const { incarnation, term } = alone;
         const initialMember = { node, incarnation, address: settings.address };
@@ -62,6 +64,7 @@ export async function recoverController(
     },
     backup,
     confirm,
+    options,
   );
 }
 

@@ -13,6 +13,7 @@ import type {
 } from '../../core/controller/index.ts';
 import { isLeader } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import { Admission } from '../admission/admission.ts';
 import { DiskHealth } from '../health/disk-health.ts';
 import { statusOf } from '../metrics/controller-monitor.ts';
 import type { ControllerMonitor } from '../metrics/controller-monitor.ts';
@@ -21,11 +22,9 @@ import type { IdentityFiles, LoadedIdentity } from '../identity/identity-files.t
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { IdentityWatcher } from '../identity/identity-watcher.ts';
-import { hasMember } from '../peers/cluster-identity.ts';
 import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
-import { SplitGuard } from '../peers/split-guard.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { recordedProcess } from '../recording/recorded-process.ts';
 import { RecordingFile } from '../recording/recording-file.ts';
@@ -41,6 +40,7 @@ import { CONTROLLER_STATE } from './controller-state.ts';
 import type { ControllerTypes } from './controller-types.ts';
 import { withCurrentEchoes } from './current-echoes.ts';
 import { durableChanges } from './durable-changes.ts';
+import { isJoinCheck } from './join-checks.ts';
 import { storedAddress } from './member-addresses.ts';
 
 /** The address of an HTTPS listener for clients, and which API it serves. */
@@ -108,7 +108,7 @@ export class RunningController {
   private readonly known: KnownControllers;
   private readonly runtime: ProcessRuntime<ControllerTypes>;
   private readonly network: PeerNetwork;
-  private readonly splits: SplitGuard;
+  private readonly admission: Admission;
   private readonly health: DiskHealth<Replicated>;
   private readonly certificates: IdentityWatcher;
   private readonly log: ControllerLog;
@@ -159,27 +159,23 @@ export class RunningController {
     // Without discovery, a controller that belongs to no cluster waits until an operator adds it.
     const discovers = config.seeds.length > 0 || discovery.bootstrapExpect > 0;
     const services = discovers ? [DIRECTORY] : [];
-    this.splits = new SplitGuard({
-      folder: resolve(config.dataDir),
+    this.admission = new Admission({
       howToJoin: 'with bootstrapExpect: 0, and use ctl add instead of ctl init',
+      folder: () => this.folder,
       membership: () => {
         const { state } = this.runtime;
-        return state && { raft: state.raft, decided: state.membership.bootstrap.durable.decided };
+        if (state === undefined) return undefined;
+        const { bootstrap, joining } = state.membership;
+        return { raft: state.raft, bootstrap: bootstrap.durable, joined: joining.target.durable.cluster };
       },
-      halt: (reason) => {
-        this.runtime.halt(reason);
-      },
-      warn: (message) => {
-        log.line('WARNING', 'discovery', message);
-      },
+      process: () => this.runtime,
+      greetAgain: () => this.network.greetAgain(),
+      disconnect: () => this.network.disconnect(),
+      log: (level, message) => log.line(level, 'discovery', message),
     });
-    this.network = new PeerNetwork(identity, settings.address, {
-      origin: () => this.folder,
-      clusterIdentity: (peer) => this.splits.identityFor(peer),
-      isMember: (peer, incarnation) => hasMember(this.runtime.state?.raft, peer, incarnation),
+    this.network = new PeerNetwork(identity, settings.address, this.admission, {
       refused: (reason) => monitor?.onRefusal('ctrl', reason),
-      greeted: this.splits.onHello.bind(this.splits),
-      onLaterGeneration: (generation) => this.folder?.onLaterGeneration(generation, this.runtime),
+      crossesClusters: isJoinCheck,
       connected: (peer) => {
         known.add(peer.id);
         if (discovers) this.announcePeers([peer]);
@@ -245,7 +241,6 @@ export class RunningController {
         },
         note: (observation) => {
           log.note(observation);
-          if (observation.kind === 'founding-chosen') this.splits.check();
         },
         halted,
       },
@@ -296,7 +291,7 @@ export class RunningController {
   async stop(): Promise<void> {
     this.runtime.stop();
     this.certificates.stop();
-    await this.splits.marked;
+    await this.admission.marked;
     await Promise.all([this.network.close(), ...this.web.map((server) => server.close())]);
     await this.folder?.close();
     this.recording?.close();
@@ -341,10 +336,11 @@ export class RunningController {
       this.log.line('WARNING', 'storage', message);
     });
     const { image } = this.folder.state;
-    this.splits.checkStart(image?.raft.incarnation);
+    this.admission.checkStart(this.folder.path, image?.raft.incarnation);
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(id), disk, randomInt(1, INCARNATIONS));
+    this.runtime.observe((state) => state && this.admission.onState(state.raft));
     this.folder.watch(this.runtime);
     this.network.stayConnected(this.folder.addresses, () => {
       const raft = this.runtime.state?.raft;
@@ -364,7 +360,9 @@ export class RunningController {
     const index = await this.leaderCommit(closed);
     if (index === null) return null;
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, BACKUP_MS);
-    return state === null ? null : backupOf(state.raft, this.identity, this.folder?.generation ?? null);
+    return state === null
+      ? null
+      : backupOf(state.raft, this.identity, this.folder?.generation ?? null, this.admission.clusterIds());
   }
 
   /**
@@ -395,6 +393,11 @@ export class RunningController {
     for (let waited = 0; waited < SEARCH_MS && !closed.aborted; waited += SEARCH_EVERY_MS) {
       const peer = this.network.peers().find((each) => each.address === address);
       if (peer !== undefined) return peer.node;
+      const other = this.network.introduceOtherCluster(address);
+      if (other !== undefined) {
+        this.known.add(other.id);
+        return other.node;
+      }
       await new Promise((later) => setTimeout(later, SEARCH_EVERY_MS));
     }
     return null;

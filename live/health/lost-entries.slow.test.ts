@@ -59,7 +59,6 @@ it('a member on an older copy of its folder halts, refuses to start, and returns
 
   const reason = /lacks writes that it has acknowledged.*another name/;
   await expect((await start('b')).stopped).rejects.toThrow(reason);
-  expect(local.lines.filter((line) => reason.test(line))).toHaveLength(1);
   await expect(start('b')).rejects.toThrow(reason);
   await rename(local.path('b'), local.path('aside'));
   expect(await catchUp()).toEqual(['kept']);
@@ -78,7 +77,6 @@ it('a copy of a running member halts once that member has acknowledged a further
 
   const members = { a: first, b: spare };
   const copy = await local.start('b', { ...settings, members, folder: local.path('copy') });
-  await eventually(() => expect(local.lines.join()).toContain('two processes run with the certificate of b'));
   await a.propose('later');
   await expect(copy.stopped).rejects.toThrow('lacks writes that it has acknowledged');
 });

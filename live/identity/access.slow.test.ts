@@ -84,11 +84,12 @@ async function peerPort() {
   const [port] = await availablePorts([0]);
   const messages: unknown[] = [];
   const warnings: string[] = [];
-  const network = new PeerNetwork(identity, `tls:${host}:${port}`, {
-    origin: () => ({ generation: null, isBlank: false }),
-    clusterIdentity: () => null,
+  const admission = {
+    greetingFor: () => ({ generation: null, isBlank: false }),
+    review: () => 'admit' as const,
     isMember: () => false,
-    greeted() {},
+  };
+  const network = new PeerNetwork(identity, `tls:${host}:${port}`, admission, {
     refused() {},
     connected() {},
     message: (_from, message) => messages.push(message),

@@ -52,9 +52,12 @@ it('one of three members is recovered, and the other two neither disturb it nor 
   await again.propose('again');
   expect(await again.read('all')).toEqual(['before', 'after', 'again']);
 
-  // A backup from before the recovery replaces the recovered cluster, too.
+  // A backup from before the recovery replaces the recovered cluster, if the restore names it.
   await rm(local.path('c'), { recursive: true });
-  expect(await restoreMember(local.settings('c'), local.path('backup'), yes)).toMatchObject({ kept: null });
+  const replaces = [recovered?.cluster ?? ''];
+  expect(await restoreMember(local.settings('c'), local.path('backup'), yes, { replaces })).toMatchObject({
+    kept: null,
+  });
   const restored = await local.start('c');
   await expect(again.stopped).rejects.toMatchObject(saying(/recovery of c/));
   expect(await restored.read('all')).toEqual(['before']);

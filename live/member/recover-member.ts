@@ -4,7 +4,7 @@ import type { MachineTypes } from '../../core/raft/index.ts';
 import { loadIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { recoverNode } from '../recovery/recover.ts';
-import type { ConfirmRecovery, Recovered } from '../recovery/recovery-plan.ts';
+import type { ConfirmRecovery, Recovered, RecoveryOptions } from '../recovery/recovery-plan.ts';
 import { startFailure } from './check-settings.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable } from './member-types.ts';
@@ -29,8 +29,9 @@ export type RecoverySettings = Pick<MemberSettings<MachineTypes>, 'folder' | 'id
 export function recoverMember(
   settings: RecoverySettings,
   confirm: ConfirmRecovery,
+  options: RecoveryOptions = {},
 ): Promise<Recovered | null> {
-  return recover(settings, null, confirm);
+  return recover(settings, null, confirm, options);
 }
 
 /**
@@ -42,14 +43,16 @@ export function restoreMember(
   settings: RecoverySettings,
   backup: string,
   confirm: ConfirmRecovery,
+  options: RecoveryOptions = {},
 ): Promise<Recovered | null> {
-  return recover(settings, backup, confirm);
+  return recover(settings, backup, confirm, options);
 }
 
 async function recover(
   { folder, identity: files, members = {} }: RecoverySettings,
   backup: string | null,
   confirm: ConfirmRecovery,
+  options: RecoveryOptions,
 ): Promise<Recovered | null> {
   try {
     const identity = await loadIdentity(files, 'member');
@@ -59,6 +62,7 @@ async function recover(
         folder: resolve(folder),
         kind: memberState(),
         nameOf: (node) => Object.keys(members).find((name) => nodeNumber(name) === node) ?? `node ${node}`,
+        originOf: ({ founding }) => ({ bootstrap: founding, joined: 0 }),
         imageOf(raft) {
           const initialMember = { node: nodeNumber(identity.id), incarnation: raft.incarnation, address: '' };
           return {
@@ -72,6 +76,7 @@ async function recover(
       },
       backup,
       confirm,
+      options,
     );
   } catch (error) {
     throw startFailure(error);

@@ -4,6 +4,7 @@ import { isLeader } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import { SECOND } from '../../sim/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import { Admission } from '../admission/admission.ts';
 import { DiskHealth } from '../health/disk-health.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
@@ -17,10 +18,8 @@ import { PlainHost } from '../machines/plain-host.ts';
 import { StreamingHost } from '../machines/streaming/streaming-host.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import { statusOf } from '../metrics/controller-monitor.ts';
-import { hasMember } from '../peers/cluster-identity.ts';
 import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
-import { SplitGuard } from '../peers/split-guard.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
 import { RELEASE } from '../release.ts';
@@ -70,7 +69,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly bootstrapLog: BootstrapLog;
   private readonly health: DiskHealth<Batched<M>>;
   private readonly network: PeerNetwork;
-  private readonly splits: SplitGuard;
+  private readonly admission: Admission;
   private readonly appends: PacedAppends<Batched<M>>;
   private readonly host: MachineHost<M>;
   private readonly outcomes: OutcomeCheck;
@@ -112,33 +111,25 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.timeout = timeout;
     this.warnOfPromoted = promotionWarning(settings.learners ?? [], () => this.voters);
     this.names = new MemberNames(addresses.keys(), (node) => this.folder?.addresses.get(node)?.id);
-    this.splits = new SplitGuard({
-      folder: resolve(settings.folder),
+    this.admission = new Admission({
       howToJoin: 'with the option join: true',
+      folder: () => this.folder,
       membership: () => {
         const { state } = this.runtime;
-        return state && { raft: state.raft, decided: state.bootstrap.durable.decided };
+        return state && { raft: state.raft, bootstrap: state.bootstrap.durable, joined: 0 };
       },
-      halt: (reason) => {
-        this.runtime.halt(reason);
+      process: () => this.runtime,
+      greetAgain: () => this.network.greetAgain(),
+      disconnect: () => {
+        this.host.abandon();
+        this.network.disconnect();
       },
-      warn: log,
+      onBlankContact: (node, knowsMember) => this.runtime.submit({ kind: 'contact', node, knowsMember }),
+      log: (_level, line) => log(line),
     });
-    this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', {
-      origin: () => this.folder,
-      clusterIdentity: (peer) => this.splits.identityFor(peer),
-      isMember: (peer, incarnation) => hasMember(this.runtime.state?.raft, peer, incarnation),
+    this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', this.admission, {
       refused: () => {
         this.counts.refusedConnections += 1;
-      },
-      greeted: (peer, cluster) => {
-        const knowsMember = cluster !== null && cluster.knowsReceiverAs.length > 0;
-        this.runtime.submit({ kind: 'contact', node: peer.node, knowsMember });
-        this.splits.onHello(peer, cluster);
-      },
-      onLaterGeneration: (generation) => {
-        this.host.abandon();
-        this.folder?.onLaterGeneration(generation, this.runtime);
       },
       connected: ({ node, id }) => {
         this.names.add(id);
@@ -276,6 +267,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.runtime.observe((state) => {
       if (state === null) return;
       this.outcomes.onDurable(state.raft);
+      this.admission.onState(state.raft);
       const base = limit.exceeded(state.raft);
       if (base !== null) this.runtime.submit({ kind: 'compact', base });
     });
@@ -295,7 +287,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     );
     const { image } = folder.state;
     try {
-      this.splits.checkStart(image?.raft.incarnation);
+      this.admission.checkStart(folder.path, image?.raft.incarnation);
       await this.outcomes.open(folder.path, image?.raft.incarnation);
       await this.host.open(folder.path, image === null ? null : { state: image.raft.snapshot.machine });
     } catch (error) {
@@ -400,7 +392,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const index = await this.queues.readIndex();
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
     if (state === null) throw noLeaderError();
-    const head = backupOf(state.raft, this.identity, this.folder?.generation ?? null);
+    const generation = this.folder?.generation ?? null;
+    const head = backupOf(state.raft, this.identity, generation, this.admission.clusterIds());
     await writeBackup(file, this.host.backup(head, state.raft.durable.snapshot.machine), () => this.end);
   }
 
@@ -440,7 +433,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.certificates.stop();
     this.bootstrapLog.stop();
     this.queues.close();
-    await this.splits.marked;
+    await this.admission.marked;
     await this.network.close();
     await this.saving.catch(() => undefined);
     await this.host.close();
@@ -472,7 +465,6 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       this.halt(removalText(this.name, this.settings.folder));
       return;
     }
-    if (observation.kind === 'founding-chosen') this.splits.check();
     if (observation.kind === 'founding-mismatch') {
       const { from, expect } = observation;
       this.bootstrapLog.onMismatch(this.names.of(from), expect);

@@ -1,18 +1,17 @@
 import type { TLSSocket } from 'node:tls';
 import { isDeepStrictEqual } from 'node:util';
+import type { Greeting } from '../admission/greeting.ts';
 import type { HealthNotice } from '../health/health-notice.ts';
 import type { Caller } from '../identity/authenticator.ts';
 import { identityIn } from '../identity/peer-identity.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
-import type { Generation } from '../recovery/generation.ts';
 import type { PeerAddress } from './address-book.ts';
-import type { ClusterIdentity } from './cluster-identity.ts';
 import { FrameReader, frameOf } from './frames.ts';
 
 /** The version of the peer protocol. Both ends of a connection must have the same one. */
 const PROTOCOL = 1;
 
-/** The introduction that each end of a peer connection sends first. */
+/** The introduction that each end of a peer connection sends first, with its greeting. */
 export interface Hello {
   /** The address at which the sender listens. */
   readonly address: string;
@@ -20,35 +19,28 @@ export interface Hello {
   readonly instance?: string;
   /** The release of Lockstep that the sender runs. A sender may omit it. */
   readonly release?: string;
-  /**
-   * The generation of the sender's cluster. It is null or omitted if the cluster has never been recovered or
-   * restored.
-   */
-  readonly generation?: Generation | null;
-  /** Whether the sender belongs to no cluster. */
-  readonly isBlank?: boolean;
-  /** The identity of the sender's cluster. It is null if the sender belongs to none, and a sender may omit it. */
-  readonly cluster?: ClusterIdentity | null;
 }
+
+/** The fields of a greeting that a frame repeats if one of them has changed. Release 0.3.0 sends only `cluster`. */
+type GreetingChange = Partial<Pick<Greeting, 'isBlank' | 'cluster' | 'standing'>>;
 
 /**
  * The content of one frame on a peer connection. An empty frame is a keep-alive. A release ignores the fields that
  * it does not know, whereas an unknown kind of `message` halts it.
  */
-interface Frame {
+interface Frame extends GreetingChange {
   /** The sender's introduction, which is in the first frame. */
-  readonly hello?: Hello & {
-    readonly protocol: number;
-    readonly fetches?: true;
-    readonly servesForwarded?: true;
-  };
+  readonly hello?: Hello &
+    Partial<Greeting> & {
+      readonly protocol: number;
+      readonly fetches?: true;
+      readonly servesForwarded?: true;
+    };
   /** The addresses of other nodes to which the sender is connected. */
   readonly peers?: readonly string[];
   /** The sender's address book, which also has the nodes to which it is not connected. */
   readonly book?: readonly PeerAddress[];
   readonly notice?: HealthNotice;
-  /** The identity of the sender's cluster, if it has changed since the hello or the last such frame. */
-  readonly cluster?: ClusterIdentity | null;
   /** Says that the sender ignores this connection, because another process has connected with the same certificate. */
   readonly isDuplicate?: true;
   readonly message?: unknown;
@@ -84,15 +76,17 @@ export interface AuthenticatedPeer extends PeerIdentity {
 /** The callbacks of a {@link PeerLink}. */
 export interface LinkEvents {
   /** Called when the peer's hello arrives. Returns whether the peer's messages should be accepted. */
-  opened(link: PeerLink, hello: Hello): boolean;
-  /** Returns what this node now tells the peer about its cluster. */
-  ownCluster(link: PeerLink): ClusterIdentity | null;
-  /** Called when the identity of the peer's cluster has changed, as after a bootstrap or a join. */
-  clusterChanged(link: PeerLink, cluster: ClusterIdentity | null): void;
+  opened(link: PeerLink): boolean;
+  /** Returns this node's current greeting for the peer. */
+  ownGreeting(link: PeerLink): Greeting | null;
+  /** Called after the hello whenever either greeting may have changed, and at least once a second. */
+  review(link: PeerLink): void;
   peers(addresses: readonly string[]): void;
   book(peers: readonly PeerAddress[]): void;
   notice(link: PeerLink, notice: HealthNotice): void;
   message(link: PeerLink, message: unknown): void;
+  /** Called instead of `message` if the peer's messages are not accepted. */
+  dropped(link: PeerLink, message: unknown): void;
   /** Called when the peer reports that another process has connected to it with this node's certificate. */
   ignored(link: PeerLink): void;
   /** Called once when the peer's certificate has expired. The connection stays open, or the quorum could be lost. */
@@ -111,8 +105,8 @@ export class PeerLink {
   address = '';
   /** Identifies the peer's process. For a peer that sends no such id, its address is used. */
   instance = '';
-  /** The peer's incarnation. It is null if the peer belongs to no cluster, and undefined if its release does not say. */
-  incarnation: number | null | undefined;
+  /** The peer's latest greeting, or null until its hello has arrived. */
+  greeting: Greeting | null = null;
   /** The release of Lockstep that the peer runs, or null if it does not say. */
   release: string | null = null;
   /** Whether the peer runs a version that fetches large snapshots in parts. */
@@ -122,19 +116,25 @@ export class PeerLink {
   private readonly socket: TLSSocket;
   private readonly events: LinkEvents;
   private readonly beat: NodeJS.Timeout;
-  /** The cluster identity that the peer was last sent. */
-  private sentCluster: ClusterIdentity | null;
+  /** The greeting that the peer was last sent. */
+  private sentGreeting: Greeting;
   private heardAt = performance.now();
   /** Whether `opened` has accepted the peer's hello. Until then, its addresses and messages are dropped. */
   private isAdmitted = false;
   /** The first reason for closing, which `closed` receives when the socket has closed. */
   private reason: string | null = null;
 
-  constructor(socket: TLSSocket, peer: AuthenticatedPeer, own: Hello, events: LinkEvents) {
+  constructor(
+    socket: TLSSocket,
+    peer: AuthenticatedPeer,
+    own: Hello,
+    greeting: Greeting,
+    events: LinkEvents,
+  ) {
     this.socket = socket;
     this.peer = peer;
     this.events = events;
-    this.sentCluster = own.cluster ?? null;
+    this.sentGreeting = greeting;
     const reader = new FrameReader();
     socket.setNoDelay(true);
     socket.on('data', (piece: Buffer) => {
@@ -160,9 +160,15 @@ export class PeerLink {
         events.expired(this);
       }
       if (performance.now() - this.heardAt > SILENCE_MS) this.close(`${peer.id} has stopped sending`);
-      else this.keepAlive();
+      else this.greetAgain();
     }, BEAT_MS);
-    this.write({ hello: { protocol: PROTOCOL, fetches: true, servesForwarded: true, ...own } });
+    this.write({ hello: { protocol: PROTOCOL, fetches: true, servesForwarded: true, ...own, ...greeting } });
+  }
+
+  /** The peer's incarnation. It is null if the peer belongs to no cluster, and undefined if its release does not say. */
+  get incarnation(): number | null | undefined {
+    const cluster = this.greeting?.cluster;
+    return cluster && cluster.incarnation;
   }
 
   /** Whether data has arrived from the peer recently. */
@@ -200,10 +206,19 @@ export class PeerLink {
     this.socket.destroy();
   }
 
-  private keepAlive(): void {
-    const cluster = this.events.ownCluster(this);
-    this.write(isDeepStrictEqual(cluster, this.sentCluster) ? {} : { cluster });
-    this.sentCluster = cluster;
+  /** Sends this node's greeting if it has changed, and otherwise a keep-alive. Then has the peer's reviewed. */
+  greetAgain(): void {
+    const greeting = this.events.ownGreeting(this) ?? this.sentGreeting;
+    const { generation: _, ...change } = greeting;
+    this.write(isDeepStrictEqual(greeting, this.sentGreeting) ? {} : change);
+    this.sentGreeting = greeting;
+    if (this.greeting !== null && !this.socket.destroyed) this.events.review(this);
+  }
+
+  private updateGreeting(change: GreetingChange | Pick<Greeting, 'hasLed'>): void {
+    if (this.greeting === null) return;
+    this.greeting = { ...this.greeting, ...change };
+    this.events.review(this);
   }
 
   private write(frame: Frame): void {
@@ -212,7 +227,8 @@ export class PeerLink {
     if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} has stopped reading`);
   }
 
-  private take({ hello, peers, book, notice, cluster, isDuplicate, message }: Frame): void {
+  private take(frame: Frame): void {
+    const { hello, peers, book, notice, isDuplicate, message } = frame;
     if (this.socket.destroyed) return;
     if (hello !== undefined) {
       if (hello.protocol !== PROTOCOL) {
@@ -221,23 +237,40 @@ export class PeerLink {
       }
       this.address = hello.address;
       this.instance = hello.instance ?? hello.address;
-      this.incarnation = hello.cluster && hello.cluster.incarnation;
+      this.greeting = { generation: hello.generation ?? null, isBlank: false, ...greetingChangeIn(hello) };
       this.release = typeof hello.release === 'string' ? hello.release : null;
       this.fetches = hello.fetches === true;
       this.servesForwarded = hello.servesForwarded === true;
-      this.isAdmitted = this.events.opened(this, hello);
+      this.isAdmitted = this.events.opened(this);
     }
-    if (!this.isAdmitted) return;
+    if (frame.cluster !== undefined) this.updateGreeting(greetingChangeIn(frame));
+    if (this.greeting?.standing === undefined && this.greeting?.hasLed !== true && isFromLeader(message))
+      this.updateGreeting({ hasLed: true });
+    if (!this.isAdmitted) {
+      if (message !== undefined) this.events.dropped(this, message);
+      return;
+    }
     if (peers !== undefined) this.events.peers(peers);
     if (book !== undefined) this.events.book(book);
     if (notice !== undefined) this.events.notice(this, notice);
-    if (cluster !== undefined) {
-      this.incarnation = cluster && cluster.incarnation;
-      this.events.clusterChanged(this, cluster);
-    }
     if (isDuplicate === true) this.events.ignored(this);
     if (message !== undefined) this.events.message(this, message);
   }
+}
+
+/** Returns the fields of a greeting that a frame or a hello has. A release before 0.3.0 sends no `cluster`. */
+function greetingChangeIn({ isBlank, cluster, standing }: GreetingChange): GreetingChange {
+  return {
+    ...(isBlank !== undefined && { isBlank }),
+    ...(cluster !== undefined && { cluster }),
+    ...(standing !== undefined && { standing }),
+    // A node of release 0.3.0 says only once that it is blank.
+    ...(cluster && { isBlank: false }),
+  };
+}
+
+function isFromLeader(message: unknown): boolean {
+  return (message as { readonly kind?: unknown } | null | undefined)?.kind === 'append';
 }
 
 /** Returns a caller's identity if it may be a peer of `own`, or else the reason for rejecting it as a string. */

@@ -6,21 +6,19 @@ import { connect, createServer } from 'node:tls';
 import type { Server, TLSSocket } from 'node:tls';
 import { parseAddress } from '../../core/controller/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import type { Admission } from '../admission/admission.ts';
 import type { HealthNotice } from '../health/health-notice.ts';
 import { Authenticator } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { ConnectionGate, HANDSHAKE_MS } from '../listeners/connection-gate.ts';
 import type { RefusalEvents } from '../listeners/refusal-log.ts';
-import { compareGenerations, generationText } from '../recovery/generation.ts';
-import type { Generation } from '../recovery/generation.ts';
 import { RELEASE } from '../release.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import type { AddressBook } from './address-book.ts';
-import type { ClusterIdentity } from './cluster-identity.ts';
 import { Dialer } from './dialer.ts';
 import { PeerLink, authenticatePeer } from './peer-link.ts';
-import type { Hello, LinkEvents } from './peer-link.ts';
+import type { LinkEvents } from './peer-link.ts';
 import { PeerTable } from './peer-table.ts';
 
 /** Another controller or member to which this node is connected. */
@@ -32,28 +30,16 @@ export interface ConnectedPeer {
   readonly release: string | null;
 }
 
+/** Decides with which peers a {@link PeerNetwork} exchanges messages. Without a greeting, it closes new connections. */
+export type PeerAdmission = Pick<Admission, 'greetingFor' | 'review' | 'isMember'>;
+
 /** The callbacks of a {@link PeerNetwork}. */
 export interface PeerEvents extends RefusalEvents {
-  /**
-   * Returns this node's cluster generation, which identifies the recovery or restore that created its
-   * cluster, and whether the node belongs to no cluster yet (`isBlank`). While that is unknown, it returns
-   * null and every new connection is closed.
-   */
-  origin(): Required<Pick<Hello, 'generation' | 'isBlank'>> | null;
-  /** Returns what this node tells a peer about its cluster, or null if it belongs to none. */
-  clusterIdentity(peer: NodeIndex): ClusterIdentity | null;
-  /**
-   * Called when a peer belongs to a cluster that a later recovery or restore has created, which replaces this
-   * node's cluster. This node then switches to that cluster generation, halts, or waits to be notified again.
-   */
-  onLaterGeneration(generation: Generation): void;
-  /** Returns whether this node's configuration has this incarnation of a peer. */
-  isMember(peer: NodeIndex, incarnation: number): boolean;
-  /** Called for each accepted connection, with the identity of the peer's cluster, and again when that changes. */
-  greeted(peer: ConnectedPeer, cluster: ClusterIdentity | null): void;
   /** Called when a peer that had no connection gets one. */
   connected(peer: ConnectedPeer): void;
   message(from: NodeIndex, message: unknown): void;
+  /** Returns whether a message may be exchanged with a member of another cluster. By default, none may. */
+  crossesClusters?(message: unknown): boolean;
   notice(from: NodeIndex, notice: HealthNotice): void;
   log(line: string, level?: 'WARNING'): void;
 }
@@ -76,6 +62,7 @@ export class PeerNetwork {
   private identity: LoadedIdentity;
   private authenticator: Authenticator;
   private readonly address: string;
+  private readonly admission: PeerAdmission;
   private readonly events: PeerEvents;
   private readonly instance = randomUUID();
   private readonly server: Server;
@@ -85,6 +72,8 @@ export class PeerNetwork {
   private readonly links: PeerTable;
   /** All open peer connections, including those on which no hello has been accepted yet. */
   private readonly open = new Set<PeerLink>();
+  /** The open connections whose peers admission has refused. They carry only greetings. */
+  private readonly refused = new Set<PeerLink>();
   /** All sockets, including those whose TLS handshake is incomplete. */
   private readonly sockets = new Set<Socket>();
   /** The release that was last logged for each peer. */
@@ -92,10 +81,11 @@ export class PeerNetwork {
   /** The last logged reason for rejecting a connection, keyed by the remote address or name. */
   private readonly refusals = new Map<string, string>();
 
-  constructor(identity: LoadedIdentity, address: string, events: PeerEvents) {
+  constructor(identity: LoadedIdentity, address: string, admission: PeerAdmission, events: PeerEvents) {
     this.identity = identity;
     this.authenticator = new Authenticator(identity.ca);
     this.address = address;
+    this.admission = admission;
     this.events = events;
     const { server, ca } = identity;
     this.server = createServer({ ...server, ...tlsOptions(ca), requestCert: true }, (socket) => {
@@ -104,7 +94,7 @@ export class PeerNetwork {
     });
     this.gate = new ConnectionGate(this.server, events);
     this.links = new PeerTable({
-      isMember: (node, incarnation) => events.isMember(node, incarnation),
+      isMember: (node, incarnation) => admission.isMember(node, incarnation),
       duplicate: (link, first) => {
         link.reportDuplicate();
         events.refused('duplicate');
@@ -169,9 +159,32 @@ export class PeerNetwork {
     this.dialer.add(address);
   }
 
+  /** Sends this node's greeting on each connection, and has each peer's reviewed. */
+  greetAgain(): void {
+    for (const link of this.open) link.greetAgain();
+  }
+
+  /** Closes all connections. The dialers of both ends open new ones. */
+  disconnect(): void {
+    for (const link of this.open) link.close(null);
+  }
+
+  /** Returns the member of another cluster that is connected at an address, if any, and has all peers dial it too. */
+  introduceOtherCluster(address: string): ConnectedPeer | undefined {
+    const link = this.otherClusters().find((each) => each.address === address);
+    if (link === undefined) return undefined;
+    for (const [, peer] of this.links.all()) peer.sendPeers([address]);
+    return peerOf(nodeNumber(link.peer.id), link);
+  }
+
   /** Sends a message to a peer. The message may be lost. */
   send(to: NodeIndex, message: unknown): void {
-    this.links.newest(to)?.send(message);
+    const link = this.links.newest(to);
+    if (link !== undefined) link.send(message);
+    else if (this.refused.size > 0 && this.events.crossesClusters?.(message) === true)
+      this.otherClusters()
+        .findLast(({ peer }) => nodeNumber(peer.id) === to)
+        ?.send(message);
   }
 
   /** Sends a notice to a peer. The notice may be lost. */
@@ -266,38 +279,19 @@ export class PeerNetwork {
       this.refuse(at, peer);
       return false;
     }
-    const origin = this.events.origin();
-    if (origin === null) socket.on('error', () => undefined).destroy();
-    else {
-      const { generation, isBlank } = origin;
-      const cluster = this.events.clusterIdentity(nodeNumber(peer.id));
-      const link = new PeerLink(
-        socket,
-        peer,
-        { address: this.address, instance: this.instance, release: RELEASE, generation, isBlank, cluster },
-        this.linkEvents,
-      );
-      this.open.add(link);
-    }
+    const greeting = this.admission.greetingFor(nodeNumber(peer.id));
+    const hello = { address: this.address, instance: this.instance, release: RELEASE };
+    if (greeting === null) socket.on('error', () => undefined).destroy();
+    else this.open.add(new PeerLink(socket, peer, hello, greeting, this.linkEvents));
     return true;
   }
 
-  /**
-   * Returns whether a peer belongs to the same cluster generation as this node, that is, whether both descend
-   * from the same recovery or restore, if any. If they differ, the node of the earlier generation closes the
-   * connection, which ensures that it has received the other's hello.
-   */
-  private hasSameGeneration(link: PeerLink, { generation = null, isBlank }: Hello): boolean {
-    const own = this.events.origin()?.generation ?? null;
-    const order = compareGenerations(generation, own);
-    if (order < 0 && own !== null && isBlank !== true)
-      this.logRefusal(link.peer.id, `it belongs to a cluster that ${generationText(own)} has replaced`);
-    if (order > 0 && generation !== null) {
-      this.events.onLaterGeneration(generation);
-      // All links are closed, because their peers were sent this node's previous generation.
-      for (const each of this.open) each.close(null);
-    }
-    return order === 0;
+  private otherClusters(): readonly PeerLink[] {
+    return [...this.refused].filter(({ greeting }) => greeting?.cluster);
+  }
+
+  private verdictOn({ peer, greeting }: PeerLink): ReturnType<PeerAdmission['review']> {
+    return greeting === null ? 'refuse' : this.admission.review(peer.id, greeting);
   }
 
   /** Counts and logs a connection whose TLS handshake or certificate was not acceptable. */
@@ -326,8 +320,7 @@ export class PeerNetwork {
   }
 
   private readonly linkEvents: LinkEvents = {
-    opened: (link, hello) => {
-      if (!this.hasSameGeneration(link, hello)) return false;
+    opened: (link) => {
       const node = nodeNumber(link.peer.id);
       const { id } = link.peer;
       const same =
@@ -340,21 +333,26 @@ export class PeerNetwork {
         link.close(null);
         return false;
       }
+      if (this.verdictOn(link) !== 'admit') {
+        this.refused.add(link);
+        return false;
+      }
       const position = this.links.add(node, link);
       if (position === 'waiting') return false;
       this.book?.set({ id, address: link.address });
       link.sendBook(this.book?.all() ?? []);
       const peer = peerOf(node, link);
-      this.linkEvents.clusterChanged(link, hello.cluster ?? null);
       if (position === 'further') return true;
       this.logRelease(peer);
       this.exchangePeerAddresses(link);
       this.events.connected(peer);
       return true;
     },
-    ownCluster: ({ peer }) => this.events.clusterIdentity(nodeNumber(peer.id)),
-    clusterChanged: (link, cluster) => {
-      this.events.greeted(peerOf(nodeNumber(link.peer.id), link), cluster);
+    ownGreeting: ({ peer }) => this.admission.greetingFor(nodeNumber(peer.id)),
+    review: (link) => {
+      const verdict = this.verdictOn(link);
+      // A changed verdict takes effect on a new connection. A node that halts closes its connections itself.
+      if (verdict !== 'halt' && (verdict === 'admit') === this.refused.has(link)) link.close(null);
     },
     peers: (addresses) => {
       for (const address of addresses) this.reach(address);
@@ -362,6 +360,11 @@ export class PeerNetwork {
     book: (peers) => this.book?.merge(peers.filter(({ id }) => id !== this.identity.id)),
     message: (link, message) => {
       this.events.message(nodeNumber(link.peer.id), message);
+    },
+    dropped: (link, message) => {
+      const node = nodeNumber(link.peer.id);
+      const isOnlyOne = this.links.newest(node) === undefined && this.otherClusters().includes(link);
+      if (isOnlyOne && this.events.crossesClusters?.(message) === true) this.events.message(node, message);
     },
     notice: (link, notice) => {
       this.events.notice(nodeNumber(link.peer.id), notice);
@@ -380,6 +383,7 @@ export class PeerNetwork {
     },
     closed: (link, reason) => {
       this.open.delete(link);
+      this.refused.delete(link);
       this.links.remove(nodeNumber(link.peer.id), link);
       if (reason !== null) this.events.log(reason);
     },

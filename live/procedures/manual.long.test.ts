@@ -185,9 +185,8 @@ describe.each(CLUSTERS)('$name', ({ role, grows, operatorOf }) => {
     const beforeSplit = load.checkpoint();
     await operator.bootstrap();
     await load.writeThrough('a');
-    await operator.start('b');
+    for (const name of othersOf('a')) await operator.start(name);
     expect(await site.lastWords('a')).toContain('holds a second cluster');
-    await operator.start('c');
     load.returnTo(beforeSplit);
     await replace('a', 'b');
     expect(await outcome()).toEqual(NOTHING_LOST);

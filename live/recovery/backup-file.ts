@@ -29,6 +29,8 @@ interface FileHeader {
   /** The time of the backup, in milliseconds since 1970. */
   readonly at: number;
   readonly generation: Generation | null;
+  /** The id of the cluster is one of these. Releases up to 0.3.0 omit it. */
+  readonly clusterIds?: readonly number[];
 }
 
 /** The contents of a backup file. */
@@ -45,6 +47,7 @@ export function backupOf<M extends MachineTypes>(
   { durable, commit }: RaftState<M>,
   { role, uri: owner }: PeerIdentity,
   generation: Generation | null,
+  clusterIds: readonly number[],
 ): Buffer {
   const header: FileHeader = {
     format: 'lockstep-backup',
@@ -53,6 +56,7 @@ export function backupOf<M extends MachineTypes>(
     owner,
     at: Date.now(),
     generation,
+    clusterIds,
   };
   const committed = { ...durable, log: { ...durable.log, length: commit - durable.log.baseIndex } };
   return Buffer.concat([header, raftChange(undefined, committed)].map((part) => recordOf(toExactJson(part))));

@@ -2,8 +2,10 @@ import { randomInt } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { configurationAt, termAt } from '../../core/raft/index.ts';
-import type { Durable, Entry, MachineTypes } from '../../core/raft/index.ts';
+import type { Configuration, Durable, Entry, MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
+import { clusterIds, clusterText } from '../admission/cluster-identity.ts';
+import type { Origin } from '../admission/cluster-identity.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
 import { preserveMachineFiles } from '../machines/streaming/copy-backup.ts';
@@ -16,10 +18,11 @@ import { INCARNATIONS, successorIn } from '../storage/state-folder.ts';
 import type { StateKind } from '../storage/state-folder.ts';
 import { readIntactPart } from '../storage/state-format.ts';
 import type { FoundState } from '../storage/state-format.ts';
+import { StartError } from '../start-error.ts';
 import { readBackup } from './backup-file.ts';
 import { generationAfter, generationText } from './generation.ts';
-import type { Generation } from './generation.ts';
-import type { ConfirmRecovery, Recovered, RecoveryPlan } from './recovery-plan.ts';
+import type { Generation, Predecessors } from './generation.ts';
+import type { ConfirmRecovery, Recovered, RecoveryOptions, RecoveryPlan } from './recovery-plan.ts';
 
 /** A stopped node that is to be the first member of a new cluster. */
 export interface RecoveredNode<M extends MachineTypes, Image extends { readonly raft: Durable<M> }> {
@@ -28,6 +31,7 @@ export interface RecoveredNode<M extends MachineTypes, Image extends { readonly 
   readonly folder: string;
   readonly kind: StateKind<Image>;
   nameOf(node: NodeIndex): string;
+  originOf(image: Image): Origin;
   /** Builds the node's whole persistent state around the recovered Raft state. */
   imageOf(raft: Durable<M>, generation: Generation): Image;
 }
@@ -35,11 +39,8 @@ export interface RecoveredNode<M extends MachineTypes, Image extends { readonly 
 /** The source of a recovered cluster's data: the node's own state, or a backup. */
 interface Source<M extends MachineTypes> {
   readonly raft: Durable<M>;
-  /**
-   * The cluster generations (earlier recoveries) that are named in the node's state or the backup. The
-   * recovered cluster gets a generation later than all of them.
-   */
-  readonly known: readonly (Generation | null)[];
+  /** The cluster of the backup, if there is one. */
+  readonly predecessors?: Predecessors;
   readonly name: string;
   /** Sentences for the operator that describe which data may be lost. */
   readonly losses: readonly string[];
@@ -60,32 +61,63 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
   node: RecoveredNode<M, Image>,
   backup: string | null,
   confirm: ConfirmRecovery,
+  options: RecoveryOptions,
 ): Promise<Recovered | null> {
   const { identity, folder, kind } = node;
+  const named = namedClusters(options);
   const format = { path: join(folder, kind.file), owner: identity.uri, changes: kind.changes };
   const lock = await lockFolder(folder);
   try {
     const content = await StateFile.contentOf(format.path);
     const read = (): FoundState<Image> | null => (content === null ? null : readIntactPart(content, format));
     const successor = await successorIn(folder).catch(nullIfDamaged);
+    const found = unlessDamaged(read);
     const source =
       backup === null
-        ? await ownSource<M>(format.path, unlessDamaged(read), successor)
-        : await backupSource<M>(backup, identity, unlessDamaged(read));
-    const warnings = lock.weakness === null ? [] : [`${lock.weakness}: make sure that none uses it.`];
-    const plan = planOf(node, { ...source, losses: [...source.losses, ...warnings] });
+        ? await ownSource<M>(format.path, found, successor)
+        : await backupSource<M>(backup, identity, found);
+    const own =
+      found === null ? [] : clusterIds(configurationOf(found.image.raft), node.originOf(found.image));
+    const notes = [
+      ...(lock.weakness === null ? [] : [`${lock.weakness}: make sure that none uses it.`]),
+      ...(own.length === 0 ? [] : [`This member belongs to the cluster ${clusterText(own)}.`]),
+      ...(named.length === 0 ? [] : [`The members of these clusters stop too: ${named.join(', ')}.`]),
+    ];
+    const plan = planOf(node, { ...source, losses: [...source.losses, ...notes] });
     if (!(await confirm(plan))) return null;
-    const generation = generationAfter([...source.known, successor], identity.id);
-    const image = node.imageOf(withOnlyVoter(source.raft, nodeNumber(identity.id)), generation);
+    const alone = withOnlyVoter(source.raft, nodeNumber(identity.id));
+    const { ids = [], generations = [] } = source.predecessors ?? {};
+    // The generation of a blank node is that of a cluster which it has only met.
+    const ownGeneration = own.length === 0 ? null : (found?.generation ?? null);
+    const generation = generationAfter(
+      { ids: [...own, ...ids, ...named], generations: [ownGeneration, successor, ...generations] },
+      { id: alone.incarnation, by: identity.id, now: Date.now() },
+    );
+    const image = node.imageOf(alone, generation);
     const kept = keptName(format.path, generation.at);
     if (content !== null) await writeNewFile(kept, content);
     await preserveMachineFiles(folder, generation.at);
     await source.restoreFiles?.(folder);
     await StateFile.replace(format, image, generation);
-    return { ...plan, kept: content === null ? null : kept };
+    return { ...plan, kept: content === null ? null : kept, cluster: clusterText([alone.incarnation]) };
   } finally {
     await lock.release();
   }
+}
+
+/**
+ * Parses the ids of the further clusters that a recovery replaces. One text can list several, with commas.
+ *
+ * @throws {StartError} if one is not an id
+ */
+function namedClusters({ replaces = [] }: RecoveryOptions): readonly number[] {
+  const texts = [replaces].flat().flatMap((each) => `${each}`.split(','));
+  const wrong = texts.find((text) => !/^[1-9]\d{0,15}$/.test(text.trim()));
+  if (wrong !== undefined)
+    throw new StartError(
+      `${JSON.stringify(wrong)} is not the id of a cluster: give the number that its members log as "the id of this cluster"`,
+    );
+  return texts.map(Number);
 }
 
 async function ownSource<M extends MachineTypes>(
@@ -114,7 +146,7 @@ async function ownSource<M extends MachineTypes>(
   if (successor !== null && successor.at > (found.generation?.at ?? 0))
     losses.push(`Its cluster was replaced by ${generationText(successor)}: every write since then is lost.`);
   const name = `its own state, last changed at ${mtime.toISOString()}`;
-  return { raft, known: [found.generation], name, losses };
+  return { raft, name, losses };
 }
 
 async function backupSource<M extends MachineTypes>(
@@ -122,14 +154,16 @@ async function backupSource<M extends MachineTypes>(
   { role }: PeerIdentity,
   found: FoundState<{ readonly raft: Durable<M> }> | null,
 ): Promise<Source<M>> {
-  const { raft, generation, owner, at, restoreFiles } = await readBackup<M>(path, role);
+  const backup = await readBackup<M>(path, role);
+  const { raft, generation, owner, at, restoreFiles } = backup;
+  const ids = backup.clusterIds ?? clusterIds(configurationOf(raft), { bootstrap: null, joined: 0 });
   const losses = ['Every write since that backup is lost.'];
   if (found !== null && found.image.raft.snapshot.index > 0)
     losses.push(
       `This member has a state of its own, up to entry ${lastIndexOf(found.image.raft)}. A recovery would use that instead.`,
     );
   const name = `the backup that ${owner} made at ${new Date(at).toISOString()}`;
-  return { raft, known: [generation, found?.generation ?? null], name, losses, restoreFiles };
+  return { raft, predecessors: { ids, generations: [generation] }, name, losses, restoreFiles };
 }
 
 /**
@@ -156,7 +190,7 @@ function planOf<M extends MachineTypes>(
   const { id } = node.identity;
   const index = lastIndexOf(raft);
   const term = termAt(raft.log, index);
-  const dropped = configurationAt(raft.log, raft.snapshot, index)
+  const dropped = configurationOf(raft)
     .members.filter((member) => member.id !== nodeNumber(id))
     .map((member) => node.nameOf(member.id));
   const others = dropped.length === 0 ? '' : ` (${dropped.join(', ')})`;
@@ -166,6 +200,10 @@ function planOf<M extends MachineTypes>(
     `The other members${others} stop as soon as they reach ${id}, even if their cluster still works. They keep their data.`,
   ].join('\n');
   return { text, term, index, dropped };
+}
+
+function configurationOf(raft: Durable<MachineTypes>): Configuration {
+  return configurationAt(raft.log, raft.snapshot, lastIndexOf(raft));
 }
 
 function lastIndexOf({ log }: Durable<MachineTypes>): number {

@@ -16,6 +16,17 @@ export interface RecoveryPlan {
 export interface Recovered extends RecoveryPlan {
   /** Path of the file that preserves the previous state, or null if there was none. */
   readonly kept: string | null;
+  /** The id of the new cluster, by which a later recovery can name it in {@link RecoveryOptions.replaces}. */
+  readonly cluster: string;
+}
+
+/** Options of a recovery or restore. */
+export interface RecoveryOptions {
+  /**
+   * The ids of further clusters whose members stop when they meet the new one, such as that of a wrong recovery. The
+   * clusters of the data directory and of the backup are always replaced. Each member logs the id of its cluster.
+   */
+  readonly replaces?: readonly string[];
 }
 
 /** Decides whether to execute a recovery plan. */

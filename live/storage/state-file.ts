@@ -29,6 +29,8 @@ export interface StateFileSettings<Image> extends StateFormat<Image> {
 export class StateFile<Image> {
   /** The size in bytes of the torn record that was dropped when the file was opened, or 0. */
   tornBytes = 0;
+  /** Whether the file comes from a release up to 0.3.0. Rewrites keep that. */
+  isLegacy = false;
   private readonly settings: StateFileSettings<Image>;
   /** The open file. It is null before the first save of a new file, and after `close`. */
   private file: FileHandle | null = null;
@@ -97,7 +99,7 @@ export class StateFile<Image> {
    * Changes the cluster generation (the recovery from which the cluster descends) in the file's header. The
    * change is written with the next save, so that both become durable together. No save may be in progress.
    */
-  adopt(generation: Generation): void {
+  adopt(generation: Generation | null): void {
     this.ownGeneration = generation;
     this.limit = 0;
   }
@@ -187,7 +189,8 @@ export class StateFile<Image> {
   }
 
   private async resumeFrom(content: Buffer): Promise<void> {
-    const { image, generation, size, wholeSize } = readState(content, this.settings);
+    const { image, generation, isLegacy, size, wholeSize } = readState(content, this.settings);
+    this.isLegacy = isLegacy;
     this.ownGeneration = generation;
     this.last = image;
     this.file = await open(this.settings.path, 'a');
@@ -207,7 +210,7 @@ export class StateFile<Image> {
    */
   private async rewrite(image: Image): Promise<void> {
     const { path } = this.settings;
-    const content = wholeFile(image, this.settings, this.ownGeneration);
+    const content = wholeFile(image, this.settings, this.ownGeneration, this.isLegacy);
     // The new file takes over the mode of the old one, on which an operator's tools may rely.
     const mode = ((await this.file?.stat())?.mode ?? PRIVATE_FILE) & 0o777;
     // Without the append mode, a write after somebody's truncation would leave a hole, and restore the expected size.

@@ -121,6 +121,11 @@ export class StateFolder<Image extends MemberImage> {
     return this.state.generation;
   }
 
+  /** Whether the state file comes from a release up to 0.3.0. */
+  get isLegacy(): boolean {
+    return this.state.isLegacy;
+  }
+
   /** Whether the node belongs to no cluster, as of its last save. */
   get isBlank(): boolean {
     const { image } = this.state;
@@ -152,20 +157,16 @@ export class StateFolder<Image extends MemberImage> {
     }, CHECK_MS).unref();
   }
 
-  /**
-   * Handles contact with a peer whose cluster was created by a later recovery, `successor`. A node that
-   * belongs to no cluster switches to that generation, unless its process is still handling earlier messages.
-   * Any other node halts, and cannot start from this folder again.
-   */
-  onLaterGeneration(
-    successor: Generation,
-    process: { readonly isIdle: boolean; halt(reason: string): void },
-  ): void {
-    if (this.isBlank) {
-      if (process.isIdle) this.state.adopt(successor);
-      return;
-    }
-    this.mark(SUCCESSOR_FILE, JSON.stringify(successor));
+  /** Gives a blank node the generation of the cluster that it is going to join. No save may be in progress. */
+  adopt(generation: Generation | null): void {
+    this.state.adopt(generation);
+  }
+
+  /** Halts a node whose cluster a recovery has replaced, and keeps it from starting from this folder again. */
+  onReplaced(successor: Generation, process: { halt(reason: string): void }): void {
+    // The marker counts while it is later than the state's generation, whatever the clocks of the two have said.
+    const at = Math.max(successor.at, (this.generation?.at ?? 0) + 1);
+    this.mark(SUCCESSOR_FILE, JSON.stringify({ ...successor, at }));
     process.halt(replacedText(this.path, successor));
   }
 

@@ -12,6 +12,8 @@ interface FileHeader {
   readonly owner: string;
   /** The cluster's generation. It is omitted if the cluster has never been recovered or restored. */
   readonly generation?: Generation;
+  /** Says that no release up to 0.3.0 has written the file. Those drop this field when they rewrite it. */
+  readonly hasClusterIds?: true;
 }
 
 /**
@@ -47,6 +49,8 @@ export interface FoundState<Image> {
   /** The last persistent state that the file holds completely. */
   readonly image: Image;
   readonly generation: Generation | null;
+  /** Whether a release up to 0.3.0 has written the file's header. */
+  readonly isLegacy: boolean;
   /** The size of the file's complete records in bytes. */
   readonly size: number;
   /** Whether the bytes after them are damaged records, rather than one that a crash has torn. */
@@ -60,9 +64,16 @@ export function wholeFile<Image>(
   image: Image,
   { owner, changes }: StateFormat<Image>,
   generation: Generation | null,
+  isLegacy = false,
 ): Buffer {
   const version = Math.max(generation === null ? 1 : 2, changes.versionOf?.(image) ?? 1);
-  const header: FileHeader = { format: 'lockstep-state', version, owner, ...(generation && { generation }) };
+  const header: FileHeader = {
+    format: 'lockstep-state',
+    version,
+    owner,
+    ...(generation && { generation }),
+    ...(!isLegacy && { hasClusterIds: true }),
+  };
   return Buffer.concat([header, changes.between(null, image)].map((part) => recordOf(toExactJson(part))));
 }
 
@@ -109,7 +120,15 @@ export function readIntactPart<Image>(content: Buffer, format: StateFormat<Image
     throw damagedFile(path, size, error);
   }
   const isDamaged = size < content.length && !isTornRecord(content, size);
-  return { image: image as Image, generation: found.generation ?? null, size, wholeSize, isDamaged };
+  const isLegacy = found.hasClusterIds !== true;
+  return {
+    image: image as Image,
+    generation: found.generation ?? null,
+    isLegacy,
+    size,
+    wholeSize,
+    isDamaged,
+  };
 }
 
 /**

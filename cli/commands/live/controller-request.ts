@@ -40,6 +40,8 @@ export interface CtlRequest extends Request {
   readonly asLearner: boolean;
   /** Whether `--yes` has confirmed a recovery in advance. */
   readonly isConfirmed: boolean;
+  /** The ids of further clusters that a recovery replaces. */
+  readonly replaces: readonly string[];
 }
 
 /** The argument that each request takes: none, a controller's address or id, or a file. */
@@ -152,6 +154,10 @@ export const CTL: Subcommand<CtlRequest> = {
   options: [
     ['--learner', 'with add: add it as a non-voter'],
     ['--yes', 'with recover and restore: skip the confirmation'],
+    [
+      '--replaces <ids>',
+      'with recover and restore: also stop the clusters with these ids, separated by commas',
+    ],
   ],
   accepts: ['config', ...OUTPUT_OPTIONS],
   describes: { config: 'the YAML of a controller that runs on this machine (required)' },
@@ -166,7 +172,7 @@ Any member accepts requests. If the cluster refuses, the exit code is 2. See doc
 recover and restore make a stopped controller the only member of a new cluster: with its own
 data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/live.md.
 `),
-  read({ positionals: [name = '', controller], own: { learner, yes }, raw: { config } }) {
+  read({ positionals: [name = '', controller], own: { learner, yes, replaces }, raw: { config } }) {
     if (config === undefined)
       throw new CommandError(
         'usage',
@@ -180,6 +186,8 @@ data, or with a backup's. They show what may be lost, and ask for confirmation. 
       throw new CommandError('usage', '--learner is only valid with add');
     if (yes === true && verb !== 'recover' && verb !== 'restore')
       throw new CommandError('usage', '--yes is only valid with recover and restore');
+    if (replaces !== undefined && verb !== 'recover' && verb !== 'restore')
+      throw new CommandError('usage', '--replaces is only valid with recover and restore');
     return {
       config: onlyPathValue('--config', config),
       verb,
@@ -187,6 +195,7 @@ data, or with a backup's. They show what may be lost, and ask for confirmation. 
       backup: wanted === 'file' ? pathValue(`ctl ${verb}`, controller ?? '') : null,
       asLearner: learner === true,
       isConfirmed: yes === true,
+      replaces: replaces === undefined ? [] : [String(replaces)],
     };
   },
   inputs: ({ config }) => [config],

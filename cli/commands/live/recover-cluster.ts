@@ -17,6 +17,8 @@ interface RecoveryRequest {
   readonly backup: string | null;
   /** Whether `--yes` has confirmed the recovery in advance. */
   readonly isConfirmed: boolean;
+  /** The ids of further clusters that the new one replaces. */
+  readonly replaces: readonly string[];
 }
 
 /**
@@ -24,7 +26,7 @@ interface RecoveryRequest {
  * confirmation.
  */
 export async function recoverCluster(
-  { config, backup, isConfirmed }: RecoveryRequest,
+  { config, backup, isConfirmed, replaces }: RecoveryRequest,
   show: Printer,
   host: CommandHost,
 ): Promise<ExitCode> {
@@ -33,21 +35,22 @@ export async function recoverCluster(
     return isConfirmed || (await host.prompt?.('Continue? Type yes: '))?.trim() === 'yes';
   };
   const source = backup === null ? null : resolve(host.directory, backup);
-  const recovered = await recoverController(readLiveConfig(config, host), source, confirm).catch(
-    (error: unknown) => {
-      throw startFailure(error, config, 'nothing was recovered');
-    },
-  );
+  const recovered = await recoverController(readLiveConfig(config, host), source, confirm, {
+    replaces,
+  }).catch((error: unknown) => {
+    throw startFailure(error, config, 'nothing was recovered');
+  });
   if (recovered === null)
     throw new CommandError('usage', 'nothing was changed', {
       notes: ['To continue, type yes in a terminal, or add --yes.'],
     });
-  const { term, index, dropped, kept } = recovered;
-  if (show.json) show.document({ schema: 1, data: { term, index, dropped, kept } });
+  const { term, index, dropped, kept, cluster } = recovered;
+  if (show.json) show.document({ schema: 1, data: { term, index, dropped, kept, cluster } });
   else if (!show.quiet)
     show.lines([
       '',
       kept === null ? 'Done.' : `Done. The previous state is kept in ${kept}.`,
+      `The id of the new cluster is ${cluster}.`,
       `Start this controller: ${COMMAND} controller --config ${config}`,
       'Then start each other one with an empty dataDir. If it still has its old one, rename that and keep it.',
     ]);

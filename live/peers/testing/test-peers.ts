@@ -4,6 +4,7 @@ import type { Authority } from '../../certificates/issue-certificate.ts';
 import { availablePorts } from '../../cluster/available-ports.ts';
 import type { LoadedIdentity } from '../../identity/identity-files.ts';
 import { PeerNetwork } from '../peer-network.ts';
+import type { PeerAdmission } from '../peer-network.ts';
 
 export const DAY_MS = 24 * 60 * 60 * 1000;
 const dates = { from: new Date(Date.now() - DAY_MS), to: new Date(Date.now() + DAY_MS) };
@@ -53,16 +54,22 @@ export async function listening(
   const messages: unknown[] = [];
   const lines: string[] = [];
   const incarnations: (number | null)[] = [];
-  const network = new PeerNetwork(identity, address, {
-    origin: () => ({ generation: null, isBlank: false }),
-    clusterIdentity: () => {
+  const admission: PeerAdmission = {
+    greetingFor() {
       const own = incarnation();
-      return own === null ? null : { id: 1, incarnation: own, isInitialMember: false, knowsReceiverAs: [] };
+      const cluster =
+        own === null ? null : { id: 1, incarnation: own, isInitialMember: false, knowsReceiverAs: [] };
+      return { generation: null, isBlank: false, cluster };
+    },
+    review(_name, { cluster }) {
+      const reported = cluster?.incarnation ?? null;
+      if (incarnations.at(-1) !== reported) incarnations.push(reported);
+      return 'admit';
     },
     isMember: (_peer, each) => each === 1,
+  };
+  const network = new PeerNetwork(identity, address, admission, {
     refused: () => undefined,
-    greeted: (_peer, cluster) => incarnations.push(cluster?.incarnation ?? null),
-    onLaterGeneration: () => undefined,
     connected: (peer) => connected.push(peer.id),
     message: (from, message) => messages.push([from, message]),
     log: (line) => lines.push(line),
