@@ -5,6 +5,7 @@ import { HistorySyntaxError } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';
 import { HistoryLine, truncateForMessage } from './history-line.ts';
 import { ednForms } from './edn-forms.ts';
+import { expectShallow } from './nesting.ts';
 
 const EDN_NOTATION: Notation = {
   name: (field) => `:${field}`,
@@ -28,6 +29,7 @@ export function ednValue(text: string): unknown {
 }
 
 function operationIn(form: Excerpt): HistoryLine {
+  expectShallow(form);
   const [value] = valuesIn(form.text) ?? [];
   if (typeof value !== 'object' || value === null || !('map' in value)) {
     const expected = 'an operation, such as {:process 0, :type :invoke, :f :read, :value nil}';

@@ -4,6 +4,7 @@ import type { Excerpt } from './history-syntax-error.ts';
 import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';
 import { HistoryLine, formatValue } from './history-line.ts';
+import { expectShallow } from './nesting.ts';
 
 const JSON_NOTATION: Notation = {
   name: (field) => `"${field}"`,
@@ -17,6 +18,7 @@ const JSON_NOTATION: Notation = {
  */
 export function jsonLine(line: Excerpt): HistoryLine | null {
   if (line.text.trim() === '') return null;
+  expectShallow(line);
   const value = parseJson(line);
   if (!isRecord(value))
     throw new HistorySyntaxError(positionOfContent(line), formatValue(value), 'a JSON object');

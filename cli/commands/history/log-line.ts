@@ -1,4 +1,5 @@
 import { ednValue } from './edn-operations.ts';
+import { expectShallow } from './nesting.ts';
 import type { Excerpt } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';
 import { HistoryLine } from './history-line.ts';
@@ -22,6 +23,7 @@ export function logLine(line: Excerpt): HistoryLine | null {
   const match = OPERATION.exec(line.text);
   if (match === null) return null;
   const [, process = '', type, f, value = ''] = match;
+  expectShallow({ ...line, text: value });
   const name = process === ':nemesis' ? 'nemesis' : Number(process);
   return new HistoryLine({ process: name, type, f, value: ednValue(value) }, line, LOG_NOTATION);
 }
