@@ -32,6 +32,7 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
   const { outcome } = testVerdict([result]);
   const label = { passed: paint.green('ok  '), violated: paint.red('FAIL') }[outcome as string] ?? '?   ';
   return [
+    ...failureIndex(importPath, tests, paint),
     ...tests.flatMap((test) => [
       ...(isVerbose && test.runs > 0 ? [...test.shown.output, `    ${formatRun(test.shown)}`] : []),
       ...(test.status === 'failed' ? [paint.red(failureTitle(test)), ...failureDetails(test), ''] : []),
@@ -48,6 +49,21 @@ export function packageLines(result: PackageResult, paint: Paint, isVerbose = fa
     ...expensiveLines(tests, isVerbose),
     `${label}  ${importPath}  ${tests.length === 0 ? 'no tests to run' : formatCounts(tests)} (${duration(realMs)})`,
   ];
+}
+
+/** Lists the failures of a package before their details, if there are several. */
+function failureIndex(importPath: string, tests: readonly TestResult[], paint: Paint): readonly string[] {
+  const lines = tests
+    .filter(({ status }) => status === 'failed')
+    .flatMap(({ name, runs, failures }) =>
+      runs === 0
+        ? [`${name}: it fails with go test`]
+        : failures.flatMap(({ shown: { outcome } }) =>
+            outcome.kind === 'failed' ? `${name}: ${outcome.summary}` : [],
+          ),
+    );
+  if (lines.length < 2) return [];
+  return [paint.red(`${formatCount(lines.length, 'failure')} in ${importPath}:`), ...indented(lines, 2), ''];
 }
 
 /** Formats the verdict on all packages, after an empty line. */
