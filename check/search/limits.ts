@@ -37,7 +37,7 @@ export class Limits {
       const limited = tables.filter((table) => this.writes.get(route)?.includes(table));
       const isLikely = isCertain || (route.startsWith('POST ') && status !== FORBIDDEN);
       if (this.competed.has(id) || limited.length === 0 || !isLikely) return [];
-      const reason = `it responds with ${status} after reading ${limited.join(', ')}, but no two requests competed for that: add a test in which one request succeeds, and the next gets ${status} because of it`;
+      const reason = `it responds with ${status} after reading ${tables.join(', ')}, but no two requests competed for that: add a test in which one request succeeds, and the next gets ${status} because of it`;
       return { route, reason, isCertain };
     });
   }
