@@ -90,6 +90,7 @@ const LONG_TESTS = {
     'cli/commands/replay/go-',
     'cli/commands/go-test/',
     'dev/released/go-test.',
+    'scenarios/configuration/go-syntax.',
     'examples/hashicorp-raft/',
   ],
   'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],

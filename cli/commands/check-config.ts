@@ -27,7 +27,14 @@ export function checkConfig(
   show: Printer,
   backend: SimulationBackend,
 ): ExitCode {
-  const { settings, lines, start, purpose, ignored = [] } = backend.checkConfiguration(file, ...moreFiles);
+  const {
+    settings,
+    lines,
+    start,
+    purpose,
+    advice,
+    ignored = [],
+  } = backend.checkConfiguration(file, ...moreFiles);
   const undecided = ignored.filter(({ incomplete }) => incomplete).length;
   const claim = { id: file, held: undecided === 0 ? 1 : 0, violated: 0, undecided, isRequired: false };
   const verdict = verdictOf({ claims: [claim], untested: [], isCutShort: false, isSample: false });
@@ -47,7 +54,11 @@ export function checkConfig(
     const summary = (start ?? purpose)?.summary;
     const head = `${label}  ${[file, ...moreFiles].join(', ')}${summary === undefined ? '' : `: ${summary}`}`;
     const notes = ignored.length === 0 ? [] : ['', ...notesOf(file, ignored)];
-    show.lines(show.quiet ? [head] : [head, ...notes, '', ...table(lines, show)]);
+    show.lines(
+      show.quiet
+        ? [head]
+        : [head, ...notes, '', ...table(lines, show), ...(advice === undefined ? [] : ['', advice])],
+    );
   }
   return exitCodeOfVerdict(verdict, show.requiresComplete);
 }

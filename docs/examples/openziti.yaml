@@ -1,4 +1,4 @@
-# A controller of OpenZiti 2.0 with every section that it usually has. Lockstep takes it as it is; what it has no use for is
+# A controller of OpenZiti 2 with every section that it usually has. Lockstep takes it as it is; what it has no use for is
 # read and has no effect. `reads` is Lockstep's: reads stay right when a machine was suspended.
 v: 3
 

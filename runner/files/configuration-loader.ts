@@ -12,6 +12,7 @@ import type {
 import { groupBy } from '../../sim/values/group-by.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
+import { MAX_YAML_BYTES, readInputBytes } from './input-file.ts';
 import { invalidFileError, notesOf, readInputText } from './scenario-loader.ts';
 import type { LocatedDiagnostic } from './scenario-loader.ts';
 
@@ -22,6 +23,8 @@ interface Source {
   /** The path of the first file. */
   readonly path: string;
   readonly text: string;
+  /** Each file, with the line of the text at which it begins. */
+  readonly parts: readonly { readonly path: string; readonly firstLine: number }[];
   /** Converts a position in the text to one in its file. */
   readonly locate: (diagnostic: FileDiagnostic) => LocatedDiagnostic;
 }
@@ -57,7 +60,11 @@ export function checkedConfiguration(
   const [source, other] = sourcesOf(paths, form, host, () => message);
   if (source === undefined || other !== undefined) throw new CommandError('usage', message);
   const { path, text, locate } = source;
-  const reading = readerOf(form).settingsOf(path, text, host.environment);
+  const stored = source.parts.map((part) => ({
+    bytes: readInputBytes(resolve(host.directory, part.path), MAX_YAML_BYTES),
+    firstLine: part.firstLine,
+  }));
+  const reading = readerOf(form).settingsOf(path, text, host.environment, stored);
   if ('mistakes' in reading) throw invalidFileError('configuration', path, reading.mistakes.map(locate));
   return { ...reading.value, ignored: findingsOf(reading).map(locate) };
 }
@@ -130,7 +137,8 @@ function sourcesOf(
   });
   return groupBy(files, ({ target }) => target).map((parts): Source => {
     const [{ path, text, target }] = parts;
-    if (parts.length === 1) return { path, text, locate: (diagnostic) => diagnostic };
+    if (parts.length === 1)
+      return { path, text, parts: [{ path, firstLine: 1 }], locate: (diagnostic) => diagnostic };
     const separator = readerOf(form).separatorOf?.(target);
     if (separator === undefined || new Set(parts.map((part) => part.path)).size < parts.length)
       throw new CommandError('usage', refusal(target));
@@ -143,6 +151,9 @@ function sourcesOf(
     return {
       path,
       text: lines.map(({ content }) => content).join('\n'),
+      parts: lines.flatMap(({ position: { file, line } }, at) =>
+        line === 1 ? { path: file, firstLine: at + 1 } : [],
+      ),
       locate: (diagnostic) => ({ ...diagnostic, ...lines[diagnostic.line - 1]?.position }),
     };
   });

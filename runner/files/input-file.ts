@@ -38,10 +38,15 @@ function whyUnreadable(path: string, error: unknown): UnreadableFile {
  * @throws {UnreadableFile}
  */
 export function readInputFile(path: string, maxBytes: number): Buffer {
+  return lineFeedsIn(utf8Of(readInputBytes(path, maxBytes)));
+}
+
+/** Like {@link readInputFile}, but returns the bytes as they are stored. */
+export function readInputBytes(path: string, maxBytes: number): Buffer {
   const received = receivedFrom(path);
   const bytes = received ?? readToEnd(path, maxBytes);
   if (bytes.length > maxBytes) throw new UnreadableFile(`it is longer than ${maxBytes} bytes`);
-  return lineFeedsIn(utf8Of(bytes));
+  return bytes;
 }
 
 /**

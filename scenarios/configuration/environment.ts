@@ -21,6 +21,7 @@ export function expandVariables(
   root: unknown,
   environment: Variables,
   top: YamlLocation,
+  setByManifest: readonly string[] = [],
 ): ReadonlySet<unknown> {
   const seen = new Set<unknown>();
   const incomplete = new Set<unknown>();
@@ -29,7 +30,7 @@ export function expandVariables(
     if (seen.has(node)) return;
     seen.add(node);
     if (isScalar(node) && typeof node.value === 'string') {
-      if (!expandText(node as Scalar<string>, environment, location)) incomplete.add(node);
+      if (!expandText(node as Scalar<string>, environment, location, setByManifest)) incomplete.add(node);
     }
     for (const [part, at] of childrenOf(node, location)) expand(part, at);
   };
@@ -38,7 +39,12 @@ export function expandVariables(
 }
 
 /** Expands the variables of one string, and returns whether all of them are set. */
-function expandText(node: Scalar<string>, environment: Variables, location: YamlLocation): boolean {
+function expandText(
+  node: Scalar<string>,
+  environment: Variables,
+  location: YamlLocation,
+  setByManifest: readonly string[],
+): boolean {
   const unset = new Set<string>();
   node.value = node.value.replace(VARIABLE, (_, braced?: string, lone?: string, bare?: string) => {
     const name = braced ?? bare ?? '';
@@ -48,6 +54,13 @@ function expandText(node: Scalar<string>, environment: Variables, location: Yaml
     return value ?? '';
   });
   for (const name of unset) {
+    if (setByManifest.includes(name)) {
+      location.ignore(
+        node,
+        `the manifest sets the environment variable ${name}, so Lockstep neither checks nor uses this value`,
+      );
+      continue;
+    }
     const [, plain] = /^(\w+):?[-=+?]/.exec(name) ?? [];
     const message =
       plain === undefined

@@ -44,7 +44,8 @@ export function normalizeIntegers(node: unknown): void {
   }
 }
 
-function plainValue(written: string): GoValue {
+/** Returns the Go value of a text without quotation marks. */
+export function plainValue(written: string): GoValue {
   const keyword = KEYWORDS.find(([, , pattern]) => pattern.test(written));
   if (keyword !== undefined) return { type: keyword[0], text: keyword[1] };
   const digits = written.replaceAll('_', '');

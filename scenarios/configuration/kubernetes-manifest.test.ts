@@ -100,3 +100,16 @@ it('never throws for a damaged manifest', () => {
     { seed: 1, numRuns: 200 },
   );
 });
+
+it('does not call a variable unset if a container of the manifest sets it', () => {
+  const deployment =
+    'apiVersion: apps/v1\nkind: Deployment\nspec: { template: { spec: { containers: [{ env: [{ name: SET, value: a }] }] } } }\n';
+  const file = FILE.replace('ctrl1.pem', '"${SET}"').replace('ctrl1.key', '"${UNSET}"');
+
+  expect(read(`${deployment}---\n${configMap(file)}`)).toHaveProperty('ignored', [
+    expect.objectContaining({
+      message: expect.stringMatching(/: the manifest sets the environment variable SET/) as unknown,
+    }),
+    expect.objectContaining({ message: expect.stringContaining('UNSET is not set') as unknown }),
+  ]);
+});

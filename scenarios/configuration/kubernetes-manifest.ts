@@ -3,7 +3,7 @@ import type { Node, Pair } from 'yaml';
 import { linesOf, parseAllYaml, positionAt } from '../../sim/format/yaml/load-yaml.ts';
 import type { FileDiagnostic } from '../../sim/index.ts';
 import { ownerOf } from './file-owner.ts';
-import { valueIn } from './key-in.ts';
+import { itemsOf, valueIn } from './key-in.ts';
 import { firstSyntaxError, isTemplate } from './manifest-syntax.ts';
 
 /** A controller's file within a manifest, at the same lines, or the reason why there is no single one. */
@@ -29,6 +29,19 @@ export function fileInManifest(text: string): Embedded | null {
   const mistakes = isMalformed ? firstSyntaxError(text) : refusedKeys(text, fields, entries);
   if (mistakes.length > 0) return isTemplate(text) ? null : { mistakes };
   return controllerFileAmong(entries.map(({ value }) => value).filter(isScalar), text);
+}
+
+/** Returns the names of the variables that the containers of a manifest set. Empty if the text is no manifest. */
+export function variablesInManifest(text: string): readonly string[] {
+  if (!/\bapiVersion\b/.test(text)) return [];
+  return parseAllYaml(text)
+    .flatMap(objectsIn)
+    .flatMap((object) =>
+      itemsOf(valueIn(valueIn(object, 'spec', 'template') ?? object, 'spec', 'containers')),
+    )
+    .flatMap((container) => itemsOf(valueIn(container, 'env')))
+    .map((variable) => valueIn(variable, 'name'))
+    .flatMap((name) => (isScalar(name) ? String(name.value) : []));
 }
 
 function controllerFileAmong(values: readonly Scalar[], text: string): Embedded {

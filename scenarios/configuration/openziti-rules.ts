@@ -2,7 +2,7 @@ import type { NamedKey, ValueRule } from './openziti-rule.ts';
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 
 /*
- * OpenZiti 2.0's requirements for the sections that Lockstep does not use, key by key, in the order in which
+ * The requirements of OpenZiti 2.0 and of 2.1.0-pre2 for the sections that Lockstep does not use, key by key, in the order in which
  * it reads them. Unlisted keys are ignored, or may have any value.
  */
 
@@ -67,18 +67,20 @@ const routerDialer = optional(
   ['maxWorkers', numberFrom(1, 2 ** 32 - 1)],
 );
 
+const alternativeCertificates: NamedKey = [
+  'alt_server_certs',
+  {
+    is: 'list',
+    of: section(requiredKey('server_cert', text, 'the path of a certificate'), ['server_key', text]),
+  },
+];
+
 const identity = section(
   requiredKey('cert', text, "the path of the controller's certificate"),
   ['server_cert', text],
   requiredKey('key', text, 'the path of its key'),
   ['server_key', text],
-  [
-    'alt_server_certs',
-    {
-      is: 'list',
-      of: section(requiredKey('server_cert', text, 'the path of a certificate'), ['server_key', text]),
-    },
-  ],
+  alternativeCertificates,
   ['ca', text],
 );
 
@@ -239,6 +241,7 @@ const listener = section(
       requiredKey('cert', text, 'the path of a certificate'),
       requiredKey('server_cert', text, 'the path of a certificate'),
       requiredKey('key', text, 'the path of its key'),
+      alternativeCertificates,
       requiredKey('ca', text, 'the path of the authorities that it trusts'),
     ),
   ],

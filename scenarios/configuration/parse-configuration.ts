@@ -76,7 +76,7 @@ export type ParsedConfiguration =
  * Parses a controller's YAML configuration file. It accepts an unmodified OpenZiti file, and the additional
  * settings that the articles on OpenZiti's high availability describe (see `docs/examples/articles.yaml`).
  * The function is pure: `file` is only the name for messages, and `environment` holds the variables that the
- * file may refer to.
+ * file may refer to. `setByManifest` names those that only the controller's container has.
  *
  * The text is parsed into one YAML tree, which the following passes modify in place. Their order matters:
  *
@@ -93,6 +93,7 @@ export function parseConfiguration(
   file: string,
   content: string,
   environment: Variables = {},
+  setByManifest: readonly string[] = [],
 ): ParsedConfiguration {
   // An unrendered template is usually invalid YAML too, so detect it first to name the real cause.
   const template = templateProblem(file, content);
@@ -109,7 +110,7 @@ export function parseConfiguration(
   // `incomplete` holds the nodes that refer to an unset variable.
   keepLastKeys(root, aside);
   normalizeIntegers(root);
-  const incomplete = expandVariables(root, environment, aside);
+  const incomplete = expandVariables(root, environment, aside, setByManifest);
   // Pass 2: apply OpenZiti's rules. Invalid values go to `faults`, and absent required keys to `missing`.
   const faults: Problem[] = [];
   const missing: string[] = [];

@@ -39,10 +39,13 @@ export function controllerStart(root: Node): ServerStart {
   return startFor(root, reasons);
 }
 
+/** The prediction that OpenZiti does not start, for these reasons. */
+export function refusedStart(reasons: readonly string[]): ServerStart {
+  return { outcome: 'refused', summary: 'OpenZiti does not start with this file', reasons };
+}
+
 function startFor(root: Node, reasons: readonly string[]): ServerStart {
-  if (reasons.length > 0) {
-    return { outcome: 'refused', summary: 'OpenZiti does not start with this file', reasons };
-  }
+  if (reasons.length > 0) return refusedStart(reasons);
   return keyIn(root, 'cluster') !== undefined
     ? {
         outcome: 'cluster',

@@ -16,6 +16,7 @@ import { sizeFindings, withSizeOf } from './cluster-size.ts';
 import { quoted } from './diagnostics.ts';
 import { CHECK_OUTCOMES, readHaproxy } from './read-haproxy.ts';
 import type { HaproxyBackend } from './read-haproxy.ts';
+import { misreadBytes, removedKeywords } from './refused-files.ts';
 import { FILE_SEPARATOR, SECTION_KEYWORDS } from './sections.ts';
 
 /** Matches a line that starts a section. A YAML key has a colon instead. */
@@ -32,11 +33,15 @@ export function isHaproxyFile(file: string, text: string): boolean {
 
 /** Reads an HAProxy configuration. A scenario gets it as its `balancer`, through which all clients go. */
 export const haproxyFiles: NodeConfiguration<Scenario> = {
-  settingsOf(_file, text, environment) {
+  settingsOf(_file, text, environment = {}, stored = []) {
     const reading = readFiles(text, environment);
     if (!('value' in reading)) return reading;
-    // Only runs have properties to rule out.
-    const ignored = (reading.ignored ?? []).map(({ rulesOut: _rulesOut, ...finding }) => finding);
+    const removed = removedKeywords(text, environment);
+    // A removed keyword needs no doubt beside it, which the user could accept. Only runs have properties to rule out.
+    const others = (reading.ignored ?? [])
+      .filter((finding) => !removed.some(({ line }) => line === finding.line))
+      .map(({ rulesOut: _rulesOut, ...finding }) => finding);
+    const ignored = [...stored.flatMap(misreadBytes), ...removed, ...others];
     return { value: settingsOf(reading.value, ignored), ignored };
   },
   applied(scenario, _file, text, environment) {
@@ -133,5 +138,6 @@ function settingsOf(
     settings: { backend: name, passes, controllers, balancer: Object.fromEntries<unknown>(values) },
     lines,
     purpose: { isMet, summary: `with the backend ${quoted(name)}, ${outcome}` },
+    advice: 'Lockstep validates only the values that it uses, so run `haproxy -c` too.',
   };
 }

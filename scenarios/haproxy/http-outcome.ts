@@ -28,13 +28,15 @@ export interface Outcome {
   readonly passes: 'leader' | 'followers' | 'all' | 'none' | 'unknown';
   /** The known defect, as a clause. Empty if there is none. */
   readonly cause: string;
+  /** The rule that causes the defect, if it is not the one that chooses the kind of check. */
+  readonly position?: Position;
   readonly doubts: readonly Doubt[];
   /** Whether it requests the leader endpoint, and has no known defect. */
   readonly isLeaderCheck: boolean;
 }
 
 /** A known defect of a check. */
-export type Defect = Pick<Outcome, 'passes' | 'cause'>;
+export type Defect = Pick<Outcome, 'passes' | 'cause' | 'position'>;
 
 /** The defect of a check that sends plain text to a controller. */
 export const WITHOUT_TLS: Defect = {
@@ -90,7 +92,26 @@ function selectionDefect(exchanges: readonly Exchange[]): Defect | undefined {
     known.map((each) => responseTo(each, isLeader)?.status).join(', '),
   );
   const cause = `to ${known.map(quotedRequest).join(', ')}, the leader responds with ${statuses[0]} and a follower with ${statuses[1]}`;
-  return { passes: leader === false ? (follower === false ? 'none' : 'followers') : 'all', cause };
+  const passes = leader === false ? (follower === false ? 'none' : 'followers') : 'all';
+  const rule = faultyExpectation(known, passes);
+  if (rule === undefined) return { passes, cause };
+  const effect = passes === 'all' ? 'accepts both' : "rejects the leader's response";
+  const [{ line, column }] = rule;
+  return {
+    passes,
+    cause: `${cause}, and ${quoted(leadingWords(rule, Infinity))} ${effect}`,
+    position: { line, column },
+  };
+}
+
+/** Returns the expectation that rejects the leader or accepts a follower, if the request is the right one. */
+function faultyExpectation(exchanges: readonly Exchange[], passes: Defect['passes']): Statement | undefined {
+  const exchange = exchanges.find(asksForLeader);
+  const response = exchange && responseTo(exchange, true);
+  if (!exchange || !response) return undefined;
+  return exchange.expectations.find(
+    (rule) => satisfies(response, { ...exchange, expectations: [rule] }) === (passes === 'all'),
+  );
 }
 
 function asksForLeader(exchange: Exchange): boolean {

@@ -128,7 +128,7 @@ const TABLE = {
   connections: {
     subject: 'connections between members',
     openziti:
-      'OpenZiti needs a round trip to open a Raft connection, which delays the first request to each peer.',
+      'OpenZiti needs a round trip to open a Raft connection, which delays the first request to each peer. Only 2.1.0-pre2 has `cluster.dialer` and `raftConnCount`, and 2.0 has neither.',
     lockstep: "Lockstep's messages need no connection, and `raftConnCount` is at most 1.",
     keys: ['raft.dialer'],
   },
@@ -148,7 +148,8 @@ const TABLE = {
   },
   'non-members': {
     subject: 'a connected node that does not join',
-    openziti: "OpenZiti's leader disconnects it after `nonMemberGrace`.",
+    openziti:
+      "OpenZiti's leader disconnects it after `nonMemberGrace`, a key that 2.1.0-pre2 has, and 2.0 ignores.",
     lockstep: "Lockstep's leader only reports it, after a minute (`peer.not_member`).",
     keys: ['raft.nonMemberGrace'],
     inRuns: 'a leader reports such a node',

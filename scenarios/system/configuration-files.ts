@@ -14,7 +14,9 @@ import { haproxyFiles, isHaproxyFile } from '../haproxy/haproxy-files.ts';
 import { withSetting } from '../settings/paths.ts';
 import { FILE_SEPARATOR } from '../haproxy/sections.ts';
 import { assumedDefaults } from '../settings/assumed-defaults.ts';
-import { fileInManifest } from '../configuration/kubernetes-manifest.ts';
+import { goSyntaxFindings } from '../configuration/go-syntax.ts';
+import { fileInManifest, variablesInManifest } from '../configuration/kubernetes-manifest.ts';
+import { refusedStart } from '../configuration/server-start.ts';
 
 const BALANCER_TARGET = 'the load balancer';
 
@@ -26,24 +28,31 @@ export const configurationFiles: NodeConfiguration<Scenario> = {
   targetOf: (file, text) =>
     isHaproxyFile(file, controllerFileIn(text).text) ? BALANCER_TARGET : 'the controllers',
   separatorOf: (target) => (target === BALANCER_TARGET ? FILE_SEPARATOR : undefined),
-  settingsOf(file, content, environment) {
+  settingsOf(file, content, environment, stored) {
     const { text, mistakes } = controllerFileIn(content);
     if (mistakes !== undefined) return { mistakes };
-    if (isHaproxyFile(file, text)) return haproxyFiles.settingsOf(file, text, environment);
-    const parsed = parseConfiguration(file, text, environment);
+    if (isHaproxyFile(file, text)) return haproxyFiles.settingsOf(file, text, environment, stored);
+    const parsed = parseConfiguration(file, text, environment, variablesInManifest(content));
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
     const { faults, noEffect } = parsed;
     const causes = noEffect === null ? [] : [noEffect];
     if (faults.length > 0) return { mistakes: [...causes, ...mistakesOf(faults)] };
-    const reasons = [...causes.map(({ message }) => message), ...parsed.start.reasons];
-    const start = { ...parsed.start, reasons };
-    return { value: { ...settingsOf(parsed.configuration), start }, ignored: fileFindings(parsed, 'check') };
+    // Kubernetes decodes a manifest, and gives the controller its file in UTF-8.
+    const syntax = goSyntaxFindings(text, text === content ? stored?.[0]?.bytes : undefined);
+    const refusals = syntax.filter(({ isRefused }) => isRefused).map(({ message }) => message);
+    const reasons = [...causes.map(({ message }) => message), ...refusals, ...parsed.start.reasons];
+    const start = refusals.length > 0 ? refusedStart(reasons) : { ...parsed.start, reasons };
+    const ignored = [
+      ...syntax.map(({ isRefused: _isRefused, ...finding }) => finding),
+      ...fileFindings(parsed, 'check'),
+    ];
+    return { value: { ...settingsOf(parsed.configuration), start }, ignored };
   },
   applied(scenario, file, content, environment) {
     const { text, mistakes } = controllerFileIn(content);
     if (mistakes !== undefined) return { mistakes };
     if (isHaproxyFile(file, text)) return haproxyFiles.applied(scenario, file, text, environment);
-    const parsed = parseConfiguration(file, text, environment);
+    const parsed = parseConfiguration(file, text, environment, variablesInManifest(content));
     if (!parsed.ok) return { mistakes: mistakesOf(parsed.problems) };
     const configured = withConfiguration(scenario, parsed.configuration);
     return {

@@ -1,4 +1,4 @@
-import { LineCounter, parseAllDocuments, parseDocument, visit } from 'yaml';
+import { CST, Lexer, LineCounter, parseAllDocuments, parseDocument, visit } from 'yaml';
 import type { Document, Node, YAMLError } from 'yaml';
 import type { FileDiagnostic } from '../../index.ts';
 import { mistakesOf } from './problem.ts';
@@ -48,6 +48,34 @@ export function parseYaml(
 export function parseAllYaml(text: string): readonly (Node | null)[] {
   const documents = parseAllDocuments(text, { prettyErrors: false, logLevel: 'error', uniqueKeys: false });
   return documents.some(({ errors }) => errors.length > 0) ? [] : documents.map(({ contents }) => contents);
+}
+
+/** A token of a YAML text. The type `scalar` is a plain value, and `block-scalar` the content of a block. */
+export interface YamlToken {
+  readonly type: ReturnType<typeof CST.tokenType> | 'block-scalar';
+  readonly source: string;
+  readonly offset: number;
+  /** Whether it is between brackets or braces. */
+  readonly isInFlow: boolean;
+}
+
+/** Splits a text into its tokens. */
+export function tokensOf(text: string): readonly YamlToken[] {
+  const tokens: YamlToken[] = [];
+  let [offset, depth, isScalar, isBlock] = [0, 0, false, false];
+  for (const lexeme of new Lexer().lex(text)) {
+    const type: YamlToken['type'] = isScalar ? (isBlock ? 'block-scalar' : 'scalar') : CST.tokenType(lexeme);
+    // The lexer announces each scalar by a mark, and has two further marks that are not in the text.
+    isScalar = !isScalar && type === 'scalar';
+    if (isScalar || type === 'doc-mode') continue;
+    isBlock = type === 'block-scalar-header' || (isBlock && type !== 'block-scalar');
+    const source = type === 'flow-error-end' ? '' : lexeme;
+    tokens.push({ type, source, offset, isInFlow: depth > 0 });
+    offset += source.length;
+    if (type === 'flow-map-start' || type === 'flow-seq-start') depth += 1;
+    if (type === 'flow-map-end' || type === 'flow-seq-end') depth -= 1;
+  }
+  return tokens;
 }
 
 /** Parses and validates a user's text. `noun` is what messages call it, such as `configuration`. */

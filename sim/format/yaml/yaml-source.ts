@@ -1,6 +1,7 @@
 import { isAlias, isMap, isScalar, isSeq } from 'yaml';
 import type { LineCounter, Node, Scalar, YAMLError, YAMLMap, YAMLSeq } from 'yaml';
 import type { FileDiagnostic } from '../../index.ts';
+import { parseForeign } from './foreign-yaml.ts';
 import { tooDeepAt } from './nesting.ts';
 import { pastedTextProblem } from './pasted-text.ts';
 import type { Problem } from './problem.ts';
@@ -61,7 +62,7 @@ export function readYaml(file: string, text: string, kind: DocumentKind): YamlSo
     ];
   }
   // The schema detects duplicate keys, because it can also report the line of the first occurrence.
-  const document = parseYaml(text, PARSER_OPTIONS);
+  const document = kind.foreign === true ? parseForeign(text).document : parseYaml(text, PARSER_OPTIONS);
   const errors = [...document.errors, ...document.warnings];
   const ignored = kind.foreign === true ? errors.filter(isToleratedInForeignFile) : [];
   const problems = errors

@@ -68,9 +68,14 @@ export interface KnownBugs {
 export interface NodeConfiguration<S> {
   /**
    * Parses a configuration file into the node's effective settings. `environment` holds the variables that
-   * the file may refer to.
+   * the file may refer to, and `stored` the files that the text was decoded from.
    */
-  settingsOf(file: string, text: string, environment?: Variables): Reading<NodeSettings>;
+  settingsOf(
+    file: string,
+    text: string,
+    environment?: Variables,
+    stored?: readonly StoredText[],
+  ): Reading<NodeSettings>;
   /** Returns the scenario with all its nodes configured by the given file. */
   applied(
     scenario: S,
@@ -90,6 +95,13 @@ interface RunDependentFindings<S> {
   findingsIn?(scenario: S, choices: ScenarioChoices): readonly FileDiagnostic[];
 }
 
+/** The bytes of a file, whose own program may not accept every encoding that Lockstep does. */
+export interface StoredText {
+  readonly bytes: Uint8Array;
+  /** The line of the joined text at which this file begins. */
+  readonly firstLine: number;
+}
+
 /** Environment variables by name. */
 export type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -103,6 +115,8 @@ export interface NodeSettings {
   readonly start?: ServerStart;
   /** Whether the settings do their job, if that is known, and a sentence about it without a final period. */
   readonly purpose?: { readonly isMet: boolean; readonly summary: string };
+  /** A sentence about what else the user should check. */
+  readonly advice?: string;
 }
 
 /** The predicted result of starting the real server with a configuration file. */
