@@ -51,6 +51,16 @@ async function run(system: string, ...argv: string[]) {
   return runDocumentSchema.parse(JSON.parse(sandbox.stdout));
 }
 
+/** Runs the kept test of a shrunk scenario, and returns its error message, or null if it passes. */
+function keptTest(system: string, scenario: string): Promise<string | null> {
+  writeFileSync(pathOf('serials.ts'), system);
+  const overrides = { replay: null, seed: null, runs: null, shard: null };
+  const location = { file: 'gates/kept-fix.slow.test.ts', test: 'kept' };
+  return runGate(scenario, { runs: 1, requireComplete: true, shrinkFor: '1ms' }, overrides, location);
+}
+
+const shrunkOf = (seed: number): string => pathOf(`reports/out/serials-${seed}/scenario.yaml`);
+
 beforeAll(async () => {
   vi.spyOn(console, 'log').mockReturnValue();
   writeFileSync(pathOf('serials.yaml'), SCENARIO);
@@ -95,14 +105,22 @@ it.each([
 ])('a replay, the shrunk scenario and the kept test agree on %s', async (_name, system, verdict, message) => {
   const replay = await run(system, 'replay', 'reports/out/serials-1/shrunk/trace.jsonl');
   const scenario = await run(system, '--scenario', kept, '--no-shrink');
-  const overrides = { replay: null, seed: null, runs: null, shard: null };
-  const location = { file: 'gates/kept-fix.slow.test.ts', test: 'kept' };
-  const test = await runGate(kept, { runs: 1, requireComplete: true, shrinkFor: '1ms' }, overrides, location);
+  const test = await keptTest(system, kept);
 
   expect(replay.verdict).toBe(verdict);
   expect(scenario.verdict).toBe(verdict);
   expect(scenario.recheck).toEqual(replay.recheck);
   expect(String(test)).toMatch(message);
+});
+
+it('a kept test that passes prints one line, after a quarter of the runs of a replay', async () => {
+  const log = vi.spyOn(console, 'log').mockClear();
+
+  await keptTest(systemWith(SAVE + RESPOND), kept);
+
+  expect(log.mock.calls).toEqual([
+    [expect.stringMatching(/^PASSED {2}kept: .*absent from 91 further runs$/)],
+  ]);
 });
 
 it('a damaged origin leaves the fix undecided', async () => {
@@ -129,6 +147,7 @@ it('new plans refute a fix of only the original request, and accept a right one'
   const right = await run(breakingIf('false'), ...replay);
 
   expect(wrong).toMatchObject({ verdict: 'violated', recheck: { failedIn: 'newPlans' } });
+  expect(await keptTest(breakingIf('body < 10'), shrunkOf(7))).toContain('VIOLATED');
   expect(right).toMatchObject({ verdict: 'passed', recheck: { origin: { newPlans: 100 } } });
 });
 
@@ -167,6 +186,13 @@ describe('a fix of a failure after a short pause in a small cluster', () => {
     });
   });
 
+  it.each(['size === 4', 'size === 2', 'length > 1500000 && size === 1', 'length > 1000000'])(
+    'fails its kept test if the bug remains with %s',
+    async (condition) => {
+      expect(await keptTest(pausedIf(condition), shrunkOf(2))).toContain('VIOLATED');
+    },
+  );
+
   it('passes if it is right, with no more runs than the added faults alone may take', async () => {
     const { verdict, recheck } = await run(pausedIf('false'), ...replay);
     expect({ verdict, ...recheck }).toMatchObject({
@@ -202,12 +228,16 @@ it('a fix of a failure that none of 20 nearby runs has is confirmed by as many m
   expect(runs).toBeGreaterThan(20);
   expect(right).toMatchObject({ verdict: 'passed', recheck: { runs: Math.ceil((3 * runs) / failures) } });
   expect(moved.verdict).toBe('violated');
+  expect(await keptTest(timedIf('false'), shrunkOf(163))).toBeNull();
+  expect(await keptTest(timedIf('delay < 1000'), shrunkOf(163))).toContain('VIOLATED');
 });
 
 it('a system without faults gets larger clusters too', async () => {
   await run(timedIf('true'), '--system', './serials.ts', '--seed', '3');
   const { recheck } = await run(timedIf('size === 3'), 'replay', 'reports/out/serials-3/shrunk/trace.jsonl');
   expect(recheck?.failedIn).toBe('largerClusters');
+  for (const condition of ['size === 3', 'delay > 80000'])
+    expect(await keptTest(timedIf(condition), shrunkOf(3))).toContain('VIOLATED');
 });
 
 it('a scenario that states its faults gets no new plans', async () => {

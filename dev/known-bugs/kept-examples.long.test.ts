@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
-import { expectVerdict, keptScenario, projectFolder } from './testing/kept-test.ts';
+import { expectQuietPass, expectViolation, keptScenario, projectFolder } from './testing/kept-test.ts';
 
 /** The examples with a bug, except for those that need Go, and the expression that gives each without it. */
 const CORRECTED = {
@@ -21,7 +21,7 @@ const CORRECTED = {
 it.each(Object.entries(CORRECTED))(
   'the kept test of %s fails with the bug, and is complete without it',
   { timeout: 600_000 },
-  (file, corrected) => {
+  async (file, corrected) => {
     const folder = projectFolder();
     const useSystem = (expression: string): void =>
       writeFileSync(
@@ -32,8 +32,8 @@ it.each(Object.entries(CORRECTED))(
 
     const kept = keptScenario(folder, ['--system', './system.ts']);
 
-    expectVerdict('violated', folder, kept);
+    expectViolation(folder, kept);
     useSystem(corrected);
-    expectVerdict('passed', folder, kept, ['--require-complete']);
+    await expectQuietPass(folder, kept);
   },
 );

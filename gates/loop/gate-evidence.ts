@@ -1,6 +1,7 @@
 import {
   CampaignTally,
   campaignVerdict,
+  formatCount,
   gateSummary,
   plainPaint,
   printable,
@@ -57,12 +58,26 @@ export class GateEvidence {
       recheck,
     );
     const verdict = campaignVerdict(campaign);
-    const lines = gateSummary(
+    const [head = '', ...details] = gateSummary(
       { ...summary, properties: campaign.properties, vacuous: campaign.vacuous },
       verdict,
       plainPaint,
       warnings,
     );
+    // Shrinking has removed all that the failure does not need, so nobody can act on a warning about what its run lacks.
+    const isQuiet =
+      recheck !== undefined && isSingleRun && verdict.outcome === 'passed' && warnings.length === 0;
+    const further =
+      recheck === undefined
+        ? ''
+        : `; the failure is absent from ${formatCount(furtherRuns(recheck), 'further run')}`;
+    const lines = [head + (verdict.outcome === 'passed' ? further : ''), ...(isQuiet ? [] : details)];
     return { fails: resultOf(verdict, requiresComplete) !== 'passed', text: printable(lines.join('\n')) };
   }
+}
+
+function furtherRuns({ runs, origin }: RecheckReport): number {
+  if (origin === undefined) return runs;
+  const { addedFault, largerClusters = 0, otherLengths = 0, variants, newPlans = 0 } = origin;
+  return runs + 1 + addedFault + largerClusters + otherLengths + variants + newPlans;
 }

@@ -1,7 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { joinPath } from '../../reports/paths.ts';
-import { recheckLines } from '../../reports/index.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { isScenarioPath } from '../../runner/files/inputs.ts';
@@ -50,7 +49,6 @@ export async function scenarioSubject(named: string, test: GateTest): Promise<Sy
         const { report, failing } = await checkFix(stored, failure, yieldNow);
         // The runner finds the same run, writes its files and shrinks it.
         if (failing !== null) return runInTest(nameOrPath, opened.seeds?.[0] ?? 1, test, backend);
-        console.log([`${named}:`, ...recheckLines(report).slice(0, -1)].join('\n'));
         return report;
       },
     }),

@@ -23,7 +23,7 @@ export interface SystemGate {
   readonly budget?: string;
   /** Real-time limit for shrinking a failure, such as `30s`. Default: a fixed amount of work, about a minute. */
   readonly shrinkFor?: string;
-  /** Number of runs with other seeds and timings if a shrunk scenario or a replayed failure passes. Default: up to 60. */
+  /** Number of runs with other seeds and timings if a shrunk scenario or a replayed failure passes. Default: up to 60, or 15 with `runs: 1`. */
   readonly nearbyRuns?: number;
   /** The first seed; a string is hashed to a number. Default: the scenario file's seed, or 1. */
   readonly seed?: number | string;
@@ -75,7 +75,11 @@ function failureOptionsOf(options: SystemGate): GateTest['failure'] {
   const { nearbyRuns } = options;
   if (nearbyRuns !== undefined && !(Number.isInteger(nearbyRuns) && nearbyRuns >= 0))
     throw new TypeError(`nearbyRuns must be a whole number, found ${String(nearbyRuns)}`);
-  return { shrinkMs: shrinkMsOf(options), ...(nearbyRuns !== undefined && { nearbyRuns }) };
+  return {
+    shrinkMs: shrinkMsOf(options),
+    ...(nearbyRuns !== undefined && { nearbyRuns }),
+    ...(options.runs === 1 && { isKept: true }),
+  };
 }
 
 async function runGateSeeds(

@@ -8,7 +8,7 @@ import type { TestLocation } from '../test-location.ts';
 /** The test that a gate is in, and the gate's options for failures. */
 export interface GateTest {
   readonly location: TestLocation;
-  readonly failure: Pick<RunRequest, 'shrinkMs' | 'nearbyRuns' | 'rerunCommand'>;
+  readonly failure: Pick<RunRequest, 'shrinkMs' | 'nearbyRuns' | 'isKept' | 'rerunCommand'>;
 }
 
 /** A system or a scenario, which the runner can open. */

@@ -46,6 +46,8 @@ export type ReportDetail = 'verdict' | 'operators' | 'unexpected-waits' | 'all-w
 
 /** The option of commands that search for a stored failure if its own run passes. */
 export interface NearbyOption {
+  /** Set for a kept test, which by default makes fewer runs than a user's check of a fix. */
+  readonly isKept?: true;
   /** The number of nearby runs. 0 disables the search. Default: see `recheck`. */
   readonly nearbyRuns?: number;
 }

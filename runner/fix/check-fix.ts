@@ -42,6 +42,12 @@ interface Limit {
 /** The default number of nearby runs. */
 export const NEARBY_RUNS = 60;
 
+/** The fraction of each limit that a kept test gets, because it runs at every commit. */
+const KEPT_SHARE = 0.25;
+
+/** The max number of runs that a kept test makes in each series that varies one thing, whatever they cost. */
+const MIN_KEPT_RUNS = 4;
+
 /** The events that nearby runs may take by default. */
 const MAX_NEARBY_EVENTS = 500_000;
 
@@ -119,13 +125,15 @@ export async function checkFix<Runs extends AnyRuns>(
   const usable = origin !== undefined && 'original' in origin ? origin : undefined;
   const isMeasured = usable?.variants !== undefined && before !== undefined;
   const toConfirm = isMeasured ? seedsToConfirm(before.failures, before.runs) : Infinity;
-  const needed = Math.max(before?.runs ?? 0, toConfirm);
+  const isKept = option.isKept === true && option.nearbyRuns === undefined;
+  const needed = isKept ? toConfirm : Math.max(before?.runs ?? 0, toConfirm);
   // These nearby runs are made whatever they cost, because a right fix would stay undecided without them.
   const minNearby = toConfirm < Infinity && option.nearbyRuns === undefined ? toConfirm : 0;
   const results: Partial<Record<SeriesName, SeriesResult>> = {};
   for (const name of SERIES) {
     const series = name === 'nearby' ? nearby : usable?.[name];
-    if (series === undefined) continue;
+    if (series === undefined || (isKept && name === 'variants' && isCostlyToVary(results.original, usable)))
+      continue;
     const result: SeriesResult = (results[name] = {
       runs: 0,
       events: 0,
@@ -135,7 +143,8 @@ export async function checkFix<Runs extends AnyRuns>(
       nodes: 0,
       hasTested: false,
     });
-    const minRuns = name === 'nearby' ? minNearby : 0;
+    const minRuns =
+      name === 'nearby' ? minNearby : isKept && isSharing(name) ? Math.min(toConfirm, MIN_KEPT_RUNS) : 0;
     while (isShortOf(minRuns, result) || mayContinue(name, results, usable, option, needed)) {
       const violated = await addRun(result, series, property, yieldNow);
       // Nobody has shown that the system holds its other properties under other faults.
@@ -159,6 +168,20 @@ export async function checkFix<Runs extends AnyRuns>(
     },
     failing: null,
   };
+}
+
+/** Whether one variant would exceed the limit of its series, and the original run has already shown that the system works. */
+function isCostlyToVary(
+  original: SeriesResult | undefined,
+  origin: OriginRuns<unknown> | undefined,
+): boolean {
+  if (original?.last === undefined || !original.hasTested || original.decided === 0) return false;
+  const { events } = LIMITS[original.last.system.kind].variants;
+  return original.events > KEPT_SHARE * events && responds(original.counts, origin?.responseShare ?? 0);
+}
+
+function responds(counts: readonly WorldCounts[], earlierShare: number): boolean {
+  return counts.some((each) => responseShareIn(each) >= MIN_RESPONSES * earlierShare);
 }
 
 /** Returns a campaign of seeds that follow the one that has failed. The later that came, the rarer is the failure. */
@@ -204,16 +227,15 @@ function mayContinue(
 function limitOf(
   name: keyof typeof OF_PROCESSES,
   kind: keyof typeof LIMITS,
-  { nearbyRuns }: NearbyOption,
+  { nearbyRuns, isKept }: NearbyOption,
   needsMore: boolean,
 ): Limit {
   const limit = LIMITS[kind][name];
   if (name === 'original') return limit;
-  if (nearbyRuns === undefined)
-    return name === 'nearby' && needsMore ? { ...limit, events: MAX_NEARBY_EVENTS } : limit;
-  if (name === 'nearby') return { runs: nearbyRuns, events: Infinity };
-  const factor = nearbyRuns / NEARBY_RUNS;
-  return { runs: factor * limit.runs, events: factor * limit.events };
+  if (name === 'nearby' && nearbyRuns !== undefined) return { runs: nearbyRuns, events: Infinity };
+  const factor = nearbyRuns === undefined ? (isKept === true ? KEPT_SHARE : 1) : nearbyRuns / NEARBY_RUNS;
+  const events = name === 'nearby' && needsMore ? MAX_NEARBY_EVENTS : limit.events;
+  return { runs: factor * limit.runs, events: factor * events };
 }
 
 /** Makes the next run of a series, and counts it. Returns the property that it violates, if any. */
@@ -274,9 +296,7 @@ function countsOf(
   const ofNearby = { runs, decided, withFaults: counts.filter((each) => injectedIn(each) >= stored).length };
   if (obstacle !== undefined) return { ...ofNearby, obstacle };
   if (original === undefined) return ofNearby;
-  const responds = [...original.counts, ...(variants?.counts ?? [])].some(
-    (each) => responseShareIn(each) >= MIN_RESPONSES * responseShare,
-  );
+  const isResponding = responds([...original.counts, ...(variants?.counts ?? [])], responseShare);
   return {
     ...ofNearby,
     origin: {
@@ -289,7 +309,7 @@ function countsOf(
         (sum, each) => sum + (each?.decided ?? 0),
         0,
       ),
-      isServing: responds && (original.hasTested || variants?.hasTested === true),
+      isServing: isResponding && (original.hasTested || variants?.hasTested === true),
     },
   };
 }

@@ -2,7 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
+import { runGate } from '../../../gates/system/system-gate.ts';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 
@@ -24,15 +25,30 @@ export function keptScenario(folder: string, options: readonly string[]): string
   return `./${kept}`;
 }
 
-/** Makes the runs of a kept test, and checks their verdict. It uses the command, because a gate cannot have a known bug. */
-export function expectVerdict(
-  verdict: 'violated' | 'passed',
-  folder: string,
-  scenario: string,
-  options: readonly string[] = [],
-): void {
+/** Checks that a kept scenario fails. It uses the command, because a gate cannot have a known bug. */
+export function expectViolation(folder: string, scenario: string, options: readonly string[] = []): void {
   const { status, output } = lockstep(folder, ['--scenario', scenario, '--no-shrink', ...options]);
-  expect(status, output).toBe(verdict === 'violated' ? 1 : 0);
+  expect(status, output).toBe(1);
+}
+
+/** Checks that the test of a kept scenario is complete, and prints one line. */
+export async function expectQuietPass(folder: string, scenario: string): Promise<void> {
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  onTestFinished(() => log.mockRestore());
+  const overrides = { replay: null, seed: null, runs: null, shard: null };
+  const location = { file: 'kept.test.ts', test: 'kept' };
+
+  const problem = await runGate(
+    join(folder, scenario),
+    { runs: 1, requireComplete: true },
+    overrides,
+    location,
+  );
+
+  expect({ problem, printed: log.mock.calls }).toEqual({
+    problem: null,
+    printed: [[expect.stringMatching(/^PASSED .*$/)]],
+  });
 }
 
 function lockstep(
