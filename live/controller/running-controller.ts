@@ -344,10 +344,8 @@ export class RunningController {
     this.folder.watch(this.runtime);
     this.network.stayConnected(this.folder.addresses, () => {
       const raft = this.runtime.state?.raft;
-      return [
-        ...seeds,
-        ...(raft === undefined ? [] : neededPeers(raft)).flatMap((node) => this.addressesOf(node)),
-      ];
+      const members = raft === undefined ? [] : neededPeers(raft);
+      return { listed: seeds, members: members.map((node) => this.addressesOf(node)) };
     });
     this.certificates.start();
   }

@@ -18,7 +18,7 @@ import { PlainHost } from '../machines/plain-host.ts';
 import { StreamingHost } from '../machines/streaming/streaming-host.ts';
 import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
 import { statusOf } from '../metrics/controller-monitor.ts';
-import { neededPeers } from '../peers/needed-peers.ts';
+import { memberAddresses } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
 import { backupOf } from '../recovery/backup-file.ts';
@@ -273,10 +273,9 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     });
     this.folder.watch(this.runtime, this.host.checkFiles.bind(this.host));
     const { addresses } = this.folder;
-    this.network.stayConnected(addresses, () => [
-      ...this.checked.addresses.values(),
-      ...neededPeers(this.raft).map((node) => addresses.get(node)?.address),
-    ]);
+    this.network.stayConnected(addresses, () =>
+      memberAddresses(this.raft, this.checked.addresses, addresses),
+    );
     this.certificates.start();
   }
 

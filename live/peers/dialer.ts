@@ -1,82 +1,103 @@
 import { parseAddress } from '../../core/controller/index.ts';
-import type { HostAndPort } from '../web/web-server.ts';
+import type { Attempt, AttemptPlan } from './dial-attempt.ts';
+import { DialedAddress } from './dialed-address.ts';
 
 /**
- * The minimum delay between two connection attempts to one address, in milliseconds. The delay doubles up to
- * `MAX_MS`.
+ * The interval at which a member without a working connection is dialed, in milliseconds. With 200 ms of latency, the
+ * handshake and the heartbeats after an outage take up to 2.3 of the 3 s that a change of status may take.
  */
-const MIN_MS = 250;
-const MAX_MS = 5_000;
+const ROUND_MS = 400;
 
 /** The number of consecutive failed attempts after which an address is forgotten, unless it is still needed. */
-const MAX_ATTEMPTS = 100;
+const MAX_FAILURES = 100;
 
-/** The retry state of an address that is dialed whenever there is no connection to it. */
-interface DialState {
-  wait: number;
-  attempts: number;
-  timer: NodeJS.Timeout | undefined;
+/** The addresses that a node dials for as long as it runs. */
+export interface NeededAddresses {
+  /** Those in its settings. */
+  readonly listed: readonly string[];
+  /** For each other member, its known addresses. They differ if it has moved. */
+  readonly members: readonly (readonly string[])[];
 }
 
-/** Keeps a connection open to each of a set of addresses, and reconnects with exponential backoff. */
+/** The connections of a node, as its {@link Dialer} sees them. */
+export interface DialerPort {
+  /** Returns whether a connection with the node at an address flows. */
+  isFlowing(address: string): boolean;
+  start(address: string, plan: AttemptPlan): Attempt;
+}
+
+/**
+ * Keeps a working connection to each of a set of addresses. A member is dialed at a constant rate, as soon as its
+ * connections stall. Any other address gets one attempt at a time, with exponential backoff.
+ */
 export class Dialer {
   private readonly own: string;
-  private readonly isConnected: (address: string) => boolean;
-  private readonly connect: (target: HostAndPort) => Promise<boolean>;
-  private readonly dialled = new Map<string, DialState>();
-  private needed: () => readonly string[] = () => [];
-  private polling: NodeJS.Timeout | undefined;
-  private stopped = false;
+  private readonly port: DialerPort;
+  private readonly dialed = new Map<string, DialedAddress>();
+  /** The addresses that are dialed again although a connection flows. */
+  private readonly replaced = new Set<DialedAddress>();
+  private needed: () => NeededAddresses = () => ({ listed: [], members: [] });
+  private rounds: NodeJS.Timeout | undefined;
+  private isStopped = false;
 
-  /**
-   * Creates a dialer. `connect` resolves when its connection has ended, with whether it was ever established.
-   */
-  constructor(
-    own: string,
-    isConnected: (address: string) => boolean,
-    connect: (target: HostAndPort) => Promise<boolean>,
-  ) {
+  constructor(own: string, port: DialerPort) {
     this.own = own;
-    this.isConnected = isConnected;
-    this.connect = connect;
+    this.port = port;
   }
 
   /** Dials each address for as long as `needed` returns it. */
-  keep(needed: () => readonly string[]): void {
+  keep(needed: () => NeededAddresses): void {
     this.needed = needed;
-    const addAll = (): void => {
-      for (const address of needed()) this.add(address);
-    };
-    addAll();
-    this.polling = setInterval(addAll, MAX_MS);
+    this.check();
   }
 
   /** Dials an address until it has been unreachable for several minutes. */
   add(address: string): void {
-    const parsed = parseAddress(address);
-    if (parsed.kind === 'malformed' || address === this.own || this.dialled.has(address)) return;
-    const dialled = { wait: MIN_MS, attempts: 0, timer: undefined };
-    this.dialled.set(address, dialled);
-    void this.dial(address, parsed.address, dialled);
+    if (!this.dialed.has(address) && this.register(address)) this.check();
+  }
+
+  /** Opens one further connection to an address, whatever the state of the others is. */
+  replace(address: string): void {
+    const dialed = this.dialedAt(address);
+    if (dialed === null || this.isStopped) return;
+    this.replaced.add(dialed);
+    dialed.open();
+  }
+
+  /** Makes the attempts that are due, and gives up those that are not needed. Call it when a connection has changed. */
+  check(): void {
+    if (this.isStopped) return;
+    this.rounds ??= setInterval(() => this.check(), ROUND_MS);
+    const { listed, members } = this.needed();
+    const needed = [...listed, ...members.flat()];
+    for (const address of needed) if (!this.dialed.has(address)) this.register(address);
+    const urgent = members.filter((addresses) => !addresses.some((each) => this.port.isFlowing(each))).flat();
+    for (const [address, dialed] of this.dialed) {
+      if (this.port.isFlowing(address)) dialed.rest();
+      else if (dialed.failures < MAX_FAILURES || needed.includes(address))
+        dialed.dial(urgent.includes(address));
+      else {
+        dialed.rest();
+        this.dialed.delete(address);
+      }
+    }
   }
 
   stop(): void {
-    this.stopped = true;
-    clearInterval(this.polling);
-    for (const { timer } of this.dialled.values()) clearTimeout(timer);
+    this.isStopped = true;
+    clearInterval(this.rounds);
+    for (const dialed of [...this.dialed.values(), ...this.replaced]) dialed.rest();
   }
 
-  private async dial(address: string, target: HostAndPort, dialled: DialState): Promise<void> {
-    const isConnected = this.isConnected(address) || (await this.connect(target));
-    if (this.stopped) return;
-    dialled.attempts = isConnected ? 0 : dialled.attempts + 1;
-    dialled.wait = isConnected ? MIN_MS : Math.min(2 * dialled.wait, MAX_MS);
-    if (dialled.attempts >= MAX_ATTEMPTS && !this.needed().includes(address)) {
-      this.dialled.delete(address);
-      return;
-    }
-    // Jitter keeps two controllers that start together from always dialing each other at the same moment.
-    const wait = dialled.wait * (0.5 + Math.random());
-    dialled.timer = setTimeout(() => void this.dial(address, target, dialled), wait);
+  private register(address: string): boolean {
+    const dialed = this.dialedAt(address);
+    if (dialed !== null) this.dialed.set(address, dialed);
+    return dialed !== null;
+  }
+
+  private dialedAt(address: string): DialedAddress | null {
+    const parsed = parseAddress(address);
+    if (parsed.kind === 'malformed' || address === this.own) return null;
+    return new DialedAddress(parsed.address, (plan) => this.port.start(address, plan));
   }
 }

@@ -7,6 +7,8 @@ import { identityIn } from '../identity/peer-identity.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
 import type { PeerAddress } from './address-book.ts';
 import { FrameReader, frameOf } from './frames.ts';
+import { LinkPulse } from './link-pulse.ts';
+import type { Beat } from './link-pulse.ts';
 
 /** The version of the peer protocol. Both ends of a connection must have the same one. */
 const PROTOCOL = 1;
@@ -41,13 +43,14 @@ interface Frame extends GreetingChange {
   /** The sender's address book, which also has the nodes to which it is not connected. */
   readonly book?: readonly PeerAddress[];
   readonly notice?: HealthNotice;
+  readonly beat?: Beat;
   /** Says that the sender ignores this connection, because another process has connected with the same certificate. */
   readonly isDuplicate?: true;
   readonly message?: unknown;
 }
 
-/** The interval between keep-alive frames, in milliseconds. */
-const BEAT_MS = 1_000;
+/** The interval at which greetings are compared and reviewed, in milliseconds. */
+const REVIEW_MS = 1_000;
 
 /**
  * The silence, in milliseconds, after which a peer no longer counts as connected, although its connection
@@ -87,6 +90,8 @@ export interface LinkEvents {
   message(link: PeerLink, message: unknown): void;
   /** Called instead of `message` if the peer's messages are not accepted. */
   dropped(link: PeerLink, message: unknown): void;
+  /** Called when the connection has stalled, and when it flows again. */
+  flowChanged(link: PeerLink): void;
   /** Called when the peer reports that another process has connected to it with this node's certificate. */
   ignored(link: PeerLink): void;
   /** Called once when the peer's certificate has expired. The connection stays open, or the quorum could be lost. */
@@ -103,6 +108,8 @@ export class PeerLink {
   readonly peer: PeerIdentity;
   /** The address at which the peer listens. It is empty until the peer's hello has arrived. */
   address = '';
+  /** The address that this node has dialed, or null if the peer has opened the connection. */
+  dialed: string | null = null;
   /** Identifies the peer's process. For a peer that sends no such id, its address is used. */
   instance = '';
   /** The peer's latest greeting, or null until its hello has arrived. */
@@ -115,12 +122,15 @@ export class PeerLink {
   servesForwarded = false;
   private readonly socket: TLSSocket;
   private readonly events: LinkEvents;
-  private readonly beat: NodeJS.Timeout;
+  private readonly pulse: LinkPulse;
   /** The greeting that the peer was last sent. */
   private sentGreeting: Greeting;
-  private heardAt = performance.now();
+  /** The addresses that the peer has sent before it was admitted. */
+  private early: Pick<Frame, 'peers' | 'book'> = {};
   /** Whether `opened` has accepted the peer's hello. Until then, its addresses and messages are dropped. */
   private isAdmitted = false;
+  /** Whether the connection was closed because nothing arrived. */
+  hasTimedOut = false;
   /** The first reason for closing, which `closed` receives when the socket has closed. */
   private reason: string | null = null;
 
@@ -135,10 +145,14 @@ export class PeerLink {
     this.peer = peer;
     this.events = events;
     this.sentGreeting = greeting;
+    this.pulse = new LinkPulse({
+      send: (beat) => this.write({ beat }),
+      changed: () => events.flowChanged(this),
+    });
     const reader = new FrameReader();
     socket.setNoDelay(true);
     socket.on('data', (piece: Buffer) => {
-      this.heardAt = performance.now();
+      this.pulse.onData();
       try {
         for (const frame of reader.read(piece)) this.take(frame as Frame);
       } catch (error) {
@@ -150,19 +164,22 @@ export class PeerLink {
       this.reason ??= `the connection with ${peer.id} has failed: ${error.message}`;
     });
     socket.on('close', () => {
-      clearInterval(this.beat);
+      clearInterval(reviews);
+      this.pulse.stop();
       events.closed(this, this.reason);
     });
     let hasExpired = false;
-    this.beat = setInterval(() => {
+    const reviews = setInterval(() => {
       if (!hasExpired && Date.now() > peer.expiresAt) {
         hasExpired = true;
         events.expired(this);
       }
-      if (performance.now() - this.heardAt > SILENCE_MS) this.close(`${peer.id} has stopped sending`);
+      this.hasTimedOut = performance.now() - this.pulse.heardAt > SILENCE_MS && !this.pulse.isFlowing;
+      if (this.hasTimedOut) this.close(null);
       else this.greetAgain();
-    }, BEAT_MS);
+    }, REVIEW_MS);
     this.write({ hello: { protocol: PROTOCOL, fetches: true, servesForwarded: true, ...own, ...greeting } });
+    this.pulse.start();
   }
 
   /** The peer's incarnation. It is null if the peer belongs to no cluster, and undefined if its release does not say. */
@@ -173,7 +190,22 @@ export class PeerLink {
 
   /** Whether data has arrived from the peer recently. */
   get isHeard(): boolean {
-    return performance.now() - this.heardAt <= QUIET_MS;
+    return performance.now() - this.pulse.heardAt <= QUIET_MS;
+  }
+
+  /** Whether the connection carries data without delay. See {@link LinkPulse}. */
+  get isFlowing(): boolean {
+    return this.pulse.isFlowing && !this.socket.destroyed;
+  }
+
+  /** Whether the connection has stalled, and nothing has arrived since. */
+  get isSilent(): boolean {
+    return this.pulse.isSilent;
+  }
+
+  /** The time at which data has last arrived. */
+  get heardAt(): number {
+    return this.pulse.heardAt;
   }
 
   /** The number of bytes waiting to be sent. */
@@ -206,11 +238,20 @@ export class PeerLink {
     this.socket.destroy();
   }
 
-  /** Sends this node's greeting if it has changed, and otherwise a keep-alive. Then has the peer's reviewed. */
+  /** Has `opened` decide whether the peer's messages are accepted from now on. */
+  admit(): void {
+    if (this.socket.destroyed) return;
+    this.isAdmitted = this.events.opened(this);
+    if (!this.isAdmitted) return;
+    this.takeAddresses(this.early);
+    this.early = {};
+  }
+
+  /** Sends this node's greeting if it has changed. Then has the peer's reviewed. */
   greetAgain(): void {
     const greeting = this.events.ownGreeting(this) ?? this.sentGreeting;
     const { generation: _, ...change } = greeting;
-    this.write(isDeepStrictEqual(greeting, this.sentGreeting) ? {} : change);
+    if (!isDeepStrictEqual(greeting, this.sentGreeting)) this.write(change);
     this.sentGreeting = greeting;
     if (this.greeting !== null && !this.socket.destroyed) this.events.review(this);
   }
@@ -227,8 +268,19 @@ export class PeerLink {
     if (this.socket.writableLength > MAX_UNREAD) this.close(`${this.peer.id} has stopped reading`);
   }
 
+  private takeAddresses({ peers, book }: Frame): void {
+    if (peers === undefined && book === undefined) return;
+    if (!this.isAdmitted) {
+      const all = [...new Set([...(this.early.peers ?? []), ...(peers ?? [])])];
+      this.early = { peers: all, book: book ?? this.early.book ?? [] };
+      return;
+    }
+    if (peers !== undefined) this.events.peers(peers);
+    if (book !== undefined) this.events.book(book);
+  }
+
   private take(frame: Frame): void {
-    const { hello, peers, book, notice, isDuplicate, message } = frame;
+    const { hello, beat, notice, isDuplicate, message } = frame;
     if (this.socket.destroyed) return;
     if (hello !== undefined) {
       if (hello.protocol !== PROTOCOL) {
@@ -241,17 +293,17 @@ export class PeerLink {
       this.release = typeof hello.release === 'string' ? hello.release : null;
       this.fetches = hello.fetches === true;
       this.servesForwarded = hello.servesForwarded === true;
-      this.isAdmitted = this.events.opened(this);
+      this.admit();
     }
+    if (beat !== undefined) this.pulse.onBeat(beat);
     if (frame.cluster !== undefined) this.updateGreeting(greetingChangeIn(frame));
     if (this.greeting?.standing === undefined && this.greeting?.hasLed !== true && isFromLeader(message))
       this.updateGreeting({ hasLed: true });
+    this.takeAddresses(frame);
     if (!this.isAdmitted) {
       if (message !== undefined) this.events.dropped(this, message);
       return;
     }
-    if (peers !== undefined) this.events.peers(peers);
-    if (book !== undefined) this.events.book(book);
     if (notice !== undefined) this.events.notice(this, notice);
     if (isDuplicate === true) this.events.ignored(this);
     if (message !== undefined) this.events.message(this, message);

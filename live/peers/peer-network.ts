@@ -4,19 +4,21 @@ import { isIP } from 'node:net';
 import type { Socket } from 'node:net';
 import { connect, createServer } from 'node:tls';
 import type { Server, TLSSocket } from 'node:tls';
-import { parseAddress } from '../../core/controller/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import type { Admission } from '../admission/admission.ts';
 import type { HealthNotice } from '../health/health-notice.ts';
 import { Authenticator } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
-import { ConnectionGate, HANDSHAKE_MS } from '../listeners/connection-gate.ts';
+import { ConnectionGate } from '../listeners/connection-gate.ts';
 import type { RefusalEvents } from '../listeners/refusal-log.ts';
 import { RELEASE } from '../release.ts';
 import type { HostAndPort } from '../web/web-server.ts';
 import type { AddressBook } from './address-book.ts';
+import { startAttempt } from './dial-attempt.ts';
+import type { Attempt, AttemptPlan } from './dial-attempt.ts';
 import { Dialer } from './dialer.ts';
+import type { NeededAddresses } from './dialer.ts';
 import { PeerLink, authenticatePeer } from './peer-link.ts';
 import type { LinkEvents } from './peer-link.ts';
 import { PeerTable } from './peer-table.ts';
@@ -55,7 +57,7 @@ const REPLACEMENT_MS = 5_000;
 
 /**
  * A node's connections to all its peers, over mutual TLS. Both ends dial, so there may be two connections to
- * one peer: both receive, and the newer one sends. Each node passes the addresses of its peers on to the
+ * one peer: both receive, and the newest one that flows sends. If none flows, both ends dial again. Each node passes the addresses of its peers on to the
  * others.
  */
 export class PeerNetwork {
@@ -69,6 +71,7 @@ export class PeerNetwork {
   private readonly gate: ConnectionGate;
   private readonly dialer: Dialer;
   private book: AddressBook | undefined;
+  private isClosed = false;
   private readonly links: PeerTable;
   /** All open peer connections, including those on which no hello has been accepted yet. */
   private readonly open = new Set<PeerLink>();
@@ -104,20 +107,17 @@ export class PeerNetwork {
         );
       },
     });
-    this.server.on('connection', (socket: Socket) => {
-      this.sockets.add(socket);
-      socket.on('close', () => this.sockets.delete(socket));
-    });
+    this.server.on('connection', (socket: Socket) => this.track(socket));
     this.server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
       // A reset means that the other end closed the connection, and has logged its own reason.
       if (error.code !== 'ECONNRESET') this.refuse(socket.remoteAddress ?? 'somewhere', error.message);
       socket.destroy();
     });
-    this.dialer = new Dialer(
-      address,
-      (other) => this.peers().some((peer) => peer.address === other),
-      (target) => this.dial(target),
-    );
+    this.dialer = new Dialer(address, {
+      isFlowing: (other) =>
+        [...this.open].some((link) => link.isFlowing && (link.address === other || link.dialed === other)),
+      start: (other, plan) => this.dial(other, plan),
+    });
   }
 
   /** Starts to listen for peers. Rejects if the address is in use. */
@@ -139,19 +139,16 @@ export class PeerNetwork {
     const before = [...this.sockets];
     // New connections are opened before the old ones close, because a leader without connections would lose
     // its quorum.
-    for (const { address } of this.peers()) {
-      const parsed = parseAddress(address);
-      if (parsed.kind === 'address') void this.dial(parsed.address);
-    }
+    for (const { address } of this.peers()) this.dialer.replace(address);
     setTimeout(() => {
       for (const socket of before) socket.destroy();
     }, REPLACEMENT_MS).unref();
   }
 
   /** Dials each address for as long as `needed` returns it, and records the addresses of all peers in `book`. */
-  stayConnected(book: AddressBook, needed: () => readonly (string | undefined)[]): void {
+  stayConnected(book: AddressBook, needed: () => NeededAddresses): void {
     this.book = book;
-    this.dialer.keep(() => needed().filter((address) => address !== undefined));
+    this.dialer.keep(needed);
   }
 
   /** Keeps a connection open to the node at an address, until that has been unreachable for several minutes. */
@@ -179,7 +176,7 @@ export class PeerNetwork {
 
   /** Sends a message to a peer. The message may be lost. */
   send(to: NodeIndex, message: unknown): void {
-    const link = this.links.newest(to);
+    const link = this.links.chosen(to);
     if (link !== undefined) link.send(message);
     else if (this.refused.size > 0 && this.events.crossesClusters?.(message) === true)
       this.otherClusters()
@@ -189,7 +186,7 @@ export class PeerNetwork {
 
   /** Sends a notice to a peer. The notice may be lost. */
   notify(to: NodeIndex, notice: HealthNotice): void {
-    this.links.newest(to)?.notify(notice);
+    this.links.chosen(to)?.notify(notice);
   }
 
   /** Sends a notice to each ignored process that runs with the certificate of a connected peer. */
@@ -199,17 +196,17 @@ export class PeerNetwork {
 
   /** Returns the number of bytes waiting to be sent to a peer. */
   unsent(to: NodeIndex): number {
-    return this.links.newest(to)?.unsent ?? 0;
+    return this.links.chosen(to)?.unsent ?? 0;
   }
 
   /** Whether a peer is connected, and fetches large snapshots in parts. */
   fetches(peer: NodeIndex): boolean {
-    return this.links.newest(peer)?.fetches ?? false;
+    return this.links.chosen(peer)?.fetches ?? false;
   }
 
   /** Whether a peer is connected, and knows forwarded requests of clients. */
   servesForwarded(peer: NodeIndex): boolean {
-    return this.links.newest(peer)?.servesForwarded ?? false;
+    return this.links.chosen(peer)?.servesForwarded ?? false;
   }
 
   /** Returns all peers to which this node is connected. */
@@ -219,7 +216,7 @@ export class PeerNetwork {
 
   /** Returns the release of Lockstep that this node or a peer runs, or null if that is not connected or does not say. */
   releaseOf(node: NodeIndex): string | null {
-    return node === nodeNumber(this.identity.id) ? RELEASE : (this.links.newest(node)?.release ?? null);
+    return node === nodeNumber(this.identity.id) ? RELEASE : (this.links.chosen(node)?.release ?? null);
   }
 
   /**
@@ -234,6 +231,7 @@ export class PeerNetwork {
   }
 
   async close(): Promise<void> {
+    this.isClosed = true;
     this.dialer.stop();
     this.gate.closeAll();
     for (const socket of this.sockets) socket.destroy();
@@ -243,36 +241,29 @@ export class PeerNetwork {
     await closed;
   }
 
-  /** Connects to an address. Resolves when the connection has ended, with whether the peer was accepted. */
-  private dial({ host, port }: HostAndPort): Promise<boolean> {
-    const { client, ca } = this.identity;
-    const name = isIP(host) === 0 ? { servername: host } : {};
-    return new Promise((ended) => {
-      const socket = connect({ host, port, ...client, ...tlsOptions(ca), ...name });
-      this.sockets.add(socket);
-      const late = setTimeout(() => socket.destroy(), HANDSHAKE_MS);
-      let isAccepted = false;
-      socket.on('secureConnect', () => {
-        clearTimeout(late);
-        isAccepted = this.accept(socket, `${host}:${port}`);
-      });
-      socket.on('error', (error: NodeJS.ErrnoException) => {
-        // System errors, such as an unreachable address, are expected and are not logged.
-        if (!isAccepted && error.syscall === undefined) this.logRefusal(`${host}:${port}`, error.message);
-      });
-      socket.on('close', () => {
-        clearTimeout(late);
-        this.sockets.delete(socket);
-        ended(isAccepted);
-      });
+  private dial(address: string, plan: AttemptPlan): Attempt {
+    const { host, port } = plan.target;
+    return startAttempt(plan, {
+      secure: (socket) => {
+        const { client, ca } = this.identity;
+        const name = isIP(host) === 0 ? { servername: host } : {};
+        return this.track(connect({ socket, ...client, ...tlsOptions(ca), ...name }));
+      },
+      accept: (socket) => this.accept(socket, `${host}:${port}`, address),
+      refused: (reason) => this.logRefusal(`${host}:${port}`, reason),
     });
+  }
+
+  private track<Tracked extends Socket>(socket: Tracked): Tracked {
+    this.sockets.add(socket);
+    return socket.on('close', () => this.sockets.delete(socket));
   }
 
   /**
    * Authenticates a connection after its TLS handshake, before anything is read from it. Returns whether the
    * peer is accepted.
    */
-  private accept(socket: TLSSocket, at: string): boolean {
+  private accept(socket: TLSSocket, at: string, dialed: string | null = null): boolean {
     const peer = authenticatePeer(this.authenticator.callerOf(socket), this.identity);
     if (typeof peer === 'string') {
       socket.on('error', () => undefined).destroy();
@@ -282,7 +273,8 @@ export class PeerNetwork {
     const greeting = this.admission.greetingFor(nodeNumber(peer.id));
     const hello = { address: this.address, instance: this.instance, release: RELEASE };
     if (greeting === null) socket.on('error', () => undefined).destroy();
-    else this.open.add(new PeerLink(socket, peer, hello, greeting, this.linkEvents));
+    else
+      this.open.add(Object.assign(new PeerLink(socket, peer, hello, greeting, this.linkEvents), { dialed }));
     return true;
   }
 
@@ -324,7 +316,7 @@ export class PeerNetwork {
       const node = nodeNumber(link.peer.id);
       const { id } = link.peer;
       const same =
-        node === nodeNumber(this.identity.id) ? this.identity.id : (this.links.newest(node)?.peer.id ?? id);
+        node === nodeNumber(this.identity.id) ? this.identity.id : (this.links.chosen(node)?.peer.id ?? id);
       if (same !== id) {
         this.logRefusal(
           id,
@@ -334,6 +326,7 @@ export class PeerNetwork {
         return false;
       }
       if (this.verdictOn(link) !== 'admit') {
+        this.links.forget(link);
         this.refused.add(link);
         return false;
       }
@@ -342,6 +335,7 @@ export class PeerNetwork {
       this.book?.set({ id, address: link.address });
       link.sendBook(this.book?.all() ?? []);
       const peer = peerOf(node, link);
+      queueMicrotask(() => this.onChange(link));
       if (position === 'further') return true;
       this.logRelease(peer);
       this.exchangePeerAddresses(link);
@@ -363,12 +357,13 @@ export class PeerNetwork {
     },
     dropped: (link, message) => {
       const node = nodeNumber(link.peer.id);
-      const isOnlyOne = this.links.newest(node) === undefined && this.otherClusters().includes(link);
+      const isOnlyOne = this.links.chosen(node) === undefined && this.otherClusters().includes(link);
       if (isOnlyOne && this.events.crossesClusters?.(message) === true) this.events.message(node, message);
     },
     notice: (link, notice) => {
       this.events.notice(nodeNumber(link.peer.id), notice);
     },
+    flowChanged: (link) => this.onChange(link),
     ignored: ({ peer }) => {
       this.events.log(
         `${peer.id} ignores this process, because another one runs with the certificate of ${this.identity.id}. Stop one of them`,
@@ -385,9 +380,26 @@ export class PeerNetwork {
       this.open.delete(link);
       this.refused.delete(link);
       this.links.remove(nodeNumber(link.peer.id), link);
-      if (reason !== null) this.events.log(reason);
+      const line = link.hasTimedOut ? this.silenceText(link) : reason;
+      if (line !== null) this.events.log(line);
+      this.onChange(link);
     },
   };
+
+  /** Reacts to a connection that has been accepted, has stalled, flows again or has closed. */
+  private onChange({ peer }: PeerLink): void {
+    if (this.isClosed) return;
+    const successor = this.links.successorOf(nodeNumber(peer.id));
+    successor?.admit();
+    this.dialer.check();
+  }
+
+  /** Describes a connection that has timed out, or returns null if a further one to the same dead peer will. */
+  private silenceText({ peer: { id } }: PeerLink): string | null {
+    if (this.links.isHeard(nodeNumber(id)))
+      return `a connection with ${id} has gone silent, and another one is used`;
+    return this.links.chosen(nodeNumber(id)) === undefined ? `${id} has stopped sending` : null;
+  }
 
   /** Sends a new peer the addresses of all other peers, and sends them the new peer's address. */
   private exchangePeerAddresses(link: PeerLink): void {

@@ -19,3 +19,30 @@ it.each([
   expect(table.add(0, member)).toBe(expected);
   table.remove(0, member);
 });
+
+it.each([
+  ['its silent predecessor', { isSilent: true }, 'first'],
+  ['a process that still sends', { isSilent: false }, 'waiting'],
+  ['a silent process at another address', { isSilent: true, address: 'tls:other:1' }, 'waiting'],
+])('a restarted member takes the place only of its silent predecessor: %s', (_, earlier, expected) => {
+  const table = new PeerTable({ isMember: () => true, duplicate() {} });
+  const member = { ...link('later', 1), address: 'tls:own:1' };
+  table.add(0, { ...link('earlier', 1), address: 'tls:own:1', ...earlier });
+  expect(table.add(0, member)).toBe(expected);
+  table.remove(0, member);
+});
+
+it('sends on the newest connection that flows, and keeps two', () => {
+  const table = new PeerTable({ isMember: () => true, duplicate() {} });
+  const closed: string[] = [];
+  const [old, stalled, newest] = ['old', 'stalled', 'newest'].map((name) => ({
+    ...link('one', 1),
+    isFlowing: name !== 'stalled',
+    close: () => closed.push(name),
+  }));
+  for (const each of [old, stalled]) table.add(0, each);
+  expect(table.chosen(0)).toBe(old);
+  table.add(0, newest);
+  expect(table.chosen(0)).toBe(newest);
+  expect(closed).toEqual(['stalled']);
+});

@@ -7,6 +7,9 @@ import type { PeerLink } from './peer-link.ts';
  */
 const DUPLICATE_MS = 3_000;
 
+/** The number of connections to one peer that are kept. Both ends dial, and each stall can add one for each. */
+const MAX_LINKS = 2;
+
 /** The callbacks of a {@link PeerTable}. */
 export interface TableEvents {
   /** Returns whether this node's configuration has this incarnation of a peer. */
@@ -17,8 +20,8 @@ export interface TableEvents {
 
 /**
  * The accepted connections of each peer. All connections of a peer lead to one process. Those of another process with
- * the same certificate wait, open but unused, until the first one's have closed. They are not refused, because the
- * first process may have lost power, which shows only after seconds.
+ * the same certificate wait, open but unused, until the first one's have closed, or have stalled if the second one is
+ * its restart. They are not refused, because the first process may have lost power, which shows only after a while.
  */
 export class PeerTable {
   private readonly events: TableEvents;
@@ -36,15 +39,14 @@ export class PeerTable {
   }
 
   /** Returns the connection on which this node sends to a peer. */
-  newest(node: NodeIndex): PeerLink | undefined {
-    return this.accepted.get(node)?.at(-1);
+  chosen(node: NodeIndex): PeerLink | undefined {
+    const links = this.accepted.get(node);
+    return links && best(links);
   }
 
   /** Returns each connected peer with the connection on which this node sends to it. */
   all(): readonly (readonly [NodeIndex, PeerLink])[] {
-    return [...this.accepted].flatMap(([node, links]) =>
-      links.slice(-1).map((link) => [node, link] as const),
-    );
+    return [...this.accepted].map(([node, links]) => [node, best(links)] as const);
   }
 
   /** Returns whether data has arrived from a peer recently. */
@@ -59,17 +61,15 @@ export class PeerTable {
 
   /** Adds a connection whose hello has arrived. Returns whether it is its process's first, a further one, or waits. */
   add(node: NodeIndex, link: PeerLink): 'first' | 'further' | 'waiting' {
+    this.forget(link);
     const links = this.accepted.get(node) ?? [];
     const current = links.at(-1);
     if (current?.instance === link.instance) {
       this.accepted.set(node, [...links, link]);
+      closeSurplus([...links, link]);
       return 'further';
     }
-    // A member that restarts gets its place back from a process that is not the member.
-    if (
-      current === undefined ||
-      (this.isMember(node, link) === true && this.isMember(node, current) === false)
-    ) {
+    if (current === undefined || this.replaces(node, link, links)) {
       for (const each of links) each.close(null);
       this.accepted.set(node, [link]);
       return 'first';
@@ -77,7 +77,7 @@ export class PeerTable {
     const timer = setTimeout(() => {
       if (!this.isHeard(node)) return;
       this.duplicates.set(link, node);
-      this.events.duplicate(link, this.newest(node) ?? current);
+      this.events.duplicate(link, this.chosen(node) ?? current);
     }, DUPLICATE_MS);
     this.waiting.set(link, { node, timer });
     return 'waiting';
@@ -85,17 +85,39 @@ export class PeerTable {
 
   /** Removes a connection that has closed. */
   remove(node: NodeIndex, link: PeerLink): void {
+    this.forget(link);
+    const left = (this.accepted.get(node) ?? []).filter((each) => each !== link);
+    if (left.length > 0) this.accepted.set(node, left);
+    else this.accepted.delete(node);
+  }
+
+  /** Returns a waiting connection of a peer that `add` would accept now, or undefined. */
+  successorOf(node: NodeIndex): PeerLink | undefined {
+    const links = this.accepted.get(node);
+    return [...this.waiting].findLast(
+      ([link, waiting]) =>
+        waiting.node === node &&
+        link.isFlowing &&
+        (links === undefined || links[0]?.instance === link.instance || this.replaces(node, link, links)),
+    )?.[0];
+  }
+
+  /** Ends the wait of a connection. */
+  forget(link: PeerLink): void {
     clearTimeout(this.waiting.get(link)?.timer);
     this.waiting.delete(link);
     this.duplicates.delete(link);
-    const left = (this.accepted.get(node) ?? []).filter((each) => each !== link);
-    if (left.length > 0) {
-      this.accepted.set(node, left);
-      return;
-    }
-    this.accepted.delete(node);
-    // The waiting process connects again, because what it has sent so far was dropped.
-    for (const [each, waiting] of this.waiting) if (waiting.node === node) each.close(null);
+  }
+
+  /**
+   * Returns whether a process that admission has accepted takes the place of another one. The member gets its place back
+   * from a process that is not the member, and from its own predecessor, which has the same address and is silent.
+   */
+  private replaces(node: NodeIndex, link: PeerLink, links: readonly PeerLink[]): boolean {
+    if (this.isMember(node, link) !== true) return false;
+    return links.every(
+      (each) => this.isMember(node, each) === false || (each.address === link.address && each.isSilent),
+    );
   }
 
   /** Returns whether a connection leads to the member, or null if the peer's release does not say. */
@@ -103,4 +125,17 @@ export class PeerTable {
     if (incarnation === undefined) return null;
     return incarnation !== null && this.events.isMember(node, incarnation);
   }
+}
+
+/** Returns the newest connection that flows, or else the one that was heard last. `links` must not be empty. */
+function best(links: readonly PeerLink[]): PeerLink {
+  return (
+    links.findLast(({ isFlowing }) => isFlowing) ?? links.reduce((a, b) => (a.heardAt > b.heardAt ? a : b))
+  );
+}
+
+/** Closes the connections beyond the limit: first those that have stalled, and then the oldest. */
+function closeSurplus(links: readonly PeerLink[]): void {
+  const byValue = links.toSorted((a, b) => Number(a.isFlowing) - Number(b.isFlowing));
+  for (const link of byValue.slice(0, -MAX_LINKS)) link.close(null);
 }

@@ -1,0 +1,117 @@
+import { HANDSHAKE_MS } from '../listeners/connection-gate.ts';
+import type { HostAndPort } from '../web/web-server.ts';
+import type { Attempt, AttemptPlan, AttemptResult } from './dial-attempt.ts';
+import { cachingLookup } from './name-cache.ts';
+
+/** The minimum time between two attempts, in milliseconds. */
+const SPACING_MS = 300;
+
+/** The longest backoff, in milliseconds. */
+const MAX_BACKOFF_MS = 5_000;
+
+/**
+ * The timeouts of attempts, in milliseconds. One attempt at a time is patient, which a slow link needs. The others end
+ * before TCP would retransmit, because a new attempt is quicker than its backoff.
+ */
+const PATIENT = { connectMs: HANDSHAKE_MS, handshakeMs: HANDSHAKE_MS };
+const QUICK = { connectMs: 900, handshakeMs: 2_500 };
+
+/** The time for which a handshake holds up further attempts, in milliseconds. It covers two round trips of 400 ms. */
+const HANDSHAKE_PAUSE_MS = 900;
+
+/** The number of unanswered handshakes after which that time grows. Each one stays in the backlog of a paused peer. */
+const PROMPT_HANDSHAKES = 3;
+
+/** Returns a delay that doubles with each step from `first`, with jitter, so that two nodes do not stay in step. */
+function backoff(first: number, steps: number): number {
+  return Math.min(first * 2 ** steps, MAX_BACKOFF_MS) * (0.5 + Math.random());
+}
+
+/** The attempts to connect to one address. */
+export class DialedAddress {
+  /** The number of attempts that have failed since a connection last flowed. */
+  failures = 0;
+  private readonly target: HostAndPort;
+  private readonly start: (plan: AttemptPlan) => Attempt;
+  private readonly lookup = cachingLookup();
+  /** The attempts whose handshake is not complete. */
+  private readonly attempts = new Set<Attempt>();
+  private patient: Attempt | null = null;
+  private handshakes = 0;
+  private refusals = 0;
+  /** The earliest times of the next attempt: after the last one, after a failure, a handshake and a refusal. */
+  private readonly notBefore = { attempt: 0, failure: 0, handshake: 0, refusal: 0 };
+
+  constructor(target: HostAndPort, start: DialedAddress['start']) {
+    this.target = target;
+    this.start = start;
+  }
+
+  /**
+   * Makes an attempt if one is due. Attempts overlap, and do not back off after failures, if the address `isUrgent`.
+   * A refusal delays the next one in any case, because a handshake is expensive.
+   */
+  dial(isUrgent: boolean): void {
+    const { attempt, failure, handshake, refusal } = this.notBefore;
+    const now = performance.now();
+    if (now < Math.max(attempt, handshake, refusal)) return;
+    if (isUrgent || (this.attempts.size === 0 && now >= failure)) this.open();
+  }
+
+  /** Makes an attempt now. */
+  open(): void {
+    this.notBefore.attempt = performance.now() + SPACING_MS;
+    const isPatient = this.patient === null;
+    const attempt = this.start({
+      target: this.target,
+      lookup: this.lookup,
+      ...(isPatient ? PATIENT : QUICK),
+      onConnect: () => this.onConnect(isPatient),
+      onSecure: () => this.remove(attempt),
+      onEnd: (result) => {
+        this.remove(attempt);
+        this.onEnd(result);
+      },
+    });
+    this.attempts.add(attempt);
+    if (isPatient) this.patient = attempt;
+  }
+
+  /** Gives up the attempts in progress, and the backoff, because a connection flows or none is needed any more. */
+  rest(): void {
+    for (const attempt of this.attempts) attempt.abort();
+    this.failures = 0;
+    this.handshakes = 0;
+    this.notBefore.failure = 0;
+    this.notBefore.handshake = 0;
+  }
+
+  private onConnect(isPatient: boolean): boolean {
+    const now = performance.now();
+    if (!isPatient && now < this.notBefore.handshake) return false;
+    this.handshakes += 1;
+    const steps = Math.max(0, this.handshakes - PROMPT_HANDSHAKES);
+    this.notBefore.handshake = now + Math.min(HANDSHAKE_PAUSE_MS * 2 ** steps, MAX_BACKOFF_MS);
+    return true;
+  }
+
+  private remove(attempt: Attempt): void {
+    this.attempts.delete(attempt);
+    if (this.patient === attempt) this.patient = null;
+  }
+
+  private onEnd(result: AttemptResult): void {
+    const now = performance.now();
+    if (result === 'used') {
+      this.refusals = 0;
+      return;
+    }
+    this.failures += 1;
+    this.notBefore.failure = now + backoff(SPACING_MS, this.failures);
+    if (result === 'unreachable') this.handshakes = 0;
+    if (result !== 'refused') return;
+    this.refusals += 1;
+    // A single connection that has ended early says nothing about the next one.
+    if (this.refusals > 1) this.notBefore.refusal = now + backoff(SPACING_MS, this.refusals - 1);
+  }
+}
