@@ -70,8 +70,8 @@ const INTERACTIVE = `< data 0 0 a → connected, ack 1
 
 /** Each line of a script has a step, and what it causes. */
 const SCRIPTS: Readonly<Record<string, string>> = {
-  'a client sends seven SYNs': `open → syn
-    wait 999999 → syn@1000, syn@3000, syn@7000, syn@15000, syn@31000, syn@63000, forget@127000, ETIMEDOUT@127000`,
+  'a client sends eleven SYNs, the first six a second apart': `open → syn
+    wait 999999 → syn@1000, syn@2000, syn@3000, syn@4000, syn@5000, syn@7000, syn@11000, syn@19000, syn@35000, syn@67000, forget@131000, ETIMEDOUT@131000`,
   'a server repeats its SYN-ACK five times': `awaitHandshake →
     wait 999999 → syn-ack@1000, syn-ack@3000, syn-ack@7000, syn-ack@15000, syn-ack@31000, forget@63000`,
   'a client times its first retransmission by the handshake': `open → syn

@@ -79,7 +79,7 @@ it('reports it only when its entry in the ARP cache has expired', async () => {
     await world.sleep('40s');
     await openConnection(world, {});
   });
-  expect(logs).toEqual(['connect 0', 'EHOSTUNREACH 3']);
+  expect(logs).toEqual(['connect 0', 'EHOSTUNREACH 3', 'EHOSTUNREACH 67']);
 });
 
 it('drops and retransmits connection requests beyond the backlog of a stalled server', async () => {

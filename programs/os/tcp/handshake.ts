@@ -5,12 +5,14 @@ import type { ConnectionHost } from './connection-host.ts';
 import type { ConnectionEnd } from './connection.ts';
 import type { FailureCode } from './transport.ts';
 
-/**
- * The initial SYN timeout, which doubles with each attempt. It and `MAX_SYN_ATTEMPTS` have the values of
- * Linux.
- */
+/** The initial timeout of a SYN or SYN-ACK. It and the counts below have the values of Linux. */
 const INITIAL_SYN_TIMEOUT = SECOND;
-const MAX_SYN_ATTEMPTS = 7;
+/** The number of SYN retransmissions before the timeout begins to double, as in `tcp_syn_linear_timeouts`. */
+const LINEAR_SYN_TIMEOUTS = 4;
+/** The first SYN, the linear retransmissions, and the six of `tcp_syn_retries`. */
+const MAX_SYN_ATTEMPTS = 1 + LINEAR_SYN_TIMEOUTS + 6;
+/** The time after which ARP gives a machine up. */
+const ARP_TIMEOUT = 3 * SECOND;
 /** The number of SYN-ACK retransmissions, as in Linux's `tcp_synack_retries`. */
 const SYN_ACK_RETRIES = 5;
 
@@ -38,18 +40,20 @@ export class Handshake {
     return this.sentAt === null ? null : this.link.now - this.sentAt;
   }
 
-  /** Sends the client's SYN, and again on timeout. `wasOff` is whether ARP failed at the last timeout. */
-  sendSyn(fail: (code: FailureCode) => void, attempt = 1, wasOff = false): void {
+  /** Sends the client's SYN, and again on timeout. `offFor` is the time for which ARP has had no response. */
+  sendSyn(fail: (code: FailureCode) => void, attempt = 1, offFor: Micros = 0): void {
     this.isBackingOff = attempt > 1;
     if (attempt > 1) this.discardRtt();
     const { id: connection, peer, port, sender } = this.end;
     this.link.send(peer, { kind: 'syn', connection, port, sender });
-    this.timer = this.link.after(INITIAL_SYN_TIMEOUT * 2 ** (attempt - 1), () => {
+    const timeout = INITIAL_SYN_TIMEOUT * 2 ** Math.max(0, attempt - 1 - LINEAR_SYN_TIMEOUTS);
+    this.timer = this.link.after(timeout, () => {
       const isOff = this.link.isUnresolved?.(peer) === true;
-      // ARP gives up after 3 s, which is the time of the second retransmission.
-      if (isOff && wasOff) fail('EHOSTUNREACH');
+      // A machine that is first found off after a long timeout may only just have gone down.
+      const unresolved = !isOff ? 0 : offFor === 0 ? INITIAL_SYN_TIMEOUT : offFor + timeout;
+      if (unresolved >= ARP_TIMEOUT) fail('EHOSTUNREACH');
       else if (attempt === MAX_SYN_ATTEMPTS) fail('ETIMEDOUT');
-      else this.sendSyn(fail, attempt + 1, isOff);
+      else this.sendSyn(fail, attempt + 1, unresolved);
     });
   }
 

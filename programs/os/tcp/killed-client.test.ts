@@ -23,5 +23,5 @@ async function serverEvents(restart: '500ms' | false): Promise<unknown> {
 
 it('tells a server that its client was killed once the network recovers, even if the client has restarted by then', async () => {
   expect(await serverEvents(false)).toEqual(['hello', 'end']);
-  expect(await serverEvents('500ms')).toEqual(['hello', 'end', 'hello']);
+  expect(await serverEvents('500ms')).toEqual(['hello', 'hello', 'end']);
 });
