@@ -184,7 +184,7 @@ function rejections(view: WorldView<ProcessTypes>): readonly string[] {
   return runningPrograms(view).flatMap((program) =>
     mostFrequent([...(sessionsOf(program)?.errors.values() ?? [])], view.localClock(program.kernel.self)).map(
       ({ message, statement, times }) =>
-        `${count(times)} × ${program.name}: ${shorten(message)}, in ${shortenStatements([statement])}`,
+        `${count(times)} × ${program.name}: ${shorten(message)}${statement === '' ? '' : `, in ${shortenStatements([statement])}`}`,
     ),
   );
 }

@@ -26,10 +26,11 @@ it('hints at a listener or a supervisor for an unhandled error event', () => {
   };
   const ofQueue = hintFor(thrownBy(new Queue(), 'Error: read ECONNRESET\n    at queue.ts:3:1'));
   expect(ofQueue).toMatch(/the event 'error' of a Queue: add on\('error', …\) to it\..*tolerate: /);
-  const ofPool = hintFor(
-    thrownBy(new Queue(), 'Error\n    at Client.end (/app/node_modules/pg/lib/client.js:9:1)'),
-  );
-  expect(ofPool).toContain("add pool.on('error', …) for idle connections");
+  class BoundPool extends EventEmitter {}
+  class Client extends EventEmitter {}
+  const inPg = 'Error\n    at Client.end (/app/node_modules/pg/lib/client.js:9:1)';
+  expect(hintFor(thrownBy(new BoundPool(), inPg))).toContain("add pool.on('error', …) for idle connections");
+  expect(hintFor(thrownBy(new Client(), inPg))).toContain("of a Client: add on('error', …) to it.");
   expect(hintFor(new Error('read ECONNRESET'))).toBeUndefined();
 });
 

@@ -1,3 +1,6 @@
+import { poolsOf } from '../node/net/database-pools.ts';
+import { currentProgramOrNull } from './current.ts';
+
 /**
  * Returns a hint for a program's error, or undefined. The hint points to the system definition if the
  * simulated machine lacks something that the real one has, such as a file or a server on localhost. It points
@@ -34,9 +37,17 @@ function hintForUnhandledErrorEvent(error: unknown): string | undefined {
   if (typeof enhanceStack !== 'function') return undefined;
   const [, name = 'EventEmitter'] =
     /^Emitted 'error' event on (\S+?)\d* instance/m.exec(String(enhanceStack.call(error))) ?? [];
-  // A pg pool listens for errors on idle connections, but not on checked-out ones.
-  const listeners = /node_modules[\\/]pg(-pool)?[\\/]/.test(error.stack ?? '')
-    ? "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use"
-    : "on('error', …) to it";
+  const listeners = missingListeners(name, error.stack ?? '');
   return `nothing listens for the event 'error' of a ${name}: add ${listeners}. If a supervisor restarts the program after such an error, declare that in the system: program(…, { tolerate: ['a part of its message'] })`;
+}
+
+/** A pool of pg passes on the errors of its idle connections. Those that are checked out need a listener of their own. */
+function missingListeners(emitter: string, stack: string): string {
+  const isOfPg = /node_modules[\\/]pg(-pool|-protocol)?[\\/]/.test(stack);
+  if (isOfPg && emitter.endsWith('Pool'))
+    return "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use";
+  const program = currentProgramOrNull();
+  return isOfPg && program !== null && poolsOf(program).some(({ name }) => name === 'pg')
+    ? "client.on('error', …), which a pool needs as pool.on('connect', (client) => client.on('error', …))"
+    : "on('error', …) to it";
 }

@@ -23,7 +23,7 @@ const inVain = (attempts: readonly Attempts[]): readonly string[] =>
 
 it('names a request that always failed while other requests succeeded', () => {
   expect(inVain(requests({ 'GET /': 9, 'POST /a': 1 }, { 'POST /a': 30, 'POST /b': 30 }))).toEqual([
-    'POST /b never succeeded: 30 × 409 (sold)',
+    'POST /b never succeeded: 30 × 409 (first: sold)',
   ]);
 });
 
@@ -35,7 +35,7 @@ it('names no request as never succeeding if there were few attempts, or if no re
 it('names the most frequent requests that never succeeded, and counts the others', () => {
   const refused = { 'POST /a': 3, 'POST /b': 6, 'POST /c': 5, 'POST /d': 4, 'POST /e': 3 };
   const [first, , , more] = inVain(requests({ 'GET /': 1 }, refused));
-  expect(first).toBe('POST /b never succeeded: 6 × 409 (sold)');
+  expect(first).toBe('POST /b never succeeded: 6 × 409 (first: sold)');
   expect(more).toBe('nor did 2 other requests');
 });
 
@@ -43,7 +43,7 @@ it('combines the requests that never succeeded over all runs, provided that each
   const tally = new EvidenceTally();
   tally.add({ attempts: requests({ 'GET /': 1 }, { 'POST /a': 3, 'POST /b': 3 }) });
   tally.add({ attempts: requests({ 'POST /a': 1 }, {}) });
-  expect(describeNeverSucceeded(tally.evidence)).toEqual(['POST /b never succeeded: 3 × 409 (sold)']);
+  expect(describeNeverSucceeded(tally.evidence)).toEqual(['POST /b never succeeded: 3 × 409 (first: sold)']);
   // An older record counts them all together: POST /b may have succeeded there.
   tally.add({ attempts: [{ kind: 'requests', tried: 1, succeeded: 1, failures: [] }] });
   expect(describeNeverSucceeded(tally.evidence)).toEqual([]);

@@ -39,7 +39,8 @@ export function describeNeverSucceeded(evidence: Evidence): readonly string[] {
 
 function formatAttempts({ what, failures }: AlikeAttempts): string {
   const reasons = failures.slice(0, MAX_REASONS).map(({ reason, first, times }, i) => {
-    const detail = i > 0 || EMPTY_BODIES.has(first) || first === reason ? '' : ` (${first})`;
+    const detail =
+      i > 0 || EMPTY_BODIES.has(first) || first === reason ? '' : ` (${times > 1 ? 'first: ' : ''}${first})`;
     return `${count(times)} × ${reason}${detail}`;
   });
   return `${what} never succeeded: ${reasons.join(', ')}`;

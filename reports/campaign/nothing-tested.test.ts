@@ -86,7 +86,7 @@ describe('the explanation of why nothing was tested', () => {
     const failures = [failed('a', 'detail'), failed('b', 'ECONNREFUSED 127.0.0.1'), failed('c'), failed('d')];
     const all = [{ ...attempts('requests', 0, 20), failures }, attempts('connections', 0, 1)];
     expect(nothingTested({ attempts: all, programs: [] })).toEqual([
-      'none of 20 requests succeeded: 5 × a (detail), 5 × b, 5 × c and 1 other reason',
+      'none of 20 requests succeeded: 5 × a (first: detail), 5 × b, 5 × c and 1 other reason',
       expect.stringContaining('127.0.0.1 is the requesting node'),
     ]);
   });

@@ -88,7 +88,7 @@ function formatAttempts({ kind, tried, failures }: Attempts): string {
     .slice(0, MAX_REASONS)
     .map(
       ({ reason, first, times }, i) =>
-        `${count(times)} × ${reason}${i > 0 || first === reason ? '' : ` (${first})`}`,
+        `${count(times)} × ${reason}${i > 0 || first === reason ? '' : ` (${times > 1 ? 'first: ' : ''}${first})`}`,
     );
   const more = failures.length - reasons.length;
   return `${NONE[kind](tried)}: ${reasons.join(', ')}${more > 0 ? ` and ${formatCount(more, 'other reason')}` : ''}`;
