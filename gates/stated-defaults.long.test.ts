@@ -27,6 +27,7 @@ const DEFAULTS: Record<string, readonly unknown[]> = {
   properties: [[]],
   accept: [[]],
   requests: [{}],
+  responses: ['expected'],
   headlines: [[]],
   deployment: [[]],
   faults: [{}, { except: [], also: [] }],

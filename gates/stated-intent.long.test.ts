@@ -6,6 +6,8 @@ import { always, defineSystem, inTheEnd, runSystem, simulate } from '../exports/
 import { programWith } from '../programs/testing/observed-run.ts';
 import { writeTree } from '../programs/testing/temporary-project.ts';
 import { createBackend } from '../runner/create-backend.ts';
+import { KILL, PRELUDE, campaignIn, forgetful, server, testCases } from './testing/small-campaigns.ts';
+import type { Case } from './testing/small-campaigns.ts';
 import type { ScriptWorld } from '../exports/index.ts';
 
 /*
@@ -25,74 +27,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-const PRELUDE = `import * as lockstep from 'lockstep';
-  const { SECOND, always, answersInTheEnd, defineSystem, httpClient, httpService, inTheEnd } = lockstep;
-  const { migration, noLeaks, oneOwner, postgres, program, redis } = lockstep;
-  const counter = {
-    timers: [],
-    start: () => ({ count: 0 }),
-    step: ({ count }, input, _now, out) => (input.kind === 'request' && out.respond(input.id, count), { count: count + 1 }),
-  };
-  const fine = always('it is fine', ({ now }) => now >= 0);
-  const get = { url: 'http://app/' };
-  const machines = { nodes: { a: counter, b: counter }, requests: { a: ['add'] }, properties: [fine] };
-  const serviceOf = (app, others) => ({
-    nodes: { app, ann: httpClient(), ...others }, requests: { ann: [get] }, faults: [], duration: '5s', properties: [fine],
-  });
-  const service = serviceOf(program('./app.mjs'));`;
-
-const server = (handler: string, before = '') => `import { createServer } from 'node:http';
-  import * as fs from 'node:fs';
-  import { owning, sometimes } from 'lockstep/assert';
-  let count = 0; ${before}
-  createServer(async (request, response) => { count += 1; let status = 200; ${handler}; response.writeHead(status).end('{"token":"t"}'); }).listen(80);`;
-
-/** After a restart, it responds with this status for good. */
-const forgetful = (status: number) =>
-  server(
-    `if (isRestarted) status = ${status}`,
-    "const isRestarted = fs.existsSync('a'); fs.writeFileSync('a', '');",
-  );
-
-const KILL = `faults: ['kill'], generate: () => ({ faults: [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }] })`;
-
-interface Document {
-  readonly outcome?: string;
-  readonly error?: object;
-  readonly undecided?: readonly string[];
-  readonly remarks?: readonly { readonly text: string; readonly remedy?: string }[];
-}
-
-interface Case {
-  /** The parts of the definition, with the mistake and without it. */
-  readonly wrong: string;
-  readonly right?: string;
-  readonly files?: Record<string, string | object>;
-  /** The keys of a scenario file, with the mistake and without it. */
-  readonly scenario?: readonly [string, string];
-  readonly seeds?: number;
-  readonly says: string;
-}
-
-async function campaignOf(
-  parts: string,
-  { files, seeds = 2 }: Partial<Case>,
-  scenario?: string,
-  ...more: string[]
-) {
-  writeTree(sandbox.directory, {
-    'app.mjs': server(''),
-    ...files,
-    'system.ts': `${PRELUDE}\nexport default defineSystem({ ${parts} });`,
-    'own.yaml': `name: own\nsummary: own\nsystem: ./system.ts\n${scenario}`,
-  });
-  const subject = scenario === undefined ? ['--system', './system.ts'] : ['--scenario', './own.yaml'];
-  const campaign = ['--seeds', `1..${seeds}`, '--jobs', '1', '--no-shrink', '--json', ...more];
-  await sandbox.run(createBackend(sandbox.host()), ...subject, ...campaign);
-  const { outcome, undecided = [], remarks = [], error } = JSON.parse(sandbox.stdout) as Document;
-  const warnings = remarks.map(({ text, remedy = '' }) => `${text} ${remedy}`).join('\n');
-  return { outcome: outcome ?? error, undecided: undecided.join('\n'), warnings };
-}
+const campaignOf = (parts: string, options: Partial<Case>, scenario?: string) =>
+  campaignIn(sandbox, parts, options, scenario);
 
 const INCOMPLETE: Record<string, Case> = {
   'a kind of fault that cannot occur': {
@@ -172,138 +108,29 @@ const INCOMPLETE: Record<string, Case> = {
   },
 };
 
-const WARNINGS: Record<string, Case> = {
-  'a misspelt field of a state': {
-    wrong: "...machines, properties: [always('p', (world) => world.state('a')?.cuont !== -1)]",
-    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
-    says: 'Did you mean state.count instead of state.cuont?',
-  },
-  'an error that only restart accepts': {
-    wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
-    right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['null'] }))",
-    files: { 'app.mjs': server('if (count === 4) null.field') },
-    says: 'replace it with restartAfter and tolerate',
-  },
-  'a server error beside a property of its own': {
-    wrong: '...service',
-    right: '...service, defaultProperties: false',
-    files: { 'app.mjs': server('if (count === 2) status = 500') },
-    says: 'the default property no-server-errors would fail',
-  },
-  'long outages that the duration shortens': {
-    wrong: "...serviceOf(program('./app.mjs'), { db: redis() }), faults: {}, properties: [answersInTheEnd()]",
-    right:
-      "...serviceOf(program('./app.mjs'), { db: redis() }), faults: { also: ['longOutage'] }, properties: [answersInTheEnd()]",
-    says: 'the long outages are shortened',
-  },
-  'a recovery that the final checks exceed': {
-    wrong: "...service, recovery: '20s', properties: [answersInTheEnd()]",
-    right: "...service, recovery: '2m', properties: [answersInTheEnd()]",
-    says: 'the option recovery sets no limit',
-  },
-  'a goal that is never reached': {
-    wrong: '...service',
-    files: { 'app.mjs': server("sometimes('late', count < 0)") },
-    says: "sometimes('late') was never true",
-  },
-  'a status 404 that follows a fault for good': {
-    wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
-    files: { 'app.mjs': forgetful(404) },
-    says: 'the status 404 of GET http://app/ first came after a fault',
-  },
-  'a latency that errors meet': {
-    wrong: "...service, objectives: { p99: '1s' }",
-    right: "...service, objectives: { p99: '1s', served: '1 %' }",
-    files: { 'app.mjs': server('if (count > 1) status = 503') },
-    says: 'met mostly by requests that were not served',
-  },
-  'a timeout in microseconds': {
-    wrong: '...service, requests: { ann: [{ ...get, timeout: 5 * SECOND }] }',
-    right: "...service, requests: { ann: [{ ...get, timeout: '5s' }] }",
-    says: "Did you mean '5s'?",
-  },
-  'an objective in milliseconds': {
-    wrong: '...machines, faults: [], objectives: { p99: 2000 }',
-    right: "...machines, faults: [], objectives: { p99: '2ms' }",
-    says: "Did you mean '2s'?",
-  },
-  'headers that replace the token': {
-    wrong:
-      "...service, requests: { ann: [get, { url: 'http://app/login' }] }, nodes: { ...service.nodes, ann: httpClient({ login: { url: 'http://app/login' }, headers: { accept: 'a/b' } }) }",
-    right: "...service, nodes: { ...service.nodes, ann: httpClient({ login: { url: 'http://app/login' } }) }",
-    files: {
-      'app.mjs': server(
-        "if (request.url === '/' && count % 2 === 1 && !request.headers.authorization) status = 401",
-      ),
-    },
-    says: "has replaced the login's token",
-  },
-  'webhooks without a URL': {
-    wrong:
-      "...serviceOf(httpService({ faults: [], routes: { 'GET /': ({ webhook }) => (webhook({}), { status: 200 }) } }))",
-    says: 'the webhooks of app are dropped',
-  },
-  'a replicated Redis that syncs every second': {
-    wrong:
-      "...serviceOf(program('./app.mjs'), { db: redis({ appendOnly: 'everysec' }), copy: redis({ replicaOf: 'db' }) })",
-    says: 'the Redis db loses no unsynced data',
-  },
-  "a scenario's network that drops the system's order": {
-    wrong: "...machines, network: { order: 'fifo' }",
-    scenario: [
-      'generate: [requests]\nnetwork: { latency: 5ms }',
-      'generate: [requests]\nnetwork: { order: fifo }',
-    ],
-    says: 'drops its order',
-  },
-  'the older set of generated faults': {
-    wrong: '...service',
-    scenario: ['generate: [faults, requests]\nduration: 5s', 'generate: [all]'],
-    says: 'write generate: [all]',
-  },
-  'an invariant that ignores its argument': {
-    wrong: "...machines, properties: [always('p', () => true)]",
-    right: '...machines',
-    says: 'reads nothing from its argument',
-  },
-  'an invariant on a node that does nothing': {
-    wrong: "...machines, properties: [always('p', (world) => world.state('b')?.count !== -1)]",
-    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
-    says: 'which no step has changed',
-  },
-  'timers in milliseconds': {
-    wrong:
-      "...machines, nodes: { a: { ...counter, timers: ['t'], start: (...all) => (all[4].setTimer('t', 150, 3000), { count: 0 }) } }",
-    right:
-      "...machines, nodes: { a: { ...counter, timers: ['t'], start: (...all) => (all[4].setTimer('t', '150ms', '3s'), { count: 0 }) } }",
-    says: "Did you mean '3s'?",
-  },
-  'a long run of state machines': {
-    wrong: "...machines, duration: '1h'",
-    right: '...machines',
-    says: 'has no more faults and requests',
-  },
-};
+describe('a campaign is incomplete', () => testCases(INCOMPLETE, 'incomplete', 'undecided'));
 
-describe.each([
-  ['is incomplete', INCOMPLETE, 'incomplete', 'undecided'],
-  ['passes with a warning', WARNINGS, 'passed', 'warnings'],
-] as const)('a campaign %s', (_title, cases, outcome, field) => {
-  it.each(Object.entries(cases))('for %s', async (_name, each) => {
-    const result = await campaignOf(each.wrong, each, each.scenario?.[0]);
-    expect(result).toMatchObject({ outcome, [field]: expect.stringContaining(each.says) as string });
+it.each([
+  ['a process', "...machines, isServed: (response) => response === 'done'"],
+  ['a program', "...service, isServed: ({ body }) => body === 'done'"],
+  [
+    'a workload',
+    "nodes: service.nodes, duration: '5s', properties: [answersInTheEnd({ ask: get })], isServed: () => false",
+  ],
+])('a campaign is vacuous if isServed accepts no response of %s', async (_name, parts) => {
+  expect(await campaignOf(parts, {})).toMatchObject({
+    outcome: 'vacuous',
+    undecided: expect.stringContaining('isServed accepts none of their responses') as string,
   });
+});
 
-  const corrected = Object.entries(cases).filter(
-    ([, { right, scenario }]) => (right ?? scenario) !== undefined,
-  );
-  it.each(corrected)('only for %s', async (_name, each) => {
-    const result = await campaignOf(each.right ?? each.wrong, each, each.scenario?.[1]);
-    expect(result).toMatchObject({
-      outcome: 'passed',
-      [field]: expect.not.stringContaining(each.says) as string,
-    });
-  });
+it('the default properties that a system asks for also check the requests of a ready-made workload', async () => {
+  const parts =
+    "nodes: service.nodes, faults: [], duration: '5s', properties: [answersInTheEnd({ ask: get })], defaultProperties: true";
+  const outcomeWith = async (handler: string) =>
+    (await campaignOf(parts, { files: { 'app.mjs': server(handler) } })).outcome;
+  expect(await outcomeWith('')).toBe('passed');
+  expect(await outcomeWith('if (count === 2) status = 500')).toBe('violated');
 });
 
 it.each([

@@ -203,7 +203,12 @@ export type { Setting, SettingValues, Settings, StatedSettings } from './input/s
 export { REQUESTS_DELIVERED } from './invariants/delivery.ts';
 export type { PropertyWithWorkload, Workload, WorkloadRun } from './input/workload.ts';
 export { requestsForObjectives } from './consensus/plans/aimed-requests.ts';
-export { BASIC_STEPS, OPERATION_STEPS, withoutFaultSteps } from './consensus/acceptance/steps.ts';
+export {
+  ANY_OPERATION,
+  BASIC_STEPS,
+  OPERATION_STEPS,
+  withoutFaultSteps,
+} from './consensus/acceptance/steps.ts';
 export {
   OPERATION_KINDS,
   isPlannedOperation,

@@ -1,12 +1,13 @@
 import { declaringOptionOf } from '../../sim/consensus/plans/declared-requests.ts';
 import { AttemptCounter } from '../../sim/index.ts';
-import type { ProcessTypes, RunObserver } from '../../sim/index.ts';
+import type { Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { operationIn } from '../node/assert/assertion-notes.ts';
 import { isFetch, formatTarget } from '../runtime/requests/requests.ts';
 import type { CallRequest, HttpResponse } from '../runtime/requests/request-types.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
 import { isSegment } from '../os/tcp/segment.ts';
 import type { UnreachedNote } from '../os/tcp/failures.ts';
+import { FaultAftermath } from './ready-made/fault-aftermath.ts';
 import { responseKind } from './responses.ts';
 import { ABANDONED } from '../runtime/requests/abandon.ts';
 import { TOO_MANY_CALLS } from '../runtime/requests/open-calls.ts';
@@ -22,64 +23,69 @@ export function programAttempts(): RunObserver<ProcessTypes> {
   const requests = new AttemptCounter('requests');
   const operations = new AttemptCounter('operations');
   const connections = new AttemptCounter('connections');
-  /** The bodies of the pending requests, keyed by node and request id. */
-  const open = new Map<string, unknown>();
+  /** The pending requests, keyed by node and request id. */
+  const open = new Map<string, { readonly body: unknown; readonly requestedAt: Micros }>();
   /** The credentials with which requests have succeeded, and the credentials that got a 401. */
   const [accepted, refused] = [new Set<string>(), new Set<string>()];
-  /** For each called function, the number of rejections and the first error message. */
+  /** For each called function, the number of rejections that no fault explains, and the first error message. */
   const rejected = new Map<string, { readonly first: string; times: number }>();
   return {
     watches: [
-      ({ nodeCount }) => ({
-        onRequest(node, id, body, origin) {
-          if (origin < 0) open.set(`${node} ${id}`, body);
-        },
-        onRespond(node, id, response, origin) {
-          if (origin >= 0) return;
-          const key = `${node} ${id}`;
-          const sentRequest = open.get(key);
-          open.delete(key);
-          const expected = isFetch(sentRequest) ? sentRequest.expectedStatus : undefined;
-          const target = declaringOptionOf(sentRequest) ?? formatTarget(sentRequest) ?? 'others';
-          // An intended rejection says nothing about the other requests to its route.
-          const targetCounter = requests.of(
-            expected === undefined ? target : `${target} (expecting ${expected})`,
-          );
-          const { status, body, error, method = '', url = '' } = response as HttpResponse;
-          if (error === TOO_MANY_CALLS || error === ABANDONED) return;
-          if (status !== undefined) connections.succeed();
-          if (status !== undefined && (status === 401 || status < MIN_ERROR_STATUS))
-            (status === 401 ? refused : accepted).add(credentialsOf(node, sentRequest));
-          const isExpected = expected === undefined ? (status ?? 0) < MIN_ERROR_STATUS : status === expected;
-          if (error === undefined && isExpected) {
-            requests.succeed();
-            targetCounter.succeed();
-            return;
-          }
-          const call = isFetch(sentRequest) ? undefined : (sentRequest as CallRequest | undefined)?.call;
-          const kind = responseKind(response);
-          const first = error?.split('\n', 1)[0] ?? `${method} ${url}`;
-          requests.fail(call === undefined ? kind : `${call}: ${kind}`, first);
-          targetCounter.fail(
-            kind,
-            shorten(error ?? (typeof body === 'string' ? body : JSON.stringify(body ?? ''))),
-          );
-          if (call === undefined) return;
-          const before = rejected.get(call) ?? { first, times: 0 };
-          rejected.set(call, { ...before, times: before.times + 1 });
-        },
-        onDeliver(_from, _to, payload) {
-          if (isSegment(payload) && payload.kind === 'syn-ack') connections.succeed();
-        },
-        onNote(_node, observed) {
-          const { status } = operationIn(observed) ?? {};
-          if (status === 'served') operations.succeed();
-          if (status === 'failed') operations.fail('a failed operation');
-          const note = observed as UnreachedNote | null;
-          // A single node has no peers, so any address that it fails to reach is outside the system.
-          if (note?.kind === 'unreached' && nodeCount > 1) connections.fail(note.reason, note.message);
-        },
-      }),
+      (view) => {
+        const faults = new FaultAftermath(view);
+        return {
+          parts: [faults],
+          onRequest(node, id, body, origin) {
+            if (origin < 0) open.set(`${node} ${id}`, { body, requestedAt: view.now });
+          },
+          onRespond(node, id, response, origin) {
+            if (origin >= 0) return;
+            const key = `${node} ${id}`;
+            const { body: sentRequest, requestedAt = view.now } = open.get(key) ?? {};
+            open.delete(key);
+            const expected = isFetch(sentRequest) ? sentRequest.expectedStatus : undefined;
+            const target = declaringOptionOf(sentRequest) ?? formatTarget(sentRequest) ?? 'others';
+            // An intended rejection says nothing about the other requests to its route.
+            const targetCounter = requests.of(
+              expected === undefined ? target : `${target} (expecting ${expected})`,
+            );
+            const { status, body, error, method = '', url = '' } = response as HttpResponse;
+            if (error === TOO_MANY_CALLS || error === ABANDONED) return;
+            if (status !== undefined) connections.succeed();
+            if (status !== undefined && (status === 401 || status < MIN_ERROR_STATUS))
+              (status === 401 ? refused : accepted).add(credentialsOf(node, sentRequest));
+            const isExpected =
+              expected === undefined ? (status ?? 0) < MIN_ERROR_STATUS : status === expected;
+            if (error === undefined && isExpected) {
+              requests.succeed();
+              targetCounter.succeed();
+              return;
+            }
+            const call = isFetch(sentRequest) ? undefined : (sentRequest as CallRequest | undefined)?.call;
+            const kind = responseKind(response);
+            const first = error?.split('\n', 1)[0] ?? `${method} ${url}`;
+            requests.fail(call === undefined ? kind : `${call}: ${kind}`, first);
+            targetCounter.fail(
+              kind,
+              shorten(error ?? (typeof body === 'string' ? body : JSON.stringify(body ?? ''))),
+            );
+            if (call === undefined || (faults.hasBegun && faults.explains({ node, requestedAt }))) return;
+            const before = rejected.get(call) ?? { first, times: 0 };
+            rejected.set(call, { ...before, times: before.times + 1 });
+          },
+          onDeliver(_from, _to, payload) {
+            if (isSegment(payload) && payload.kind === 'syn-ack') connections.succeed();
+          },
+          onNote(_node, observed) {
+            const { status } = operationIn(observed) ?? {};
+            if (status === 'served') operations.succeed();
+            if (status === 'failed') operations.fail('a failed operation');
+            const note = observed as UnreachedNote | null;
+            // A single node has no peers, so any address that it fails to reach is outside the system.
+            if (note?.kind === 'unreached' && view.nodeCount > 1) connections.fail(note.reason, note.message);
+          },
+        };
+      },
     ],
     findings() {
       // A workload may send invalid credentials on purpose, in addition to valid ones.
@@ -90,7 +96,12 @@ export function programAttempts(): RunObserver<ProcessTypes> {
       const findings = [...rejected].map(([call, { first, times }]) => {
         const timesText = times === 1 ? '' : ` ${times} times, first`;
         const text = `the call ${call} was rejected${timesText} with: ${first}`;
-        return { kind: 'call-rejected', subjects: [], text };
+        return {
+          kind: 'call-rejected',
+          subjects: [],
+          text,
+          remedy: 'If the call is meant to fail, catch the error in its function, and return a result.',
+        };
       });
       return {
         ...(attempts.length > 0 && { attempts }),

@@ -2,6 +2,8 @@ import { PROGRAM_ENDED } from '../../sim/index.ts';
 import type { Finding, NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
+import type { Invocation } from '../runtime/simulated-process.ts';
+import { isTolerated } from '../runtime/tolerated-errors.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
 import { programOf } from '../runtime/program-states.ts';
@@ -17,6 +19,8 @@ interface Exits {
   readonly key: string;
   readonly times: number;
   readonly isUncaught: boolean;
+  /** Whether the option `restart` has accepted them without naming them. */
+  readonly isBlanket: boolean;
   /** Whether only the option `restart` has kept one of them from failing the run, and no fault explains it. */
   readonly isUnexplained: boolean;
   readonly error: LastError;
@@ -24,6 +28,9 @@ interface Exits {
 
 const UNEXPLAINED_EXIT =
   'No fault explains this, but the option restart accepts every error. To fail such runs, replace it with restartAfter and tolerate.';
+
+const NAME_THE_ERROR =
+  "If the program may exit on this error, declare it: tolerate: ['a part of its message'].";
 
 const ASSERTION = /\bassert|\binvariant\b/i;
 
@@ -79,12 +86,16 @@ export function programRecords(): RunObserver<ProcessTypes> {
             const isUnexplained =
               exits.get(`${node} ${key}`)?.isUnexplained === true ||
               (isBlanket && (!hasFault || isProgrammingError(error.message)));
+            if (isUncaught && isExempt(error.message, { restart, tolerate }, hasFault)) return;
+            // A migration is repeated until it succeeds, and `migration-succeeds` checks that it does.
+            if (hasFault && view.version?.(node) === 'migrating') return;
             if (times > 1 || exits.size < MAX_DISTINCT_ERRORS || ASSERTION.test(error.message))
               exits.set(`${node} ${key}`, {
                 node: record.node,
                 key,
                 times,
                 isUncaught,
+                isBlanket,
                 isUnexplained,
                 error,
               });
@@ -106,6 +117,17 @@ export function programRecords(): RunObserver<ProcessTypes> {
   };
 }
 
+/** Whether the system has named an uncaught error, or a fault explains that it has ended a start. */
+function isExempt(
+  message: string,
+  { restart, tolerate }: { readonly [K in 'restart' | 'tolerate']: Invocation[K] | undefined },
+  hasFault: boolean,
+): boolean {
+  if (isTolerated(message, tolerate ?? [])) return true;
+  const isBlanket = typeof restart === 'string' && tolerate === undefined;
+  return hasFault && !isBlanket && !isProgrammingError(message) && !ASSERTION.test(message);
+}
+
 /** Failed assertions come first, and then the other uncaught errors, because a program has not chosen to exit on those. */
 function findingsOf(all: readonly Exits[]): readonly Finding[] {
   const isAssertion = ({ error }: Exits): boolean => ASSERTION.test(error.message);
@@ -119,6 +141,7 @@ function findingsOf(all: readonly Exits[]): readonly Finding[] {
         key,
         subjects: [node],
         text: `${node} ${formatExits(exits)}: ${error.message}${error.place === null ? '' : ` (${error.place})`}`,
+        ...(exits.isBlanket && { remedy: NAME_THE_ERROR }),
         ...(exits.isUnexplained && { remedy: UNEXPLAINED_EXIT }),
         ...(isUncaught && { times }),
         ...(isAssertion(exits) && { isAssertion: true }),

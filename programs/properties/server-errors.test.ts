@@ -33,10 +33,10 @@ it('responses with a status of 500 or more are reported as needing attention', a
   );
   expect(await remarkOf('/404', '/500')).toBe('GET http://server/500 returned status 500');
   expect(await remarkOf('/500', '/502', '/503')).toBe(
-    'GET http://server/502 returned status 502; 3 responses in this run had a 5xx status; it had logged: Error: the store is gone',
+    'GET http://server/502 returned status 502; 3 unexplained responses in this run had a 5xx status; it had logged: Error: the store is gone',
   );
   expect(await remarkOf('/503', '/500')).toBe(
-    'GET http://server/503 returned status 503; 2 responses in this run had a 5xx status',
+    'GET http://server/500 returned status 500; 2 unexplained responses in this run had a 5xx status',
   );
 });
 
@@ -54,7 +54,7 @@ it('a mistake in the setup explains later server errors, with its cause and a hi
   for (const status of [500, 501]) world.exchange(BOB, {}, { status, method: 'GET', url: '/?http://ann' });
   expect(world.findings().findings).toMatchObject([
     {
-      text: 'GET /?http://ann returned status 500; 2 responses in this run had a 5xx status; it had logged: fetch { failed at once, caused by ECONNREFUSED 127.0.0.1:81',
+      text: 'GET /?http://ann returned status 500; 2 unexplained responses in this run had a 5xx status; it had logged: fetch { failed at once, caused by ECONNREFUSED 127.0.0.1:81',
       remedy: expect.stringContaining('http://NAME:81') as unknown,
     },
   ]);

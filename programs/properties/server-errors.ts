@@ -4,6 +4,9 @@ import type { LogNote } from '../runtime/labels/log-lines.ts';
 import { hintFor } from '../runtime/hints.ts';
 import type { HttpResponse } from '../runtime/requests/request-types.ts';
 import { shorten } from '../runtime/labels/short-text.ts';
+import { serverErrorMonitor } from './ready-made/no-server-errors.ts';
+import { trackOperations } from './ready-made/operations.ts';
+import type { Operation } from './ready-made/operations.ts';
 
 /** The lowest HTTP status that counts as a server error. */
 const MIN_SERVER_ERROR_STATUS = 500;
@@ -14,8 +17,8 @@ interface LoggedError {
 }
 
 /**
- * Reports workload requests that got a server error. No property may forbid these, but an operator would
- * investigate them.
+ * Reports the workload requests with a server error that `noServerErrors` does not exempt. No property may forbid these, but
+ * an operator would investigate them.
  */
 export function serverErrors(): RunObserver<ProcessTypes> {
   /** The first response for which the server has logged a reason, or else the first of all. */
@@ -23,8 +26,16 @@ export function serverErrors(): RunObserver<ProcessTypes> {
   let times = 0;
   /** The last error that each node's program has logged. */
   const logged = new Map<string, LoggedError>();
-  /** The event in which each open request of the workload began, by its id. */
-  const began = new Map<number, number>();
+  /** What the server had logged when a server error arrived, by the event of its request. */
+  const reasons = new Map<number, string | undefined>();
+  const record = ({ response, requestEvent }: Operation): void => {
+    const { status = 0, method = '', url = '' } = Object(response) as HttpResponse;
+    const reason = reasons.get(requestEvent);
+    times += 1;
+    if (example === null || (example.reason === undefined && reason !== undefined))
+      example = { response: `${method} ${url} returned status ${status}`, reason };
+  };
+  const ignore = (): void => {};
   return {
     watches: [
       (view) => ({
@@ -33,28 +44,20 @@ export function serverErrors(): RunObserver<ProcessTypes> {
           if (note?.kind === 'log' && note.level === 'error')
             logged.set(view.name(node), { text: note.text, event: view.events });
         },
-        onRequest(_node, id, _body, origin) {
-          if (origin < 0) began.set(id, view.events);
-        },
-        onRespond(node, id, response, origin) {
-          const since = began.get(id);
-          if (origin >= 0 || since === undefined) return;
-          began.delete(id);
-          const { status = 0, method = '', url = '' } = Object(response) as HttpResponse;
+        ...trackOperations(view, (operation) => () => {
+          const { status = 0, url = '' } = Object(operation.response) as HttpResponse;
           if (status < MIN_SERVER_ERROR_STATUS) return;
-          times += 1;
-          if (example?.reason !== undefined) return;
-          const server = /^\w+:\/\/([^/:]+)/.exec(url)?.[1] ?? view.name(node);
-          const reason = reasonIn(logged.get(server), since);
-          if (example === null || reason !== undefined)
-            example = { response: `${method} ${url} returned status ${status}`, reason };
-        },
+          const server = /^\w+:\/\/([^/:]+)/.exec(url)?.[1] ?? view.name(operation.node);
+          reasons.set(operation.requestEvent, reasonIn(logged.get(server), operation.requestEvent));
+        }),
       }),
+      (view) => serverErrorMonitor(view, { exercise: ignore, violate: ignore }, record),
     ],
     findings() {
       if (example === null) return {};
       const { response, reason } = example;
-      const summary = times === 1 ? response : `${response}; ${times} responses in this run had a 5xx status`;
+      const summary =
+        times === 1 ? response : `${response}; ${times} unexplained responses in this run had a 5xx status`;
       const text =
         reason === undefined ? summary : `${summary}; it had logged: ${summarizeLoggedError(reason)}`;
       const hint = reason === undefined ? undefined : hintFor(reason);

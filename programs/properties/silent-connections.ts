@@ -50,6 +50,10 @@ const MAX_EXTRA_EVENTS = 5000;
 const CHECK_INTERVAL = SECOND;
 
 const HINT = 'Give the connection a heartbeat, a response timeout or TCP keep-alive.';
+const TIMEOUT_HINT =
+  'Close the connection after a response timeout. TCP keep-alive does not help while sent data is unacknowledged.';
+const SHORTER_KEEP_ALIVE_HINT =
+  'Shorten the delay of its TCP keep-alive, or give the connection a heartbeat or a response timeout.';
 
 /** Liveness assumes that all faults have ended, and a silent connection lasts until its client gives it up. */
 export const WHILE_SILENT = defineExcuse({ effect: 'exempt', cause: 'while a connection was silent' });
@@ -290,7 +294,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
       message: 'A program never recovers from a silent connection.',
       expected: `${this.view.name(silent.client)} gives up its connection to ${silent.address} within ${durationOfMicros(MAX_WAIT)}`,
       seen: this.formatUse(silent),
-      remedy: HINT,
+      remedy: this.hintFor(silent),
       evidence: [silent.event],
       since: silent.since,
     });
@@ -337,7 +341,7 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
     });
     const unnoticed = this.stillUsed().map((each) => ({
       ...finding(each, this.formatUse(each)),
-      remedy: HINT,
+      remedy: this.hintFor(each),
     }));
     const last = this.silent.at(-1);
     if (unnoticed.length > 0 || last === undefined || this.stall === null) return unnoticed;
@@ -348,6 +352,13 @@ class BlackholeMonitor implements Monitor<ProcessTypes> {
   /** The connection itself; undefined once it is closed. */
   private connectionOf(silent: SilentConnection): Connection | undefined {
     return this.connectionsLike(silent).find(({ id }) => id === silent.connection);
+  }
+
+  /** Keep-alive sends no probe while data is unacknowledged, and the program may have enabled it already. */
+  private hintFor(silent: SilentConnection): string {
+    const connection = this.connectionOf(silent);
+    if (connection !== undefined && connection.queued > 0) return TIMEOUT_HINT;
+    return (connection?.keepAliveIdle ?? Infinity) < Infinity ? SHORTER_KEEP_ALIVE_HINT : HINT;
   }
 
   private isIdle(silent: SilentConnection): boolean {

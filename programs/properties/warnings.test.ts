@@ -152,7 +152,7 @@ it('quotes what the server has logged during a request with a 5xx response', () 
     .note(ANN, error('other'));
   expect(respond(response).exchange(ANN, {}, response).warnings()).toEqual([
     expect.stringMatching(
-      /^GET http:\/\/db:80\/a returned status 500.*2 responses.*: bad \{x\}, caused by worse$/,
+      /^GET http:\/\/db:80\/a returned status 500.*2 unexplained responses.*: bad \{x\}, caused by worse$/,
     ),
   ]);
 });

@@ -9,7 +9,7 @@ import { NO_ATTENTION, attentionOf, mergeAttention } from './attention-tally.ts'
 import type { AttentionSummary } from './attention-tally.ts';
 import { evidenceOf } from './evidence.ts';
 import type { RunEvidence } from './evidence.ts';
-import { NOTHING_TESTED, nothingTested } from './nothing-tested.ts';
+import { NOTHING_TESTED, mayBeChance, nothingTested } from './nothing-tested.ts';
 import { NO_TOTALS, addTotals, totalsOf, withSeed } from './run-totals.ts';
 import type { RunTotals } from './run-totals.ts';
 
@@ -111,7 +111,9 @@ export function restoreFigures(stored: StoredFigures): Figures {
 /** Returns a run's findings, preceded by an extra one if the run passed without testing anything. */
 function findingsOf(run: CountedRun): readonly Finding[] {
   const { findings = [], result } = run;
-  const [reason] = result.violation === null ? nothingTested(evidenceOf(run)) : [];
+  const evidence = evidenceOf(run);
+  // A run with few attempts can lose them all to its faults. Only the whole campaign can then be vacuous.
+  const [reason] = result.violation === null && !mayBeChance(evidence) ? nothingTested(evidence) : [];
   if (reason === undefined) return findings;
   const text = `a run tested nothing: ${reason}`;
   return [{ kind: NOTHING_TESTED, subjects: [], text }, ...findings];

@@ -41,6 +41,14 @@ function checklist(
   return checklistOf({ infos: INFOS.filter(({ id }) => id in exercised), results, measures, violations });
 }
 
+it("names the user's own properties first, however many of Lockstep's are folded", () => {
+  const infos = [...INFOS, { ...info('mine'), isOwn: true } as const];
+  const results = infos.map(({ id }) => ({ id, kind: 'always', status: 'held', exercised: 1 }) as const);
+  const { rows } = checklistOf({ infos, results, measures: MEASURES, violations: [] });
+
+  expect(rows.map(({ title }) => title)).toEqual(['mine', 'lock', 'waits']);
+});
+
 const statuses = (...given: Parameters<typeof checklist>) =>
   checklist(...given).rows.map(({ title, status }) => `${title}: ${status}`);
 

@@ -57,7 +57,7 @@ type Result = CheckedResults['results'][number];
 
 /**
  * If a system has at most this many checklist rows with one for each property, all its properties are listed
- * by name instead of being counted.
+ * by name instead of being counted. Those that the user has listed are always named, and come first.
  */
 const MAX_ROWS = 8;
 
@@ -77,7 +77,8 @@ export function checklistOf(checked: CheckedResults): Checklist {
     ({ id }) => !isUnderHeadline(id) && !BUILT_IN.some((info) => info.id === id),
   );
   const listed = new Set(headlines.length + own.length <= MAX_ROWS ? own.map(({ id }) => id) : []);
-  for (const { id } of own) if (isObjective(infos.get(id) ?? { id })) listed.add(id);
+  const isUsers = (id: string): boolean => infos.get(id)?.isOwn === true;
+  for (const { id } of own) if (isUsers(id) || isObjective(infos.get(id) ?? { id })) listed.add(id);
   for (const result of checked.results)
     if (
       (isUndecided(result) || exemptChecksOf(result).length > 0) &&
@@ -91,7 +92,10 @@ export function checklistOf(checked: CheckedResults): Checklist {
       .map((result) => propertyRow(result, infos.get(result.id), violations, checked.measures))
       .map((row) => withSupported(row, checked)),
   ];
-  const rows = plainRows.map((row) => withExcuses(row, checked)).map((row) => withDoubt(row, checked));
+  const rows = plainRows
+    .toSorted((a, b) => Number(isUsers(b.property)) - Number(isUsers(a.property)))
+    .map((row) => withExcuses(row, checked))
+    .map((row) => withDoubt(row, checked));
   const shown = new Set(rows.map(({ property }) => property));
   const others = checked.results.filter(({ id, kind }) => kind !== 'sometimes' && !shown.has(id));
   const countOf = (wanted: Result['status']): number =>

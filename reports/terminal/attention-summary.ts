@@ -76,6 +76,12 @@ export function campaignAttentionLines({ refused, nonMembers, remarks = [] }: At
   return fitEntries(texts.map((entry) => (typeof entry === 'string' ? { what: entry } : entry)));
 }
 
+/** The further lines of a hint are code, which must stay in one piece to be copied. */
+function detailLines(text: string): string[] {
+  const [sentence = '', ...code] = text.split('\n');
+  return [...wrapHanging(sentence, SUMMARY_WIDTH - 2), ...code.map((line) => `  ${line}`)];
+}
+
 /** Formats as many entries as fit into `maxLines`, and then adds as many of their details as still fit. */
 function fitEntries(entries: readonly Entry[], maxLines = MAX_LINES): string[] {
   const titles = entries.map(({ what }) => wrapHanging(what, SUMMARY_WIDTH));
@@ -90,7 +96,7 @@ function fitEntries(entries: readonly Entry[], maxLines = MAX_LINES): string[] {
   }
   let room = maxLines - heightOf(shown);
   const lines = titles.slice(0, shown).flatMap((title, i) => {
-    const details = (entries[i]?.details ?? []).flatMap((text) => wrapHanging(text, SUMMARY_WIDTH - 2));
+    const details = (entries[i]?.details ?? []).flatMap(detailLines);
     if (details.length > room) return title;
     room -= details.length;
     return [...title, ...details.map((line) => `  ${line}`)];

@@ -1,4 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
+import type { Finding, RunResult } from '../../sim/index.ts';
+import { BROAD_ACCEPT } from '../../sim/results/finding.ts';
 import type { AcceptedKind, AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { seedText } from '../seed.ts';
@@ -13,6 +15,19 @@ export function acceptEntry(signature: string): string {
       .join(''),
   );
   return `accept: [{ failure: ${literal}, reason: "" }]`;
+}
+
+/** Returns a warning for each cause that an entry of `accept` has met without naming it. */
+export function broadEntries({ accepted = [] }: Pick<RunResult, 'accepted'>): readonly Finding[] {
+  return accepted.flatMap(({ failure, narrower = [] }) =>
+    narrower.map((signature) => ({
+      kind: BROAD_ACCEPT,
+      key: signature,
+      subjects: [],
+      text: `"${signature.startsWith(failure) ? signature.slice(failure.length).trim() : signature}" is only one of the causes that an entry of accept hides`,
+      remedy: `To accept only this cause, replace that entry with:\n${acceptEntry(signature).replace(/^accept: \[|\]$/g, '')}`,
+    })),
+  );
 }
 
 /** Returns the words of a heading for the runs with an accepted failure, with a leading comma, or nothing. */

@@ -1,6 +1,7 @@
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { Finding } from '../../sim/index.ts';
+import { SERVED_REQUESTS } from '../../sim/property/obligations.ts';
 import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
 import type { RemarkKind } from '../campaign/attention-tally.ts';
 import { resultOf, verdictOf } from './verdict.ts';
@@ -124,7 +125,8 @@ function configurationClaims(
 }
 
 /** Returns the claims of the obligations that no run has met. Other shards may meet what one has not. */
-function obligationClaims({ evidence, isShard, seeds, kinds, properties }: JudgedCampaign): readonly Claim[] {
+function obligationClaims(campaign: JudgedCampaign): readonly Claim[] {
+  const { evidence, isShard, seeds, kinds, properties, vacuous } = campaign;
   const isWhole = seeds.done > 1 && kinds.length === 0;
   const undecided = properties.flatMap(({ id, undecidedRuns }) => (undecidedRuns === undefined ? [] : [id]));
   return (evidence?.obligations ?? [])
@@ -136,6 +138,7 @@ function obligationClaims({ evidence, isShard, seeds, kinds, properties }: Judge
       ({ needsCampaign, property = '' }) =>
         (isWhole || needsCampaign !== true) && !undecided.includes(property),
     )
+    .filter(({ id }) => id !== SERVED_REQUESTS || vacuous.length === 0)
     .map(({ id, reason, remedy, isRequired = false }) => ({
       id,
       held: 0,

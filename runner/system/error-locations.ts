@@ -4,18 +4,19 @@ import type { Process, ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { formatFrame } from '../host/stack-locations.ts';
 import type { StackOf } from '../host/stack-locations.ts';
 import { locateLoopsWith } from '../run/endless-steps.ts';
+import { invariantGuard } from './invariant-guard.ts';
 
 /** The maximum number of stack frames that a message names, starting with the innermost. */
 const MAX_LOCATIONS = 4;
 
-/** Wraps the processes of a run so that their errors include the source location. */
+/** Wraps the processes of a run so that their errors include the source location, as do the impure calls of invariants. */
 export function withErrorLocations<T extends ProcessTypes>(spec: RunSpec<T>, stackOf: StackOf): RunSpec<T> {
   const { system } = spec;
   locateLoopsWith(stackOf);
   const nodes = system.nodes.map((node) =>
     isSettling(node.process) ? node : withProcesses(node, (process) => locatedProcess(process, stackOf)),
   );
-  return { ...spec, system: { ...system, nodes } };
+  return { ...spec, system: { ...system, nodes, invariantGuard: invariantGuard(stackOf) } };
 }
 
 function locatedProcess<T extends ProcessTypes>(process: Process<T>, stackOf: StackOf): Process<T> {

@@ -9,7 +9,7 @@ type Callable = (...values: unknown[]) => unknown;
  */
 const LATER = 3_661_001;
 
-const later = (time: unknown): unknown => Number(time) + LATER;
+const later = (time: unknown, shift: number): unknown => Number(time) + shift;
 const unchanged = (value: unknown): unknown => value;
 
 const CLOCK_HINT = "Use the 'now' argument of start and step.";
@@ -25,7 +25,7 @@ const SOURCES: readonly (readonly [
   owner: object,
   key: string,
   remedy: string,
-  resultOf: (value: unknown) => unknown,
+  resultOf: (value: unknown, shift: number) => unknown,
 ])[] = [
   ['Math.random', Math, 'random', RANDOM_HINT, unchanged],
   ['performance.now', performance, 'now', CLOCK_HINT, later],
@@ -38,16 +38,16 @@ const SOURCES: readonly (readonly [
 
 /**
  * Calls a synchronous function with a shifted clock, and reports its calls of clocks and random numbers. Any
- * result that depends on them then differs from an earlier call.
+ * result that depends on them then differs from an earlier call, unless `shift` is 0.
  */
-export function withImpureCalls<R>(action: () => R, onCall: (call: ImpureCall) => void): R {
+export function withImpureCalls<R>(action: () => R, onCall: (call: ImpureCall) => void, shift = LATER): R {
   const restore = [
-    replaceProperty(globalThis, 'Date', dateLater(onCall)),
+    replaceProperty(globalThis, 'Date', dateLater(onCall, shift)),
     ...SOURCES.map(([name, owner, key, hint, resultOf]) => {
       const real = Reflect.get(owner, key) as Callable;
       const replacement = (...values: unknown[]): unknown => {
         onCall({ name, remedy: hint, at: errorOf(name, replacement) });
-        return resultOf(Reflect.apply(real, owner, values));
+        return resultOf(Reflect.apply(real, owner, values), shift);
       };
       return replaceProperty(owner, key, replacement);
     }),
@@ -57,11 +57,11 @@ export function withImpureCalls<R>(action: () => R, onCall: (call: ImpureCall) =
   });
 }
 
-function dateLater(onCall: (call: ImpureCall) => void): DateConstructor {
+function dateLater(onCall: (call: ImpureCall) => void, shift: number): DateConstructor {
   const real = Date;
   const report = (name: string, callee: Callable): number => {
     onCall({ name, remedy: CLOCK_HINT, at: errorOf(name, callee) });
-    return real.now() + LATER;
+    return real.now() + shift;
   };
   const now = (): number => report('Date.now', now);
   const apply = (): string => new real(report('Date', apply)).toString();

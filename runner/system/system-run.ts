@@ -44,6 +44,7 @@ import { locateLoop } from '../run/endless-steps.ts';
 import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
+import { broadEntries } from '../../reports/text/accepted-texts.ts';
 import { withAudit } from '../../sim/results/audit.ts';
 
 /** Everything besides the system that determines a run. */
@@ -212,7 +213,12 @@ export function observerOf(
         configurationDefect === undefined
           ? []
           : [{ kind: UNUSED_CONFIGURATION, subjects: [], text: configurationDefect }];
-      const findings = [...unused, ...skippedIn(result), ...found.flatMap((each) => each.findings ?? [])];
+      const findings = [
+        ...unused,
+        ...skippedIn(result),
+        ...broadEntries(result),
+        ...found.flatMap((each) => each.findings ?? []),
+      ];
       const counts = found.flatMap((each) => each.counts ?? []);
       const results = [
         ...found.flatMap((each) => each.obligations ?? []),

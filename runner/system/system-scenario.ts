@@ -28,6 +28,7 @@ import { booleanSchema, count, oneOf, text } from '../../sim/format/yaml/scalars
 import type { Plain, Schema, ValueOf } from '../../sim/format/yaml/schema.ts';
 import { readYaml } from '../../sim/format/yaml/yaml-source.ts';
 import {
+  ANY_OPERATION,
   BASIC_STEPS,
   DISK_MODELS,
   OPERATION_STEPS,
@@ -165,7 +166,7 @@ const FIELDS = [
   ),
   optional(
     'acceptance',
-    listOf(oneOf([...BASIC_STEPS, ...OPERATION_STEPS]), 'steps'),
+    listOf(oneOf([...BASIC_STEPS, ...OPERATION_STEPS, ANY_OPERATION]), 'steps'),
     'With `consensus`, what must succeed after the faults. Default: nothing, unless all parts are generated.',
   ),
   optional(
@@ -266,7 +267,9 @@ function unsupportedOperation(
   system: DefinedSystem,
 ): { readonly found: string; readonly expected: string } | null {
   const known =
-    system.operations === undefined || steps !== undefined ? [] : [...BASIC_STEPS, ...system.operations];
+    system.operations === undefined || steps !== undefined
+      ? []
+      : [...BASIC_STEPS, ...system.operations, ...(system.operations.length > 0 ? [ANY_OPERATION] : [])];
   const found = [...operations.map(({ body }) => body['@operation']), ...acceptance].find(
     (name) => !known.includes(name),
   );

@@ -18,6 +18,7 @@ import { MemberReader } from './members/member-reader.ts';
 import { traitsOf } from './members/member-traits.ts';
 import type { MemberTraits } from './members/member-traits.ts';
 import { ObservedCluster } from './members/observed-cluster.ts';
+import { standingOf } from './members/standing.ts';
 import { isPlannedOperation, operationsAmong } from './operations.ts';
 import { limitsService } from './plans/aimed-requests.ts';
 import { aimedInput } from './plans/cluster-inputs.ts';
@@ -27,6 +28,7 @@ import { statesOf } from './plans/states.ts';
 import { LEADER, SYMBOLS, receiverOf, resolveSymbol } from './plans/symbols.ts';
 import { writeSourceOf } from './plans/write-source.ts';
 import type { Senders, WriteSource } from './plans/write-source.ts';
+import { LeaderChanges } from './properties/leader-changes.ts';
 import { learnerLemma } from './properties/learner-lemma.ts';
 import { liveness } from './properties/liveness.ts';
 import { logLemmas } from './properties/log-lemmas.ts';
@@ -142,6 +144,7 @@ export class DeclaredCluster {
         reader.members.includes(node)
           ? roleChangeOf(reader.ofAnyState(before), reader.ofAnyState(after))
           : undefined,
+      standingOf: (node, view) => standingOf(clusterOf(view), node),
       resolve: (symbol, view) => resolveSymbol(clusterOf(view), symbol),
       translate(ref, body, view) {
         const cluster = clusterOf(view);
@@ -166,12 +169,16 @@ export class DeclaredCluster {
     };
   }
 
-  /** Returns the audit of the responses to one run's declared writes and operations. */
+  /** Returns the audit of one run's responses to the declared writes and operations, and of its changes of leader. */
   responseAudit(): Audit {
     let responses: DeclaredResponses | undefined;
+    let changes: LeaderChanges | undefined;
     return {
-      watches: [(view) => (responses = new DeclaredResponses(this.clusterOf(view)))],
-      results: () => responses?.obligations() ?? [],
+      watches: [
+        (view) => (responses = new DeclaredResponses(this.clusterOf(view))),
+        (view) => (changes = new LeaderChanges(this.clusterOf(view))),
+      ],
+      results: () => [...(responses?.obligations() ?? []), ...(changes?.obligations() ?? [])],
     };
   }
 

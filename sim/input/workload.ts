@@ -1,3 +1,4 @@
+import { MINUTE } from '../clock/micros.ts';
 import type { Micros } from '../clock/micros.ts';
 import type { TimedRequest } from '../plan/fault-plan.ts';
 import type { Process, ProcessTypes } from '../process/process.ts';
@@ -86,6 +87,17 @@ export function withProfile(
 /** Returns the longest recovery that any of the properties needs, or 0 if none needs one. */
 export function recoveryNeededBy(properties: readonly PropertyWithWorkload[]): Micros {
   return Math.max(0, ...properties.map(({ recovery = 0 }) => recovery));
+}
+
+/** Returns some requests of the properties' workloads, which show what kinds they send. */
+export function sampleOfWorkloads(
+  properties: readonly PropertyWithWorkload[],
+  nodes: WorkloadRun['nodes'],
+): readonly unknown[] {
+  const run = { nodes, chaos: MINUTE, habits: { delays: [], syncing: [] }, planned: [] };
+  return properties
+    .flatMap(({ workload }) => workload?.requests(streams(0).stream('generate/workload'), run) ?? [])
+    .map(({ body }) => body);
 }
 
 /** Whether the workloads of a seed have fast clients. */

@@ -13,6 +13,7 @@ import type { StateView } from './state-view.ts';
 import type { WorldView } from '../property/world-view.ts';
 import { HIDDEN_STATE, trackAccess } from './track-access.ts';
 import { AbsentFields } from './absent-fields.ts';
+import { GuardedEvaluation } from './guarded-evaluation.ts';
 import type { ObligationResult } from '../property/obligations.ts';
 
 /**
@@ -191,12 +192,16 @@ export function conditionMonitor(
     (view.inspect ?? ((work) => work()))(() =>
       absent.probe(probed, (world) => invariant.holds(world, remember?.(world, memory) ?? memory)),
     );
+  const guarded = new GuardedEvaluation(view.invariantGuard);
+  const update = (): void => {
+    if (remember !== undefined) memory = remember(seen.world, memory);
+    isMemoryLost &&= memory === undefined;
+    result = holds(seen.world);
+  };
   const evaluate = (node: NodeIndex | null, isSame = false): ViolationDetail | null => {
     // Reuse the last result if nothing has changed.
     if (!isSame || nodeCount !== view.nodeCount || seen.hasReadTime()) {
-      if (remember !== undefined) memory = remember(seen.world, memory);
-      isMemoryLost &&= memory === undefined;
-      result = holds(seen.world);
+      guarded.run(update);
       if (absent.isDue()) probe();
     }
     nodeCount = view.nodeCount;
@@ -275,6 +280,7 @@ export function conditionMonitor(
     fieldObligations() {
       if (nodeCount >= 0) probe();
       return [
+        ...guarded.obligations(propertyIdOf(sentence)),
         ...absent.obligations(),
         ...absent.activity((name) => changed[probed.nodes.indexOf(name)] === true),
       ];

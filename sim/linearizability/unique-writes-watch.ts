@@ -75,6 +75,38 @@ export class UniqueWritesWatch {
     return this.verdict;
   }
 
+  /**
+   * Whether it is evident without a search that a read cannot have this result. Unlike `ok`, it records nothing, so the
+   * watch can continue without that read.
+   */
+  contradicts(id: number, output: KeyValueOutput): boolean {
+    if (this.isViolated || this.search !== null) return false;
+    const zones = this.zonesOf(this.inputOf(id).key);
+    const zone = zones.get(output);
+    if (zone === undefined) return true;
+    const [lastStart, firstEnd] = [Math.max(zone.lastStart, id), Math.min(zone.firstEnd, this.position)];
+    return [...zones.values()].some(
+      (other) => other !== zone && other.firstEnd < lastStart && firstEnd < other.lastStart,
+    );
+  }
+
+  /** Returns the operations that could not be linearized with a result that the watch {@link contradicts}. */
+  windowWith(id: number, output: KeyValueOutput): BadWindow<KeyValueInput, KeyValueOutput> | null {
+    const copy = new UniqueWritesWatch();
+    for (const call of [...this.calls, { kind: 'ok', id, output } as const]) {
+      if (call.kind === 'invoke') copy.invoke(call.process, this.inputOf(call.id));
+      else if (call.kind === 'ok') copy.ok(call.id, call.output);
+      else copy.fail(call.id);
+    }
+    return copy.window;
+  }
+
+  /** Whether a value of a key has certainly been stored before the last write or read of another has begun. */
+  precedes(key: string | number, value: Scalar, other: Scalar): boolean {
+    const zones = this.zonesOf(key);
+    return value !== other && (zones.get(value)?.firstEnd ?? Infinity) < (zones.get(other)?.lastStart ?? -1);
+  }
+
   /** Records that the operation definitely had no effect. */
   fail(id: number): void {
     if (this.isViolated) return;

@@ -5,6 +5,8 @@ import type { NodeIndex } from '../process/process.ts';
 export interface Obstacle {
   readonly nodes: readonly NodeIndex[];
   readonly what: string;
+  /** A sentence that tells it from other obstacles to the same goal, if they are different kinds of failure. */
+  readonly cause?: string;
   /** Set if waiting cannot remove it, as with a refusal. */
   readonly isFinal?: boolean;
 }

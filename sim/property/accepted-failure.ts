@@ -25,6 +25,8 @@ export interface AcceptedResult extends AcceptedFailure {
     /** Set if the run could not continue, so that it is evidence for no property. */
     readonly endsRun?: true;
   };
+  /** The signatures with a cause that this entry has matched, although it names none. Absent if there are none. */
+  readonly narrower?: readonly string[];
 }
 
 /** It counts once for each run and kind of failure. */

@@ -76,5 +76,8 @@ export function unitDoubts(id: string, option: string, micros: number): readonly
   return [doubt(id, `because its option ${option} is only ${micros} µs`, unitHint(micros))];
 }
 
+/** The subject of the obligation that some request of the plan is served. */
+export const SERVED_REQUESTS = 'the requests';
+
 /** The words with which the subject of a stated fault begins. */
 export const STATED_FAULT = 'the fault at';

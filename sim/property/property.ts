@@ -45,6 +45,8 @@ export interface PropertyInfo {
    * changing the verdicts of stored scenarios.
    */
   readonly onlyIfNamed?: boolean;
+  /** Set by `defineSystem` if the user has listed it, and has given no headlines. Summaries name it first. */
+  readonly isOwn?: true;
   /** Upper bounds that it guarantees, by name of the measure, in the measure's unit. */
   readonly bounds?: Readonly<Record<string, number>>;
   /** The measure that it limits, if it checks such an objective. Set by Lockstep. */
@@ -258,6 +260,8 @@ export interface ViolationDetail {
    * keeps the cause. Both ignore numbers, and which node of a kind it names.
    */
   readonly cause?: string;
+  /** Set if an entry of `accept` that names no cause matches too, as it did before the property named causes. */
+  readonly isCauseOptional?: true;
   /**
    * The id of the more important property that the violated one helps to guarantee, if any. Summaries then
    * name that property's headline beside the violated one.

@@ -39,6 +39,10 @@ export interface WorldView<T extends ProcessTypes> {
   version?(node: NodeIndex): VersionState | undefined;
   /** See {@link System.sources}. */
   sources?(): readonly string[];
+  /** See {@link System.invariantGuard}. */
+  readonly invariantGuard?: InvariantGuard | undefined;
+  /** See {@link System.standingOf}. */
+  standingOf?(node: NodeIndex): Standing | undefined;
   /** The link's current condition. */
   link(from: NodeIndex, to: NodeIndex): LinkView;
   /**
@@ -63,8 +67,17 @@ export interface WorldView<T extends ProcessTypes> {
   readonly inspect?: <R>(work: () => R) => R;
 }
 
+/** Evaluates an invariant, and describes each call of the real clock, of random numbers or of timers in it, with its line. */
+export type InvariantGuard = (evaluate: () => void, onCall: (call: string) => void) => void;
+
 /** See {@link WorldView.inspect}. */
 export type Inspect = NonNullable<WorldView<ProcessTypes>['inspect']>;
+
+/**
+ * How current the data of a consensus cluster's member must be. A `deposed` one claims to lead, but a later term has had
+ * a leader. One that is `behind` has applied less than another member has.
+ */
+export type Standing = 'deposed' | 'leads-behind' | 'behind' | 'current';
 
 /** The progress of a deployment at one node: the version that it runs, or the state of a migration. */
 export type VersionState = Version | 'unmigrated' | 'migrating' | 'migrated';

@@ -33,6 +33,9 @@ export const UNUSED_CONFIGURATION = 'unused-configuration';
 /** The kind of the finding that an obligation which is only a warning is not met. Its `key` is the obligation's id. */
 export const UNMET_OBLIGATION = 'unmet-obligation';
 
+/** The kind of the finding that an entry of `accept` names no cause. Its `key` is the signature that it has matched. */
+export const BROAD_ACCEPT = 'broad-accept';
+
 /** The kind of the finding that steps of a fixed order could not happen. */
 export const SKIPPED_STEPS = 'skipped-steps';
 

@@ -138,7 +138,10 @@ export function defineSystem(
     const random = streams(seed);
     const values = settingsOf(settings, stated, (name) => random.stream(`generate/settings/${name}`));
     const system = configured(values);
-    const { names: nodes, members, clients, requests, properties } = system;
+    const { names: nodes, members, clients, requests } = system;
+    const properties = system.properties.filter(
+      (each) => !isForFile || system.workloadDefaults?.includes(each) !== true,
+    );
     const shortest = definition.recovery === 'auto' ? DEFAULT_RECOVERY : definition.recovery;
     const recovery = Math.max(shortest, recoveryNeededBy(properties));
     const wait =
@@ -286,6 +289,14 @@ export function defineSystem(
     ...familiesOf(standard).flatMap(({ properties }) => properties),
     ...objectiveProperties(objectives ?? {}),
   ];
+  // A system that has headlines has chosen what its summaries lead with.
+  const withOwnMark = (info: PropertyInfo): PropertyInfo =>
+    definition.headlines.length === 0 &&
+    [...standard.listedProperties, ...programs.flatMap(({ invariants = [] }) => invariants)].some(
+      ({ properties }) => properties.includes(info),
+    )
+      ? { ...info, isOwn: true }
+      : info;
   const headlines = withConsensusHeadlines(definition.consensus, definition.headlines);
   const headlineError =
     headlines.length === 0
@@ -302,7 +313,7 @@ export function defineSystem(
     ...(standard.cluster !== null && { symbols: standard.cluster.symbols }),
     ...(definition.consensus !== undefined && { operations: operationsOf(definition.consensus) }),
     get properties() {
-      return withHeadlines(allProperties(), headlines);
+      return withHeadlines(allProperties().map(withOwnMark), headlines);
     },
     ...(Object.keys(formatters).length === 0 ? {} : { words: formatters }),
     definedAt: new Error('defined here').stack ?? '',

@@ -3,6 +3,15 @@ import type { Clue } from '../process/clue.ts';
 import { acceptedProperty } from '../property/accepted-failure.ts';
 import type { AcceptedFailure, AcceptedResult } from '../property/accepted-failure.ts';
 
+/** The texts by which a violation is recognised. */
+export interface Signatures {
+  readonly signature: string;
+  /** See {@link AcceptedFailures.isRepeated}. */
+  readonly outline: string;
+  /** The signature of a broader entry that matches too, if there can be one. */
+  readonly withoutCause?: string;
+}
+
 /** Records which of the accepted failures one run has. */
 export class AcceptedFailures {
   private readonly bySignature: Map<string, AcceptedResult>;
@@ -36,16 +45,20 @@ export class AcceptedFailures {
 
   /** Records a violation. Returns whether it is the first occurrence of an accepted failure, a later one, or neither. */
   record(
-    signature: string,
-    outline: string,
+    { signature, outline, withoutCause = signature }: Signatures,
     occurrence: NonNullable<AcceptedResult['first']>,
   ): 'first' | 'later' | 'not-accepted' {
-    const entry = this.bySignature.get(signature);
+    const entry = this.bySignature.get(signature) ?? this.bySignature.get(withoutCause);
     if (entry === undefined) return 'not-accepted';
     this.outlines.add(outline);
-    if (entry.first !== undefined) return 'later';
-    this.bySignature.set(signature, { ...entry, first: occurrence });
-    return 'first';
+    const { failure, first = occurrence, narrower = [] } = entry;
+    const isNewCause = failure !== signature && !narrower.includes(signature);
+    this.bySignature.set(failure, {
+      ...entry,
+      first,
+      ...(isNewCause && { narrower: [...narrower, signature] }),
+    });
+    return entry.first === undefined ? 'first' : 'later';
   }
 
   /** Ends the run at an accepted failure of this property. Returns false if the run has had none. */

@@ -26,6 +26,7 @@ import { failureSignature } from '../property/failure-signature.ts';
 import type { SignatureContext } from '../property/failure-signature.ts';
 import { signatureOf } from '../property/signature.ts';
 import { AcceptedFailures } from './accepted-failures.ts';
+import type { Signatures } from './accepted-failures.ts';
 import type { Probes } from './events/probes.ts';
 import { MeasureLog } from './measure-log.ts';
 import { PropertyTally } from './property-tally.ts';
@@ -241,7 +242,9 @@ export class PropertyChecker<T extends ProcessTypes> {
     }
     const detail = { ...found, ...found.more?.() };
     const signature = this.signatureOf(property, detail, places);
-    if (outline !== null && this.accepts(tally, { signature, outline }, detail.message))
+    const { cause: _, ...uncaused } = detail;
+    const broader = detail.isCauseOptional && { withoutCause: this.signatureOf(property, uncaused, places) };
+    if (outline !== null && this.accepts(tally, { signature, outline, ...broader }, detail.message))
       return found.onAccepted?.();
     const observed = monitors?.flatMap((monitor) => monitor.clues?.(info, found.node, found) ?? []) ?? [];
     const clues = [...tierClues(info), ...acceptedFailures.clues(), ...(found.clues ?? []), ...observed];
@@ -278,12 +281,8 @@ export class PropertyChecker<T extends ProcessTypes> {
   }
 
   /** Counts a violation if it is an accepted failure. The run then continues, so that it can show others. */
-  private accepts(
-    tally: PropertyTally,
-    { signature, outline }: { readonly signature: string; readonly outline: string },
-    message: string,
-  ): boolean {
-    const outcome = this.acceptedFailures.record(signature, outline, { atMicros: this.view.now, message });
+  private accepts(tally: PropertyTally, signatures: Signatures, message: string): boolean {
+    const outcome = this.acceptedFailures.record(signatures, { atMicros: this.view.now, message });
     if (outcome !== 'first') return outcome === 'later';
     tally.acceptFailure();
     if (BUILT_IN.includes(tally.info)) this.endIfAccepted(tally.info.id);

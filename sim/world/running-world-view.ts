@@ -3,7 +3,14 @@ import type { NodeIndex, ProcessTypes } from '../process/process.ts';
 import { durableOf } from './state/simulated-node.ts';
 import type { Network } from './network/network.ts';
 import type { WorldState } from './state/world-state.ts';
-import type { Inspect, LinkView, VersionState, WorldView } from '../property/world-view.ts';
+import type {
+  Inspect,
+  InvariantGuard,
+  LinkView,
+  Standing,
+  VersionState,
+  WorldView,
+} from '../property/world-view.ts';
 import type { RunSpan } from './spec/system.ts';
 
 /** The {@link WorldView} of a running world. */
@@ -42,6 +49,10 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
 
   get conditionVersion(): number {
     return this.world.conditionVersion;
+  }
+
+  get invariantGuard(): InvariantGuard | undefined {
+    return this.world.system.invariantGuard;
   }
 
   name(node: NodeIndex): string {
@@ -97,6 +108,10 @@ export class RunningWorldView<T extends ProcessTypes> implements WorldView<T> {
 
   sources(): readonly string[] {
     return this.world.system.sources?.() ?? [];
+  }
+
+  standingOf(node: NodeIndex): Standing | undefined {
+    return this.world.system.standingOf?.(node, this);
   }
 
   link(from: NodeIndex, to: NodeIndex): LinkView {

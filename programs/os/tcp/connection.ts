@@ -63,6 +63,9 @@ export class Connection implements Transport, SenderConnection {
   private remaining: 'part' | 'nothing' | null = null;
   /** Whether this end has written since it last received data. */
   awaitsResponse = false;
+  /** When this end was created, and when its program last wrote to it, on the machine's clock. */
+  readonly openedAt: Micros;
+  usedAt: Micros;
 
   constructor(link: ConnectionHost, end: ConnectionEnd) {
     this.link = link;
@@ -71,6 +74,8 @@ export class Connection implements Transport, SenderConnection {
     this.peer = end.peer;
     this.port = end.port;
     this.sender = end.sender;
+    this.openedAt = link.now;
+    this.usedAt = link.now;
     this.handshake = new Handshake(link, end);
     const { ackDelay } = link;
     this.delayedAck = ackDelay === undefined || this.isLocal ? null : new DelayedAck(this, ackDelay);
@@ -135,6 +140,7 @@ export class Connection implements Transport, SenderConnection {
     if (this.isClosed) return true;
     this.prober?.beforeWrite();
     this.awaitsResponse = true;
+    this.usedAt = this.link.now;
     const hasRoom = this.sending.write(this.remaining === null ? data : this.truncateWrite(data));
     this.transmit();
     return hasRoom;

@@ -124,21 +124,20 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
         for (const { subject } of failed.values()) report.probe?.(subject.node, subject.request);
       };
 
-      /** Warns that a write is lost, although the store may lose it. */
+      /** Counts a lost write that the store may lose. That is a warning unless the user has allowed it. */
       const warnOf = ({ operation, acknowledged }: Acknowledged): void => {
         const excuse = window.excuseOf({ ...operation, acknowledged });
         report.excuse?.(CONFIRMED_IS_KEPT, mayLose === null ? NEVER_SYNCS : WITHIN_MAY_LOSE);
-        if (excuse === null || excuse.age <= oldestLoss) return;
+        if (mayLose !== null || excuse === null || excuse.age <= oldestLoss) return;
         oldestLoss = excuse.age;
-        const reason = mayLose === null ? 'the store never syncs' : `mayLose is '${options.mayLose}'`;
-        const text = `${CONFIRMED_IS_KEPT} tolerated the loss of a write from ${excuse.when}, because ${reason}`;
+        const text = `${CONFIRMED_IS_KEPT} tolerated the loss of a write from ${excuse.when}, because the store never syncs`;
         const remedy =
           "To fail such runs, give it mayLose: '0s'. To accept them, give it the time that may be lost.";
         recordFinding(view, {
           kind: 'tolerated-loss',
           subjects: [],
           text,
-          ...(mayLose === null && { remedy }),
+          remedy,
         });
       };
       const checkKey = (

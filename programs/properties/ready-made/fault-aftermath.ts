@@ -34,7 +34,7 @@ export class FaultAftermath implements Monitor<ProcessTypes> {
   }
 
   /** Whether a fault explains that a request has just failed. A pool may hand out a dead connection at any later time. */
-  explains({ node, requestedAt }: Operation): boolean {
+  explains({ node, requestedAt }: Pick<Operation, 'node' | 'requestedAt'>): boolean {
     return requestedAt < this.endFor(node) + SETTLING_TIME || requestedAt <= this.resetAt;
   }
 

@@ -104,3 +104,37 @@ it.each([
   });
   expect(world.exchange(BOB, read, { result }).violation !== null).toBe(isViolated);
 });
+
+const causeOf = (world: MockWorld, node: number, result: string) =>
+  world.exchange(node, GET, { result }).violation?.cause;
+
+it.each([
+  [ANN, 'value1', 'The write is lost: the node that served the read had had it.'],
+  [BOB, 'value1', 'The node that served it was connected, and lacks the write.'],
+  [BOB, 'value9', 'Its value was never written under this key.'],
+])('names the cause if node %i returns %s', (node, result, cause) => {
+  expect(causeOf(afterWrites(), node, result)).toBe(cause);
+});
+
+it('names a node that is cut off as the cause', () => {
+  const world = afterWrites();
+  world.view.link = () => ({ cut: true });
+
+  expect(causeOf(world, BOB, 'value1')).toBe('The node that served it was cut off.');
+});
+
+it("accepting a deposed leader's stale reads does not accept a lost write", () => {
+  const world = afterWrites();
+  Object.assign(world.view, { standingOf: (node: number) => (node === BOB ? 'deposed' : 'current') });
+  world.accepts = ({ cause }) => cause === 'The leader that served it was deposed.';
+
+  for (const [node, result] of [
+    [BOB, 'value1'],
+    [ANN, 'value2'],
+    [BOB, 'value1'],
+  ] as const)
+    world.exchange(node, GET, { result });
+
+  expect(world.violation).toBeNull();
+  expect(causeOf(world, ANN, 'value1')).toMatch(/^The write is lost/);
+});

@@ -19,6 +19,7 @@ import {
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
+import { NEVER_WRITTEN, StaleReadCauses } from './stale-read-cause.ts';
 import { SEARCH_LIMIT, defineExcuse } from '../../../sim/index.ts';
 
 /** The response does not show which of its values is the key's. */
@@ -109,8 +110,19 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
       const foreign = new Set<string>();
       const written = new Set<string>();
 
-      const violationBy = (reading: Operation, key: string, values: readonly string[]): ViolationDetail => {
-        const others = (watch.window?.operations ?? [])
+      /** The written values, each after its key. */
+      const pairs = new Set<string>();
+      const causes = new StaleReadCauses(view);
+      /** The causes that have been accepted in this run. Their further reads need no report. */
+      const accepted = new Set<string>();
+
+      const violationBy = (
+        reading: Operation,
+        key: string,
+        values: readonly string[],
+        window: typeof watch.window,
+      ): ViolationDetail => {
+        const others = (window?.operations ?? [])
           .flatMap(({ invokedAt }) => operations.get(invokedAt) ?? [])
           .filter((each) => each !== reading && hasResponse(each))
           .sort((a, b) => a.responseEvent - b.responseEvent)
@@ -149,8 +161,24 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
         const isOpaque = values.length === 0 && key !== '' && !OWN_KEYS.has(key);
         if (!isAnswered || values.length > 1 || isForeign || isOpaque) return void watch.fail(id);
         if (values.length > 0) report.exercise(ID);
-        if (watch.ok(id, values[0] ?? null) === 'not-linearizable')
-          report.violate(ID, violationBy(reading, key, values));
+        const [value = null] = values;
+        const isStale = watch.contradicts(id, value);
+        if (!isStale && watch.verdict === 'not-linearizable') return;
+        if (!isStale && watch.ok(id, value) !== 'not-linearizable')
+          return causes.onResult(reading, key, value);
+        const cause =
+          value !== null && !pairs.has(`${key} ${value}`)
+            ? NEVER_WRITTEN
+            : causes.causeOf(reading, key, (other) => watch.precedes(key, value, other));
+        if (!accepted.has(cause))
+          report.violate(ID, {
+            ...violationBy(reading, key, values, isStale ? watch.windowWith(id, value) : watch.window),
+            cause,
+            isCauseOptional: true,
+            onAccepted: () => void accepted.add(cause),
+          });
+        // The history continues without this read, so that an accepted failure hides no other.
+        if (isStale) watch.fail(id);
       };
 
       return {
@@ -167,11 +195,16 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
             value === undefined ? { kind: 'get', key } : { kind: 'put', key, value },
           );
           operations.set(id, operation);
+          causes.onRequest(operation);
           if (value === undefined) return () => onRead(operation, id, key);
           written.add(value);
+          pairs.add(`${key} ${value}`);
           return () => {
             if (responseKind(operation.response) === NOT_MADE) watch.fail(id);
-            else if (isAcknowledged(operation)) watch.ok(id, null);
+            else if (isAcknowledged(operation)) {
+              watch.ok(id, null);
+              causes.onResult(operation, key, value);
+            }
           };
         }),
         onEnd() {

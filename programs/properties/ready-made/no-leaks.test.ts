@@ -10,20 +10,20 @@ function system(latestEnd?: number) {
 }
 
 it.each<[string, (parts: ReturnType<typeof system>) => unknown, number, string?]>([
-  ['an idle session', ({ query }) => query(), 0],
+  ['an idle session', ({ query }) => query(), 1],
   [
     'an idle transaction',
     ({ world, query }) => (world.at(30), query('begin', { error: 'no' })),
-    1,
+    2,
     'a session of ann is idle for 30 s after begin, which failed: no',
   ],
-  ['a recent transaction', ({ world, query }) => (world.at(31), query('begin')), 1],
-  ['a busy transaction', ({ query }) => query('begin', { activity: 'working' }), 1],
-  ['the transaction of a crashed client', ({ world, query }) => (query('begin'), world.start(ANN)), 1],
+  ['a recent transaction', ({ world, query }) => (world.at(31), query('begin')), 2],
+  ['a busy transaction', ({ query }) => query('begin', { activity: 'working' }), 2],
+  ['the transaction of a crashed client', ({ world, query }) => (query('begin'), world.start(ANN)), 2],
   [
     'a statement in flight',
     ({ ann, query }) => (query('begin'), (ann.kernel.ports.established[0].awaitsResponse = true)),
-    1,
+    2,
   ],
   ['one kept connection', ({ ann, query }) => ann.pool(query(), query('listen jobs')), 1],
   [

@@ -8,6 +8,7 @@ import type {
 } from '../../../sim/index.ts';
 import { expectKnown } from '../../runtime/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
+import { growingConnections } from '../connection-growth.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
 import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
@@ -33,6 +34,7 @@ const CONNECTION = 'no-leaked-connection';
  * Declares that, after the faults and a quiet period, no running client is idle in a database transaction,
  * and every connection is back in its pool. A pool without waiting callers may keep one connection checked out, as a
  * listener or an advisory lock needs. Supports the pools of pg, mysql2, knex and Sequelize, and of the ORMs that use them.
+ * Whatever has opened them, connections whose number grows from one quiet period to the next are a warning.
  *
  * ```ts
  * properties: [noLeaks()],
@@ -101,7 +103,10 @@ export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
             (each) => sessionsOf(each)?.phases.has('transaction') === true,
           );
           check(TRANSACTION, hasTransactions, leakedTransactions(view, idle));
-          check(CONNECTION, pools.length > 0, leakedConnections(view, unusedAmong(view, idle), closedBefore));
+          // Connections that grow in number are a warning, and earn no tick.
+          const hasSessions = programs.some((each) => (sessionsOf(each)?.phases.size ?? 0) > 0);
+          const isCounted = pools.length > 0 || (hasSessions && growingConnections(view).length === 0);
+          check(CONNECTION, isCounted, leakedConnections(view, unusedAmong(view, idle), closedBefore));
         },
         overtime: (end) => Math.max(end, ...waits.map((wait) => wait.overtime(end))),
       };

@@ -1,4 +1,12 @@
-import type { Micros, PropertyWithWorkload } from '../../../sim/index.ts';
+import type {
+  Excuse,
+  Micros,
+  Monitor,
+  ProcessTypes,
+  PropertyWithWorkload,
+  Reporter,
+  WorldView,
+} from '../../../sim/index.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { FaultAftermath } from './fault-aftermath.ts';
 import { causeAt, eventsOf, formatOperation, kindOf, trackOperations } from './operations.ts';
@@ -50,58 +58,68 @@ export function noServerErrors(): PropertyWithWorkload {
         kind: 'always',
       },
     ],
-    monitor(view, report) {
-      const faults = new FaultAftermath(view);
-      let isReady = false;
-      let firstRefusal: Operation | undefined;
-      /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
-      const servedAt = new Map<string, Micros>();
-      const unrecovered = new Map<string, Operation[]>();
-      const checkAfterFault = (operation: Operation, status: number): void => {
-        const route = kindOf(operation.request);
-        const earlier = unrecovered.get(route) ?? [];
-        report.nothingToCheck?.(ID);
-        if (status < 500) {
-          servedAt.set(route, operation.requestedAt);
-          while (earlier.pop() !== undefined) report.excuse?.(ID, AFTER_A_FAULT);
-        } else if (faults.explains(operation)) report.excuse?.(ID, AFTER_A_FAULT);
-        else if ((servedAt.get(route) ?? -Infinity) >= faults.endFor(operation.node))
-          report.excuse?.(ID, LONG_AFTER_FAULTS, formatOperation(operation));
-        else {
-          earlier.push(operation);
-          unrecovered.set(route, earlier);
-        }
-      };
-      return {
-        parts: [faults],
-        onEnd() {
-          if (!isReady && firstRefusal !== undefined)
-            report.excuse?.(ID, NEVER_READY, formatOperation(firstRefusal));
-          for (const operation of [...unrecovered.values()].flat())
-            report.excuse?.(ID, LONG_AFTER_FAULTS, formatOperation(operation));
-        },
-        ...trackOperations(view, (operation) => () => {
-          const { status } = Object(operation.response) as HttpResponse;
-          if (status === undefined) return;
-          isReady ||= status < 500;
-          if (faults.hasBegun) return checkAfterFault(operation, status);
-          if (status === 503 && !isReady) {
-            firstRefusal ??= operation;
-            report.nothingToCheck?.(ID);
-            return report.excuse?.(ID, NOT_READY);
-          }
-          report.exercise(ID);
-          if (status < 500) return;
-          report.violate(ID, {
-            node: operation.node,
-            message: 'A request gets a server error without any fault.',
-            cause: causeAt(operation),
-            expected: 'a status below 500',
-            seen: formatOperation(operation),
-            evidence: eventsOf(operation),
-          });
-        }),
-      };
+    monitor: (view, report) => serverErrorMonitor(view, report),
+  };
+}
+
+/** Returns the monitor of the property. `onUnexplained` is called for each server error that is not exempt. */
+export function serverErrorMonitor(
+  view: WorldView<ProcessTypes>,
+  report: Pick<Reporter, 'exercise' | 'violate' | 'excuse' | 'nothingToCheck'>,
+  onUnexplained: (operation: Operation) => void = () => {},
+): Monitor<ProcessTypes> {
+  const leaveUndecided = (excuse: Excuse, operation: Operation): void => {
+    report.excuse?.(ID, excuse, formatOperation(operation));
+    onUnexplained(operation);
+  };
+  const faults = new FaultAftermath(view);
+  let isReady = false;
+  let firstRefusal: Operation | undefined;
+  /** By route: when its last successful request was sent, and its late errors while it has not recovered. */
+  const servedAt = new Map<string, Micros>();
+  const unrecovered = new Map<string, Operation[]>();
+  const checkAfterFault = (operation: Operation, status: number): void => {
+    const route = kindOf(operation.request);
+    const earlier = unrecovered.get(route) ?? [];
+    report.nothingToCheck?.(ID);
+    if (status < 500) {
+      servedAt.set(route, operation.requestedAt);
+      while (earlier.pop() !== undefined) report.excuse?.(ID, AFTER_A_FAULT);
+    } else if (faults.explains(operation)) report.excuse?.(ID, AFTER_A_FAULT);
+    else if ((servedAt.get(route) ?? -Infinity) >= faults.endFor(operation.node))
+      leaveUndecided(LONG_AFTER_FAULTS, operation);
+    else {
+      earlier.push(operation);
+      unrecovered.set(route, earlier);
+    }
+  };
+  return {
+    parts: [faults],
+    onEnd() {
+      if (!isReady && firstRefusal !== undefined) leaveUndecided(NEVER_READY, firstRefusal);
+      for (const operation of [...unrecovered.values()].flat()) leaveUndecided(LONG_AFTER_FAULTS, operation);
     },
+    ...trackOperations(view, (operation) => () => {
+      const { status } = Object(operation.response) as HttpResponse;
+      if (status === undefined) return;
+      isReady ||= status < 500;
+      if (faults.hasBegun) return checkAfterFault(operation, status);
+      if (status === 503 && !isReady) {
+        firstRefusal ??= operation;
+        report.nothingToCheck?.(ID);
+        return report.excuse?.(ID, NOT_READY);
+      }
+      report.exercise(ID);
+      if (status < 500) return;
+      onUnexplained(operation);
+      report.violate(ID, {
+        node: operation.node,
+        message: 'A request gets a server error without any fault.',
+        cause: causeAt(operation),
+        expected: 'a status below 500',
+        seen: formatOperation(operation),
+        evidence: eventsOf(operation),
+      });
+    }),
   };
 }

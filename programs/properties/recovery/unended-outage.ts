@@ -63,7 +63,6 @@ function outageOf(view: WorldView<ProcessTypes>, operations: readonly Operation[
     kind: UNENDED_OUTAGE,
     subjects: [view.name(last.node)],
     text: work === null ? text : `${text}; it may end after ${work}`,
-    remedy:
-      'Add the property answersInTheEnd(), or defaultProperties: true, to wait and fail if it never ends.',
+    remedy: 'Add the property answersInTheEnd() to wait, and to fail if it never ends.',
   };
 }

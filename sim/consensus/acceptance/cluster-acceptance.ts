@@ -7,7 +7,7 @@ import { hasVoter } from '../members/configuration.ts';
 import { ClusterGoals } from './cluster-goals.ts';
 import type { PhaseParts } from './cluster-goals.ts';
 import { operationStep } from './operation-step.ts';
-import { OPERATION_STEPS } from './steps.ts';
+import { ANY_OPERATION, OPERATION_STEPS } from './steps.ts';
 
 /** The number of writes that a deposed leader gets. Its successor adds a no-op entry, and two or three writes with their retries. */
 const BACKLOG = 10;
@@ -25,6 +25,7 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
   private readonly goals: ClusterGoals;
   /** The members that faults have taken away, the latest first. */
   private lastAway: readonly NodeIndex[] = [];
+  private hasOperated = false;
 
   constructor(parts: PhaseParts, names: readonly string[], needsQuiet: boolean) {
     const { cluster, controls } = parts;
@@ -46,6 +47,10 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
         const hit = cluster.reader.members.filter((node) => cluster.view.name(node) === fault.node);
         this.lastAway = [...new Set([...hit, ...this.lastAway])];
       },
+      onAcceptance: (result) => {
+        if (result.kind !== 'missed' || result.goal.name !== 'catch-up') return;
+        for (const node of result.obstacle.nodes.slice(0, 1)) cluster.markStuck(node);
+      },
     };
   }
 
@@ -60,7 +65,8 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
 
   private *perform(step: string): Routine<boolean> {
     const operation = OPERATION_STEPS.find((kind) => kind === step);
-    if (operation !== undefined) return yield* operationStep(operation, this.parts, this.goals);
+    if (operation !== undefined) return yield* this.operate([operation]);
+    if (step === ANY_OPERATION) return this.hasOperated || (yield* this.operate(this.declaredOperations()));
     if (step === 'stayAway') yield* this.workWithout(this.minorityOf(this.lastAway));
     if (step === 'failover') {
       const away = this.minorityWithLeader();
@@ -69,6 +75,24 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
     }
     if (step === 'conflictingLogs' && !(yield* this.electWithConflictingLogs())) return false;
     return yield* this.works();
+  }
+
+  /** Performs the first of the operations that a node fits. Returns false if there is none. */
+  private *operate(kinds: typeof OPERATION_STEPS): Routine<boolean> {
+    for (const kind of kinds) {
+      if (!(yield* operationStep(kind, this.parts, this.goals))) continue;
+      this.hasOperated = true;
+      return true;
+    }
+    return false;
+  }
+
+  /** Returns the declared operations, beginning with those that have met the faults. */
+  private declaredOperations(): typeof OPERATION_STEPS {
+    const { cluster, planned } = this.parts;
+    return OPERATION_STEPS.filter(
+      (kind) => cluster.reader.declared.operations?.[kind] !== undefined,
+    ).toSorted((a, b) => Number(planned.includes(b)) - Number(planned.includes(a)));
   }
 
   /**
@@ -96,15 +120,19 @@ export class ClusterAcceptance implements AcceptancePhase<ProcessTypes> {
   private minorityWithLeader(): readonly NodeIndex[] {
     const { cluster } = this.parts;
     const leader = cluster.leader()?.node;
-    return leader === undefined ? [] : this.minorityOf([leader, ...cluster.replicasOf(leader)]);
+    if (leader === undefined) return [];
+    const away = this.minorityOf([leader, ...cluster.replicasOf(leader)]);
+    return away.includes(leader) || !away.some((node) => cluster.isStuck(node)) ? away : [];
   }
 
-  /** Returns as many of the voters, in their order, as a quorum can do without. */
+  /** Returns as many of the voters, in their order, as a quorum of working members can do without. */
   private minorityOf(candidates: readonly NodeIndex[]): readonly NodeIndex[] {
-    const { membership, reader } = this.parts.cluster;
+    const { cluster } = this.parts;
+    const { membership, reader } = cluster;
+    const working = reader.members.filter((node) => !cluster.isStuck(node));
     const away: NodeIndex[] = [];
     for (const node of candidates) {
-      const rest = reader.members.filter((other) => other !== node && !away.includes(other));
+      const rest = working.filter((other) => other !== node && !away.includes(other));
       if (hasVoter(membership.seenBy(undefined), node) && membership.isQuorum(rest)) away.push(node);
     }
     return away;

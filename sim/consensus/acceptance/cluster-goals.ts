@@ -25,6 +25,8 @@ export interface PhaseParts {
   readonly planned: readonly OperationKind[];
 }
 
+const OTHER_CONFIGURATION = 'It has every entry, but another configuration.';
+
 /** The writes of the plan have lower numbers. */
 const FIRST_SERIAL = 100_001;
 
@@ -159,7 +161,11 @@ export class ClusterGoals {
         if (appliedIndexOf(member) < target)
           return { nodes, what: `${name} has applied index ${appliedIndexOf(member)} of ${target}` };
         if (member?.configuration?.key !== own?.configuration?.key)
-          return { nodes, what: `${name} has another configuration than its leader` };
+          return {
+            nodes,
+            what: `${name} has another configuration than its leader`,
+            cause: OTHER_CONFIGURATION,
+          };
       }
       return null;
     });

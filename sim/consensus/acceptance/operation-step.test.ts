@@ -79,3 +79,18 @@ testExcuse(NO_QUORUM_LEFT, {
   alone: () => shutDown('leader', 'follower', 'follower'),
   withBug: () => shutDown('leader', 'leader', 'follower'),
 });
+
+it('the step anyOperation performs an operation that fits, although the first declared one has no spare', () => {
+  const { properties } = runCluster(
+    VOTERS.map((timeline) => ({ ...timeline, 25: members('ab') })),
+    {
+      consensus: { ...consensus, operations: { addVoter: request, remove: request } },
+      steps: ['anyOperation'],
+    },
+  );
+
+  expect(properties.find(({ id }) => id === 'operations-succeed')).toMatchObject({
+    status: 'held',
+    exercised: 1,
+  });
+});

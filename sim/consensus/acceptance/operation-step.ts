@@ -82,6 +82,23 @@ function isReasonable(kind: Kind, situation: Situation): boolean {
   return kind !== 'transfer' || votes(situation);
 }
 
+/** The operations that take the vote from their first argument. */
+const TAKE_A_VOTE: readonly Kind[] = ['demote', 'remove', 'replace'];
+
+/** Whether an operation, or the quorum after it, may depend on a member that has failed to catch up. */
+function needsStuckMember(
+  kind: Kind,
+  nodes: readonly NodeIndex[],
+  { subject, configuration: { voters } }: Situation,
+  cluster: PhaseParts['cluster'],
+): boolean {
+  const isStuck = (node: NodeIndex): boolean => cluster.isStuck(node);
+  if (kind === 'stepDown') return voters.some(isStuck);
+  if (!TAKE_A_VOTE.includes(kind)) return nodes.some(isStuck);
+  const after = [...voters.filter((node) => node !== subject), ...nodes.slice(1)];
+  return 2 * after.filter(isStuck).length >= after.length;
+}
+
 /** Requires that a healthy cluster performs an operation, and still works. Returns false if no node fits. */
 export function* operationStep(kind: Kind, parts: PhaseParts, goals: ClusterGoals): Routine<boolean> {
   const { cluster } = parts;
@@ -90,7 +107,7 @@ export function* operationStep(kind: Kind, parts: PhaseParts, goals: ClusterGoal
   // Each voter leads in turn, because an earlier term may have left something behind that stops it from serving.
   const attempts =
     kind === 'transfer'
-      ? resolveSymbol(cluster, FOLLOWER, leader).map((node) => [node])
+      ? resolveSymbol(cluster, FOLLOWER, leader).flatMap((node) => (cluster.isStuck(node) ? [] : [[node]]))
       : [argumentsOf(cluster, plannedOperation(kind, SUBJECTS[kind] ?? FOLLOWER), leader)];
   for (const nodes of attempts)
     if (nodes === null || !(yield* perform(kind, nodes, parts, goals)) || !(yield* goals.works()))
@@ -116,7 +133,11 @@ function* perform(
     const leader = cluster.leader()?.node;
     if (leader === undefined || EFFECTS[kind](under(leader))) return true;
     const needed = [...nodes, ...membership.seenBy(leader).voters];
-    return isReasonable(kind, under(leader)) && needed.every((node) => cluster.reaches(leader, node));
+    return (
+      isReasonable(kind, under(leader)) &&
+      needed.every((node) => cluster.reaches(leader, node)) &&
+      !needsStuckMember(kind, nodes, under(leader), cluster)
+    );
   };
   const label = formatOperation(
     kind,

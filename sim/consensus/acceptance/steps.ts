@@ -6,6 +6,9 @@ import type { OperationKind } from '../operations.ts';
 /** The steps that cut members off. */
 const FAULT_STEPS: readonly string[] = ['stayAway', 'failover', 'conflictingLogs'];
 
+/** The step that performs whichever declared operation fits the cluster that the faults have left. */
+export const ANY_OPERATION = 'anyOperation';
+
 /** The steps that need no operation. */
 export const BASIC_STEPS: readonly string[] = ['commit', ...FAULT_STEPS];
 
@@ -19,6 +22,7 @@ const SHARES = {
   conflictingLogs: 0.25,
   usedOperation: 0.7,
   otherOperation: 0.12,
+  anyOperation: 0.7,
 };
 
 /** Gives a generated input the steps of its acceptance phase. An operation that has met faults is likely to be among them. */
@@ -39,7 +43,10 @@ export function withDrawnSteps(
   const middle = stream.shuffle([...failover, ...operations]);
   // It comes last, because its elections could cure what another step would find.
   const last = canWrite && stream.chance(SHARES.conflictingLogs) ? ['conflictingLogs'] : [];
-  return { ...input, acceptanceSteps: [first, ...middle, ...last] };
+  // The operations during the faults may have used up the node that another of their kind would need.
+  const mayOperate = OPERATION_STEPS.some((kind) => declared.includes(kind));
+  const any = mayOperate && stream.chance(SHARES.anyOperation) ? [ANY_OPERATION] : [];
+  return { ...input, acceptanceSteps: [first, ...middle, ...any, ...last] };
 }
 
 /** Returns the input without the steps that cut members off, for a run whose faults the user has chosen. */

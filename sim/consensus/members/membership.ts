@@ -34,6 +34,11 @@ export class Membership {
     return this.possible.length > 0;
   }
 
+  /** The highest term that has had a leader, or -1. */
+  get highestLedTerm(): bigint {
+    return this.latest.term;
+  }
+
   /** Whether the first reported configuration has all nodes, so that none has ever been a spare. */
   get startsWithAllNodes(): boolean {
     const [first] = this.reported.values();

@@ -5,7 +5,7 @@ import type { WorldView } from '../../property/world-view.ts';
 import { Backoffs } from './backoffs.ts';
 import { hasMember } from './configuration.ts';
 import { Connectivity } from './connectivity.ts';
-import { hasExited } from './member-reader.ts';
+import { appliedIndexOf, hasExited } from './member-reader.ts';
 import type { Member, MemberReader } from './member-reader.ts';
 import type { MemberTraits } from './member-traits.ts';
 import { memberWatch } from './member-watch.ts';
@@ -34,6 +34,8 @@ export class ObservedCluster implements Monitor<ProcessTypes> {
   isCertain = false;
   /** What prolongs the run at the moment. It is only shown to the user. */
   awaited: string | null = null;
+  /** The members that have failed to catch up in a run that has continued. */
+  private readonly stuck = new Set<NodeIndex>();
   private readonly connectivity: Connectivity;
 
   constructor(view: WorldView<ProcessTypes>, reader: MemberReader, traits: MemberTraits) {
@@ -95,6 +97,24 @@ export class ObservedCluster implements Monitor<ProcessTypes> {
   replicasOf(leader: NodeIndex): readonly NodeIndex[] {
     const configuration = this.membership.seenBy(leader);
     return this.majority.filter((node) => node !== leader && hasMember(configuration, node));
+  }
+
+  /** Records that a member has not caught up in time. */
+  markStuck(node: NodeIndex): void {
+    this.stuck.add(node);
+  }
+
+  /** Whether a member has not caught up in time, and has not been level with a leader since. No quorum can count on it. */
+  isStuck(node: NodeIndex): boolean {
+    if (!this.stuck.has(node)) return false;
+    const leader = this.leader()?.node;
+    const [member, own] = [this.member(node), leader === undefined ? null : this.member(leader)];
+    const isLevel =
+      own !== null &&
+      appliedIndexOf(member) >= this.membership.highestApplied &&
+      member?.configuration?.key === own.configuration?.key;
+    if (isLevel) this.stuck.delete(node);
+    return !isLevel;
   }
 
   private findMajority(): void {

@@ -5,7 +5,7 @@ import { defineExcuse } from '../../property/excuse.ts';
 import type { Monitor, PropertyInfo, Reporter } from '../../property/property.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
 import { CONVINCING_COMMITS } from '../acceptance/commit-watch.ts';
-import { OPERATION_STEPS } from '../acceptance/steps.ts';
+import { ANY_OPERATION, OPERATION_STEPS } from '../acceptance/steps.ts';
 import { DeclaredResponses } from '../members/declared-responses.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { WRITE_OPTION } from '../plans/declared-requests.ts';
@@ -58,7 +58,7 @@ export class GoalJudge implements Monitor<ProcessTypes> {
   onAcceptance(result: AcceptanceResult): void {
     if (result.kind === 'skipped') {
       reportSkippedStep(result.step, this.cluster, this.report);
-      if (this.lacksLeader && OPERATION_STEPS.some((kind) => kind === result.step))
+      if (this.lacksLeader && [...OPERATION_STEPS, ANY_OPERATION].includes(result.step))
         this.untried.add(OPERATIONS_SUCCEED);
     }
     if (result.kind !== 'missed' && result.kind !== 'reached') return;

@@ -7,6 +7,7 @@ import type { PropertyInfo, Reporter, ViolationDetail } from '../../property/pro
 import { SpecError } from '../../world/spec/spec-check.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
 import { hasMember, hasVoter } from '../members/configuration.ts';
+import { appliedIndexOf } from '../members/member-reader.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { timeLimitOf } from '../members/time-limit.ts';
 import type { ClusterHistory } from '../story/cluster-history.ts';
@@ -16,6 +17,7 @@ import {
   LEADER_RETURNS,
   OPERATIONS_SUCCEED,
 } from './liveness-properties.ts';
+import { entryAt } from './logs.ts';
 
 /** If a wait has had this many elections, they are the failure, whatever was waited for. */
 const MANY_ELECTIONS = 4;
@@ -60,7 +62,13 @@ export class StallReporter {
     });
   }
 
-  lag(node: NodeIndex, leader: NodeIndex, seen: string, since: Micros): void {
+  lag(
+    node: NodeIndex,
+    leader: NodeIndex,
+    seen: string,
+    since: Micros,
+    cause = this.causeOfLag(node, leader),
+  ): void {
     this.expectReports([node]);
     this.violate(FOLLOWERS_CATCH_UP, {
       node,
@@ -68,7 +76,10 @@ export class StallReporter {
       message: `${this.cluster.view.name(node)} does not catch up with its leader.`,
       expected: `the leader's entries ${this.formatLimit([node, leader], since)}`,
       seen,
+      cause,
+      isCauseOptional: true,
       since,
+      onAccepted: () => this.cluster.markStuck(node),
     });
   }
 
@@ -98,7 +109,7 @@ export class StallReporter {
       return LEADER_RETURNS;
     }
     if (leader !== undefined) {
-      this.lag(node, leader, obstacle.what, since);
+      this.lag(node, leader, obstacle.what, since, obstacle.cause);
       return FOLLOWERS_CATCH_UP;
     }
     const [property, message] =
@@ -122,6 +133,17 @@ export class StallReporter {
         'consensus.configuration',
         'returns no voters in the whole run, not even for a leader',
       );
+  }
+
+  /** Without the declaration's `log`, every member that has applied too little is just behind. */
+  private causeOfLag(node: NodeIndex, leader: NodeIndex): string {
+    const [log = [], ofLeader = []] = [node, leader].map((each) => this.cluster.member(each)?.log);
+    if (log.some(({ index, term }) => (entryAt(ofLeader, index)?.term ?? term) !== term))
+      return "Its log conflicts with the leader's.";
+    const target = appliedIndexOf(this.cluster.member(leader));
+    return (log.at(-1)?.index ?? -1n) >= target
+      ? 'It has the entries, but does not apply them.'
+      : 'It is behind.';
   }
 
   /** Formats the limit of a wait among some nodes, with the connections whose backoff has not counted. */

@@ -14,6 +14,7 @@ import type { AuditedRun, WithAudit } from './audited-run.ts';
 import { faultAudit } from './fault-audit.ts';
 import { consensusAudit, propertyAudit } from './property-audit.ts';
 import { requestAudit } from './request-audit.ts';
+import { serviceAudit } from './service-audit.ts';
 
 /** The audit of what an option asks for, or the reason why it needs none of its own. */
 type OptionObligation = ((run: AuditedRun) => Audit) | { readonly noneBecause: string };
@@ -51,7 +52,8 @@ const OBLIGATIONS: { readonly [K in keyof Required<SystemTemplate>]: OptionOblig
   messageKinds: { noneBecause: 'The properties whose monitors need these kinds are required.' },
   words: ONLY_IN_REPORTS,
   settings: IN_EVERY_RUN,
-  isServed: { noneBecause: 'Objectives apply it, and the programs apply it to their last responses.' },
+  isServed: serviceAudit,
+  responses: { noneBecause: 'It only waives what the audit of isServed demands.' },
   objectives: objectiveAudit,
   findings: IN_EVERY_RUN,
   scenarios: ONLY_IN_COMMANDS,

@@ -21,6 +21,7 @@ function unmetWithRequestsAt(server: Process<ProcessTypes>, scope: DefinitionSco
   const system = defineSystem({
     nodes: { server, ann: { process: idle, group: 'client' }, bob: { process: idle, group: 'client' } },
     requests: { server: ['add'], ann: ['add'] },
+    responses: 'none',
     faults: 'none',
     duration: '2s',
     recovery: '1s',

@@ -59,6 +59,7 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   scenarios: true,
   knownBugs: true,
   isServed: true,
+  responses: true,
   objectives: true,
   deployment: true,
 };
@@ -99,6 +100,10 @@ function validateOptions(definition: StatedDefinition): string | null {
     return `diskModel must be one of ${DISK_MODELS.join(', ')}`;
   if (typeof defaultProperties !== 'boolean' && defaultProperties !== 'auto')
     return "defaultProperties must be true, false or 'auto'";
+  const { responses = 'expected' } = definition;
+  if (!['expected', 'none'].includes(responses)) return "responses must be 'expected' or 'none'";
+  if (responses === 'none' && definition.isServed !== undefined)
+    return "isServed has nothing to judge with responses: 'none': give only one of them";
   if ((['duration', 'chaos'] as const).every((name) => definition[name] !== undefined))
     return 'chaos is another name for duration: give only one of them';
   return (

@@ -5,6 +5,7 @@ import { isInvariant } from '../../invariants/always.ts';
 import type { FaultPlan } from '../../plan/fault-plan.ts';
 import type { Process, ProcessTypes } from '../../process/process.ts';
 import { pureProcess } from '../../world/spec/pure-process.ts';
+import { sampleOfWorkloads } from '../../input/workload.ts';
 import type { PropertyWithWorkload } from '../../input/workload.ts';
 import type { PropertyFamily } from '../../property/property.ts';
 import type { SearchSubject } from '../../search/search-subject.ts';
@@ -42,6 +43,8 @@ export interface ConfiguredSystem {
   readonly properties: readonly PropertyWithWorkload[];
   /** Those of the option `properties`. */
   readonly listedProperties: readonly PropertyFamily<ProcessTypes>[];
+  /** The default properties that apply only because of ready-made workloads. They add nothing to the plan of a scenario file. */
+  readonly workloadDefaults?: readonly PropertyFamily<ProcessTypes>[];
   /** The default properties that are not checked, and whose failures are warnings. */
   readonly advisoryProperties: readonly PropertyFamily<ProcessTypes>[];
   /** The properties that the programs declared when the settings were evaluated. */
@@ -103,9 +106,21 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
           isServed: definition.isServed,
         });
   const listed = definition.properties.map(({ name }) => name);
-  const defaults = (
-    programs[0]?.defaultProperties?.({ requests: requestBodies, hasDatabase: databases.length > 0 }) ?? []
-  ).filter(({ name }) => !listed.includes(name));
+  const defaultsFor = (bodies: readonly unknown[]): readonly PropertyWithWorkload[] =>
+    (programs[0]?.defaultProperties?.({ requests: bodies, hasDatabase: databases.length > 0 }) ?? []).filter(
+      ({ name }) => !listed.includes(name),
+    );
+  const ofRequests = defaultsFor(requestBodies);
+  const given = entriesAsWritten(definition.nodes).map(([name, node]) => ({
+    name,
+    process: 'process' in node ? node.process : node,
+  }));
+  // The members of a cluster refuse requests as a matter of course, so only its liveness follows from a workload.
+  const ofWorkloads = defaultsFor(programs.length > 0 ? sampleOfWorkloads(definition.properties, given) : [])
+    .filter(({ name }) => !ofRequests.some((each) => each.name === name))
+    .filter(({ properties }) => cluster === null || properties.every(({ kind }) => kind === 'eventually'))
+    .map(withoutRequiredExercise);
+  const defaults = [...ofRequests, ...ofWorkloads];
   const { defaultProperties: choice } = definition;
   const checksDefaults = choice === 'auto' ? declaresNoProperties(definition, programs) : choice;
   const own = [...definition.properties, ...(checksDefaults ? defaults : [])];
@@ -114,10 +129,7 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
   const instances = nodesWithSameCode(definition);
   const digestOf = programs[0]?.digestOf ?? digestOfPayload;
   return {
-    nodes: entriesAsWritten(definition.nodes).map(([name, given]) => ({
-      name,
-      process: 'process' in given ? given.process : given,
-    })),
+    nodes: given,
     specs: nodes,
     deployment,
     names: nodes.map(({ name }) => name),
@@ -133,6 +145,7 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
     requests,
     properties,
     listedProperties: definition.properties,
+    workloadDefaults: ofWorkloads,
     // The members of a cluster refuse requests as a matter of course.
     advisoryProperties: choice === 'auto' && !checksDefaults && cluster === null ? defaults : [],
     propertiesBeforeLoad: [...new Set(programs.flatMap((process) => process.properties?.() ?? []))],
@@ -149,6 +162,17 @@ function configuredSystem(definition: ResolvedDefinition): ConfiguredSystem {
       return cluster?.extend(system, input) ?? system;
     },
     searchSubject: () => searchSubjectOf(definition, nodes),
+  };
+}
+
+/** A scenario file may end before such a property has had its turn. */
+function withoutRequiredExercise(family: PropertyWithWorkload): PropertyWithWorkload {
+  return {
+    ...family,
+    monitor(view, report, selected, profile) {
+      for (const id of selected) report.nothingToCheck?.(id);
+      return family.monitor(view, report, selected, profile);
+    },
   };
 }
 

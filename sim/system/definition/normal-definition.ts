@@ -54,9 +54,12 @@ interface Parsed {
  * A definition in which each option has a value, and each value has one spelling. Only {@link normalize} sees what the
  * user has written, so nothing else can depend on whether a default was stated.
  */
-export type NormalDefinition = Required<Omit<SystemTemplate, keyof Parsed | Optional | 'chaos'>> & {
-  readonly [K in Optional]: SystemTemplate[K] | undefined;
-} & Parsed & {
+export type NormalDefinition = Required<
+  Omit<SystemTemplate, keyof Parsed | Optional | 'chaos' | 'responses'>
+> &
+  Pick<SystemTemplate, 'responses'> & {
+    readonly [K in Optional]: SystemTemplate[K] | undefined;
+  } & Parsed & {
     /** Whether `faults` is `'none'`. */
     readonly isFaultless: boolean;
     /** The durations that are written as numbers, and whose unit their author may have mistaken. */
@@ -99,6 +102,7 @@ export function normalize(stated: SystemParts<DeclaredSettings>): NormalDefiniti
     words: parts.words ?? {},
     settings: unlessEmpty(parseSettings(stated.settings ?? {})),
     isServed: parts.isServed,
+    responses: parts.responses ?? 'expected',
     objectives: objectivesOf(objectives),
     findings: parts.findings?.bind(parts),
     scenarios: parts.scenarios,

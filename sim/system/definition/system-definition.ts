@@ -138,6 +138,8 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
    * error or has a status of 500 or more.
    */
   isServed?(this: void, answer: unknown): boolean;
+  /** `'none'` says that requests only make a node act, and are meant to get no response. Default: `'expected'`. */
+  readonly responses?: 'expected' | 'none';
   /** Service-level objectives: a run that misses one fails. A scenario file can override them. Default: none. */
   readonly objectives?: StatedObjectives;
   /** Creates an observer whose findings reports list under `warnings`, whatever the verdict. */

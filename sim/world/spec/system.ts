@@ -2,7 +2,7 @@ import type { Micros } from '../../clock/micros.ts';
 import type { MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
 import type { ProgramTiming } from '../../process/host-outbox.ts';
 import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import type { InvariantGuard, Standing, WorldView } from '../../property/world-view.ts';
 import type { AcceptanceControls, AcceptancePhase } from './acceptance.ts';
 import type { FaultModel } from './fault-limits.ts';
 import type { StateDefinition } from './state-definition.ts';
@@ -144,6 +144,10 @@ export interface System<T extends ProcessTypes> {
   progress?(view: WorldView<T>): number;
   /** Source texts of the nodes' code, if known. Reports use them to separate a message's fixed text from its values. */
   sources?(): readonly string[];
+  /** How current the data of a node must be, if it is a member of a consensus cluster. */
+  standingOf?(node: NodeIndex, view: WorldView<T>): Standing | undefined;
+  /** Set by the host, which alone can see the calls of its clock. */
+  readonly invariantGuard?: InvariantGuard;
   /** Describes what the system is still waiting for, or null if nothing. Shown when a run stalls. */
   pending?(view: WorldView<T>): string | null;
 }

@@ -1,0 +1,122 @@
+import { expect, it, onTestFinished } from 'vitest';
+import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { writeTree } from '../../programs/testing/temporary-project.ts';
+import { createBackend } from '../../runner/create-backend.ts';
+
+/** The lines before the definition of each system. */
+export const PRELUDE = `import * as lockstep from 'lockstep';
+  const { SECOND, always, answersInTheEnd, defineSystem, httpClient, httpService, inTheEnd } = lockstep;
+  const { migration, noLeaks, oneOwner, postgres, program, redis } = lockstep;
+  const counter = {
+    timers: [],
+    start: () => ({ count: 0 }),
+    step: ({ count }, input, _now, out) => (input.kind === 'request' && out.respond(input.id, count), { count: count + 1 }),
+  };
+  const replying = (response, growth) => ({
+    ...counter,
+    step: (state, input, _now, out) => (out.respond(input.id, response), growth === 0 ? state : { count: state.count + growth }),
+  });
+  const amnesiac = {
+    ...counter,
+    start: (_self, disk, _incarnation, _now, out) => (out.save(true), { count: 0, isMute: disk.kind !== 'blank' }),
+    step: (state, ...others) => (state.isMute ? state : counter.step(state, ...others)),
+  };
+  const fine = always('it is fine', ({ now }) => now >= 0);
+  const get = { url: 'http://app/' };
+  const machines = { nodes: { a: counter, b: counter }, requests: { a: ['add'] }, properties: [fine] };
+  const serviceOf = (app, others) => ({
+    nodes: { app, ann: httpClient(), ...others }, requests: { ann: [get] }, faults: [], duration: '5s', properties: [fine],
+  });
+  const service = serviceOf(program('./app.mjs'));
+  const store = { nodes: { app: program('./app.mjs') }, faults: ['crash'], duration: '20s' };`;
+
+/** Returns an HTTP server that runs `handler` for each request. */
+export const server = (handler: string, before = ''): string => `import { createServer } from 'node:http';
+  import * as fs from 'node:fs';
+  import { owning, sometimes } from 'lockstep/assert';
+  let count = 0; ${before}
+  createServer(async (request, response) => { count += 1; let status = 200; ${handler}; response.writeHead(status).end('{"token":"t"}'); }).listen(80);`;
+
+/** After a restart, it responds with this status for good. */
+export const forgetful = (status: number): string =>
+  server(
+    `if (isRestarted) status = ${status}`,
+    "const isRestarted = fs.existsSync('a'); fs.writeFileSync('a', '');",
+  );
+
+/** The options that kill `app` once. */
+export const KILL = `faults: ['kill'], generate: () => ({ faults: [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }] })`;
+
+interface Document {
+  readonly outcome?: string;
+  readonly error?: object;
+  readonly undecided?: readonly string[];
+  readonly remarks?: readonly { readonly text: string; readonly remedy?: string }[];
+}
+
+/** A mistake, its remedy, and what Lockstep says about it. */
+export interface Case {
+  /** The parts of the definition, with the mistake and without it. */
+  readonly wrong: string;
+  readonly right?: string;
+  readonly files?: Record<string, string | object>;
+  /** The files without the mistake, if they differ. */
+  readonly rightFiles?: Record<string, string | object>;
+  /** The keys of a scenario file, with the mistake and without it. */
+  readonly scenario?: readonly [string, string];
+  readonly seeds?: number;
+  readonly says: string;
+}
+
+/** Runs a campaign of the system with these options. */
+export async function campaignIn(
+  sandbox: Sandbox,
+  parts: string,
+  { files, seeds = 2 }: Partial<Case>,
+  scenario?: string,
+  ...more: string[]
+): Promise<{ outcome: unknown; undecided: string; warnings: string }> {
+  writeTree(sandbox.directory, {
+    'app.mjs': server(''),
+    ...files,
+    'system.ts': `${PRELUDE}\nexport default defineSystem({ ${parts} });`,
+    'own.yaml': `name: own\nsummary: own\nsystem: ./system.ts\n${scenario}`,
+  });
+  const subject = scenario === undefined ? ['--system', './system.ts'] : ['--scenario', './own.yaml'];
+  const campaign = ['--seeds', `1..${seeds}`, '--jobs', '1', '--no-shrink', '--json', ...more];
+  await sandbox.run(createBackend(sandbox.host()), ...subject, ...campaign);
+  const { outcome, undecided = [], remarks = [], error } = JSON.parse(sandbox.stdout) as Document;
+  const warnings = remarks.map(({ text, remedy = '' }) => `${text} ${remedy}`).join('\n');
+  return { outcome: outcome ?? error, undecided: undecided.join('\n'), warnings };
+}
+
+/** Tests that each case has its message in this field, and passes without it once the remedy is applied. */
+export function testCases(
+  cases: Record<string, Case>,
+  outcome: string,
+  field: 'undecided' | 'warnings',
+): void {
+  const campaignOf = (parts: string, each: Case, scenario?: string): ReturnType<typeof campaignIn> => {
+    const sandbox = new Sandbox();
+    onTestFinished(() => sandbox.remove());
+    return campaignIn(sandbox, parts, each, scenario);
+  };
+  it.each(Object.entries(cases))('for %s', async (_name, each) => {
+    const result = await campaignOf(each.wrong, each, each.scenario?.[0]);
+    expect(result).toMatchObject({ outcome, [field]: expect.stringContaining(each.says) as string });
+  });
+
+  it.each(Object.entries(cases).filter(([, each]) => hasRemedy(each)))('only for %s', async (_name, each) => {
+    const files = { ...each.files, ...each.rightFiles };
+    const result = await campaignOf(each.right ?? each.wrong, { ...each, files }, each.scenario?.[1]);
+    expect(result).toMatchObject({
+      outcome: 'passed',
+      [field]: expect.not.stringContaining(each.says) as string,
+    });
+  });
+}
+
+/** Whether a case also has its system without the mistake. */
+export function hasRemedy({ right, rightFiles, scenario }: Case): boolean {
+  return (right ?? rightFiles ?? scenario) !== undefined;
+}

@@ -1,0 +1,263 @@
+import { describe, expect, it } from 'vitest';
+import { KILL, forgetful, hasRemedy, server, testCases } from './testing/small-campaigns.ts';
+import type { Case } from './testing/small-campaigns.ts';
+
+/* Each warning appears for its mistake, and disappears with its remedy. */
+
+const ECHO =
+  "(await import('node:net')).createServer((socket) => socket.on('error', () => {}).pipe(socket)).listen(7);";
+
+/** Each request takes a connection to `db` from `idle`, or opens one, and then does this with it. */
+const caller = (afterwards: string) =>
+  server(
+    `const socket = idle.pop() ?? connect(7, 'db'); socket.write('a'); await once(socket, 'data'); ${afterwards}`,
+    "import { connect } from 'node:net'; import { once } from 'node:events'; const idle = [];",
+  );
+
+const FILE_STORE = `import * as fs from 'node:fs';
+  export const set = (key, value) => void fs.writeFileSync(key, value);
+  export const get = (key) => (fs.existsSync(key) ? fs.readFileSync(key, 'utf8') : null);`;
+
+const WARNINGS: Record<string, Case> = {
+  'a misspelt field of a state': {
+    wrong: "...machines, properties: [always('p', (world) => world.state('a')?.cuont !== -1)]",
+    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
+    says: 'Did you mean state.count instead of state.cuont?',
+  },
+  'an error that only restart accepts': {
+    wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
+    right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['null'] }))",
+    files: { 'app.mjs': server('if (count === 4) null.field') },
+    says: 'replace it with restartAfter and tolerate',
+  },
+  'a server error beside a property of its own': {
+    wrong: '...service',
+    right: '...service, defaultProperties: false',
+    files: { 'app.mjs': server('if (count === 2) status = 500') },
+    says: 'the default property no-server-errors would fail',
+  },
+  'long outages that the duration shortens': {
+    wrong: "...serviceOf(program('./app.mjs'), { db: redis() }), faults: {}, properties: [answersInTheEnd()]",
+    right:
+      "...serviceOf(program('./app.mjs'), { db: redis() }), faults: { also: ['longOutage'] }, properties: [answersInTheEnd()]",
+    says: 'the long outages are shortened',
+  },
+  'a recovery that the final checks exceed': {
+    wrong: "...service, recovery: '20s', properties: [answersInTheEnd()]",
+    right: "...service, recovery: '2m', properties: [answersInTheEnd()]",
+    says: 'the option recovery sets no limit',
+  },
+  'a goal that is never reached': {
+    wrong: '...service',
+    files: { 'app.mjs': server("sometimes('late', count < 0)") },
+    rightFiles: { 'app.mjs': server("sometimes('late', count > 1)") },
+    says: "sometimes('late') was never true",
+  },
+  'a status 404 that follows a fault for good': {
+    wrong: `...service, ${KILL}, properties: [answersInTheEnd()]`,
+    right: `...service, ${KILL}, properties: [answersInTheEnd()], requests: { ann: [get, { ...get, url: 'http://app/gone', expectedStatus: 404 }] }`,
+    files: { 'app.mjs': forgetful(404) },
+    rightFiles: { 'app.mjs': server("if (request.url === '/gone') status = 404") },
+    says: 'the status 404 of GET http://app/ first came after a fault',
+  },
+  'a latency that errors meet': {
+    wrong: "...service, objectives: { p99: '1s' }",
+    right: "...service, objectives: { p99: '1s', served: '1 %' }",
+    files: { 'app.mjs': server('if (count > 1) status = 503') },
+    says: 'met mostly by requests that were not served',
+  },
+  'a timeout in microseconds': {
+    wrong: '...service, requests: { ann: [{ ...get, timeout: 5 * SECOND }] }',
+    right: "...service, requests: { ann: [{ ...get, timeout: '5s' }] }",
+    says: "Did you mean '5s'?",
+  },
+  'an objective in milliseconds': {
+    wrong: '...machines, faults: [], objectives: { p99: 2000 }',
+    right: "...machines, faults: [], objectives: { p99: '2ms' }",
+    says: "Did you mean '2s'?",
+  },
+  'headers that replace the token': {
+    wrong:
+      "...service, requests: { ann: [get, { url: 'http://app/login' }] }, nodes: { ...service.nodes, ann: httpClient({ login: { url: 'http://app/login' }, headers: { accept: 'a/b' } }) }",
+    right: "...service, nodes: { ...service.nodes, ann: httpClient({ login: { url: 'http://app/login' } }) }",
+    files: {
+      'app.mjs': server(
+        "if (request.url === '/' && count % 2 === 1 && !request.headers.authorization) status = 401",
+      ),
+    },
+    says: "has replaced the login's token",
+  },
+  'webhooks without a URL': {
+    wrong:
+      "...serviceOf(httpService({ faults: [], routes: { 'GET /': ({ webhook }) => (webhook({}), { status: 200 }) } }))",
+    right:
+      "...serviceOf(httpService({ faults: [], webhooks: 'http://hooks/', routes: { 'GET /': ({ webhook }) => (webhook({}), { status: 200 }) } }), { hooks: program('./app.mjs') })",
+    says: 'the webhooks of app are dropped',
+  },
+  'a replicated Redis that syncs every second': {
+    wrong:
+      "...serviceOf(program('./app.mjs'), { db: redis({ appendOnly: 'everysec' }), copy: redis({ replicaOf: 'db' }) })",
+    right:
+      "...serviceOf(program('./app.mjs'), { db: redis({ appendOnly: 'always' }), copy: redis({ replicaOf: 'db' }) })",
+    says: 'the Redis db loses no unsynced data',
+  },
+  "a scenario's network that drops the system's order": {
+    wrong: "...machines, network: { order: 'fifo' }",
+    scenario: [
+      'generate: [requests]\nnetwork: { latency: 5ms }',
+      'generate: [requests]\nnetwork: { order: fifo }',
+    ],
+    says: 'drops its order',
+  },
+  'the older set of generated faults': {
+    wrong: '...service',
+    scenario: ['generate: [faults, requests]\nduration: 5s', 'generate: [all]'],
+    says: 'write generate: [all]',
+  },
+  'an invariant that ignores its argument': {
+    wrong: "...machines, properties: [always('p', () => true)]",
+    right: '...machines',
+    says: 'reads nothing from its argument',
+  },
+  'an invariant on a node that does nothing': {
+    wrong: "...machines, properties: [always('p', (world) => world.state('b')?.count !== -1)]",
+    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
+    says: 'which no step has changed',
+  },
+  'timers in milliseconds': {
+    wrong:
+      "...machines, nodes: { a: { ...counter, timers: ['t'], start: (...all) => (all[4].setTimer('t', 150, 3000), { count: 0 }) } }",
+    right:
+      "...machines, nodes: { a: { ...counter, timers: ['t'], start: (...all) => (all[4].setTimer('t', '150ms', '3s'), { count: 0 }) } }",
+    says: "Did you mean '3s'?",
+  },
+  'a long run of state machines': {
+    wrong: "...machines, duration: '1h'",
+    right: '...machines',
+    says: 'has no more faults and requests',
+  },
+  'requests without a response': {
+    wrong: '...machines, nodes: { a: { ...counter, step: ({ count }) => ({ count: count + 1 }) } }',
+    right:
+      "...machines, nodes: { a: { ...counter, step: ({ count }) => ({ count: count + 1 }) } }, responses: 'none'",
+    says: 'the requests got no response',
+  },
+  'responses that all look like refusals': {
+    wrong: "...machines, nodes: { a: replying({ kind: 'rejected' }, 1) }",
+    right: "...machines, nodes: { a: replying({ kind: 'rejected' }, 1) }, isServed: () => true",
+    says: 'the requests seem to be all refused',
+  },
+  'requests that change nothing': {
+    wrong: "...machines, nodes: { a: replying('closed', 0) }",
+    right: "...machines, nodes: { a: replying('closed', 0) }, isServed: (response) => response === 'closed'",
+    says: 'and changed nothing',
+  },
+  'a server whose every body is a refusal': {
+    wrong: '...service',
+    right: '...service, isServed: ({ status }) => status === 200',
+    files: {
+      'app.mjs': server(`return response.end('{"ok":false}')`, '').replace(
+        'response.end(',
+        "response.setHeader('content-type', 'application/json').end(",
+      ),
+    },
+    says: 'the requests seem to be all refused',
+  },
+  'a member that is silent after its restart': {
+    wrong: '...machines, nodes: { a: amnesiac }',
+    right: "...machines, nodes: { a: amnesiac }, faults: { except: ['crash'] }",
+    seeds: 10,
+    says: 'after its restart, a never sent',
+  },
+  'a server that serves nothing after its restart': {
+    wrong: `...service, ${KILL}, duration: '20s'`,
+    files: { 'app.mjs': forgetful(503) },
+    rightFiles: { 'app.mjs': forgetful(200) },
+    says: 'after a restart of app, no request was ever served again',
+  },
+  'an outage that never ends': {
+    wrong: `...service, ${KILL}, duration: '20s'`,
+    files: { 'app.mjs': forgetful(503) },
+    rightFiles: { 'app.mjs': forgetful(200) },
+    says: 'lasted to the end of the run',
+  },
+  'an invariant that reads the real clock': {
+    wrong: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -Date.now())]",
+    right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1 - world.now)]",
+    says: 'calls Date.now at ./system.ts:',
+  },
+  'a server error without a fault, but not one after a fault': {
+    wrong: `...service, ${KILL}, defaultProperties: false`,
+    files: { 'app.mjs': server('if (count === 2) status = 500') },
+    rightFiles: {
+      'app.mjs': forgetful(200).replace(
+        'status = 200;',
+        'status = 200; if (isRestarted && count < 3) return response.writeHead(503).end();',
+      ),
+    },
+    seeds: 6,
+    says: 'returned status 50',
+  },
+  'a call that is rejected without a fault': {
+    wrong: "...service, nodes: { app: program('./app.mjs') }, requests: { app: [{ call: 'next' }] }",
+    files: {
+      'app.mjs': "let n = 0; export function next() { if (++n === 2) throw new Error('no'); return n; }",
+    },
+    rightFiles: { 'app.mjs': 'let n = 0; export const next = () => (++n === 2 ? null : n);' },
+    says: 'the call next was rejected',
+  },
+  'an exit that the system has not named': {
+    wrong: "...serviceOf(program('./app.mjs', { restart: '100ms' }))",
+    right: "...serviceOf(program('./app.mjs', { restartAfter: '100ms', tolerate: ['tired'] }))",
+    files: { 'app.mjs': server("if (count === 3) setTimeout(() => { throw new Error('tired'); })") },
+    says: 'with an uncaught error',
+  },
+  'a program that never listens': {
+    wrong: "...serviceOf(program('./app.mjs'), { idle: program('./idle.mjs') })",
+    files: {
+      'app.mjs': server("await fetch('http://idle/').catch(() => {})"),
+      'idle.mjs': 'setInterval(() => {}, 1e6);',
+    },
+    rightFiles: { 'idle.mjs': server('') },
+    says: 'idle refused every connection',
+  },
+  'connections that are left open': {
+    wrong: "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') }), duration: '1m'",
+    files: { 'app.mjs': caller(''), 'db.mjs': ECHO },
+    rightFiles: { 'app.mjs': caller('socket.destroy();') },
+    says: 'the open connections from app (app.mjs:',
+  },
+  'connections that are left open, but not those of a pool that only grows': {
+    wrong: "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') }), duration: '1m', recovery: '1m'",
+    files: { 'app.mjs': caller(''), 'db.mjs': ECHO },
+    rightFiles: { 'app.mjs': caller('idle.push(socket);') },
+    seeds: 10,
+    says: 'grow from one quiet period to the next',
+  },
+  'connections that are meant to stay': {
+    wrong: "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') }), duration: '1m'",
+    right:
+      "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') }), duration: '1m', defaultProperties: false",
+    files: { 'app.mjs': caller(''), 'db.mjs': ECHO },
+    says: 'grow from one quiet period to the next',
+  },
+  'a store that never syncs': {
+    wrong: `...store, properties: [lockstep.confirmedIsKept({ write: 'set', read: 'get' })]`,
+    right: `...store, properties: [lockstep.confirmedIsKept({ write: 'set', read: 'get', mayLose: '1m' })]`,
+    files: { 'app.mjs': FILE_STORE },
+    seeds: 6,
+    says: 'tolerated the loss of a write',
+  },
+  'a server error that only a ready-made workload meets': {
+    wrong: "nodes: service.nodes, faults: [], duration: '5s', properties: [answersInTheEnd({ ask: get })]",
+    files: { 'app.mjs': server('if (count === 2) status = 500') },
+    rightFiles: { 'app.mjs': server('') },
+    says: 'the default property no-server-errors would fail',
+  },
+};
+
+describe('a campaign passes with a warning', () => testCases(WARNINGS, 'passed', 'warnings'));
+
+it('each of these warnings has a remedy that is tried', () => {
+  expect(Object.keys(WARNINGS).filter((name) => !hasRemedy(WARNINGS[name]))).toEqual([]);
+});

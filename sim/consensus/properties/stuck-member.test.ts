@@ -1,0 +1,79 @@
+import { expect, it } from 'vitest';
+import { SECOND } from '../../clock/micros.ts';
+import { signatureOf } from '../../property/signature.ts';
+import { BY_NAME, logOf, runCluster } from '../testing/scripted-cluster.ts';
+
+const consensus = {
+  ...BY_NAME,
+  configuration: (state: { configuration: null }) => state.configuration,
+  electionTimeout: SECOND,
+  operations: { remove: () => ({}), transfer: () => ({}) },
+};
+const LEVEL = {
+  term: 2,
+  log: logOf(1, 2),
+  applied: { index: 2, data: 'b' },
+  configuration: { voters: ['a', 'b', 'c'] },
+};
+const BEHIND = { log: logOf(1), applied: { index: 1, data: 'a' } };
+const LAGS = 'followers-catch-up | a | a# does not catch up with its leader.';
+
+/** Runs a leader and two followers that never change. `b` differs from the others. */
+function runWith(ofB: object, accepted: readonly string[] = [], steps = ['commit']) {
+  const accept = accepted.map((failure) => ({ failure, reason: 'It is known.' }));
+  const timelines = [{ role: 'leader' }, ofB, {}].map((own) => ({ 0: { ...LEVEL, ...own } }));
+  return runCluster(timelines, {
+    consensus,
+    steps,
+    accept,
+    only: ['followers-catch-up', 'leader-returns', 'operations-succeed'],
+  });
+}
+
+const CAUSES = [
+  ['It is behind.', BEHIND],
+  ["Its log conflicts with the leader's.", { ...BEHIND, log: logOf(1, 1) }],
+  ['It has the entries, but does not apply them.', { applied: { index: 1, data: 'a' } }],
+  [
+    'It has every entry, but another configuration.',
+    { configuration: { voters: ['a', 'b'], learners: ['c'] } },
+  ],
+] as const;
+
+it.each(CAUSES)('the signature of a follower that does not catch up ends with: %s', (cause, ofB) => {
+  expect(signatureOf(runWith(ofB).violation)).toBe(`${LAGS} ${cause}`);
+});
+
+it.each(CAUSES)('an entry without a cause still matches, and learns the narrower one: %s', (cause, ofB) => {
+  expect(runWith(ofB, [LAGS])).toMatchObject({
+    violation: null,
+    accepted: [{ narrower: [`${LAGS} ${cause}`] }],
+  });
+});
+
+it('an entry with a cause accepts only that one', () => {
+  const accepted = [`${LAGS} It is behind.`];
+
+  expect(runWith(BEHIND, accepted).accepted[0]).not.toHaveProperty('narrower');
+  expect(CAUSES.map(([, ofB]) => runWith(ofB, accepted).violation === null)).toEqual([
+    true,
+    false,
+    false,
+    false,
+  ]);
+});
+
+it.each(['failover', 'conflictingLogs'])(
+  'the step %s does not rely on a member whose lag is accepted',
+  (step) => {
+    expect(runWith(BEHIND, [LAGS], [step]).violation).toBeNull();
+  },
+);
+
+it('a failover is still required of members that work', () => {
+  expect(runWith({}, [LAGS], ['failover']).violation.property).toBe('leader-returns');
+});
+
+it('a transfer leaves out the stuck member, and is still required to the other', () => {
+  expect(runWith(BEHIND, [LAGS], ['transfer']).violation.message).toContain("'transfer to c'");
+});
