@@ -26,6 +26,8 @@ export function counter({ inTurn }: { inTurn: boolean }): DefinedSystem {
       bob: client(),
     },
     requests: { ann: [{ call: 'increment' }], bob: [{ call: 'increment' }] },
+    // On a slow network, a server that handles one request at a time cannot keep up.
+    network: { latency: '1ms..5ms', loss: 0 },
     // The store keeps its value only in memory, so crashes are excluded.
     faults: ['isolate', 'partition', 'cut', 'slow', 'lossy', 'pause'],
     properties: [

@@ -84,7 +84,7 @@ function member(members: number, patience: Micros): Process<Member> {
 
 const nameOf = (node: number): string => `node${node + 1}`;
 
-/** Finds the longest time without a leader. */
+/** Finds the longest time without a leader since the last change of a link or a node. */
 function leaderless(view: WorldView<Member>, longEnough: Micros): RunFinder {
   let since = 0;
   let longest = 0;
@@ -97,6 +97,7 @@ function leaderless(view: WorldView<Member>, longEnough: Micros): RunFinder {
   };
   return {
     onStep: look,
+    onConditions: () => void (since = view.now),
     onEnd: look,
     found() {
       if (longest < longEnough) return [];

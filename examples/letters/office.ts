@@ -3,7 +3,8 @@ import { Queue } from 'bullmq';
 
 /** A post office: a letter has a number as soon as it is accepted, and is delivered later. */
 
-const queue = new Queue('letters', { connection: { host: 'redis', maxRetriesPerRequest: 1 } });
+const connection = { host: 'redis', maxRetriesPerRequest: 1, socketTimeout: 3000 };
+const queue = new Queue('letters', { connection });
 queue.on('error', () => {});
 
 createServer((_request, response) => {

@@ -16,6 +16,7 @@ declare module 'pg' {
     constructor(options: {
       readonly connectionString: string | undefined;
       readonly connectionTimeoutMillis?: number;
+      readonly query_timeout?: number;
     });
     connect(): Promise<Client>;
     on(event: 'connect', listener: (client: Client) => void): this;

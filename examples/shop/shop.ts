@@ -3,8 +3,8 @@ import type { IncomingMessage } from 'node:http';
 import { Pool } from 'pg';
 
 /** A shop that sells what it has in stock. */
-
-const pool = new Pool({ connectionString: process.env['DATABASE_URL'], connectionTimeoutMillis: 2000 });
+const timeouts = { connectionTimeoutMillis: 2000, query_timeout: 10_000 };
+const pool = new Pool({ connectionString: process.env['DATABASE_URL'], ...timeouts });
 // A connection can break at any time, even between statements. The next statement then fails.
 pool.on('connect', (client) => client.on('error', () => {}));
 pool.on('error', () => {});

@@ -50,6 +50,7 @@ export default defineSystem({
     client2: { process: client, group: 'client' },
   },
   requests: { client1: ['write'], client2: ['write'] },
+  responses: 'none',
   duration: '20s',
   // The protocol tolerates one failure at a time. A replica counts as failed until it has recovered.
   atMost: { down: 1 },
