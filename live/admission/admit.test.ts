@@ -1,0 +1,147 @@
+import { describe, expect, it } from 'vitest';
+import { generationAfter } from '../recovery/generation.ts';
+import type { Generation } from '../recovery/generation.ts';
+import { admit } from './admit.ts';
+import type { Greeting, Standing } from './greeting.ts';
+
+/* The search in admit.slow.test.ts has only nodes and folders of this release. These tests have those of earlier ones. */
+
+const log = { baseIndex: 4, baseTerm: 1, entries: [{ kind: 'noop', term: 2 }], length: 1 } as const;
+
+interface Member extends Partial<Standing> {
+  readonly generation?: Generation;
+  readonly lists?: number[];
+}
+
+/** Returns the greeting of a founder whose incarnation is the id of its cluster. */
+function member(id: number, { generation, lists = [], ...standing }: Member = {}): Greeting {
+  return {
+    generation: generation ?? null,
+    isBlank: false,
+    cluster: { id, incarnation: id, isInitialMember: true, knowsReceiverAs: lists },
+    standing: { ids: [id], isServing: false, isAlone: false, isLegacy: false, acknowledged: [], ...standing },
+  };
+}
+
+const of030 = ({ standing: _, ...greeting }: Greeting): Greeting => greeting;
+const of020 = ({ generation, isBlank }: Greeting): Greeting => ({ generation, isBlank });
+const blank = (generation?: Generation): Greeting => ({
+  ...member(0, { ids: [], ...(generation && { generation }) }),
+  isBlank: true,
+  cluster: null,
+});
+
+function verdict(own: Greeting, peer: Greeting, joining: Greeting | null = null): string {
+  const found = admit(own, peer, { durable: { incarnation: 1, log }, joining });
+  return 'reason' in found ? `${found.kind} ${found.reason}` : found.kind;
+}
+
+const EARLY: Generation = { at: 100, by: 'a' };
+const LATE: Generation = { at: 200, by: 'b' };
+const recoveryOf = (ids: number[], ...generations: Generation[]): Generation =>
+  generationAfter({ ids, generations }, { id: 9, by: 'c', now: 0 });
+
+describe('a recovery by an earlier release', () => {
+  const recovered = member(2, { generation: LATE, isLegacy: true });
+
+  it.each([
+    ['this release', recovered],
+    ['0.3.0', of030(recovered)],
+    ['0.2.0', of020(recovered)],
+  ])('that runs %s stops the earlier folders of earlier releases, and no others', (_, peer) => {
+    expect({
+      founded: verdict(member(1, { isLegacy: true }), peer),
+      recoveredEarlier: verdict(member(1, { generation: EARLY, isLegacy: true }), peer),
+      recoveredLater: verdict(member(1, { generation: { at: 300, by: 'a' }, isLegacy: true }), peer),
+      foundedByThisRelease: verdict(member(1), peer),
+      recoveredByThisRelease: verdict(member(9, { generation: recoveryOf([7]) }), peer),
+    }).toEqual({
+      founded: 'halt replaced',
+      recoveredEarlier: 'halt replaced',
+      recoveredLater: 'refuse replaced-peer',
+      foundedByThisRelease: 'refuse other-cluster',
+      recoveredByThisRelease: 'refuse other-cluster',
+    });
+  });
+
+  it('keeps its effect when its cluster is recovered again', () => {
+    const again = member(9, { generation: recoveryOf([2], LATE) });
+    expect({
+      itsCluster: verdict(member(5, { generation: LATE }), again),
+      theOneBefore: verdict(member(1, { isLegacy: true }), again),
+      unrelated: verdict(member(1), again),
+    }).toEqual({
+      itsCluster: 'halt replaced',
+      theOneBefore: 'halt replaced',
+      unrelated: 'refuse other-cluster',
+    });
+  });
+});
+
+it('a recovery by this release stops the folder of an earlier one only if it names its cluster', () => {
+  const own = member(1, { isLegacy: true });
+  expect({
+    named: verdict(own, member(9, { generation: recoveryOf([1]) })),
+    afterRollback: verdict(own, of020(member(9, { generation: recoveryOf([1]) }))),
+    other: verdict(own, member(9, { generation: recoveryOf([7]) })),
+  }).toEqual({ named: 'halt replaced', afterRollback: 'halt replaced', other: 'refuse other-cluster' });
+});
+
+it('members of earlier releases are admitted, unless they show that they belong to another cluster', () => {
+  const own = member(1, { lists: [2] });
+  expect({
+    of020: verdict(own, of020(member(3))),
+    sameCluster: verdict(
+      own,
+      of030({ ...own, cluster: { id: 1, incarnation: 2, isInitialMember: true, knowsReceiverAs: [1] } }),
+    ),
+    otherCluster: verdict(own, of030(member(3, { lists: [4] }))),
+  }).toEqual({ of020: 'admit', sameCluster: 'admit', otherCluster: 'refuse other-cluster' });
+});
+
+it('a lone founder yields to a member of 0.3.0 once that has shown that it leads', () => {
+  const [own, peer] = [member(1, { isAlone: true }), of030(member(2, { lists: [7] }))];
+  expect([verdict(own, peer), verdict(own, { ...peer, hasLed: true })]).toEqual([
+    'refuse other-cluster',
+    'halt second-cluster',
+  ]);
+});
+
+it.each([
+  ['an entry in its snapshot', { incarnation: 1, index: 3, term: 1 }, 'admit'],
+  ['its last entry', { incarnation: 1, index: 5, term: 2 }, 'admit'],
+  ['its last entry, without a term', { incarnation: 1, index: 5, term: 0 }, 'admit'],
+  ['an entry of another member', { incarnation: 2, index: 6, term: 2 }, 'admit'],
+  ['an entry after its log', { incarnation: 1, index: 6, term: 0 }, 'halt lost-entries'],
+  ['another entry in the place of its last', { incarnation: 1, index: 5, term: 3 }, 'halt lost-entries'],
+])('a member halts only if it lacks what a peer knows to be acknowledged: %s', (_, entry, expected) => {
+  expect(verdict(member(1), member(1, { acknowledged: [entry] }))).toBe(expected);
+});
+
+it('a blank node prefers a serving cluster to an earlier release, and that to a cluster without a leader', () => {
+  const [idle, released, serving] = [
+    member(1),
+    of030(member(2, { generation: EARLY })),
+    member(3, { isServing: true }),
+  ];
+  expect({
+    releasedAfterIdle: verdict(blank(), released, idle),
+    releasedAfterServing: verdict(blank(), released, serving),
+    servingAfterReleased: verdict(blank(EARLY), serving, released),
+    idleAfterReleased: verdict(blank(EARLY), idle, released),
+  }).toEqual({
+    releasedAfterIdle: 'follow',
+    releasedAfterServing: 'refuse joins-another',
+    servingAfterReleased: 'follow',
+    idleAfterReleased: 'refuse joins-another',
+  });
+});
+
+it('of two blank nodes with different generations, exactly one follows the other', () => {
+  const generations = [undefined, EARLY, LATE, recoveryOf([1]), { ...recoveryOf([1]), id: 8 }];
+  for (const [at, first] of generations.entries())
+    for (const second of generations.slice(at + 1))
+      expect([verdict(blank(first), blank(second)), verdict(blank(second), blank(first))].toSorted()).toEqual(
+        ['follow', 'refuse undecided'],
+      );
+});

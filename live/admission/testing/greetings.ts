@@ -1,0 +1,98 @@
+import type { Verdict } from '../admit.ts';
+import type { Greeting } from '../greeting.ts';
+import { greetingOf, isOlderCopy, membershipOf, runningIn, serves, switchOff } from './model.ts';
+import type { Cluster, Node, Rules, World } from './model.ts';
+
+/** The kinds of promise that have broken in one step. */
+export class Violation extends Error {
+  readonly kinds: readonly string[];
+
+  constructor(...kinds: readonly string[]) {
+    super(kinds.join('; '));
+    this.kinds = kinds;
+  }
+}
+
+/** Returns what `own` decides about `peer`. */
+export function verdictOf(
+  world: World,
+  rules: Rules,
+  own: Node,
+  peer: Node,
+  joining: Greeting | null = null,
+): Verdict {
+  const { durable } = membershipOf(world, own).raft;
+  return rules(greetingOf(world, own, peer), greetingOf(world, peer, own), { durable, joining });
+}
+
+/** Lets all running members greet each other, and checks each verdict against the truth. Returns whether one halts. */
+export function greetAll(world: World, rules: Rules): boolean {
+  const running = runningIn(world);
+  const halts = new Map<Node, Verdict>();
+  const problems: string[] = [];
+  const admitted: (readonly [Node, Node])[] = [];
+  for (const own of running)
+    for (const peer of running) {
+      // A certificate with one's own name is refused before any greeting.
+      if (own.name === peer.name) continue;
+      const verdict = verdictOf(world, rules, own, peer);
+      const problem =
+        verdict.kind === 'halt' ? wrongHalt(world, own, peer) : wrongSurvival(world, own, peer, verdict);
+      if (problem !== null) problems.push(problem);
+      if (verdict.kind === 'halt') halts.set(own, verdict);
+      else if (own.cluster === peer.cluster) admitted.push([own, peer]);
+    }
+  if (problems.length > 0) throw new Violation(...problems);
+  for (const [own, peer] of admitted)
+    own.knows = Object.fromEntries(
+      own.members.map((each) => [each, Math.max(own.knows[each] ?? 0, peer.knows[each] ?? 0)]),
+    );
+  for (const [node, verdict] of halts) {
+    switchOff(node);
+    node.isMarked = true;
+    if ('by' in verdict) node.successor = verdict.by;
+  }
+  return halts.size > 0;
+}
+
+const clusterOf = (world: World, { cluster }: Node): Cluster | undefined => world.clusters[cluster ?? -1];
+
+/** Returns whether a node is in a cluster, or carries the generation of one, that has replaced that of `own`. */
+function isReplacedBy(world: World, own: Node, peer: Node): boolean {
+  const cluster =
+    clusterOf(world, peer) ?? world.clusters.find(({ founders }) => founders[0] === peer.generation?.id);
+  return cluster?.replaces.includes(own.cluster ?? -1) === true;
+}
+
+function isListedLoneFounder(world: World, own: Node, peer: Node): boolean {
+  const cluster = clusterOf(world, own);
+  const isAlone = cluster?.isRecovered === false && cluster.founders.length === 1 && own.members.length === 1;
+  const isListed = [...peer.members, ...peer.removed].some((each) => each % 10 === own.name);
+  return isAlone && own.cluster !== peer.cluster && isListed && serves(peer);
+}
+
+/** Rules 1 and 3: returns the kind of a halt that nothing justifies. */
+function wrongHalt(world: World, own: Node, peer: Node): string | null {
+  if (isReplacedBy(world, own, peer) || isListedLoneFounder(world, own, peer)) return null;
+  if (own.incarnation in peer.knows && isOlderCopy(world, own)) return null;
+  const [stopped, stopping] = [clusterOf(world, own), clusterOf(world, peer)];
+  if (stopped === undefined || stopping === undefined) return 'a blank node halts, or halts another';
+  if (Number(own.cluster) < Number(peer.cluster)) return 'a later cluster stops one that it has not named';
+  if (!stopping.isRecovered)
+    return `a leftover member stops ${stopped.founders.length === 1 ? 'a lone founder' : 'several founders'}`;
+  return stopped.root === stopping.root
+    ? 'a wrong recovery stops the right one'
+    : 'a leftover recovery stops a new cluster';
+}
+
+/** Returns what is wrong if a member keeps running with this verdict. */
+function wrongSurvival(world: World, own: Node, peer: Node, { kind }: Verdict): string | null {
+  if (own.cluster === null || peer.cluster === null) return null;
+  if (own.cluster === peer.cluster)
+    return kind === 'admit' ? null : 'members of one cluster refuse each other';
+  if (isReplacedBy(world, own, peer)) return 'a replaced cluster keeps running';
+  if (kind === 'admit') return 'members of different clusters admit each other';
+  if (isReplacedBy(world, peer, own)) return null;
+  const hasHadPeer = own.removed.some((each) => each % 10 === peer.name);
+  return isListedLoneFounder(world, own, peer) && !hasHadPeer ? 'a second cluster keeps running' : null;
+}
