@@ -260,6 +260,19 @@ export const LONG = [
       ),
   },
   {
+    name: 'live-operators',
+    covers:
+      "an operator's drawn actions on controllers and on members of lockstep/raft: 200 fresh seeds each",
+    tasks: () =>
+      ['controllers', 'members'].map((system) =>
+        task(
+          `operated ${system}`,
+          `npm run -s sim -- --system live/simulated/testing/operated-${system}.ts --jobs 1 --no-shrink --seeds ${range(firstFreshSeed(), 200)}`,
+          700,
+        ),
+      ),
+  },
+  {
     name: 'live-bugs',
     covers: 'the known bugs of the real controller and of lockstep/raft, each found within 200 seeds',
     tasks: () => [longTestTask('live bugs', longTestFiles('live-bugs'))],

@@ -22,10 +22,6 @@ function crowdedPort(plan: Plan): void {
   plan.call(plan.time(FORMED, FORMED + 5 * SECOND), CLIENT, 'crowd', crowd);
 }
 
-function secondProcess(plan: Plan): void {
-  plan.call(plan.time(FORMED, FORMED + 5 * SECOND), CLIENT, 'duplicate', plan.host());
-}
-
 /** Single connections are reset, or lose all further packets, as behind a firewall that has forgotten them. */
 function brokenConnections(plan: Plan): void {
   const end = FORMED + 8 * SECOND;
@@ -41,21 +37,8 @@ function brokenConnections(plan: Plan): void {
   plan.expectService(end, FAILOVER_SECONDS);
 }
 
-/** The first member loses its folder. If the cluster has grown from it, its own list names nobody else. */
-function firstMemberReplaced(plan: Plan): void {
-  const [first = '', ...others] = plan.hosts;
-  const at = plan.time(FORMED, FORMED + 5 * SECOND);
-  plan.call(at, first, 'loseData', 'lost-folder');
-  // Otherwise, the others often connect before it has had the time to start a cluster.
-  if (plan.random.chance(0.8))
-    plan.inject(at + SECOND / 2, { kind: 'partition', groups: [[first], others], for: 6 * SECOND });
-  for (let second = 1; second <= 8; second += 1) plan.call(at + second * SECOND, CLIENT, 'write', first);
-}
-
 /** The main events of a run that concern who is connected to a member, with their weights. */
 export const CONNECTION_THEMES: readonly (readonly [(plan: Plan) => void, number])[] = [
   [crowdedPort, 1],
-  [secondProcess, 1],
   [brokenConnections, 1],
-  [firstMemberReplaced, 1],
 ];

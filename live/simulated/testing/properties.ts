@@ -23,7 +23,6 @@ export const CHECKS = {
     'A busy cluster whose disks are all slow keeps a leader that passes its health checks.',
   'strangers-keep-nobody-out': 'Health checks and operators are served while strangers occupy a port.',
   'strangers-are-disconnected': 'A connection that completes no request is closed within seconds.',
-  'duplicate-displaces-nobody': 'A member keeps serving while a second process runs with its certificate.',
   'data-is-private': 'Only its owner can read a data folder and its state file.',
 } as const;
 

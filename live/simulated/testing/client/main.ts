@@ -10,7 +10,7 @@ export { write };
 export { expectService, expectStableLeader } from './availability.ts';
 export { expectNoAcknowledgement } from './lost-files.ts';
 export { useRegister } from './register.ts';
-export { crowd, duplicate } from './strangers.ts';
+export { crowd } from './strangers.ts';
 export { visitApi, visitPeerPort } from './visitors.ts';
 
 async function initAndAdd(): Promise<void> {

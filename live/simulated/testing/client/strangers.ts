@@ -3,12 +3,9 @@ import type { Socket } from 'node:net';
 import { Agent } from 'node:https';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect as connectTls } from 'node:tls';
-import { frameOf } from '../../../peers/frames.ts';
-import { hosts, send } from '../api-client.ts';
+import { send } from '../api-client.ts';
 import { AUTHORITY, CERTIFICATES } from '../certificates.generated.ts';
-import { CLIENT, PEER_PORT } from '../deployment.ts';
 import { check } from '../observations.ts';
-import { write } from './ledger.ts';
 
 /** Connections without a certificate that never complete a request. */
 export interface Crowd {
@@ -24,11 +21,8 @@ const CLOSED_MS = 17_000;
 /** The time after which the connections have arrived, and before any deadline has passed. */
 const ARRIVED_MS = 2_000;
 
-/** How long a second process runs before the member is checked, and then again how long the member may take. */
-const DUPLICATE_SECONDS = 8;
-
 /** Sends `data` every second for as long as a connection is open. */
-function repeat(socket: Socket, data: string | Buffer): Socket {
+function repeat(socket: Socket, data: string): Socket {
   const timer = setInterval(() => socket.write(data), 1000);
   return socket.on('close', () => clearInterval(timer));
 }
@@ -60,24 +54,4 @@ export async function crowd({ host, port, size, behaviour }: Crowd): Promise<voi
     `${left.length} of ${strangers} are open after ${CLOSED_MS} ms`,
   );
   for (const socket of left) socket.destroy();
-}
-
-/** Connects to a member's peers as a second process with its certificate would, and checks that it still serves. */
-export async function duplicate(member: string): Promise<void> {
-  const hello = { protocol: 1, address: `tls:${CLIENT}:${PEER_PORT}`, instance: 'second', isBlank: true };
-  const sockets = hosts
-    .filter((host) => host !== member)
-    .map((host) =>
-      repeat(connectTls({ host, port: PEER_PORT, ca: AUTHORITY, ...CERTIFICATES[member] }), frameOf({})),
-    );
-  for (const socket of sockets)
-    socket
-      .on('error', () => {})
-      .resume()
-      .write(frameOf({ hello }));
-  await sleep(DUPLICATE_SECONDS * 1000);
-  const response = await Promise.race([write(member), sleep(DUPLICATE_SECONDS * 1000, null)]);
-  const problem = `${member} serves no write while a second process has its certificate: ${response?.text ?? 'no response'}`;
-  check('duplicate-displaces-nobody', response?.status === 200, problem);
-  for (const socket of sockets) socket.destroy();
 }

@@ -1,0 +1,90 @@
+import { MILLISECOND, MINUTE, SECOND, defineSystem, program } from 'lockstep';
+import type { DefinedSystem, ProcessTypes, PropertyFamily } from 'lockstep';
+import { AUTHORITY, CERTIFICATES } from '../certificates.generated.ts';
+import type { Role } from '../deployment.ts';
+import { CHECKS } from './promises.ts';
+import type { Observation } from './promises.ts';
+import { NAMES } from './service.ts';
+import { MACHINES, drawSteps } from './steps.ts';
+
+const OPERATOR = 'operator';
+
+/** The operator waits for nothing without a limit, so only a mistake in this system makes a run last so long. */
+const MAX_RUN = 20 * MINUTE;
+
+/** Starts the operator, turns its checks into verdicts, and lets the run last until it has finished. */
+const operatorChecks: PropertyFamily<ProcessTypes> = {
+  name: 'operator',
+  properties: Object.entries(CHECKS).map(([id, sentence]) => ({
+    id,
+    sentence,
+    requirements: [],
+    kind: 'always',
+  })),
+  monitor(view, report) {
+    const operator = view.nodeCount - 1;
+    let hasFinished = false;
+    report.wakeAt(view.recoveryFrom + SECOND);
+    return {
+      onWake: () => report.probe?.(operator, { call: 'operate' }),
+      onNote(node, note) {
+        const observed = note as Observation;
+        hasFinished ||= observed.kind === 'finished';
+        if (observed.kind !== 'checked') return;
+        const { id, problem } = observed;
+        report.exercise(id);
+        if (problem !== null)
+          report.violate(id, { node, message: problem, expected: CHECKS[id], seen: problem });
+      },
+      onRespond(_node, _request, response) {
+        // Otherwise, a mistake in the operator would silently skip its checks.
+        const { error } = response as { readonly error?: string };
+        if (error !== undefined) throw new Error(`the operator has failed: ${error}`);
+      },
+      overtime(end) {
+        if (end > MAX_RUN) throw new Error('the operator does not finish');
+        return hasFinished ? end : end + SECOND;
+      },
+    };
+  },
+};
+
+/** Defines five machines with the unchanged product, on which an operator performs drawn actions while clients write. */
+export function operatorSystem(role: Role): DefinedSystem {
+  const identities = NAMES[role].flatMap(([name, certificate]) => {
+    const { cert = '', key = '' } = CERTIFICATES[certificate] ?? {};
+    return [
+      [`${name}.pem`, cert],
+      [`${name}.key`, key],
+    ] as const;
+  });
+  const files = { 'ca.pem': AUTHORITY, ...Object.fromEntries(identities) };
+  const system = defineSystem({
+    nodes: {
+      ...Object.fromEntries(MACHINES.map((name) => [name, program(`./machine/${role}.ts`, { files })])),
+      [OPERATOR]: program('./main.ts', { env: { ROLE: role } }),
+    },
+    properties: [operatorChecks],
+    generate(random, input) {
+      const latency = (max: number) => [(max * MILLISECOND) / 10, max * MILLISECOND] as const;
+      return {
+        faults: [],
+        requests: drawSteps(random).map((step, at) => ({
+          at: (at + 1) * 50 * MILLISECOND,
+          node: OPERATOR,
+          body: { call: 'plan', with: [step] },
+        })),
+        network: { ...input.network, latency: latency(random.pick([1, 10, 40])), loss: 0 },
+        disk: { ...input.disk, latency: latency(random.pick([1, 5, 20])) },
+      };
+    },
+    knownBugs: `./bugs/operated-${role}`,
+  });
+  // The option `generate` cannot choose the length of a run.
+  const generate = system.generate.bind(system);
+  system.generate = (...given) => {
+    const input = generate(...given);
+    return { ...input, span: { ...input.span, chaos: SECOND, recovery: 2 * SECOND } };
+  };
+  return system;
+}

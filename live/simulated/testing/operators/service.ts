@@ -1,0 +1,55 @@
+import type { Role } from '../deployment.ts';
+
+/* What the operator and the machines agree on. */
+
+/** The port on which a machine takes the operator's commands. */
+export const SHELL_PORT = 22;
+
+/** The names of members, each with the key of its certificate. */
+export const NAMES: Readonly<Record<Role, readonly (readonly [name: string, certificate: string])[]>> = {
+  member: [
+    ['a', 'a'],
+    ['b', 'b'],
+    ['c', 'c'],
+    ['visitor', 'member_peer'],
+  ],
+  controller: [
+    ['ctrl1', 'ctrl1'],
+    ['ctrl2', 'ctrl2'],
+    ['ctrl3', 'ctrl3'],
+    ['visitor', 'controller_peer'],
+  ],
+};
+
+/** The settings of the service on one machine. */
+export interface Service {
+  readonly name: string;
+  /** The machine of each member that the settings name, including this one. */
+  readonly machines: Readonly<Record<string, string>>;
+}
+
+/** The response to a compare-and-set of the cluster's only key. */
+export interface Swap {
+  readonly swapped: boolean;
+  readonly previous: number | null;
+}
+
+/** A running controller or member. */
+export interface Running {
+  /** Resolves with the reason if it halts. */
+  readonly halted: Promise<string>;
+  /** Resolves with null if the request fails. */
+  swap(expected: number | null, value: number): Promise<Swap | null>;
+  backup(): Promise<Buffer | null>;
+  /** Does what the manual asks for before the member with this name is replaced. */
+  prepareReplacement(name: string): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** The product under test, on one machine. */
+export interface Product {
+  /** Unless it `joins`, it bootstraps a cluster with the members in its settings if its folder is empty. */
+  start(service: Service, joins: boolean, log: (line: string) => void): Promise<Running>;
+  /** Recovers the folder, or restores the backup at a path. */
+  recover(service: Service, backup: string | null, replaces: readonly string[]): Promise<unknown>;
+}

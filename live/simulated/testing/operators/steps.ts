@@ -1,0 +1,131 @@
+import type { RandomSource } from 'lockstep';
+
+/* An operator's plain actions. The generator knows only which machines have a service, and which ones it has started. */
+
+export const MACHINES: readonly string[] = ['m1', 'm2', 'm3', 'm4', 'm5'];
+
+/** The number of names for which there are certificates. A step refers to a name by its index. */
+const NAME_COUNT = 4;
+
+/** One action of an operator. The actions on a folder first stop the service that uses it, and then start it. */
+export type Action =
+  /** Stops all machines, and bootstraps a cluster from empty folders, with the name `names[i]` on `on[i]`. */
+  | { readonly kind: 'found'; readonly on: readonly string[]; readonly names: readonly number[] }
+  | { readonly kind: 'stop' | 'restart'; readonly on: readonly string[]; readonly kills: boolean }
+  | { readonly kind: 'start'; readonly on: readonly string[] }
+  /** Moves a member with its folder. The old machine keeps its own. */
+  | { readonly kind: 'copy'; readonly from: string; readonly on: string }
+  /** Starts the name of `from` with an empty folder. If `isAlone`, its settings name no other member. */
+  | {
+      readonly kind: 'wipe';
+      readonly from: string;
+      readonly on: string;
+      readonly isAlone: boolean;
+      readonly joins: boolean;
+    }
+  /** Starts a name with an empty folder, and with the addresses that `from` has. */
+  | { readonly kind: 'add'; readonly from: string; readonly on: string; readonly name: number }
+  | { readonly kind: 'backup'; readonly on: string }
+  /** If `namesLast`, the operator names the cluster that was meant to serve until now as one to replace. */
+  | { readonly kind: 'recover' | 'restore'; readonly on: string; readonly namesLast: boolean }
+  | { readonly kind: 'clock'; readonly on: string; readonly minutes: number };
+
+/** An action, and the seconds until the next one. */
+export type Step = Action & { readonly pause: number };
+
+const RARE = ['copy', 'wipe', 'add', 'found', 'backup', 'recover', 'clock'] as const;
+type Kind = 'stop' | 'start' | 'restart' | (typeof RARE)[number];
+
+const LENGTH = 10;
+
+/** Begins with a new cluster, and ends with all machines on. Each seed uses about half of the rarer actions. */
+export function drawSteps(random: RandomSource): readonly Step[] {
+  const rare = RARE.filter(() => random.chance(0.5));
+  const kinds: readonly Kind[] = [
+    'stop',
+    'start',
+    'restart',
+    ...rare,
+    ...rare.filter((kind) => kind !== 'add'),
+  ];
+  const drawing = new Drawing(random);
+  const steps: Step[] = [{ ...drawing.found(MACHINES.slice(0, 3)), pause: 2 }];
+  while (steps.length <= LENGTH) {
+    const action = drawing.draw(random.pick(kinds));
+    if (action !== null) steps.push({ ...action, pause: random.pick([0.3, 2, 6]) });
+  }
+  return [...steps, { kind: 'start', on: random.shuffle(drawing.used(false)), pause: 4 }];
+}
+
+class Drawing {
+  private readonly random: RandomSource;
+  /** For each machine that has a service, whether it was last started. */
+  private readonly isOn = new Map<string, boolean>();
+  private hasBackup = false;
+
+  constructor(random: RandomSource) {
+    this.random = random;
+  }
+
+  used(isOn?: boolean): readonly string[] {
+    return [...this.isOn].filter(([, each]) => each === (isOn ?? each)).map(([machine]) => machine);
+  }
+
+  found(on: readonly string[]): Action {
+    this.turn(this.used(), false);
+    const names = this.random.shuffle(Array.from({ length: NAME_COUNT }, (_, at) => at));
+    return { kind: 'found', on: this.turn(on, true), names: names.slice(0, on.length) };
+  }
+
+  draw(kind: Kind): Action | null {
+    const { random } = this;
+    const from = random.pick(this.used());
+    const free = MACHINES.filter((each) => this.isOn.get(each) !== true);
+    switch (kind) {
+      case 'stop':
+      case 'start':
+      case 'restart': {
+        const all = this.used(kind !== 'start');
+        if (all.length === 0) return null;
+        const on = this.turn(random.chance(0.25) ? random.shuffle(all) : [random.pick(all)], kind !== 'stop');
+        return kind === 'start' ? { kind, on } : { kind, on, kills: random.chance(0.3) };
+      }
+      case 'copy': {
+        const others = free.filter((each) => each !== from);
+        if (others.length === 0) return null;
+        this.turn([from], false);
+        return { kind, from, on: this.started(random.pick(others)) };
+      }
+      case 'wipe': {
+        const on = this.started(random.chance(0.6) ? from : random.pick([from, ...free]));
+        return { kind, from, on, isAlone: random.chance(0.5), joins: random.chance(0.5) };
+      }
+      case 'add':
+        if (free.length === 0) return null;
+        return { kind, from, on: this.started(random.pick(free)), name: random.int(0, NAME_COUNT - 1) };
+      case 'found':
+        return this.found(random.shuffle(MACHINES).slice(0, random.pick([1, 3, 3])));
+      case 'clock':
+        return { kind, on: from, minutes: random.pick([-10, 10]) };
+      case 'backup':
+      case 'recover': {
+        if (kind === 'backup' && !(this.hasBackup && random.chance(0.7))) {
+          this.hasBackup = true;
+          return { kind, on: from };
+        }
+        const on = this.started(from);
+        return { kind: kind === 'backup' ? 'restore' : kind, on, namesLast: random.chance(0.5) };
+      }
+    }
+  }
+
+  private started(machine: string): string {
+    this.isOn.set(machine, true);
+    return machine;
+  }
+
+  private turn(machines: readonly string[], isOn: boolean): readonly string[] {
+    for (const machine of machines) this.isOn.set(machine, isOn);
+    return machines;
+  }
+}
