@@ -3,7 +3,7 @@ import type { Micros, StateFields, TraceEvent } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import type { CodeLine } from './code-line.ts';
-import { describeInput, describeEffects } from './described-event.ts';
+import { describeInput, describeEffects, lossesIn } from './described-event.ts';
 import { canOverlap } from './same-resource.ts';
 import type { FieldChange } from './subsystem-history.ts';
 import type { Effect } from './trace-fields.ts';
@@ -102,6 +102,7 @@ export function chainSteps(
       return [];
     }
     const before = whole.slice(0, whole.indexOf(began));
+    const own = chain.slice(chain.indexOf(began), i + 1).filter((event) => nodeOf(event) === node);
     // A note or a start already describes an intermediate step well enough, without its state change.
     const change =
       cited.includes(ended.n) || (!hasNote(ended) && ended.e !== 'start') ? changeOf(ended.n) : null;
@@ -115,7 +116,7 @@ export function chainSteps(
         : [];
     const description = [
       ...(change === null ? [] : [change]),
-      ...describeStep({ began, ended, before, after, client }, vocabulary),
+      ...describeStep({ began, ended, events: own, before, after, client }, vocabulary),
       ...describeEffects(responses, node, vocabulary),
       ...(isSaving(ended, chain.at(-1)) ? ['not yet durable'] : []),
     ];
@@ -182,6 +183,8 @@ function endsStep(event: TraceEvent, next: TraceEvent | undefined): boolean {
 interface StepEvents {
   readonly began: TraceEvent;
   readonly ended: TraceEvent;
+  /** All events of the step, from `began` to `ended`. */
+  readonly events: readonly TraceEvent[];
   readonly before: readonly TraceEvent[];
   readonly after: readonly TraceEvent[];
   /**
@@ -198,15 +201,21 @@ interface StepEvents {
  * of the chain, the sending is shown instead. The last step, and a step in which the node goes down, show
  * everything that they send and return, because that may be the bug.
  */
-function describeStep({ began, ended, before, after, client }: StepEvents, vocabulary: Vocabulary): string[] {
+function describeStep(
+  { began, ended, events, before, after, client }: StepEvents,
+  vocabulary: Vocabulary,
+): string[] {
   const node = nodeOf(ended);
+  const losses = lossesIn(events, vocabulary);
   const notes = effectsOf(ended).filter(
     (effect) =>
       isNote(effect) &&
+      !losses.includes(effect) &&
       vocabulary.isRoutine?.(effect['note']) !== true &&
       vocabulary.isFault?.(effect['note']) !== true,
   );
   const shown = [
+    ...losses,
     ...effectsOf(ended).filter((effect) => 'did' in effect),
     ...(after.length === 0 ? notes.slice(-LAST_NOTES) : notes.slice(0, MAX_NOTES)),
   ];

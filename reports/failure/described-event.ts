@@ -93,8 +93,11 @@ export function describeInput(event: TraceEvent, vocabulary: Vocabulary): string
       return vocabulary.timer?.(text('timer')) ?? `timer ${text('timer')} fires`;
     case 'durable':
       return 'save is durable';
-    case 'start':
-      return `starts${'version' in event ? ` the ${text('version')} version` : ''}, disk ${formatDisk(text('disk'))}`;
+    case 'start': {
+      const starts = `starts${'version' in event ? ` the ${text('version')} version` : ''}`;
+      const isDamaged = event['disk'] === 'durable' && lossesIn([event], vocabulary).length > 0;
+      return isDamaged ? starts : `${starts}, disk ${formatDisk(text('disk'))}`;
+    }
     case 'drop': {
       const why = event['why'] === 'down' ? 'node is down' : 'link is cut';
       return event['from'] === null
@@ -118,6 +121,11 @@ export function describeInput(event: TraceEvent, vocabulary: Vocabulary): string
     default:
       return event.e;
   }
+}
+
+/** Returns the notes in which these events record that data was lost. */
+export function lossesIn(events: readonly TraceEvent[], { isLoss }: Vocabulary): readonly Effect[] {
+  return events.flatMap(effectsOf).filter((effect) => 'note' in effect && isLoss?.(effect['note']) === true);
 }
 
 function formatDisk(kind: string): string {

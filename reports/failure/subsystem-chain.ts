@@ -2,7 +2,7 @@ import { durationOfMicros, moment } from '../../sim/format/text/number-format.ts
 import type { Subsystem, TraceEvent, Violation } from '../../sim/index.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import type { ChainStep, NodeFieldList } from './chain-steps.ts';
-import { describeInput, describeEffects } from './described-event.ts';
+import { describeInput, describeEffects, lossesIn } from './described-event.ts';
 import { duplicateOf } from './duplicates.ts';
 import type { NodeStep } from './run-steps.ts';
 import type { SubsystemStates } from './subsystem-history.ts';
@@ -38,7 +38,16 @@ export function subsystemSteps(
     const isDetailed = rank < DETAILED_STEPS || fields.every(({ state }) => state.length === 0);
     const description = [
       inputOf(step, selection, vocabulary),
-      ...describeEffects(shownEffects(step, selection, states.subsystem), step.node, vocabulary),
+      ...describeEffects(
+        [
+          ...new Set([
+            ...lossesIn(step.events, vocabulary),
+            ...shownEffects(step, selection, states.subsystem),
+          ]),
+        ],
+        step.node,
+        vocabulary,
+      ),
       ...(isDetailed || step.node === selection.nodes[0]
         ? step.events.flatMap((event) => timerActions(event, states.subsystem))
         : []),

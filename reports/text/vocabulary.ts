@@ -11,6 +11,8 @@ export interface Vocabulary {
   readonly isRoutine?: (payload: unknown) => boolean;
   /** Whether a note records a fault that its process injected itself. Default: false. */
   readonly isFault?: (note: unknown) => boolean;
+  /** See {@link ReportFormatters.isLoss}. */
+  readonly isLoss?: (note: unknown) => boolean;
   /** Whether a message is a reply. Default: false. */
   readonly isAnswer?: (payload: unknown) => boolean;
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
@@ -45,6 +47,7 @@ export function vocabularyOf(formatters: ReportFormatters = {}): Vocabulary {
     payload: (payload) => withRunTimes(formatters.message?.(payload) ?? plainVocabulary.payload(payload)),
     request: (body) => formatters.request?.(body),
     isFault: (note) => formatters.isFault?.(note) === true,
+    isLoss: (note) => formatters.isLoss?.(note) === true,
     isRoutine: (payload) => formatters.isRoutine?.(payload) === true,
     isAnswer: (payload) => formatters.isAnswer?.(payload) === true,
     note: (note) => withRunTimes(formatters.note?.(note) ?? plainVocabulary.note(note)),

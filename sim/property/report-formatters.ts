@@ -39,6 +39,8 @@ export interface ReportFormatters {
   story?(): Narrator;
   /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
   isFault?(note: unknown): boolean;
+  /** Whether a note records that data was lost. No description of its step omits it. Default: false. */
+  isLoss?(note: unknown): boolean;
   /** The mark that a note gets on the HTML timeline. `offline` and `online` are about a peer. Default: none. */
   mark?(note: unknown): 'warning' | 'offline' | 'online' | 'join' | 'failed-join' | undefined;
   /** Formats a local action ({@link TracedAction.did}). The text follows the node's name: `writes /orders.json`. */
