@@ -21,6 +21,11 @@ export function hintFor(error: unknown): string | undefined {
     : `127.0.0.1 is the program's own machine: reach another node by its name, as in http://NAME:${port}`;
 }
 
+/** Whether an error was thrown because the event `error` had no listener. */
+export function isUnhandledEvent(error: unknown): boolean {
+  return hintForUnhandledErrorEvent(error) !== undefined;
+}
+
 function textOf(cause: unknown): string {
   return cause instanceof Error ? cause.message : typeof cause === 'string' ? cause : '';
 }

@@ -31,9 +31,15 @@ export function formatOrigin({ sourceLocations }: RunningProgram, resource: obje
   return place === undefined ? '' : ` (${shortPlace(place)})`;
 }
 
-function captureStack(): Error {
+/** Returns what {@link recordOrigin} has remembered of a resource. */
+export function originOf(resource: object): Error | undefined {
+  return origins.get(resource);
+}
+
+/** Returns an error with the current stack. */
+export function captureStack(maxFrames = MAX_FRAMES): Error {
   const limit = Error.stackTraceLimit;
-  Error.stackTraceLimit = MAX_FRAMES;
+  Error.stackTraceLimit = maxFrames;
   const error = new Error();
   Error.stackTraceLimit = limit;
   return error;

@@ -3,7 +3,7 @@ export const STACK_CLUE = 'stack';
 
 /** An error thrown by a process, with its location in the process's own source files. */
 export class LocatedError extends Error {
-  /** The call chain, innermost first: `decide (lock.ts:12:5), called by step (lock.ts:40:9)`. */
+  /** The call chain, innermost first: `decide (lock.ts:12:5), called by step (lock.ts:40:9)`. Empty if it has only an `emitter`. */
   readonly places: string;
 
   /** A hint about what to change in the system's definition, if one is known. */
@@ -14,6 +14,9 @@ export class LocatedError extends Error {
 
   /** The whole stack, innermost first, if `places` names only a part of it. Otherwise it is empty. */
   readonly frames: readonly string[];
+
+  /** For an event `error` without a listener: what has emitted it, and the frame that has made that. */
+  emitter: { readonly kind: string; readonly frame: string } | undefined = undefined;
 
   constructor(places: string, thrown: Error, hint?: string, source?: string, frames: readonly string[] = []) {
     super(thrown.message, { cause: thrown });

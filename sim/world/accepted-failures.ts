@@ -43,6 +43,11 @@ export class AcceptedFailures {
     return this.outlines.has(outline);
   }
 
+  /** Whether an entry has exactly this signature. */
+  has(signature: string): boolean {
+    return this.bySignature.has(signature);
+  }
+
   /** Records a violation. Returns whether it is the first occurrence of an accepted failure, a later one, or neither. */
   record(
     { signature, outline, withoutCause = signature }: Signatures,

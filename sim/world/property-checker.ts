@@ -172,7 +172,7 @@ export class PropertyChecker<T extends ProcessTypes> {
   /** Reports a violation of `no-crash` for an error that a process threw. */
   nodeCrashed(node: NodeIndex, error: unknown): void {
     const message = error instanceof Error ? error.message : thrownText(error);
-    const { places, remedy: hint, source, frames = [] } = error instanceof LocatedError ? error : {};
+    const { places, remedy: hint, source, frames = [], emitter } = error instanceof LocatedError ? error : {};
     const pattern = source === undefined ? undefined : patternOfError(message, source);
     const detail = {
       node,
@@ -184,6 +184,14 @@ export class PropertyChecker<T extends ProcessTypes> {
       ...(frames.length > 0 && { clues: [{ label: STACK_CLUE, lines: frames }] }),
       ...(error instanceof RunawayError && error.detail),
     };
+    if (emitter !== undefined) {
+      const seen = `an 'error' event without a listener, of the ${emitter.kind} from ${emitter.frame}`;
+      // One missing listener has many messages. An entry of `accept` that names one of them still matches.
+      const isAccepted = this.acceptedFailures.has(this.signatureOf(NO_CRASH.id, detail, places));
+      if (isAccepted) this.recordViolation(NO_CRASH.id, { ...detail, seen }, places);
+      else this.recordViolation(NO_CRASH.id, { ...detail, seen, pattern: seen });
+      return;
+    }
     // The place at which an endless step is stopped depends on the machine.
     this.recordViolation(NO_CRASH.id, detail, error instanceof RunawayError ? undefined : places);
   }

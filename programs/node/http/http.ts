@@ -1,5 +1,6 @@
 import http from 'node:http';
 import type { ClientRequest, IncomingMessage, RequestOptions, ServerOptions } from 'node:http';
+import { withOrigin } from '../../runtime/error-origins.ts';
 import { program } from '../../runtime/current.ts';
 import { unsupportedFunction } from '../unsupported/unsupported.ts';
 import { expectServerOptions } from '../internal/argument-errors.ts';
@@ -170,7 +171,7 @@ function withAgent(agent: http.Agent, given: readonly unknown[]): Arguments {
 
 /** Creates a request, with `agent` as the default agent. */
 export function requestWith(agent: http.Agent, given: readonly unknown[]): ClientRequest {
-  return Reflect.construct(http.ClientRequest, withAgent(agent, given)) as ClientRequest;
+  return withOrigin(Reflect.construct(http.ClientRequest, withAgent(agent, given)) as ClientRequest);
 }
 
 /**
@@ -181,7 +182,7 @@ const SimulatedRequest = new Proxy(http.ClientRequest, {
   apply: (real, self, given: unknown[]) =>
     Reflect.apply(real, self, withAgent(globalAgent.get(), given)) as unknown,
   construct: (real, given: unknown[], instance) =>
-    Reflect.construct(real, withAgent(globalAgent.get(), given), instance) as ClientRequest,
+    withOrigin(Reflect.construct(real, withAgent(globalAgent.get(), given), instance) as ClientRequest),
 });
 
 const request = (...given: unknown[]): ClientRequest => requestWith(globalAgent.get(), given);

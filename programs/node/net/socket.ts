@@ -29,6 +29,7 @@ import { joinChunks } from './written-bytes.ts';
 import type { WrittenChunk } from './written-bytes.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import { watchPools } from './database-pools.ts';
+import { recordError } from '../../runtime/error-origins.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
 import { NODE_VERSION } from '../process/version.ts';
 
@@ -378,6 +379,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     this.#connection = null;
     this._handle = null;
     this.ends = null;
+    recordError('socket', this, error);
     done(error);
     for (const each of this.#whenClosed.splice(0)) each();
     if (wasOpened) afterMicrotasks(() => this.emit('close', error !== null));

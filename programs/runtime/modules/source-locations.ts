@@ -3,7 +3,8 @@ import type { SourceMap } from 'node:module';
 import { join } from 'node:path';
 import { relativePath } from '../../../reports/paths.ts';
 import { ImpureProcessError, LocatedError } from '../../../sim/index.ts';
-import { hintFor } from '../hints.ts';
+import { originOfError } from '../error-origins.ts';
+import { hintFor, isUnhandledEvent } from '../hints.ts';
 import { parseRealFrame } from '../real-frame.ts';
 import type { RealFrame } from '../real-frame.ts';
 import type { CompiledModule } from './compile/compile-module.ts';
@@ -146,14 +147,26 @@ export class SourceLocations {
     const frames = this.framesOf(error);
     const places = this.syntaxErrorLocation(error) ?? formatCallChain(frames);
     const hint = hintFor(error) ?? fallbackHint ?? undefined;
-    if (places === null) return error;
-    return new LocatedError(
-      places,
+    const emitter = this.emitterOf(error);
+    if (places === null && emitter === undefined) return error;
+    const source = places === null ? undefined : sourceOf(error);
+    const located = new LocatedError(
+      places ?? '',
       error,
       hint,
-      sourceOf(error),
+      source,
       frames.length > MAX_LOCATIONS ? frames : [],
     );
+    return Object.assign(located, { emitter });
+  }
+
+  /** Describes the request or socket whose event `error` had no listener, if the project's code has made it. */
+  private emitterOf(error: Error): LocatedError['emitter'] {
+    const origin = isUnhandledEvent(error) ? originOfError(error) : undefined;
+    if (origin === undefined) return undefined;
+    this.restore(origin.stack);
+    const frame = this.framesOf(origin.stack).find((each) => !each.includes('node_modules/'));
+    return frame === undefined ? undefined : { kind: origin.kind, frame: frame.replace(/ \[as .*?\]/, '') };
   }
 
   /** Returns the file and line of a module's syntax error, which V8 puts above the message in the stack, or null. */
