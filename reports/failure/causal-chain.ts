@@ -51,6 +51,9 @@ interface FailedRun {
 /** The number of latest faults that the chain has of a long plan that was not shrunk, or of those of mocks. */
 const LATEST_FAULTS = 4;
 
+/** The rank of a request that no selected step has used. A summary gives it up before the ten most important steps. */
+const UNRELATED_RANK = 10;
+
 /** Returns the steps that explain a violation, oldest first. The last one has the values that the property read. */
 export function causalChain(
   { events, planned }: FailedRun,
@@ -91,9 +94,10 @@ export function causalChain(
     vocabulary,
   );
   const ordered = items.toSorted((a, b) => a.n - b.n);
-  const steps = ordered.map((step, at) =>
-    isWhole || step.isGroup === true ? step : asOptional(step, ordered.slice(at), violation, selection),
-  );
+  const steps = ordered.map((step, at) => {
+    if (isShrunk || step.isGroup === true) return step;
+    return isWhole ? rankedIfUnrelated(step) : asOptional(step, ordered.slice(at), violation, selection);
+  });
   const late = chainSteps(known.next ? [known.next] : [], vocabulary);
   const chain = [
     ...withClockStart(steps, violation),
@@ -147,6 +151,13 @@ function asOptional(
 ): ChainStep {
   const ranks = rest.map(({ n, rank = rest.length }, at) => at + (evidence?.includes(n) === true ? 0 : rank));
   return { rank: ranks[0] === 0 ? 0 : Math.max(decisive.length, Math.min(...ranks)), ...step };
+}
+
+/** Lets a summary omit a request that has not been selected, from a plan that was not shrunk. */
+function rankedIfUnrelated(step: ChainStep): ChainStep {
+  const { planned, ...rest } = step;
+  const isUnrelated = planned !== undefined && step.node !== null && step.rank === undefined;
+  return isUnrelated ? { ...rest, rank: UNRELATED_RANK } : step;
 }
 
 /** Marks the step from which a missed deadline was counted. */

@@ -1,6 +1,7 @@
 import { SECOND } from '../../../sim/index.ts';
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
+import { recordSender } from '../../runtime/labels/sending-lines.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { dropPacketsOf } from './blackhole.ts';
 import { Connection } from './connection.ts';
@@ -195,6 +196,7 @@ export class Ports implements ConnectionHost {
     const { kernel, family } = this;
     if (this.isDropped(node, segment)) return;
     kernel.tap?.sent(segment);
+    if (segment.kind === 'data' && kernel.out.isTraced === true) recordSender(segment);
     const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
     const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp');
     if (to !== kernel.self) {

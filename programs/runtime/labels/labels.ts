@@ -33,6 +33,7 @@ import { isFaultTimer, isSignal } from '../signals.ts';
 import type { EndNote, StartNote } from '../termination.ts';
 import { readableLine } from './log-lines.ts';
 import type { LogNote } from './log-lines.ts';
+import { formatSender, withSenderOf } from './sending-lines.ts';
 import { shorten, shortenContent } from './short-text.ts';
 import type { IgnoredNote } from '../../node/unsupported/unsupported.ts';
 
@@ -55,7 +56,7 @@ export const programLabels: ReportFormatters = {
     if (payload.kind === 'datagram') return `a datagram ${quote(payload.data)}`;
     if (payload.kind !== 'data') return SEGMENTS[payload.kind];
     const { data, request, to } = payload;
-    return data === '' ? 'a part of a message' : formatData(data, to, request);
+    return data === '' ? 'a part of a message' : formatData(data, to, request, () => formatSender(payload));
   },
   request(body: unknown) {
     const request = formatRequest(body);
@@ -71,6 +72,7 @@ export const programLabels: ReportFormatters = {
   isAnswer: (payload: unknown) =>
     isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
   isFault: isServiceFault,
+  isLoss: (note: LostNote | null) => note?.kind === 'lost',
   logLine: (note: LogNote | null) => (note?.kind === 'log' ? readableLine(note.text) : undefined),
   joined: mergeSegments,
   action: (action) =>
@@ -186,27 +188,29 @@ function mergeSegments(messages: readonly unknown[]): readonly unknown[] {
     latest.set(end, at);
     if (before === undefined || piece === undefined || piece.at + piece.data.length !== next.at) continue;
     whole[before] = { ...piece, data: '' };
-    whole[at] = { ...next, ...piece, data: piece.data + next.data };
+    whole[at] = withSenderOf(piece, { ...next, ...piece, data: piece.data + next.data });
   }
   return whole;
 }
 
 /**
  * Formats the data of a TCP segment for a report: a message of a known protocol by its meaning, an HTTP
- * message by its first line and body, and any other data by its first bytes.
+ * message by its first line and body, and any other data by its first bytes. A database's statement ends with its `sender`.
  */
-function formatData(bytes: string, to: Side, requestLine?: string): string {
+function formatData(bytes: string, to: Side, requestLine: string | undefined, sender: () => string): string {
   const frame = textOfFrame(Buffer.from(bytes, 'latin1'));
   if (frame !== null) return `a WebSocket message ${quote(frame)}`;
   const sent = Buffer.from(bytes, 'latin1');
   if (isHandshake(sent)) {
     // The first request travels with the end of the handshake.
     const request = afterHandshake(sent);
-    return request.length === 0 ? 'a TLS handshake' : formatData(request.toString('latin1'), to, requestLine);
+    return request.length === 0
+      ? 'a TLS handshake'
+      : formatData(request.toString('latin1'), to, requestLine, sender);
   }
   const protocolText =
     formatConversation(sent) ?? formatExchange(sent, to) ?? formatMongoMessage(sent) ?? formatPackets(sent);
-  if (protocolText !== null) return shorten(protocolText);
+  if (protocolText !== null) return shorten(protocolText) + sender();
   const framed = formatFrames(sent);
   if (framed !== null) return shorten(framed);
   const data = Buffer.from(bytes, 'latin1').toString('utf8');
