@@ -101,10 +101,8 @@ it('members of earlier releases are admitted, unless they show that they belong 
 
 it('a lone founder yields to a member of 0.3.0 once that has shown that it leads', () => {
   const [own, peer] = [member(1, { isAlone: true }), of030(member(2, { lists: [7] }))];
-  expect([verdict(own, peer), verdict(own, { ...peer, hasLed: true })]).toEqual([
-    'refuse other-cluster',
-    'halt second-cluster',
-  ]);
+  expect(verdict(own, peer)).toBe('refuse other-cluster');
+  expect(verdict(own, { ...peer, hasLed: true })).toBe('halt second-cluster');
 });
 
 it.each([

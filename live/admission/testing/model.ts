@@ -99,7 +99,7 @@ export function membershipOf(world: World, node: Node): Membership {
     leader: serves(node) ? 0 : -1,
   };
   const decided = founders === undefined ? null : { cluster: founders[0], founders: listed(founders) };
-  return { raft, bootstrap: { accepted: null, decided }, joined: 0 } as unknown as Membership;
+  return { raft, bootstrap: { accepted: null, decided }, joined: 0 } as Membership;
 }
 
 /** Returns a node's greeting for a peer. */
