@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RACE_SCENARIO, raceSystem } from '../../runner/shrink/testing/race.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-import { codeDigest } from './code-digest.ts';
 import { runGate } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
@@ -66,13 +65,11 @@ describe('a gate over a scenario that another simulator has shrunk', () => {
     expect(await said(file, { runs: 1, nearbyRuns: 0 })).toBeNull();
   });
 
-  it('passes with a note once it is fixed, and without one if the same code has shrunk it', async () => {
-    const log = vi.spyOn(console, 'log').mockReturnValue();
-    const line = `shrunkWith: { simulator: '${codeDigest()}', property: no-race }`;
+  it('passes with one line once it is fixed', async () => {
+    const log = vi.spyOn(console, 'log').mockReturnValue().mockClear();
+
     expect(await said(stored(raceSystem(1, 0)), { runs: 1 })).toBeNull();
-    expect(log.mock.calls.join('\n')).toContain('code has changed');
-    log.mockClear();
-    expect(await said(stored(raceSystem(1, 0), RACE_SCENARIO + line), { runs: 1 })).toBeNull();
-    expect(log.mock.calls.join('\n')).not.toContain('code has changed');
+
+    expect(log.mock.calls).toEqual([[expect.stringMatching(/^PASSED .*absent from 15 further runs$/)]]);
   });
 });
