@@ -155,7 +155,7 @@ export async function repeatWithFiles(
   const prepared = (first && variantOf(whole, first)) ?? whole;
   const before = reportOf(prepared, { result }, realMs, execution);
   const { report, context } = await writeFailureFiles(before, prepared, execution, null);
-  return execution.isBrief === true ? report.files : { ...report.files, chain: context.chain };
+  return { ...report.files, chain: context.chain };
 }
 
 /** Returns the variant of a run that is reported in its place, because it fails or ends worse. */

@@ -129,6 +129,20 @@ describe('a campaign', () => {
     },
   );
 
+  it.each([
+    { shrinks: 3, isBrief: true },
+    { shrinks: 0, isBrief: false },
+  ])('analyses the original run in full only if no shrunk run is shown: %j', async ({ shrinks, isBrief }) => {
+    bench.outcome = (seed) => resultOf(seed, seed === 2);
+    bench.shrinks = shrinks;
+
+    await run('--seeds', '1..3', '--scenario', 'calm');
+
+    const report = readFileSync(join(sandbox.directory, 'reports/out/calm-2/report.txt'), 'utf8');
+    expect(report.includes('This report is brief')).toBe(isBrief);
+    expect(existsSync(join(sandbox.directory, 'reports/out/calm-2.old'))).toBe(false);
+  });
+
   it('has every property and more seeds in tables with --verbose, and the summary below them', async () => {
     bench.outcome = (seed) => resultOf(seed, Number(seed) % 2 === 0);
     const argv = ['--seeds', '1..20', '--scenario', 'calm', '--nodes', '3'];

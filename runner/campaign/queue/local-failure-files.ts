@@ -54,7 +54,7 @@ async function withFiles(
     );
   try {
     const { chain, ...files } = await pool.files(run, isBrief);
-    return { ...failure, files, ...(chain === undefined ? {} : { chain }) };
+    return { ...failure, files, ...(chain === undefined || isBrief ? {} : { chain }) };
   } catch (error) {
     if (error instanceof CommandError && error.kind === 'interrupted') return failure;
     throw error;

@@ -1,7 +1,10 @@
+import { rmSync } from 'node:fs';
+import { resolve } from 'node:path';
 import type { FailureFiles, SlowSeed } from '../../../reports/index.ts';
 import type { SimulationBackend } from '../../backend/simulation-backend.ts';
 import { CommandError } from '../../host/command-error.ts';
 import { deservesFiles } from '../../run/failure-files.ts';
+import { isToBeShrunk } from '../../shrink/shrink-failure.ts';
 import { withShrunkKinds } from '../../shrink/shrink-kinds.ts';
 import { SlowestSeeds } from '../campaign-page-file.ts';
 import type { RunningCampaign, RunSource } from '../run-source.ts';
@@ -27,6 +30,8 @@ export async function runsByThreads(
     pool.stop();
   });
   const slowest = new SlowestSeeds();
+  /** The first failure, if its report is brief because a shrunk run is expected to take its place in the summary. */
+  let postponed: CompletedRun | undefined;
   return {
     async count(): Promise<readonly SlowSeed[]> {
       const repeatCheck = new RepeatCheck(scenario, setup.rerun, host);
@@ -44,7 +49,9 @@ export async function runsByThreads(
             inputs.add(run.inputs);
             course.noteRun(run);
             await repeatCheck.take(run, pool);
-            const files = await filesOf(run, course, pool).catch((error: unknown) => {
+            if (tally.failures === 0 && run.result.violation !== null && isToBeShrunk(request, scenario))
+              postponed = run;
+            const files = await filesOf(run, course, pool, run === postponed).catch((error: unknown) => {
               // The failure must not be lost with its files.
               if (error instanceof CommandError && error.kind === 'output') tally.add({ ...run, files: {} });
               throw error;
@@ -66,26 +73,45 @@ export async function runsByThreads(
       }
       return slowest.list();
     },
-    explainFailures: (summary) => withShrunkKinds(summary, scenario, request, host, interrupt),
+    async explainFailures(counted) {
+      const summary = await withShrunkKinds(counted, scenario, request, host, interrupt);
+      const [first, ...others] = summary.failures;
+      const isShown = summary.failures.every(({ shrunk }) => shrunk === undefined) && !interrupt.pressed();
+      if (!isShown || first === undefined || postponed === undefined) return summary;
+      // These brief files are no earlier run's, which would be set aside.
+      for (const path of [first.files.trace, first.files.report, first.files.page])
+        if (path !== undefined) rmSync(resolve(host.directory, path), { force: true });
+      const own = singleThreadPool(setup, host, backend, interrupt);
+      const { chain = first.chain, ...files } = (await unlessInterrupted(own.files(postponed))) ?? {};
+      return { ...summary, failures: [{ ...first, files, ...(chain && { chain }) }, ...others] };
+    },
     close: () => Promise.resolve(),
   };
 }
 
 /**
  * Writes the files that explain a run's violation, and returns their paths. Only the first failure, which the summary
- * shows, is analysed in full. Returns null if Ctrl-C came first.
+ * shows, has a chain, and is analysed in full unless that `isPostponed`. Returns null if Ctrl-C came first.
  */
 async function filesOf(
   run: CompletedRun,
   { tally, request }: RunningCampaign,
   pool: WorkerPool,
+  isPostponed: boolean,
 ): Promise<FailureFiles | null> {
   const { violation } = run.result;
   const isShown = tally.failures === 0;
   if (violation === null || !deservesFiles(violation, tally)) return {};
   if (!isShown && request.namesOneFailure === true) return {};
+  const written = await unlessInterrupted(pool.files(run, !isShown || isPostponed));
+  if (written === null || isShown) return written;
+  const { chain: _, ...files } = written;
+  return files;
+}
+
+async function unlessInterrupted(files: Promise<FailureFiles>): Promise<FailureFiles | null> {
   try {
-    return await pool.files(run, !isShown);
+    return await files;
   } catch (error) {
     if (error instanceof CommandError && error.kind === 'interrupted') return null;
     throw error;

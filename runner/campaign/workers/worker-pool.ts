@@ -87,7 +87,7 @@ export interface WorkerPool {
   /** Executes the runs of a range. It never throws. */
   runs(range: SeedRange): Promise<CompletedRange>;
   /**
-   * Repeats a failed run, and writes its trace and its report. A brief report takes no further run, and gives no chain.
+   * Repeats a failed run, and writes its trace and its report. A brief report takes no further run.
    *
    * @throws {CommandError} as `execute` does
    */
