@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RACE_SCENARIO, raceSystem } from '../../runner/shrink/testing/race.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
+import { codeDigest } from './code-digest.ts';
 import { runGate } from './system-gate.ts';
 import type { SystemGate } from './system-gate.ts';
 
