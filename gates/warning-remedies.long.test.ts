@@ -212,6 +212,14 @@ const WARNINGS: Record<string, Case> = {
     files: { 'app.mjs': server("if (count === 3) setTimeout(() => { throw new Error('tired'); })") },
     says: 'with an uncaught error',
   },
+  'a long poll that is not declared': {
+    wrong:
+      "...service, requests: { ann: [get, { url: 'http://app/poll', timeout: '1s' }] }, properties: [fine]",
+    right:
+      "...service, requests: { ann: [get, { url: 'http://app/poll', timeout: '1s' }] }, properties: [answersInTheEnd({ mayWait: ['GET http://app/poll'] })]",
+    files: { 'app.mjs': server("if (request.url === '/poll' && count % 2 === 0) return") },
+    says: 'got no response while no fault was active',
+  },
   'a program that never listens': {
     wrong: "...serviceOf(program('./app.mjs'), { idle: program('./idle.mjs') })",
     files: {

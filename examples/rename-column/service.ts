@@ -10,7 +10,8 @@ export interface Customer {
 
 type Statement = (value: string) => Promise<Customer | undefined>;
 
-const pool = new Pool({ connectionString: process.env['DATABASE_URL'], connectionTimeoutMillis: 2000 });
+const timeouts = { connectionTimeoutMillis: 2000, query_timeout: 10_000 };
+const pool = new Pool({ connectionString: process.env['DATABASE_URL'], ...timeouts });
 pool.on('connect', (client) => client.on('error', () => {}));
 pool.on('error', () => {});
 

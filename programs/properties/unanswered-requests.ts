@@ -1,9 +1,12 @@
 import { NOT_MADE } from '../../sim/format/text/measure-name.ts';
 import type { Micros, ProcessTypes, RunObserver } from '../../sim/index.ts';
 import { isBlackholeNote } from '../os/tcp/blackhole.ts';
+import { programOf } from '../runtime/program-states.ts';
 import { formatTarget, isFetch } from '../runtime/requests/requests.ts';
 import { isServiceFault } from '../services/service-faults.ts';
+import { isMeantToWait } from './declared-waits.ts';
 import { responseKind } from './responses.ts';
+import { halfOpenConnections } from './running-nodes.ts';
 import { waitsIn } from './waits.ts';
 
 /**
@@ -24,6 +27,8 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
     watches: [
       (view) => {
         const open = new Map<string, { readonly body: unknown; readonly at: Micros }>();
+        /** The requests whose client had a connection that its server had lost. */
+        const stale = new Set<string>();
         let hasFault = false;
         /** A silent connection is a fault that never ends. */
         let hasBlackhole = false;
@@ -39,7 +44,11 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             if (isBlackholeNote(note)) hasBlackhole = true;
           },
           onRequest(node, id, body, origin, sentAt) {
-            if (origin < 0 && isFetch(body)) open.set(`${node} ${id}`, { body, at: sentAt });
+            if (origin >= 0 || !isFetch(body) || isMeantToWait(view, body)) return;
+            open.set(`${node} ${id}`, { body, at: sentAt });
+            const client = hasFault && sentAt >= calmFrom ? programOf(view.state(node)) : undefined;
+            if (client !== undefined && halfOpenConnections(view, client).length > 0)
+              stale.add(`${node} ${id}`);
           },
           onRespond(node, id, response, origin) {
             const key = `${node} ${id}`;
@@ -48,6 +57,8 @@ export function unansweredRequests(): RunObserver<ProcessTypes> {
             open.delete(key);
             const kind = responseKind(response);
             if (kind === NOT_MADE || hasBlackhole || (hasFault && request.at < calmFrom)) return;
+            // The client has reused a connection that a fault had broken, which is no failure of the server.
+            if (hasFault && !('status' in Object(response)) && stale.delete(key)) return;
             requestCount += 1;
             if (typeof response === 'object' && response !== null && 'status' in response) return;
             cause ??= waitsIn(view)[0];

@@ -44,6 +44,7 @@ const customer: Process<Types> = {
 export default defineSystem({
   nodes: { office, ann: { process: customer, group: 'client' }, bob: { process: customer, group: 'client' } },
   requests: { ann: ['ticket'], bob: ['ticket'] },
+  responses: 'none', // a customer keeps its ticket, and does not respond to these
   faults: ['crash'],
   properties: [
     always<Types['State']>('no two customers have the same ticket', (world) => {

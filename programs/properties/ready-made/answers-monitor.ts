@@ -33,6 +33,7 @@ import {
   trackOperations,
 } from './operations.ts';
 import type { Operation } from './operations.ts';
+import { declareWaits, isMeantToWait } from '../declared-waits.ts';
 import { isThrottled, throttledRequests } from './throttled-requests.ts';
 import { DEFAULT_TIMEOUT, QuietTimer } from './timing.ts';
 import type { QuietPeriod } from './timing.ts';
@@ -111,7 +112,6 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private readonly time: QuietTimer;
   private readonly wait: RecoveryWait;
   private readonly stranded: StrandedRequests;
-  private readonly mayWait: readonly string[];
   /** The operations that `mayWait` names, until they get a response other than a timeout. They are never `open`. */
   private readonly declared = new Set<Operation>();
   /** The pending operations whose program is still running, oldest first. */
@@ -152,7 +152,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   ) {
     this.view = view;
     this.report = report;
-    this.mayWait = mayWait;
+    declareWaits(view, mayWait);
     this.stranded = new StrandedRequests(view, report, promptKinds);
     this.time = new QuietTimer(view, report, quiet);
     this.wait = new RecoveryWait(view, report, {
@@ -252,7 +252,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
   private track(operation: Operation): () => void {
     const { node, request } = operation;
     const kind = kindOf(request);
-    const mayWait = this.mayWait.some((name) => kind === name || kind === `${name}()`);
+    const mayWait = isMeantToWait(this.view, request);
     if (mayWait) this.declared.add(operation);
     else if (!this.exited.has(node)) this.open.add(operation);
     if (request === this.sending) {
