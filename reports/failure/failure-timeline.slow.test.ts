@@ -62,6 +62,21 @@ describe('the context of a failure', () => {
     });
   });
 
+  it.each([
+    { isLate: true, last: 0 },
+    { isLate: false, last: 1 },
+  ])('ends its chain at the evidence only if the violation is noticed late: %j', ({ isLate, last }) => {
+    const timeline = new FailureTimeline({ ...plainVocabulary, isNoticedLate: () => isLate });
+    for (const n of [0, 1]) timeline.add({ ...turn(n, 'a'), t: n });
+
+    const { chain } = timeline.context(
+      { ...violation, others: [], event: 1, atMicros: 1, evidence: [0] },
+      [],
+    );
+
+    expect(chain.at(-1)?.n).toBe(last);
+  });
+
   it('shows the very last events of the named nodes, and only notable events before those', () => {
     const events: Untimed[] = [turn(1, 'a'), routine(2, 'a'), turn(3, 'c'), turn(4, 'b'), routine(5, 'c')];
     for (let n = 6; n < 14; n++) events.push(routine(n, 'b'));

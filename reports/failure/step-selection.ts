@@ -49,7 +49,9 @@ export function selectSteps(
 ): Selection {
   const view = new StepView(leads, vocabulary);
   const { nodes: named, things } = subjectOf(violation, [...new Set(run.all.map(({ node }) => node))]);
-  const { decisive, cited, until } = momentOf(run, violation, leads, view, named);
+  // A rule about one step of a subsystem can be evaluated a few events later.
+  const isNoticedLate = view.hasFields || vocabulary.isNoticedLate?.(violation) === true;
+  const { decisive, cited, until } = momentOf(run, violation, { ...leads, isNoticedLate }, view, named);
   const needed = leads.needed && new Set(run.containing(leads.needed));
   // The search for needed steps never omits a start.
   const isCandidate = (step: NodeStep): boolean =>
@@ -164,13 +166,12 @@ interface Moment extends Pick<Selection, 'decisive'> {
 function momentOf(
   run: RunSteps,
   { evidence = [], event, since }: Violation,
-  { isOverdue, witnesses }: Leads,
+  { isOverdue, witnesses, isNoticedLate }: Leads & { readonly isNoticedLate: boolean },
   view: StepView,
   named: readonly string[],
 ): Moment {
   const isNamed = ({ node }: NodeStep): boolean => named.length === 0 || named.includes(node);
-  // A rule about one step of a subsystem can be evaluated a few events later.
-  const isLate = !isOverdue && view.hasFields && evidence.length > 0;
+  const isLate = !isOverdue && isNoticedLate && evidence.length > 0;
   const seenIn = run
     .containing(isOverdue || isLate ? evidence : [...evidence, event])
     .filter((step) => named.includes(step.node) || view.isInScope(step));

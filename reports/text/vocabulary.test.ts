@@ -16,7 +16,7 @@ it.each<[unknown, string]>([
   expect(vocabularyOf().payload(data)).toBe(text);
 });
 
-it.each(['isFault', 'isLoss', 'isRoutine', 'isAnswer', 'hasFailed'] as const)(
+it.each(['isFault', 'isLoss', 'isNoticedLate', 'isRoutine', 'isAnswer', 'hasFailed'] as const)(
   'takes %s from the system, or else as false',
   (name) => {
     const own = vocabularyOf({ [name]: Boolean });

@@ -1,4 +1,4 @@
-import type { Narrator, ReportFormatters } from '../../sim/index.ts';
+import type { Narrator, ReportFormatters, Violation } from '../../sim/index.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 
 /** Formatters for a protocol's data in the reports of a {@link Gate}. Arguments are JSON, as in traces. */
@@ -13,6 +13,8 @@ export interface Vocabulary {
   readonly isFault?: (note: unknown) => boolean;
   /** See {@link ReportFormatters.isLoss}. */
   readonly isLoss?: (note: unknown) => boolean;
+  /** See {@link ReportFormatters.isNoticedLate}. */
+  readonly isNoticedLate?: (violation: Violation) => boolean;
   /** Whether a message is a reply. Default: false. */
   readonly isAnswer?: (payload: unknown) => boolean;
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
@@ -48,6 +50,7 @@ export function vocabularyOf(formatters: ReportFormatters = {}): Vocabulary {
     request: (body) => formatters.request?.(body),
     isFault: (note) => formatters.isFault?.(note) === true,
     isLoss: (note) => formatters.isLoss?.(note) === true,
+    isNoticedLate: (violation) => formatters.isNoticedLate?.(violation) === true,
     isRoutine: (payload) => formatters.isRoutine?.(payload) === true,
     isAnswer: (payload) => formatters.isAnswer?.(payload) === true,
     note: (note) => withRunTimes(formatters.note?.(note) ?? plainVocabulary.note(note)),

@@ -10,6 +10,7 @@ import { NodeNames } from './field-format.ts';
 import { MessageFormatter } from './message-labels.ts';
 import { operatorResponses } from './operator-responses.ts';
 import { ClusterNarrator } from './story/cluster-narrator.ts';
+import { PACE_PROPERTIES } from '../properties/guarantees/pace/properties.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
 /** Returns the report formatters of the controller cluster. `names` lists the node names by index. */
@@ -27,6 +28,7 @@ export function clusterFormatters(names: readonly string[]): ReportFormatters {
     story: () => new ClusterNarrator(nodes),
     mark: markOf,
     state: (state: ClusterTypes['State']) => formatState(state, names),
+    isNoticedLate: ({ property }) => PACE_PROPERTIES.some(({ id }) => id === property),
     subsystem: (violation, lastStep, read) => subsystemOf(violation, nodes, lastStep, read),
     operator: (state: ClusterTypes['State'], now) => operatorResponses(state, now, names),
   };

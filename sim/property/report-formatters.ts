@@ -41,6 +41,8 @@ export interface ReportFormatters {
   isFault?(note: unknown): boolean;
   /** Whether a note records that data was lost. No description of its step omits it. Default: false. */
   isLoss?(note: unknown): boolean;
+  /** Whether a violation is noticed only after the step of its `evidence`, at which the chain then ends. Default: false. */
+  isNoticedLate?(violation: Violation): boolean;
   /** The mark that a note gets on the HTML timeline. `offline` and `online` are about a peer. Default: none. */
   mark?(note: unknown): 'warning' | 'offline' | 'online' | 'join' | 'failed-join' | undefined;
   /** Formats a local action ({@link TracedAction.did}). The text follows the node's name: `writes /orders.json`. */
