@@ -82,9 +82,12 @@ describe('an uncaught error before a server listens', () => {
     ],
     ['a restart, although no request names it', [...KILL, outage(3.5 * SECOND)], 'http://store/'],
   ])('counts as a failed start rather than a crash when it happens during %s', async (_, faults, url) => {
-    const { violation, findings } = await runOf(`${CONNECT} ${LISTEN}`, faults, url);
+    const { violation, findings = [], programs } = await runOf(`${CONNECT} ${LISTEN}`, faults, url);
     expect(violation).toBeNull();
-    expect(findings?.find(({ kind }) => kind === 'program-ended')?.text).toMatch(/ECONNREFUSED|EAI_AGAIN/);
+    expect(programs?.find(({ node }) => node === 'app')?.lastError?.message).toMatch(
+      /ECONNREFUSED|EAI_AGAIN/,
+    );
+    expect(findings.map(({ kind }) => kind)).not.toContain('program-ended');
   });
 
   it.each([

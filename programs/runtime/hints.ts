@@ -52,7 +52,7 @@ function missingListeners(emitter: string, stack: string): string {
   if (isOfPg && emitter.endsWith('Pool'))
     return "pool.on('error', …) for idle connections, and pool.on('connect', (client) => client.on('error', …)) for those in use";
   const program = currentProgramOrNull();
-  return isOfPg && program !== null && poolsOf(program).some(({ name }) => name === 'pg')
+  return emitter === 'Client' && program !== null && poolsOf(program).some(({ name }) => name === 'pg')
     ? "client.on('error', …), which a pool needs as pool.on('connect', (client) => client.on('error', …))"
     : "on('error', …) to it";
 }

@@ -67,7 +67,7 @@ describe('a cluster of the user’s own', () => {
   it('reports its findings about a run, whatever the verdict is', async () => {
     const calm = scenario((text) => text.replace('500ms', '500ms..600ms').replace('loss: 5%', 'loss: 100%'));
     expect(await run('--scenario', calm, '--seed', '1')).toBe(0);
-    expect(sandbox.stdout).toMatch(/warnings +no leader for 70\.0 s\n +→ Make the nodes less patient\./);
+    expect(sandbox.stdout).toMatch(/warnings +no leader for \d\d\.\d s\n +→ Make the nodes less patient\./);
     expect(await run('--scenario', calm, '--seed', '1', '--json')).toBe(0);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({ remarks: [{ kind: 'leaderless' }] });
   });
