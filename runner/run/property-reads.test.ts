@@ -44,3 +44,14 @@ it('shows only the paths that differ if the invariant compares large states', ()
     JSON.stringify(world.state('ann')) === JSON.stringify(world.state('bob'));
   expect(shownFor({ ann, bob }, isSame)).toEqual({ ann: { 'log[1]': '2' }, bob: { 'log[1]': '9' } });
 });
+
+it('shows the clock of each node whose clock an invariant has read', () => {
+  const states = { ann: { until: 5 }, bob: { until: 5 } };
+  const hasExpired = (world: InvariantView<typeof states.ann>) =>
+    world.clock('ann') > (world.state('bob')?.until ?? 0) + 1e15;
+
+  expect(shownFor(states, hasExpired)).toEqual({
+    ann: { 'its clock': expect.stringMatching(/^\d+$/) as unknown },
+    bob: { until: '5' },
+  });
+});

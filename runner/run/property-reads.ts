@@ -1,6 +1,6 @@
 import type { NodeFieldList } from '../../reports/index.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
-import type { ProcessTypes, PropertyFamily, Violation, WorldView } from '../../sim/index.ts';
+import type { Micros, ProcessTypes, PropertyFamily, Violation, WorldView } from '../../sim/index.ts';
 import { isInvariant } from '../../sim/invariants/always.ts';
 import { stateViewOf } from '../../sim/invariants/state-view.ts';
 import { pathName, scalarReads, valueAt } from '../../sim/values/watched-reads.ts';
@@ -19,7 +19,7 @@ const MAX_LENGTH = 60;
 
 /**
  * Evaluates a violated invariant once more, and returns what it reads of a node's state, by default that of the
- * violating node. Returns undefined for any other kind of property. The invariant gets its initial memory and no
+ * violating node, with that node's clock if it reads it. Returns undefined for any other kind of property. The invariant gets its initial memory and no
  * responses.
  */
 export function readsOfInvariant(
@@ -27,15 +27,20 @@ export function readsOfInvariant(
   { property, node, others }: Violation,
   view: WorldView<ProcessTypes>,
   name = node ?? others[0],
-): ReadState | undefined {
+): (ReadState & { readonly clock?: Micros }) | undefined {
   const invariant = families.filter(isInvariant).find((family) => family.name === property)?.invariant;
   if (invariant === undefined || name === undefined) return undefined;
   const states = stateViewOf(view);
   const state = states.state(name);
+  const clocks = new Set<string>();
   const paths = scalarReads(state, (watched) => {
     const world = {
       ...states,
       responses: [],
+      clock(each: string) {
+        clocks.add(each);
+        return states.clock(each);
+      },
       state: (each: string) => (each === name ? watched : states.state(each)),
     };
     try {
@@ -46,7 +51,7 @@ export function readsOfInvariant(
       // The invariant relies on its history. What it has read until then still counts.
     }
   });
-  return { state, paths };
+  return { state, paths, ...(clocks.has(name) && { clock: states.clock(name) }) };
 }
 
 /**
@@ -63,10 +68,12 @@ export function valuesRead(
   const reads = [...new Set(names)]
     .flatMap((node) => {
       const read = readsOfInvariant(families, violation, view, node);
-      return read === undefined || read.paths.length === 0 ? [] : [{ node, ...read }];
+      return read === undefined || (read.paths.length === 0 && read.clock === undefined)
+        ? []
+        : [{ node, ...read }];
     })
     .slice(0, MAX_NODES);
-  return reads.map(({ node, state, paths: all }) => {
+  return reads.map(({ node, state, paths: all, clock }) => {
     // Code reads the length of a list in order to visit its items.
     const lists = new Set(
       all.flatMap((path) => path.flatMap((key, at) => (key === '0' ? pathName(path.slice(0, at)) : []))),
@@ -87,7 +94,11 @@ export function valuesRead(
         textOf(valueAt(state, path)),
       ]),
     );
-    return { node, fields, details: {} };
+    return {
+      node,
+      fields: { ...fields, ...(clock !== undefined && { 'its clock': textOf(clock) }) },
+      details: {},
+    };
   });
 }
 
