@@ -42,6 +42,13 @@ it.each([
 it.each([
   ['a step of the chain', step('a', 'receives vote'), [{ n: 1 }], true],
   ['a fault', step(null, 'FAULT crash a'), [{ n: 7 }], true],
+  ['the only fault', step(null, 'FAULT crash a'), [{ n: 7, node: null, planned: 'crash a' }], false],
+  [
+    'one of two faults',
+    step(null, 'FAULT crash a'),
+    [7, 8].map((n) => ({ n, node: null, planned: 'crash a' })),
+    true,
+  ],
   ['a step outside the chain', step('a', 'receives hello'), [{ n: 7 }], false],
 ])('takes a divergence for relevant only on evidence (case: %s)', (_title, event, chain, expected) => {
   expect(isRelevantDivergence({ event, instead: step('b', 'saves') }, chain)).toBe(expected);

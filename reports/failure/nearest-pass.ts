@@ -13,13 +13,16 @@ export interface NearestPass {
 
 /**
  * Whether there is evidence that a divergence matters to the failure: its event is a step of the causal chain, or a fault
- * without which the other run passes. Any other event is merely the first to be shifted by some change.
+ * without which the other run passes. Any other event is merely the first to be shifted by some change. That a run passes
+ * without its only fault is no news.
  */
 export function isRelevantDivergence(
-  { event }: NearestPass,
-  chain: readonly Pick<ChainStep, 'n'>[],
+  { event, instead }: NearestPass,
+  chain: readonly Pick<ChainStep, 'n' | 'node' | 'planned' | 'isGroup'>[],
 ): boolean {
-  return event.words.startsWith('FAULT ') || chain.some(({ n }) => n === event.n);
+  if (!event.words.startsWith('FAULT ')) return chain.some(({ n }) => n === event.n);
+  const [fault, other] = chain.filter(({ node, planned }) => node === null && planned !== undefined);
+  return instead.node === null || fault === undefined || other !== undefined || fault.isGroup === true;
 }
 
 /**
