@@ -1,5 +1,6 @@
 import { cpSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { LongProcess } from '../testing/long-process.ts';
 import { ControllerOperator } from './testing/controller-operator.ts';
 import { Load } from './testing/load.ts';
 import { MemberOperator } from './testing/member-operator.ts';
@@ -102,6 +103,21 @@ async function continueAfterRecovery(recovered: string) {
   return old;
 }
 
+/** Returns the id that a running member has logged for its cluster. */
+const clusterOf = (name: string) => /the id of this cluster is (\d+)/.exec(site.output(name))?.[1] ?? '';
+
+/** Stops a member, and leaves its directory on a forgotten machine. Returns a function that boots that machine. */
+async function forget(name: string) {
+  await site.stop(name);
+  const boot = site.leaveBehind(name, operator.commandOf(name));
+  site.changeAddress(name);
+  return boot;
+}
+
+/** Waits until a forgotten machine has logged a text. */
+const untilLogged = (machine: LongProcess, text: string) =>
+  site.until(`a forgotten machine to log '${text}'`, () => machine.output.includes(text));
+
 /** Flips a bit in the middle of the last record of a stopped member's state file. */
 function damage(name: string) {
   const path = site.path(name, operator.stateFiles[0]);
@@ -192,6 +208,23 @@ describe.each(CLUSTERS)('$name', ({ role, grows, operatorOf }) => {
     expect(await outcome()).toEqual(NOTHING_LOST);
   });
 
+  it('move a member, and its old machine halts when it boots', async () => {
+    const bootOld = await forget('b');
+    await operator.startMoved('b', []);
+    await load.writeThrough('b');
+    const old = bootOld();
+    await untilLogged(old, 'lacks writes that it has acknowledged');
+    await old.exited();
+    expect(await outcome()).toEqual(NOTHING_LOST);
+  });
+
+  it('change all addresses', async () => {
+    await site.stop(...NAMES);
+    for (const name of NAMES) site.changeAddress(name);
+    for (const name of NAMES) await operator.startMoved(name, othersOf(name));
+    expect(await outcome()).toEqual(NOTHING_LOST);
+  });
+
   it('rotate the CA', async () => {
     await site.issueCertificates(site.path('new'));
     const [old, renewed] = [site.path('ca.pem'), site.path('new/ca.pem')].map((path) =>
@@ -233,12 +266,15 @@ describe.each(CLUSTERS)('$name', ({ role, grows, operatorOf }) => {
     const old = await continueAfterRecovery('a');
     expect(await load.lostAt('a')).not.toEqual([]);
 
+    const wrong = clusterOf('a');
     await site.stop(...NAMES);
+    const bootWrong = await forget('a');
     site.moveAside(newest);
     renameSync(String(old.get(newest)), site.path(newest));
-    await operator.recover(newest, 'recover', '--yes');
+    await operator.recover(newest, 'recover', '--yes', '--replaces', wrong);
     load.returnTo(beforeRecovery);
     await continueAfterRecovery(newest);
+    await untilLogged(bootWrong(), 'has replaced');
     expect(await outcome()).toEqual(NOTHING_LOST);
   });
 
@@ -253,15 +289,50 @@ describe.each(CLUSTERS)('$name', ({ role, grows, operatorOf }) => {
     await continueAfterRecovery('a');
     expect(await load.lostAt('b')).toEqual([]);
 
+    const restored = clusterOf('a');
     await site.stop(...NAMES);
+    const bootRestored = await forget('c');
     for (const file of operator.stateFiles) {
       const kept = readdirSync(site.path('a')).filter((each) => each.startsWith(`${file}.before-`));
       site.moveAside('a', file);
       cpSync(site.path('a', String(kept.toSorted().at(-1))), site.path('a', file), { recursive: true });
     }
-    await operator.recover('a', 'recover', '--yes');
+    await operator.recover('a', 'recover', '--yes', '--replaces', restored);
     load.returnTo(beforeRestore);
     await continueAfterRecovery('a');
+    await untilLogged(bootRestored(), 'has replaced');
+    expect(await outcome()).toEqual(NOTHING_LOST);
+  });
+
+  it('restore a backup from before a recovery into an empty directory, and name the current cluster', async () => {
+    const inBackup = await checkpointAt('a');
+    await operator.operate('a', 'backup', site.path('tuesday.backup'));
+    await site.stop(...NAMES);
+    await operator.recover('a', 'recover', '--yes');
+    await continueAfterRecovery('a');
+    const current = clusterOf('a');
+    await site.stop(...NAMES);
+    site.moveAside('a');
+    await operator.recover('a', 'restore', site.path('tuesday.backup'), '--yes', '--replaces', current);
+    load.returnTo(inBackup);
+    await operator.start('a');
+    await operator.start('b');
+    expect(await site.lastWords('b')).toContain('has replaced');
+    await site.stop('a');
+    await continueAfterRecovery('a');
+    expect(await outcome()).toEqual(NOTHING_LOST);
+  });
+
+  it('bootstrap a cluster again, and a forgotten member of the abandoned one is only refused', async () => {
+    await site.stop(...NAMES);
+    const bootAbandoned = await forget('c');
+    for (const name of NAMES) site.moveAside(name);
+    load.returnTo(new Set());
+    await operator.bootstrap();
+    await load.writeThrough('a');
+    if (grows) for (const name of othersOf('a')) await operator.join(name, 'a');
+    await untilVoters(NAMES);
+    await untilLogged(bootAbandoned(), 'belongs to a second cluster');
     expect(await outcome()).toEqual(NOTHING_LOST);
   });
 });

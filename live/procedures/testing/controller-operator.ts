@@ -32,7 +32,16 @@ export class ControllerOperator implements Operator {
   }
 
   start(name: string): Promise<void> {
-    return this.site.run(name, commandLine('controller', '--config', this.site.path(`${name}.yml`)));
+    return this.site.run(name, this.commandOf(name));
+  }
+
+  startMoved(name: string, others: readonly string[]): Promise<void> {
+    this.writeFile(name, 0, others);
+    return this.start(name);
+  }
+
+  commandOf(name: string): readonly [string, ...string[]] {
+    return commandLine('controller', '--config', this.site.path(`${name}.yml`));
   }
 
   async join(name: string, via: string, as?: 'learner'): Promise<void> {
@@ -86,17 +95,17 @@ export class ControllerOperator implements Operator {
     return `tls:127.0.0.1:${this.site.peerPort(name)}`;
   }
 
-  private writeFile(name: string, bootstrapExpect: number): void {
+  private writeFile(name: string, bootstrapExpect: number, others: readonly string[] = []): void {
     const { site } = this;
     const web = `127.0.0.1:${site.webPort(name)}`;
-    const seeds = this.seedsOf(name).map((seed) => this.addressOf(seed));
+    const seeds = [...new Set([...this.seedsOf(name), ...others])].map((seed) => this.addressOf(seed));
     const timeouts = { electionTimeout: '2s', heartbeatTimeout: '2s', leaderLeaseTimeout: '2s' };
     const file = {
       v: 3,
       identity: { cert: site.path(`${name}.pem`), key: site.path(`${name}.key`), ca: site.path('ca.pem') },
       cluster: { dataDir: site.path(name), snapshotThreshold: 100, trailingLogs: 50, ...timeouts },
       ctrl: { listener: this.addressOf(name), options: { advertiseAddress: this.addressOf(name) } },
-      ...(this.beginning !== 'ctl init' && { discovery: { seeds, bootstrapExpect } }),
+      ...((this.beginning !== 'ctl init' || seeds.length > 0) && { discovery: { seeds, bootstrapExpect } }),
       controller: { forwarding: true },
       web: [
         { name: 'clients', bindPoints: [{ interface: web, address: web }], apis: [{ binding: 'fabric' }] },

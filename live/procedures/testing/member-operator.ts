@@ -1,7 +1,8 @@
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { LongProcess } from '../../testing/long-process.ts';
+import { inRepository } from '../../testing/repository.ts';
 import type { Operation, Operator } from './operator.ts';
 import type { ServiceFile } from './service.ts';
 import type { Site } from './site.ts';
@@ -11,18 +12,21 @@ export class MemberOperator implements Operator {
   readonly site: Site;
   readonly stateFiles = ['member.state', 'machine'] as const;
   private readonly initial: readonly string[];
+  /** The programs that `install` has chosen. */
+  private readonly programs = new Map<string, string>();
 
   /** `initial` names the members with which the cluster begins. */
   constructor(site: Site, initial: readonly string[]) {
     this.site = site;
     this.initial = initial;
-    buildSync({
-      entryPoints: [join(import.meta.dirname, 'service.ts')],
-      outfile: site.path('service.mjs'),
-      bundle: true,
-      platform: 'node',
-      format: 'esm',
-    });
+    buildService(inRepository('.'), site.path('service.mjs'));
+  }
+
+  /** From their next start on, runs members with the release in a checkout, or with today's code if that is null. */
+  install(checkout: string | null, ...names: readonly string[]): void {
+    const program = this.site.path(checkout === null ? 'service.mjs' : 'released.mjs');
+    if (checkout !== null) buildService(checkout, program);
+    for (const name of names) this.programs.set(name, program);
   }
 
   async bootstrap(): Promise<void> {
@@ -31,6 +35,10 @@ export class MemberOperator implements Operator {
 
   start(name: string): Promise<void> {
     return this.run(name, { join: true });
+  }
+
+  startMoved(name: string, others: readonly string[]): Promise<void> {
+    return this.run(name, { join: true }, others);
   }
 
   join(name: string, _via: string, as?: 'learner'): Promise<void> {
@@ -62,21 +70,26 @@ export class MemberOperator implements Operator {
     return command.output;
   }
 
-  private commandOf(name: string): readonly [string, ...string[]] {
-    return [process.execPath, this.site.path('service.mjs'), this.site.path(`${name}.json`)];
+  commandOf(name: string): readonly [string, ...string[]] {
+    return [
+      process.execPath,
+      this.programs.get(name) ?? this.site.path('service.mjs'),
+      this.site.path(`${name}.json`),
+    ];
   }
 
   /** Starts a member with the initial list plus its own name and address. */
   private run(
     name: string,
     options: Pick<ServiceFile, 'join' | 'learners' | 'machineVersion'>,
+    others: readonly string[] = [],
   ): Promise<void> {
     const { site } = this;
     const file: ServiceFile = {
       folder: site.path(name),
       identity: { cert: site.path(`${name}.pem`), key: site.path(`${name}.key`), ca: site.path('ca.pem') },
       members: Object.fromEntries(
-        [...this.initial, name].map((each) => [each, `127.0.0.1:${site.peerPort(each)}`]),
+        [...this.initial, ...others, name].map((each) => [each, `127.0.0.1:${site.peerPort(each)}`]),
       ),
       raft: { snapshotThreshold: 100, trailingLogs: 50 },
       webPort: site.webPort(name),
@@ -85,4 +98,15 @@ export class MemberOperator implements Operator {
     writeFileSync(site.path(`${name}.json`), JSON.stringify(file));
     return site.run(name, this.commandOf(name));
   }
+}
+
+/** Bundles the service with the library in a checkout. */
+function buildService(checkout: string, outfile: string): void {
+  const source = readFileSync(join(import.meta.dirname, 'service.ts'), 'utf8');
+  const stdin = {
+    contents: source.replaceAll("'../../", "'./live/"),
+    loader: 'ts',
+    resolveDir: checkout,
+  } as const;
+  buildSync({ stdin, outfile, bundle: true, platform: 'node', format: 'esm' });
 }

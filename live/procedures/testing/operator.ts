@@ -12,6 +12,10 @@ export interface Operator {
   bootstrap(): Promise<void>;
   /** Starts a member with the data that it has. */
   start(name: string): Promise<void>;
+  /** Starts a member with its data at its new address. Its settings also get the current addresses of `others`. */
+  startMoved(name: string, others: readonly string[]): Promise<void>;
+  /** Returns the command that starts a member. Its last word is the file with the settings. */
+  commandOf(name: string): readonly [string, ...string[]];
   /** Starts a member with an empty data directory, and has it join the cluster of `via`. */
   join(name: string, via: string, as?: 'learner'): Promise<void>;
   /** Does what the manual asks for on a running member, `via`, before another one is replaced. */

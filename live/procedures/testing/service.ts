@@ -9,7 +9,7 @@ import { startMember } from '../../member/start-member.ts';
 import type { RecoveryPlan } from '../../recovery/recovery-plan.ts';
 
 /*
- * A user's service on `lockstep/raft`: `service.mjs FILE [recover | restore BACKUP] [--yes]`. It has the controller's
+ * A user's service on `lockstep/raft`: `service.mjs FILE [recover | restore BACKUP] [--yes] [--replaces ID]`. It has the controller's
  * routes, so that one test operates both. Each `machineVersion` writes commands that the earlier ones refuse.
  */
 
@@ -94,6 +94,7 @@ async function serve(): Promise<void> {
   process.exit(0);
 }
 
-if (command === 'recover') await recoverMember(settings, confirm);
-else if (command === 'restore') await restoreMember(settings, backup, confirm);
+const replaces = process.argv.filter((_, at) => process.argv[at - 1] === '--replaces');
+if (command === 'recover') await recoverMember(settings, confirm, { replaces });
+else if (command === 'restore') await restoreMember(settings, backup, confirm, { replaces });
 else await serve();

@@ -1,8 +1,8 @@
 import { randomInt } from 'node:crypto';
-import { mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, extname, join } from 'node:path';
 import { writeCertificates } from '../../certificates/write-certificates.ts';
 import { availablePorts } from '../../cluster/available-ports.ts';
 import { LongProcess } from '../../testing/long-process.ts';
@@ -35,6 +35,9 @@ export class Site {
   readonly role: 'controller' | 'member';
   private readonly processes = new Map<string, LongProcess>();
   private readonly active = new Set<string>();
+  /** The members that have moved to their second pair of ports. */
+  private readonly moved = new Set<string>();
+  private readonly forgotten: LongProcess[] = [];
   private firstPort = 0;
   private renamed = 0;
   private agent = new Agent();
@@ -47,7 +50,7 @@ export class Site {
     const site = new Site(role);
     for (let isFree = false; !isFree;) {
       site.firstPort = randomInt(...FIRST_PORTS);
-      const wanted = ALL.flatMap((name) => [site.peerPort(name), site.webPort(name)]);
+      const wanted = Array.from({ length: 4 * ALL.length }, (_, at) => site.firstPort + at);
       isFree = (await availablePorts(wanted)).every((port, at) => port === wanted[at]);
     }
     await site.issueCertificates(site.folder);
@@ -65,11 +68,39 @@ export class Site {
   }
 
   peerPort(name: string): number {
-    return this.firstPort + 2 * ALL.indexOf(name);
+    return this.firstPort + 4 * ALL.indexOf(name) + (this.moved.has(name) ? 2 : 0);
   }
 
   webPort(name: string): number {
     return this.peerPort(name) + 1;
+  }
+
+  /** Gives a stopped member other ports. */
+  changeAddress(name: string): void {
+    if (!this.moved.delete(name)) this.moved.add(name);
+  }
+
+  /**
+   * Leaves a copy of a stopped member's directory behind, with the file of its settings that `command` names. Returns a
+   * function that boots that forgotten machine.
+   */
+  leaveBehind(name: string, [program, ...words]: readonly [string, ...string[]]): () => LongProcess {
+    const folder = this.path(`forgotten-${++this.renamed}`);
+    cpSync(this.path(name), folder, {
+      recursive: true,
+      filter: (path) => !basename(path).startsWith('lock-'),
+    });
+    const file = String(words.at(-1));
+    const settings = readFileSync(file, 'utf8').replace(
+      JSON.stringify(this.path(name)),
+      JSON.stringify(folder),
+    );
+    writeFileSync(`${folder}${extname(file)}`, settings);
+    return () => {
+      const started = new LongProcess(program, ...words.slice(0, -1), `${folder}${extname(file)}`);
+      this.forgotten.push(started);
+      return started;
+    };
   }
 
   /** Writes a new CA into a folder, with a certificate for each member and for the client. */
@@ -155,6 +186,7 @@ export class Site {
 
   async remove(): Promise<void> {
     await this.kill(...this.running);
+    await Promise.all(this.forgotten.map((each) => each.end('SIGKILL')));
     this.agent.destroy();
     rmSync(this.folder, { recursive: true });
   }

@@ -1,0 +1,90 @@
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { Load } from '../../live/procedures/testing/load.ts';
+import { MemberOperator } from '../../live/procedures/testing/member-operator.ts';
+import { NAMES, Site } from '../../live/procedures/testing/site.ts';
+import { inRepository } from '../../live/testing/repository.ts';
+
+// The job `last-release` builds these releases before it runs this file.
+describe.each(['build/last-release', 'build/release-e56089d0'])('members that %s has founded', (folder) => {
+  const released = inRepository(folder);
+
+  /** Starts three members of the release, and clients that keep writing. */
+  async function founded() {
+    const site = await Site.create('member');
+    const operator = new MemberOperator(site, NAMES);
+    const load = new Load(site);
+    onTestFinished(async () => void (await Promise.all([load.stop(), site.remove()])));
+    operator.install(released, ...NAMES);
+    await operator.bootstrap();
+    await load.writeThrough(...NAMES);
+    /** Restarts members one at a time with a release, or with today's code, and lets each lead. */
+    const deploy = async (checkout: string | null, names = NAMES) => {
+      for (const name of names) {
+        await site.stop(name);
+        operator.install(checkout, name);
+        await operator.start(name);
+        await operator.operate(name, 'transfer-leadership', name);
+        await load.writeThrough(...site.running);
+      }
+    };
+    /** Starts a member with an empty folder, and waits until it votes. */
+    const replace = async (name: string) => {
+      await site.stop(name);
+      site.moveAside(name);
+      await operator.join(name, 'a');
+      const votes = async () => (await site.members(name))?.some(({ id, isVoter }) => id === name && isVoter);
+      await site.until(`${name} to vote`, async () => (await votes()) === true);
+    };
+    return { site, operator, load, deploy, replace };
+  }
+
+  it('lose no write in an upgrade and a rollback, during which each release adds a member of the other', async () => {
+    const { operator, load, deploy, replace } = await founded();
+    operator.install(null, 'c');
+    await replace('c');
+    await deploy(null, ['a', 'b']);
+    operator.install(released, 'c');
+    await replace('c');
+    await deploy(null, ['c']);
+    await deploy(released);
+    expect(await load.lostAt('a')).toEqual([]);
+  });
+
+  it('halt the old machine of a moved member, which has missed their upgrade', async () => {
+    const { site, operator, load, deploy } = await founded();
+    await site.stop('a');
+    const bootOld = site.leaveBehind('a', operator.commandOf('a'));
+    site.changeAddress('a');
+    await operator.start('a');
+    await deploy(null);
+    const old = bootOld();
+    await site.until('the old machine to halt', () =>
+      old.output.includes('lacks writes that it has acknowledged'),
+    );
+    await load.writeThrough(...NAMES);
+    expect(await load.lostAt('a')).toEqual([]);
+  });
+
+  it.each([
+    { by: "today's code", recovers: null, others: released },
+    { by: 'that release', recovers: released, others: null },
+  ])('are stopped by a recovery with $by, and join it with the other', async ({ recovers, others }) => {
+    const { site, operator, load, deploy, replace } = await founded();
+    await deploy(others, ['b', 'c']);
+    await deploy(recovers, ['a']);
+    const atLeader = load.checkpoint();
+    await site.stop('a');
+    await operator.recover('a', 'recover', '--yes');
+    await operator.start('a');
+    for (const name of ['b', 'c']) expect(await site.lastWords(name)).toContain('has replaced');
+    load.returnTo(atLeader);
+
+    // The marker of one release keeps its effect in the other.
+    operator.install(recovers, 'c');
+    await operator.start('c');
+    expect(await site.lastWords('c')).toContain('has replaced');
+    for (const name of ['b', 'c']) await replace(name);
+    await deploy(others, ['a']);
+    expect(await load.lostAt('b')).toEqual([]);
+  });
+});
