@@ -1,5 +1,5 @@
 import { readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { recoverMember, restoreMember } from './recover-member.ts';
 import { LocalMembers, eventually } from './testing/local-members.ts';
 
@@ -61,6 +61,45 @@ it('one of three members is recovered, and the other two neither disturb it nor 
   const restored = await local.start('c');
   await expect(again.stopped).rejects.toMatchObject(saying(/recovery of c/));
   expect(await restored.read('all')).toEqual(['before']);
+});
+
+/** Stops a cluster of two, and recovers `a` on a machine whose clock is an hour ahead. */
+async function afterWrongRecovery() {
+  const local = await LocalMembers.named('a', 'b');
+  const old = await Promise.all([local.start('a'), local.start('b')]);
+  for (const member of old) await member.propose(member.name);
+  await Promise.all(old.map((member) => member.stop()));
+  const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000);
+  const wrong = await recoverMember(local.settings('a'), yes).finally(() => clock.mockRestore());
+  return { local, wrong: wrong?.cluster ?? '' };
+}
+
+it('two recoveries of one cluster refuse each other, whatever their clocks have said', async () => {
+  const { local, wrong } = await afterWrongRecovery();
+  await recoverMember(local.settings('b'), yes);
+  const both = await Promise.all([local.start('a'), local.start('b')]);
+  await eventually(() => expect(local.lines.join()).toContain(`a belongs to a second cluster (id ${wrong})`));
+  for (const member of both) await member.propose(`only ${member.name}`);
+  expect(await both[1].read('all')).toEqual(['a', 'b', 'only b']);
+});
+
+it('a recovery stops a cluster that it names, also at later starts, although that has the later time', async () => {
+  const { local, wrong } = await afterWrongRecovery();
+  const right = await recoverMember(local.settings('b'), yes, { replaces: [wrong] });
+  expect(right?.text).toContain(`The members of these clusters stop too: ${wrong}.`);
+  const [a, b] = await Promise.all([local.start('a'), local.start('b')]);
+  await expect(a.stopped).rejects.toMatchObject(saying(/recovery of b .* has replaced/));
+  expect(local.lines).toContain(`the id of this cluster is ${right?.cluster}`);
+  await b.stop();
+  await expect(local.start('a')).rejects.toMatchObject(saying(/has replaced/));
+});
+
+it.each(['', 'a', '0', '12 34', '1,', '1e3'])('a recovery refuses %j as the id of a cluster', async (id) => {
+  const local = await LocalMembers.named('a');
+  await expect(recoverMember(local.settings('a'), yes, { replaces: [id] })).rejects.toMatchObject({
+    code: 'CANNOT_START',
+    ...saying(/is not the id of a cluster/),
+  });
 });
 
 it('a backup never overwrites a file, and a restore accepts only a complete backup, even over a damaged state', async () => {

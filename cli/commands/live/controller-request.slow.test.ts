@@ -73,6 +73,7 @@ describe('ctl', () => {
     [['list', 'ctrl1'], 'ctl list takes no controller'],
     [['lst'], "ctl does not know 'lst': did you mean list?"],
     [['remove', 'ctrl2', '--learner'], '--learner is only valid with add'],
+    [['list', '--replaces', '7'], '--replaces is only valid with recover and restore'],
   ])('explains why a request is refused: %s', async (words, message) => {
     expect(await ctl('ctrl2.yml', ...words)).toBe(2);
     expect(sandbox.stderr).toContain(message);

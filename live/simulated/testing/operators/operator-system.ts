@@ -70,7 +70,7 @@ export function operatorSystem(role: Role): DefinedSystem {
       return {
         faults: [],
         requests: drawSteps(random).map((step, at) => ({
-          at: (at + 1) * 50 * MILLISECOND,
+          at: (at + 1) * 20 * MILLISECOND,
           node: OPERATOR,
           body: { call: 'plan', with: [step] },
         })),

@@ -38,7 +38,7 @@ type Kind = 'stop' | 'start' | 'restart' | (typeof RARE)[number];
 
 const LENGTH = 10;
 
-/** Begins with a new cluster, and ends with all machines on. Each seed uses about half of the rarer actions. */
+/** Begins with wrong clocks and a new cluster, and ends with all machines on. Each seed uses about half of the rarer actions. */
 export function drawSteps(random: RandomSource): readonly Step[] {
   const rare = RARE.filter(() => random.chance(0.5));
   const kinds: readonly Kind[] = [
@@ -49,10 +49,18 @@ export function drawSteps(random: RandomSource): readonly Step[] {
     ...rare.filter((kind) => kind !== 'add'),
   ];
   const drawing = new Drawing(random);
-  const steps: Step[] = [{ ...drawing.found(MACHINES.slice(0, 3)), pause: 2 }];
-  while (steps.length <= LENGTH) {
-    const action = drawing.draw(random.pick(kinds));
-    if (action !== null) steps.push({ ...action, pause: random.pick([0.3, 2, 6]) });
+  const steps: Step[] = [
+    ...MACHINES.map((on): Step => ({ kind: 'clock', on, minutes: random.int(-10, 10), pause: 0 })),
+    { ...drawing.found(MACHINES.slice(0, 3)), pause: 2 },
+  ];
+  for (let left = LENGTH; left > 0;) {
+    const kind = random.pick(kinds);
+    // A recovery mostly follows an outage.
+    if (kind === 'recover' && random.chance(0.7)) steps.push({ ...drawing.stopAll(), pause: 0 });
+    const action = drawing.draw(kind);
+    if (action === null) continue;
+    steps.push({ ...action, pause: random.pick([0.3, 2, 6]) });
+    left -= 1;
   }
   return [...steps, { kind: 'start', on: random.shuffle(drawing.used(false)), pause: 4 }];
 }
@@ -69,6 +77,10 @@ class Drawing {
 
   used(isOn?: boolean): readonly string[] {
     return [...this.isOn].filter(([, each]) => each === (isOn ?? each)).map(([machine]) => machine);
+  }
+
+  stopAll(): Action {
+    return { kind: 'stop', on: this.turn(this.used(true), false), kills: this.random.chance(0.3) };
   }
 
   found(on: readonly string[]): Action {
