@@ -42,6 +42,10 @@ export function lineOf(note: ControllerNote, nameOf: NameOf): LogLine | null {
     case 'join-audit':
     case 'join-ended':
       return joinLine(note, nameOf);
+    case 'configuration':
+      return configurationLine(note, nameOf);
+    case 'join-reservation':
+      return info('join', { cluster: note.cluster, incarnation: note.ticket }, `reservation ${note.event}`);
     case 'join-given-up':
       return warning('join', { controller: nameOf(note.node), found: note.found }, 'join abandoned');
     case 'contact-refused':
@@ -65,11 +69,9 @@ export function lineOf(note: ControllerNote, nameOf: NameOf): LogLine | null {
     // These are too frequent, or a cluster event or one of the lines above reports their result.
     case 'cluster-event':
     case 'compacted':
-    case 'configuration':
     case 'founding-chosen':
     case 'gossip':
     case 'join-binding':
-    case 'join-reservation':
     case 'local-status':
     case 'pre-candidate':
     case 'preferred-handover':
@@ -89,6 +91,15 @@ function auditLine({ audit }: Note<'audit'>, nameOf: NameOf): LogLine {
     { number, controller: nameOf(node), before, after, cause, lastActivity },
     'status changed',
   );
+}
+
+/** Returns the members of a configuration, which takes effect when it is appended, but can be undone until it is committed. */
+function configurationLine({ configuration, committed }: Note<'configuration'>, nameOf: NameOf): LogLine {
+  const members = configuration.members.map(
+    ({ id, incarnation, suffrage }) => `${nameOf(id)}/${incarnation}:${suffrage}`,
+  );
+  const fields = { index: configuration.index, members: members.join(',') };
+  return info('raft', fields, committed ? 'configuration committed' : 'configuration appended');
 }
 
 /** Returns the result of a join or of one of its checks, with the action to take (requirement S2.6). */

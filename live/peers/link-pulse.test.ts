@@ -54,7 +54,7 @@ it('old data does not end a stall, but a round trip after it does', () => {
   link.held = null;
   for (const deliver of held) deliver();
   expect({ isFlowing: end.isFlowing, isSilent: end.isSilent }).toEqual({ isFlowing: false, isSilent: false });
-  vi.advanceTimersByTime(750);
+  vi.advanceTimersByTime(850);
   expect(end.isFlowing).toBe(true);
 });
 

@@ -8,8 +8,11 @@ export interface Beat {
 }
 
 /** The interval between beats, in milliseconds. A near peer, which may be silent for longer, needs fewer. */
-const BEAT_MS = { near: 500, far: 250 };
+const BEAT_MS = { near: 500, far: 300 };
 const NEAR_ROUND_TRIP_MS = 50;
+
+/** The time after a beat from which the next one rides on a message, in milliseconds. */
+const EARLY_BEAT_MS = 200;
 
 /**
  * The silence after which a connection is stalled, in milliseconds. A status must be right 3 s after a connection has
@@ -42,6 +45,7 @@ export class LinkPulse {
   private roundTrips: readonly number[] = [];
   /** The time at which the first data has arrived after a stall, or null. */
   private resumedAt: number | null = null;
+  private sentAt = 0;
   private beats: NodeJS.Timeout | undefined;
   private watch: NodeJS.Timeout | undefined;
   private isStopped = false;
@@ -78,6 +82,11 @@ export class LinkPulse {
     else if (!this.isStopped && (echo ?? -Infinity) >= (this.resumedAt ?? Infinity)) this.flow();
   }
 
+  /** Returns a beat for a frame that is sent anyway, which saves a packet, or undefined if none is nearly due. */
+  earlyBeat(): Beat | undefined {
+    return this.isStopped || performance.now() - this.sentAt < EARLY_BEAT_MS ? undefined : this.nextBeat();
+  }
+
   /** Whether the connection has stalled, and nothing has arrived since. */
   get isSilent(): boolean {
     return !this.isFlowing && this.resumedAt === null;
@@ -96,17 +105,21 @@ export class LinkPulse {
   }
 
   private beat(): void {
-    if (this.isStopped) return;
+    if (!this.isStopped) this.events.send(this.nextBeat());
+  }
+
+  private nextBeat(): Beat {
     const { received } = this;
-    const now = performance.now();
-    const at = Math.ceil(now);
+    this.sentAt = performance.now();
+    const at = Math.ceil(this.sentAt);
+    clearTimeout(this.beats);
     this.beats = setTimeout(
       () => this.beat(),
       this.roundTrip < NEAR_ROUND_TRIP_MS ? BEAT_MS.near : BEAT_MS.far,
     );
-    this.events.send(
-      received === null ? { at } : { at, echo: received.at, held: Math.floor(now - received.arrivedAt) },
-    );
+    return received === null
+      ? { at }
+      : { at, echo: received.at, held: Math.floor(this.sentAt - received.arrivedAt) };
   }
 
   private flow(): void {

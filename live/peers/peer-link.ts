@@ -214,7 +214,8 @@ export class PeerLink {
   }
 
   send(message: unknown): void {
-    this.write({ message });
+    const beat = this.pulse.earlyBeat();
+    this.write(beat === undefined ? { message } : { beat, message });
   }
 
   notify(notice: HealthNotice): void {

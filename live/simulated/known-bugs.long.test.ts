@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { authorizesAnonymousSessions } from '../../programs/node/tls/resumption-rules.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
 import { commandLine } from '../testing/long-command.ts';
+import { WATCHED_PROPERTIES } from './testing/documented/specifications.ts';
 import { KNOWN_BUGS } from './testing/known-bugs.ts';
 
 const CAMPAIGN = ['--seeds', '1..200', '--until-failure', '--no-shrink', '--jobs', '1', '--json'];
@@ -24,6 +25,8 @@ it.for(KNOWN_BUGS)(
       family.join(','),
       '--out',
       temporaryProject({}),
+      '--set',
+      `watched=${Number(WATCHED_PROPERTIES.includes(property))}`,
       ...CAMPAIGN,
     );
     const output = await new Promise<string>((resolve) => {

@@ -1,7 +1,11 @@
 import { SECOND, defineSystem, linearizable, program, register } from 'lockstep';
-import type { DefinedSystem } from 'lockstep';
+import type { DefinedSystem, ProcessTypes, PropertyFamily } from 'lockstep';
 import { CLIENT, HOSTS } from './deployment.ts';
 import type { Deployment, Role } from './deployment.ts';
+import { FOREIGN, SPARE, foundersOf, machineOf } from './documented/site.ts';
+import type { Site } from './documented/site.ts';
+import { DOCUMENTED_HEADLINES, specifications } from './documented/specifications.ts';
+import { watchedPlan } from './documented/watched-plan.ts';
 import { generatePlan } from './generate-plan.ts';
 import { machineOptions } from './machine-options.ts';
 import { clusterProperties } from './properties.ts';
@@ -18,6 +22,38 @@ function nodesOf(deployment: Deployment) {
   };
 }
 
+function watchedNodes(site: Site) {
+  const machine = (name: string) => program('./documented/watched-controller.ts', machineOf(name, site));
+  return Object.fromEntries([...foundersOf(site), SPARE, FOREIGN].map((name) => [name, machine(name)]));
+}
+
+/** Returns the controllers of a run with these settings that the four specifications judge, or null for another run. */
+function siteOf({
+  watched,
+  founders,
+  firewalled,
+  compacts,
+}: Readonly<Record<string, unknown>> = {}): Site | null {
+  return watched === 1
+    ? { founders: Number(founders), isFirewalled: firewalled === 1, compacts: compacts === 1 }
+    : null;
+}
+
+/** Returns a family that checks nothing, and gives a reason. Every run of a system must have the same properties. */
+function exempt(
+  { name, properties }: PropertyFamily<ProcessTypes>,
+  reason: string,
+): PropertyFamily<ProcessTypes> {
+  return {
+    name,
+    properties,
+    monitor(_view, report) {
+      for (const { id } of properties) report.exempt?.(id, reason);
+      return {};
+    },
+  };
+}
+
 /** Defines a cluster of three machines that run the unchanged product, with its operator and its clients. */
 export function clusterSystem(role: Role): DefinedSystem {
   const flag = { kind: 'count', from: 0, to: 1, default: [0, 1] } as const;
@@ -25,6 +61,24 @@ export function clusterSystem(role: Role): DefinedSystem {
     settings: {
       grows: { ...flag, summary: 'Whether one member begins the cluster, and the others are added.' },
       compacts: { ...flag, summary: 'Whether members take a snapshot every ten entries.' },
+      watched: {
+        ...flag,
+        ...(role === 'member' && { to: 0, default: 0 }),
+        summary:
+          'Whether the four documented properties judge the run, which then has the faults of the model.',
+      },
+      founders: {
+        kind: 'count',
+        from: 3,
+        to: 5,
+        default: 3,
+        summary: 'The number of watched controllers that bootstrap the cluster.',
+      },
+      firewalled: {
+        ...flag,
+        ...(role === 'member' && { to: 0, default: 0 }),
+        summary: 'Whether the watched controller that joins accepts no connections.',
+      },
       streams: {
         ...flag,
         ...(role === 'controller' && { default: 0 }),
@@ -36,18 +90,34 @@ export function clusterSystem(role: Role): DefinedSystem {
         summary: 'Whether the service uses the option join.',
       },
     },
-    nodes: ({ grows, compacts, streams, joins }) =>
-      nodesOf({
+    nodes(settings) {
+      const { grows, compacts, streams, joins } = settings;
+      const site = siteOf(settings);
+      if (site !== null) return watchedNodes(site);
+      return nodesOf({
         role,
         grows: grows === 1,
         compacts: compacts === 1,
         streams: streams === 1,
         joins: joins === 1,
-      }),
-    properties: ({ grows }) => [clusterProperties(role, grows === 1), linearizable(register)],
+      });
+    },
+    properties(settings) {
+      const site = siteOf(settings);
+      const cluster = clusterProperties(role, settings.grows === 1);
+      if (role === 'member') return [cluster, linearizable(register)];
+      const documented = specifications(settings.firewalled === 1);
+      return site === null
+        ? [cluster, linearizable(register), exempt(documented, 'watched=0')]
+        : [exempt(cluster, 'watched=1'), linearizable(register), documented];
+    },
     // The reads of a controller rely on a lease, which assumes that its clock runs.
     faults: { also: role === 'member' ? ['suspend'] : [] },
-    generate: (random, input) => generatePlan(role, random, input),
+    generate(random, input) {
+      const site = siteOf(input.settings);
+      return site === null ? generatePlan(role, random, input) : watchedPlan(random, input, site);
+    },
+    ...(role === 'controller' && { headlines: DOCUMENTED_HEADLINES }),
     knownBugs: `./bugs/${role}`,
   });
   // The option `generate` cannot choose the length of a run, so it is taken from the plan here.

@@ -36,6 +36,7 @@ const lines = [
     entry(`${role}_expiring`, `${role}/visitor`, authority, new Date(EXPIRY)),
     entry(`${role}_foreign`, `${role}/visitor`, foreign),
   ]),
+  ...['ctrl4', 'ctrl5', 'spare', 'outsider'].map((name) => entry(name, `controller/${name}`)),
   '};',
   '',
 ];
