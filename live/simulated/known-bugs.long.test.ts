@@ -1,4 +1,5 @@
 import { execFile } from 'node:child_process';
+import { basename } from 'node:path';
 import { expect, it } from 'vitest';
 import { authorizesAnonymousSessions } from '../../programs/node/tls/resumption-rules.ts';
 import { temporaryProject } from '../../programs/testing/temporary-project.ts';
@@ -25,8 +26,9 @@ it.for(KNOWN_BUGS)(
       family.join(','),
       '--out',
       temporaryProject({}),
-      '--set',
-      `watched=${Number(WATCHED_PROPERTIES.includes(property))}`,
+      ...(basename(system) === 'controllers.ts'
+        ? ['--set', `watched=${Number(WATCHED_PROPERTIES.includes(property))}`]
+        : []),
       ...CAMPAIGN,
     );
     const output = await new Promise<string>((resolve) => {

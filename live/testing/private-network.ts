@@ -8,6 +8,18 @@ const SUBNET = '192.0.2';
 /** The name of the network namespace and bridge that connect the other namespaces. */
 const SWITCH = 'switch';
 
+/** The routing table, and the gateway that nobody has, to which the packets of silent connections go. */
+const SINK = { table: '9', address: `${SUBNET}.250`, mac: '02:00:00:00:00:fa' };
+
+/** A TCP connection of a machine with another one, as `ss` shows it. */
+export interface ListedConnection {
+  readonly state: string;
+  readonly localPort: string;
+  readonly peer: string;
+  readonly peerPort: string;
+  readonly bytesSent: number;
+}
+
 let created = 0;
 
 /**
@@ -57,6 +69,33 @@ export class PrivateNetwork {
     ip('-n', this.namespaceOf(SWITCH), 'link', 'set', 'dev', machine, 'master', SWITCH);
   }
 
+  /** Returns a machine's connections with other machines, including those that have closed in the last minute. */
+  connectionsOf(machine: string): readonly ListedConnection[] {
+    const text = ip('netns', 'exec', this.namespaceOf(machine), 'ss', '-HtanOi', 'dst', `${SUBNET}.0/24`);
+    return [...text.matchAll(/^(\S+) +\d+ +\d+ +\S+:(\d+) +\S+\.(\d+):(\d+)(.*)$/gm)].map(
+      ([, state = '', localPort = '', host, peerPort = '', details = '']) => ({
+        state,
+        localPort,
+        peer: this.machines[Number(host) - 1] ?? '',
+        peerPort,
+        bytesSent: Number(/bytes_sent:(\d+)/.exec(details)?.[1] ?? 0),
+      }),
+    );
+  }
+
+  /** Drops all further packets of one connection, as a firewall does that has forgotten it. */
+  silence(machine: string, { localPort, peer, peerPort }: ListedConnection): void {
+    for (const [end, from, to] of [
+      [machine, localPort, peerPort],
+      [peer, peerPort, localPort],
+    ] as const) {
+      const namespace = this.namespaceOf(end);
+      ip('-n', namespace, 'neighbour', 'replace', SINK.address, 'lladdr', SINK.mac, 'dev', 'peers');
+      ip('-n', namespace, 'route', 'replace', 'default', 'via', SINK.address, 'table', SINK.table);
+      ip('-n', namespace, 'rule', 'add', 'ipproto', 'tcp', 'sport', from, 'dport', to, 'table', SINK.table);
+    }
+  }
+
   /** Deletes the namespaces and the devices in them. */
   remove(): void {
     for (const namespace of this.namespaces.splice(0)) ip('netns', 'delete', namespace);
@@ -85,8 +124,9 @@ export class PrivateNetwork {
   }
 }
 
-function ip(...argv: readonly string[]): void {
-  const { error, status, stderr } = spawnSync('ip', argv, { encoding: 'utf8' });
+function ip(...argv: readonly string[]): string {
+  const { error, status, stdout, stderr } = spawnSync('ip', argv, { encoding: 'utf8' });
   if (error !== undefined) throw error;
   if (status !== 0) throw new Error(`ip ${argv.join(' ')}: ${stderr.trim()}`);
+  return stdout;
 }
