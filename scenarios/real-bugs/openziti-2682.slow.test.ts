@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { reproduce } from './testing/reproduce.ts';
 
-describe('OpenZiti #2682: a cluster "did not bootstrap in time"', () => {
+describe('an analogue of OpenZiti #2682: a bootstrap is given up after a timeout', () => {
   it.each([1, 2, 3, 4])('nodes that start minutes apart bootstrap within the bound (seed %i)', (seed) => {
     const run = reproduce(
       {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { reproduce } from './testing/reproduce.ts';
 
-describe('OpenZiti #3178: an event in a leaderless period is dropped', () => {
+describe('an analogue of OpenZiti #3178: an event in a leaderless period is dropped', () => {
   it.each([1, 2, 3, 4, 5])(
     'a controller comes back while there is no leader, and is online everywhere (seed %i)',
     (seed) => {

@@ -3,7 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { isDetectedBy } from './testing/with-mutant.ts';
 
 const folder = new URL('.', import.meta.url);
-const [provoked = ''] = readFileSync(new URL('README.md', import.meta.url), 'utf8').split('## Not yet');
+const [provoked = ''] = readFileSync(new URL('README.md', import.meta.url), 'utf8').split(
+  '## Connections and recovery',
+);
 const rows = tableOf(provoked).map(([, , , properties = '', bugs = '', file = '']) => {
   return {
     properties: unquoted(properties).split(', '),

@@ -9,8 +9,8 @@ import { SlowLinks } from '../../../../scenarios/properties/observer/slow-links.
 /** The parts of a run's description that the model's records of connections read. */
 const CONTEXT = {
   options: RAFT_DEFAULTS,
-  profile: { network: { latency: [0, DOCUMENTED_LATENCY] } },
-} as unknown as ClusterContext;
+  profile: { network: { latency: [0, DOCUMENTED_LATENCY] as readonly [Micros, Micros] } },
+} as ClusterContext;
 
 /**
  * The simulator's record of the connections between real controllers. It consists of the model's own classes, so the same
@@ -38,7 +38,7 @@ export class LiveConditions {
         const value: unknown = overrides[key] ?? target[key];
         return typeof value === 'function' ? (value.bind(target) as unknown) : value;
       },
-    }) as unknown as View;
+    }) as View;
     this.nodes = nodes;
     this.connectivity = Connectivity.of(CONTEXT, this.view);
     this.connections = new Connections(this.view, this.connectivity, nodes);

@@ -27,7 +27,10 @@ const POLL_MS = 1_000;
 
 const ROUTES = ['/controllers', '/raft-checks?type=short', '/members'];
 const LEADER_ENDPOINT = '/health-checks/controller/raft?type=short';
-const NEVER_CLOSED = { aborted: false, addEventListener: () => undefined } as unknown as AbortSignal;
+const NEVER_CLOSED = {
+  aborted: false,
+  addEventListener(_type: string, _listener: unknown): void {},
+} as AbortSignal;
 
 let handler: WebHandler | undefined;
 let runtime: ProcessRuntime<ControllerTypes> | undefined;
@@ -39,7 +42,8 @@ const latest = { responses: '', disk: '', statuses: '' };
 const report = (sample: Sample): void => note(sample);
 
 async function get(url: string): Promise<{ readonly status: number; readonly json?: string }> {
-  const message = { method: 'GET', url, headers: {}, setEncoding: () => [] } as unknown as IncomingMessage;
+  const message = { method: 'GET', url, headers: {} } as IncomingMessage;
+  Object.assign(message, { setEncoding: () => [] });
   return (await handler?.(message, NEVER_CLOSED, { kind: 'verified' } as Caller)) ?? { status: 0 };
 }
 

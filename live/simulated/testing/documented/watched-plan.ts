@@ -38,7 +38,7 @@ function lastingFault(random: RandomSource, nodes: readonly string[]): Fault & {
     { kind: 'pause', node, for: 0 },
     { kind: 'slow', target: node, latency: [slowest / 2, slowest] },
   ]);
-  return { ...fault, for: random.int(base, base + base / 3) } as Fault & { readonly for: Micros };
+  return { ...fault, for: random.int(base, base + base / 3) };
 }
 
 /** Draws faults one after another, of which some overlap. A long isolation comes last, and its end is the run's. */
