@@ -22,6 +22,9 @@ const HANDSHAKE_PAUSE_MS = 900;
 /** The number of unanswered handshakes after which that time grows. Each one stays in the backlog of a paused peer. */
 const PROMPT_HANDSHAKES = 3;
 
+/** The time after which a refusal no longer lengthens the backoff after the next one, in milliseconds. */
+const REFUSAL_MEMORY_MS = 3 * MAX_BACKOFF_MS;
+
 /** Returns a delay that doubles with each step from `first`, with jitter, so that two nodes do not stay in step. */
 function backoff(first: number, steps: number): number {
   return Math.min(first * 2 ** steps, MAX_BACKOFF_MS) * (0.5 + Math.random());
@@ -39,6 +42,7 @@ export class DialedAddress {
   private patient: Attempt | null = null;
   private handshakes = 0;
   private refusals = 0;
+  private refusedAt = 0;
   /** The earliest times of the next attempt: after the last one, after a failure, a handshake and a refusal. */
   private readonly notBefore = { attempt: 0, failure: 0, handshake: 0, refusal: 0 };
 
@@ -110,7 +114,8 @@ export class DialedAddress {
     this.notBefore.failure = now + backoff(SPACING_MS, this.failures);
     if (result === 'unreachable') this.handshakes = 0;
     if (result !== 'refused') return;
-    this.refusals += 1;
+    this.refusals = now - this.refusedAt > REFUSAL_MEMORY_MS ? 1 : this.refusals + 1;
+    this.refusedAt = now;
     // A single connection that has ended early says nothing about the next one.
     if (this.refusals > 1) this.notBefore.refusal = now + backoff(SPACING_MS, this.refusals - 1);
   }
