@@ -86,6 +86,10 @@ export class DiskHealth<M extends MachineTypes> {
       case 'lost-entries':
         if (notice.incarnation === raft.durable.incarnation) this.port.onLostEntries();
         return;
+      // The member's check of outcomes handles these.
+      case 'failures':
+      case 'get-failures':
+        return;
       case 'slow-saves':
         if (this.saves.isFast) this.port.notify(from, { kind: 'fast-saves' });
         return;
