@@ -128,7 +128,7 @@ export class Operator {
 
   private async found({ on, names }: Extract<Action, { kind: 'found' }>): Promise<void> {
     await this.stop([...this.site.hosts.keys()]);
-    const number = this.site.begin(on.length === 1, []);
+    const number = this.site.begin(on.length === 1 ? 'founded alone' : 'founded', []);
     const machines = Object.fromEntries(on.map((machine, at) => [this.nameAt(names[at]), machine]));
     for (const [name, machine] of Object.entries(machines))
       await this.start(await this.install(machine, { name, machines }, newFolder(number)), false);
@@ -205,7 +205,7 @@ export class Operator {
     const sources = [host.folder.cluster ?? 0, backup?.cluster ?? 0].filter((each) => each > 0);
     const inherited = sources.flatMap((each) => [...(site.clusters[each]?.replaces ?? [])]);
     host.folder = newFolder(
-      site.begin(false, [...sources, ...inherited, ...(named.length > 0 ? [number] : [])]),
+      site.begin('recovered', [...sources, ...inherited, ...(named.length > 0 ? [number] : [])]),
     );
     const others = site.running();
     await this.start(host);

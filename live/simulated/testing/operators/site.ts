@@ -35,7 +35,7 @@ export interface Host {
 /** A cluster that the operator has founded, recovered or restored. */
 export interface Cluster {
   readonly number: number;
-  readonly isFoundedAlone: boolean;
+  readonly origin: 'founded' | 'founded alone' | 'recovered';
   /** The numbers of the clusters that it replaces. */
   readonly replaces: ReadonlySet<number>;
   /** The id that its members log. */
@@ -65,7 +65,7 @@ export class Site {
   maySplit = false;
 
   constructor() {
-    this.begin(false, []);
+    this.begin('founded alone', []);
   }
 
   /** The cluster of the latest founding, recovery or restore. The manual announces the end of all earlier ones. */
@@ -87,12 +87,12 @@ export class Site {
   }
 
   /** Records a new cluster, which replaces the given ones, and returns its number. */
-  begin(isFoundedAlone: boolean, replaced: readonly number[]): number {
+  begin(origin: Cluster['origin'], replaced: readonly number[]): number {
     const number = this.clusters.length;
     const replaces = new Set(replaced);
     this.clusters.push({
       number,
-      isFoundedAlone,
+      origin,
       replaces,
       id: null,
       acknowledged: 0,
@@ -154,10 +154,18 @@ export class Site {
     host.run = null;
     if (!this.isWanted(host)) return;
     const { wanted } = this;
-    const hasYielded = reason.includes('holds a second cluster') && wanted.isFoundedAlone;
+    const hasYielded = reason.includes('holds a second cluster') && wanted.origin === 'founded alone';
     wanted.hasYielded ||= hasYielded;
     const isCopy = reason.includes('lacks writes') && isOlderCopy(host.folder);
     const isExpected = hasYielded || isCopy || reason.includes('was removed');
-    check('halts-only-with-cause', isExpected, `${host.name} has halted: ${reason}`);
+    const history = this.clusters
+      .slice(1)
+      .map(({ origin }) => origin)
+      .join(', ');
+    check(
+      'halts-only-with-cause',
+      isExpected,
+      `${host.name} has halted in the last of the clusters (${history}): ${reason}`,
+    );
   }
 }
