@@ -18,6 +18,12 @@ const FILE_STORE = `import * as fs from 'node:fs';
   export const set = (key, value) => void fs.writeFileSync(key, value);
   export const get = (key) => (fs.existsSync(key) ? fs.readFileSync(key, 'utf8') : null);`;
 
+/** Two stores that do not replicate, with an entry that accepts their stale reads. */
+const unreplicated = (cause: string) =>
+  `nodes: { one: program('./app.mjs'), two: program('./app.mjs') }, faults: [], duration: '3s',
+  properties: [fine, lockstep.linearizableStore({ write: 'set', read: 'get' })],
+  accept: [{ failure: 'linearizable-store | all | A read does not return the latest write.${cause}', reason: 'Known.' }]`;
+
 const WARNINGS: Record<string, Case> = {
   'a misspelt field of a state': {
     wrong: "...machines, properties: [always('p', (world) => world.state('a')?.cuont !== -1)]",
@@ -219,6 +225,12 @@ const WARNINGS: Record<string, Case> = {
       "...service, requests: { ann: [get, { url: 'http://app/poll', timeout: '1s' }] }, properties: [answersInTheEnd({ mayWait: ['GET http://app/poll'] })]",
     files: { 'app.mjs': server("if (request.url === '/poll' && count % 2 === 0) return") },
     says: 'got no response while no fault was active',
+  },
+  'an accepted failure without its cause': {
+    wrong: unreplicated(''),
+    right: unreplicated(' The node that served it was connected, and lacks the write.'),
+    files: { 'app.mjs': FILE_STORE },
+    says: 'lacks the write." is only one of the causes',
   },
   'a program that never listens': {
     wrong: "...serviceOf(program('./app.mjs'), { idle: program('./idle.mjs') })",
