@@ -9,9 +9,9 @@ import { runningPrograms } from './running-nodes.ts';
 export const PROGRESS_WINDOW: Micros = 10 * SECOND;
 
 /** Returns the nodes that are still completing HTTP requests whose clients have given up. */
-export function nodesWithBacklog(view: WorldView<ProcessTypes>): readonly string[] {
+export function nodesWithBacklog(view: WorldView<ProcessTypes>, window = PROGRESS_WINDOW): readonly string[] {
   return runningPrograms(view)
-    .filter(({ kernel, lateResponseAt }) => view.localClock(kernel.self) - lateResponseAt < PROGRESS_WINDOW)
+    .filter(({ kernel, lateResponseAt }) => view.localClock(kernel.self) - lateResponseAt < window)
     .map(({ name }) => name);
 }
 
@@ -25,7 +25,8 @@ export function backlogs(): RunObserver<ProcessTypes> {
     watches: [
       (view) => ({
         onEnd() {
-          nodes = nodesWithBacklog(view);
+          // The requests that a fault has held up are completed as the recovery begins, and are no backlog at its end.
+          nodes = nodesWithBacklog(view, Math.min(PROGRESS_WINDOW, (view.now - view.recoveryFrom) / 2));
         },
       }),
     ],
