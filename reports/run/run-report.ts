@@ -25,6 +25,8 @@ export interface RunReport extends RunEvidence {
   /** The metadata of the checked properties. A property in `result` may be missing here. */
   readonly properties: readonly PropertyInfo[];
   readonly result: RunResult;
+  /** Set if the violation is that of a conformance rule, and the run violates nothing without those rules. */
+  readonly breaksOnlyRules?: true;
   /** The run's wall-clock time in milliseconds. */
   readonly realMs: number;
   /** The command that repeats the run, or null if it can only be replayed from its trace. */

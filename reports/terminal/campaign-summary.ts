@@ -19,7 +19,7 @@ import { campaignVerdictLine } from './campaign-report.ts';
 import { checklistLines } from './checklist-lines.ts';
 import { wrapAtCommas, wrapHanging, formatHeading, wrapped } from './columns.ts';
 import { exemptionLines } from './exemption-lines.ts';
-import { optionalLine } from './failure-summary.ts';
+import { onlyRulesLines, optionalLine } from './failure-summary.ts';
 import { firstScreen } from './first-screen.ts';
 import type { Paint } from './paint.ts';
 import { count, formatCount, duration } from '../../sim/format/text/number-format.ts';
@@ -144,7 +144,10 @@ function summaryWith(
     has(detail) ? lines : [];
   const { events, realMs, hash, injected, checklist, totals } = summary;
   const clients = clientLines(summary, has('service') ? formatExpectedService : formatExpectedServiceBriefly);
-  const clearest = clearestFailure(summary.failures);
+  const promises = summary.failures.filter(
+    ({ violation }) => summary.violatedRules?.includes(violation.property) !== true,
+  );
+  const clearest = clearestFailure(promises) ?? clearestFailure(summary.failures);
   const warnings = remainingWarnings(summary);
   const { openEnds, others } = splitOpenEnds(warnings.remarks ?? [], campaignVerdict(summary));
   const verdict = wrapAtCommas(campaignVerdictLine(summary, paint));
@@ -299,7 +302,7 @@ function shrunkLines({ shrunk }: CampaignFailure, withReport: boolean): string[]
 function failureLines(
   { verdict, linesAbove }: { readonly verdict: readonly string[]; readonly linesAbove: number },
   { seed, violation, files, chain = [], shrunk }: CampaignFailure,
-  { sentences }: CampaignSummary,
+  { sentences, breaksOnlyRules, seeds }: CampaignSummary,
   rerun: Rerun,
   paint: Paint,
 ): string[] {
@@ -308,7 +311,12 @@ function failureLines(
   const sentence = sentences.get(violation.property);
   const { trace } = smallest;
   const replay = shrunk?.replay ?? (trace === undefined ? undefined : replayRunCommand(trace, rerun));
-  const head = [...verdict, '', ...formatHeading(paint.bold(violation.property), `seed ${seed}${size}`)];
+  const head = [
+    ...verdict,
+    '',
+    ...formatHeading(paint.bold(violation.property), `seed ${seed}${size}`),
+    ...(breaksOnlyRules === true ? onlyRulesLines(seeds.done) : []),
+  ];
   const foot = summaryFacts(
     [
       ['fails', shrunk === undefined ? [] : robustnessLines(shrunk)],

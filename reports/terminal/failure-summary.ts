@@ -1,10 +1,11 @@
+import { formatOnlyRules } from '../campaign/rule-failures.ts';
 import type { Violation } from '../../sim/index.ts';
 import { formatSupport } from '../checklist/checklist-entries.ts';
 import { crossOf } from '../checklist/checklist.ts';
 import type { FailureContext } from '../failure/failure-timeline.ts';
 import type { RunReport } from '../run/run-report.ts';
 import { replayCommand, seedText } from '../seed.ts';
-import { formatHeading } from './columns.ts';
+import { formatHeading, wrapped } from './columns.ts';
 import { firstScreen } from './first-screen.ts';
 import type { Paint } from './paint.ts';
 import { summaryFacts } from './summary-facts.ts';
@@ -48,11 +49,20 @@ export function failureSummary(
 }
 
 /** Returns the line with the cross of a violation. A system without headlines gets none, since it would repeat the heading. */
-export function failedHeadline(violation: Violation, { properties }: RunReport, paint: Paint): string[] {
+export function failedHeadline(violation: Violation, report: RunReport, paint: Paint): string[] {
+  const { properties, breaksOnlyRules } = report;
   if (properties.every((info) => info.headline === undefined && info.uncheckedHeadlines === undefined))
     return [];
   const { title, supports } = crossOf(violation, properties);
-  return [`  ${paint.red('✗')} ${title}${supports === undefined ? '' : `  ${formatSupport(supports)}`}`];
+  return [
+    `  ${paint.red('✗')} ${title}${supports === undefined ? '' : `  ${formatSupport(supports)}`}`,
+    ...(breaksOnlyRules === true ? onlyRulesLines(1) : []),
+  ];
+}
+
+/** Returns the lines below a heading that say that these runs violate only conformance rules. */
+export function onlyRulesLines(runs: number): string[] {
+  return wrapped(formatOnlyRules(runs), 76).map((line) => `  ${line}`);
 }
 
 /** The command that replays a trace, where there is one. */

@@ -154,7 +154,7 @@ async function executeCampaign(
   const elapsed = (): number => host.clock() - start;
   const isSatisfied = (): boolean =>
     (request.untilCovered && tally.coverage.missing.length === 0) ||
-    (request.untilFailure === true && tally.failures > 0);
+    (request.untilFailure === true && tally.hasFinalFailure);
   const progress = host.progress.work({
     total: to === null ? null : to - from + 1,
     forMs: request.forMs,

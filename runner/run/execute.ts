@@ -120,7 +120,12 @@ export async function execute(prepare: () => PreparedRun, execution: Execution):
   const { result, observations, reached } = outcome;
   const preferred = await preferredRun(prepared, outcome, execution);
   if (preferred !== null) return { ...(await execute(() => preferred, execution)), isVariant: true };
-  const report = { ...reportOf(prepared, outcome, realMs, execution), files: traced?.files ?? {} };
+  const hasVariant = result.violation !== null && variantOf(prepared, outcome) !== null;
+  const report = {
+    ...reportOf(prepared, outcome, realMs, execution),
+    ...(hasVariant && ({ breaksOnlyRules: true } as const)),
+    files: traced?.files ?? {},
+  };
   if (result.violation === null || !execution.wantsFiles(result.violation)) {
     const page = execution.page === true ? await writePage(report, null, traced, execution) : {};
     const files = { ...report.files, ...page };

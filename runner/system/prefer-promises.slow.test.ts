@@ -5,22 +5,25 @@ import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { createBackend } from '../create-backend.ts';
 
 /** Returns a counter whose rule fails at its first request, and whose promise fails at this count. */
-const systemWith = (limit: number): string => `import { always, defineSystem } from 'lockstep';
+const systemWith = (
+  limit: number,
+  tier = 'guarantee',
+): string => `import { always, defineSystem } from 'lockstep';
 const rule = always('rule', (world) => (world.state('a') ?? 0) < 1);
+const promise = always('promise', (world) => (world.state('a') ?? 0) < ${limit});
+const inTier = (family, tier) => ({ ...family, properties: family.properties.map((info) => ({ ...info, tier })) });
 export default defineSystem({
   nodes: { a: { timers: [], start: () => 0, step: (count) => count + 1 } },
   requests: { a: ['add'] },
   faults: [],
-  properties: [
-    { ...rule, properties: rule.properties.map((info) => ({ ...info, tier: 'conformance' })) },
-    always('promise', (world) => (world.state('a') ?? 0) < ${limit}),
-  ],
+  properties: [inTier(rule, 'conformance'), inTier(promise, '${tier}')],
 });`;
 
 it.each([
   ['promise', 'it breaks later', 2, []],
   ['rule', 'no promise breaks', Infinity, []],
-  ['rule', 'the user has selected it', 2, ['--properties', 'rule,promise']],
+  ['promise', 'the user has selected both', 2, ['--properties', 'rule,promise']],
+  ['rule', 'the user has selected only that', 2, ['--properties', 'rule']],
 ])('a seed, a campaign and a replay report the %s if %s', async (property, _when, limit, options) => {
   const sandbox = new Sandbox();
   onTestFinished(() => sandbox.remove());
@@ -36,4 +39,50 @@ it.each([
     expect(await sandbox.run(createBackend(sandbox.host()), ...argv, '--json')).toBe(1);
     expect(sandbox.stdout).toContain(`"violation":{"property":"${property}"`);
   }
+});
+
+/** Runs the command on a counter, and returns its screen as one line. */
+async function screenOf(source: string, ...argv: string[]) {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  writeFileSync(join(sandbox.directory, 'counter.ts'), source);
+  const code = await sandbox.run(
+    createBackend(sandbox.host()),
+    '--system',
+    './counter.ts',
+    '--no-shrink',
+    ...argv,
+  );
+  expect(code, sandbox.stderr).toBe(1);
+  return sandbox.stdout.replaceAll(/\s+/g, ' ');
+}
+
+it('a rule does not hide a lemma', async () => {
+  expect(await screenOf(systemWith(2, 'lemma'), '--seed', '1')).toMatch(/^VIOLATED promise /);
+});
+
+it('--until-failure runs 20 further seeds after a rule, and says that they violate nothing else', async () => {
+  const screen = await screenOf(systemWith(Infinity), '--until-failure', '--jobs', '1');
+
+  expect(screen).toContain('21 runs (seeds 1..21)');
+  expect(screen).toContain('without its rules, none of the 21 seeds violates a promise or lemma');
+});
+
+it('--until-failure stops at a rule, and claims nothing else, if only rules are checked', async () => {
+  const screen = await screenOf(systemWith(2), '--until-failure', '--jobs', '1', '--properties', 'rule');
+
+  expect(screen).toContain('1 run (seeds 1..1)');
+  expect(screen).not.toContain('promise or lemma');
+});
+
+it('a campaign shows the promise that a later seed violates, and not the rule of the first', async () => {
+  const rare = systemWith(Infinity).replace(
+    /\(world\) => [^\n]* < Infinity/,
+    "(world) => world.state('a') !== 1 || world.now % 5_000 !== 0",
+  );
+
+  const screen = await screenOf(rare, '--until-failure', '--jobs', '1');
+
+  expect(screen).toMatch(/virtual time promise seed (?!1 )/);
+  expect(screen).not.toContain('promise or lemma');
 });

@@ -1,3 +1,4 @@
+import { breaksRule, hasPromises } from '../../reports/index.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
@@ -5,9 +6,8 @@ import { systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 
 /**
- * Prepares a run that reports a broken promise in preference to a conformance rule. A rule often fails first, and its
- * report would call a real bug a change of the implementation. So `execute` then repeats the run with the promises alone.
- * A selection of properties is checked as it is.
+ * Prepares a run that reports a broken promise or lemma in preference to a conformance rule. A rule often fails first,
+ * and its report would call a real bug a change of the implementation. So `execute` then repeats the run without the rules.
  */
 export function runPreferringPromises(
   loaded: LoadedSystem,
@@ -16,19 +16,14 @@ export function runPreferringPromises(
   quick?: boolean,
 ): PreparedRun {
   const whole = systemRun(loaded, recipe, host, quick);
-  const rules = recipe.properties.filter(({ tier }) => tier === 'conformance');
-  if (recipe.selected !== null || rules.length === 0) return whole;
+  const properties = recipe.properties.filter(({ tier }) => tier !== 'conformance');
+  if (properties.length === recipe.properties.length || !hasPromises(properties)) return whole;
+  const selected = properties.map(({ id }) => id);
   return {
     ...whole,
-    withoutRules({ property }) {
-      if (!rules.some(({ id }) => id === property)) return null;
-      const properties = recipe.properties.filter(({ tier }) => tier !== 'conformance' && tier !== 'lemma');
-      return systemRun(
-        loaded,
-        { ...recipe, properties, selected: properties.map(({ id }) => id) },
-        host,
-        quick,
-      );
-    },
+    withoutRules: (violation) =>
+      breaksRule(violation, recipe.properties)
+        ? systemRun(loaded, { ...recipe, properties, selected }, host, quick)
+        : null,
   };
 }

@@ -100,8 +100,8 @@ async function filesOf(
   isPostponed: boolean,
 ): Promise<FailureFiles | null> {
   const { violation } = run.result;
-  const isShown = tally.failures === 0;
   if (violation === null || !deservesFiles(violation, tally)) return {};
+  const isShown = tally.wouldShow(violation);
   if (!isShown && request.namesOneFailure === true) return {};
   const written = await unlessInterrupted(pool.files(run, !isShown || isPostponed));
   if (written === null || isShown) return written;
