@@ -12,6 +12,11 @@ const MIXED = {
   inOutages: { asked: 9, served: 1, excluded: { queueFull: 5, pending: 1 } },
 };
 
+function withCauses(times: Record<string, number>) {
+  const causes = Object.entries(times).map(([cause, number]) => ({ cause, times: number }));
+  return { ...MIXED, expected: { ...MIXED.expected, causes } };
+}
+
 it('the first figure counts all requests, and the others explain the unserved ones', () => {
   expect(formatExpectedService(MIXED)).toEqual([
     '11 of 29 requests served',
@@ -21,7 +26,15 @@ it('the first figure counts all requests, and the others explain the unserved on
 });
 
 it.each([
-  [MIXED, '11 of 29 requests served, 2 failed, 16 excused'],
+  [MIXED, '11 of 29 requests served, 16 excused, 2 failed (2 × BUSY)'],
+  [
+    withCauses({ 'in changes of leader': 2 }),
+    '11 of 29 requests served, 16 excused, 2 failed (in changes of leader)',
+  ],
+  [
+    withCauses({ 'without a cluster': 1, 'in search of the leader': 1 }),
+    '11 of 29 requests served, 16 excused, 2 failed (1 without a cluster)',
+  ],
   [{ ...MIXED, expected: { asked: 4, served: 4 } }, '5 of 13 requests served, 8 excused'],
   [
     { ...MIXED, expected: { asked: 4, served: 4 }, inOutages: { asked: 2, served: 2 } },

@@ -29,17 +29,24 @@ export function formatUnserved({ expected, inOutages: withoutMajority }: Expecte
   ];
 }
 
-/** Like {@link formatExpectedService}, in one phrase without the causes. */
+/** Like {@link formatExpectedService}, in one phrase that has only the main cause of the failures. */
 export function formatExpectedServiceBriefly(service: ExpectedService): string[] {
   const { expected, inOutages: withoutMajority } = service;
   const failed = failedIn(expected);
   const excused = unservedIn(expected) - failed + unservedIn(withoutMajority);
   const phrases = [
     formatServed(service),
-    ...formatUnlessNone(failed, 'failed'),
     ...formatUnlessNone(excused, 'excused'),
+    ...formatUnlessNone(failed, `failed${formatMainCause(expected, failed)}`),
   ];
   return [phrases.join(', ')];
+}
+
+function formatMainCause(expected: ServedCount, failed: number): string {
+  const [main] = explained(expected).toSorted((a, b) => b.times - a.times);
+  return main === undefined
+    ? ''
+    : ` (${main.times === failed && !main.cause.startsWith('×') ? '' : `${count(main.times)} `}${main.cause})`;
 }
 
 function formatServed({ expected, inOutages: withoutMajority }: ExpectedService): string {
@@ -64,14 +71,16 @@ function failedIn({ asked, served, excluded = {} }: ServedCount): number {
 }
 
 /** Results of earlier releases have only the errors, so a merged campaign may lack some causes. */
-function formatFailures({ failures = [], causes = [] }: ServedCount): string[] {
+function explained({ failures = [], causes = [] }: ServedCount): readonly ExplainedRequests[] {
   const total = (groups: readonly { readonly times: number }[]): number =>
     groups.reduce((sum, { times }) => sum + times, 0);
-  const groups: readonly ExplainedRequests[] =
-    total(causes) === total(failures)
-      ? causes
-      : failures.map((each) => ({ ...each, cause: `× ${each.reason}` }));
-  return groups.map(({ cause, setting, times, firstSeed }) => {
+  return total(causes) === total(failures)
+    ? causes
+    : failures.map((each) => ({ ...each, cause: `× ${each.reason}` }));
+}
+
+function formatFailures(expected: ServedCount): string[] {
+  return explained(expected).map(({ cause, setting, times, firstSeed }) => {
     const notes = [setting ?? [], firstSeed === undefined ? [] : `seed ${seedText(firstSeed)}`].flat();
     return `${count(times)} ${cause}${notes.length === 0 ? '' : ` (${notes.join(', ')})`}`;
   });

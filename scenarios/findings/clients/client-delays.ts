@@ -18,6 +18,8 @@ interface History {
   until: Micros;
   /** The last attempt of the request in progress. */
   attempt?: { readonly at: Micros; readonly server: NodeIndex; readonly tag: number };
+  /** The request for which the client has last sent something, with the true time of its first attempt. */
+  sent?: { readonly request: ClientRequest; readonly at: Micros };
   /** The last refusal, with its true time, and its cause if that is known. */
   refusal?: { readonly at: Micros; readonly reason: string; readonly cause: FailureCause | undefined };
 }
@@ -53,6 +55,12 @@ export class ClientDelays implements ClusterMonitor, RequestListener {
     return refusal !== undefined && refusal.at >= at ? refusal : undefined;
   }
 
+  /** Returns for how long a request waited in its client's queue before it was sent, or null if it has not been sent. */
+  queuedFor(request: ClientRequest): Micros | null {
+    const sent = this.histories.get(request.client)?.sent;
+    return sent?.request === request ? sent.at - request.at : null;
+  }
+
   onOpen({ client, at }: ClientRequest): void {
     const history = this.histories.get(client) ?? { delays: [], until: Infinity };
     history.until = Math.min(history.until, at);
@@ -64,6 +72,11 @@ export class ClientDelays implements ClusterMonitor, RequestListener {
     const history = this.histories.get(from);
     if (history === undefined || !('tag' in request)) return;
     if (history.attempt?.tag === request.tag) this.onFailedAttempt(from, history);
+    else {
+      const current = this.requests.find((each) => each.client === from && isReadOrWrite(each));
+      if (current !== undefined && history.sent?.request !== current)
+        history.sent = { request: current, at: this.view.now };
+    }
     history.attempt = { at: this.view.now, server, tag: request.tag };
   }
 

@@ -24,7 +24,7 @@ const write = (at: string) => `requests: [{ at: ${at}, client: client1, put: { k
 // Each case has a value of the named setting with which requests fail, and one with which none does.
 it.each<[FailureCause, (value: string) => string, string, string]>([
   [
-    'backlog',
+    'unsent',
     (rate) => `${raft('')}\n${JITTER}\nworkload: { clients: 1, rate: ${rate}, queue: 1000, patience: 15s }`,
     '10/s',
     '0.5/s',

@@ -109,18 +109,23 @@ export class MajorityService implements ClusterMonitor, RequestListener {
     if (reason !== 'TIMEOUT') return { kind: 'failed', reason, cause: refusal?.cause };
     const times = breakDown(wait, periods, this.delays.during(request), leaderReturnsWithin(context));
     if (leftTooLittleTime(times, timeToServe(context))) return { kind: 'outage' };
-    return { kind: 'failed', reason: refusal?.reason ?? 'NO_RESPONSE', cause: mainCause(times) };
+    const queuedFor = this.delays.queuedFor(request);
+    const main = mainCause(times);
+    // A request that has spent most of its time in the queue would not profit from a shorter election.
+    const isBacklog = main === 'election' && 2 * (queuedFor ?? 0) > wait.until - wait.from;
+    const cause = queuedFor === null ? 'unsent' : isBacklog ? 'backlog' : main;
+    return { kind: 'failed', reason: refusal?.reason ?? 'NO_RESPONSE', cause };
   }
 
-  /** A rejected request shares the failure of the one in progress, but only its own outage excuses it. */
+  /** A rejected request shares the error of the one in progress, but only its own outage excuses it. */
   private fateBehind({ blocker, isInOutage }: Rejection): RequestFate {
     const isBehindOperator = blocker === undefined || !isReadOrWrite(blocker);
     const fate = isBehindOperator ? undefined : this.known.get(blocker);
     if (!isBehindOperator && (fate === undefined || fate.kind === 'excluded'))
       return { kind: 'excluded', cause: 'queueFull' };
     if (isInOutage) return { kind: 'outage' };
-    if (fate?.kind === 'failed') return fate;
-    return { kind: 'failed', reason: 'CLIENT_QUEUE_FULL', cause: isBehindOperator ? 'operator' : 'backlog' };
+    const reason = fate?.kind === 'failed' ? fate.reason : 'CLIENT_QUEUE_FULL';
+    return { kind: 'failed', reason, cause: isBehindOperator ? 'operator' : 'unsent' };
   }
 }
 

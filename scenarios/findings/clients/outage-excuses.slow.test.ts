@@ -115,7 +115,7 @@ it.each([
     const causes = causesWith(`${controllers(`discovery: { bootstrapExpect: ${nodes} }`)}
 workload: { clients: 1, rate: 1/s, patience: 5s }
 faults: [{ at: 1ms, isolate: ctrl3, ${length} }]`);
-    expect([...causes]).toEqual([cause]);
+    expect([...causes].filter((each) => each !== 'unsent')).toEqual([cause]);
   },
 );
 
@@ -126,7 +126,7 @@ it.each([
   const causes = causesWith(`${controllers(`controller: { forwarding: ${forwarding} }`)}
 workload: { clients: 1, rate: 10/s, patience: 5s, mix: { put: 1 } }
 faults: [${LED_BY_CTRL1}, ${lost.map(cutFrom).join()}]`);
-  expect(causes).toContain('backlog');
+  expect(causes).toContain('unsent');
   expect(causes).not.toContain('outage');
 });
 
@@ -137,5 +137,5 @@ it.each([
   const causes = causesWith(`${controllers('controller: { forwarding: false }')}
 workload: { clients: 1, rate: 1/s, patience: 5s }
 faults: [${LED_BY_CTRL1}, ${lost.map(cutFrom).join()}]`);
-  expect([...causes]).toEqual([cause]);
+  expect([...causes].filter((each) => each !== 'unsent')).toEqual([cause]);
 });
