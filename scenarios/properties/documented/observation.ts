@@ -31,8 +31,8 @@ export type LogLine =
   | { readonly kind: 'leaderless'; readonly text: string };
 
 /**
- * `broken` is a node that is down or paused, or a link that is cut. `degraded` is a slow disk, a clock beyond the drift
- * bound, or a link that is clogged, loses more than 5 %, or is slower than the scenario's network.
+ * `broken` is a node that is down or paused, or a link that is cut, is clogged or loses everything. `degraded` is a slow
+ * disk, a clock beyond the drift bound, or a link that loses more than 5 % or is slower than the scenario's network.
  */
 export type Condition = 'works' | 'degraded' | 'broken';
 

@@ -1,3 +1,4 @@
+import { isAwake } from '../availability/conditions.ts';
 import type { View } from '../cluster.ts';
 import type { Condition, Connection } from '../documented/observation.ts';
 import type { Connectivity } from '../availability/connectivity.ts';
@@ -57,14 +58,13 @@ export class Connections {
 
   private conditionOfNode(node: number): number {
     const { view, connectivity } = this;
-    if (!view.isUp(node) || view.isPaused(node)) return BROKEN;
+    if (!isAwake(view, node)) return BROKEN;
     const isSlow = connectivity.hasSlowDisk(node) || connectivity.waitsForSlowSave(node);
     return isSlow || !connectivity.hasAccurateClock(node) ? DEGRADED : WORKS;
   }
 
   private conditionOfLink(from: number, to: number): number {
     if (from === to) return WORKS;
-    if (this.view.link(from, to).cut) return BROKEN;
-    return this.connectivity.linkWorks(from, to) ? WORKS : DEGRADED;
+    return { broken: BROKEN, degraded: DEGRADED, working: WORKS }[this.connectivity.linkCondition(from, to)];
   }
 }
