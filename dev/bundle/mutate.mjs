@@ -66,7 +66,7 @@ export function mutatedSources(id) {
  * @param {readonly { file: string, find: string, replace: string }[]} patches
  * @returns {ReadonlyMap<string, string>}
  */
-function patched(patches) {
+export function patched(patches) {
   const sources = new Map();
   for (const { file, find, replace } of patches) {
     const text = sources.get(file) ?? readFileSync(join(ROOT, file), 'utf8');

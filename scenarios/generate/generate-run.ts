@@ -17,7 +17,7 @@ import { DEFAULTS } from '../file/defaults.ts';
 import { nodesOfAction } from '../file/scenario.ts';
 import type { Scenario, ScenarioAction } from '../file/scenario.ts';
 import { isLivenessChecked } from '../properties/bounds.ts';
-import { PACE_PROPERTIES } from '../properties/guarantees/pace/properties.ts';
+import { ONLY_IF_NAMED } from '../system/known-properties.ts';
 import { OUTSIDERS } from '../raft-cluster/outsiders.ts';
 import { BALANCER, OPERATOR, clientName, memberName } from '../raft-cluster/system.ts';
 import { slowestNetwork, withRegionsResolved } from '../regions/regions.ts';
@@ -127,7 +127,7 @@ export function generateRun(file: Scenario, seed: number | string, overrides: Ov
   const statedWaits = plan.requests.flatMap(({ after }, position) =>
     after && waitsInFile.has(after) ? [position] : [],
   );
-  const named = PACE_PROPERTIES.map(({ id }) => id).filter((id) => scenario.exercise?.includes(id) === true);
+  const named = ONLY_IF_NAMED.filter((id) => scenario.exercise?.includes(id) === true);
   return {
     scenario: scenario.name,
     seed,

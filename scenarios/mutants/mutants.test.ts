@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
 import { ALL_PROPERTIES } from '../system/known-properties.ts';
 import { FAMILIES } from './families.ts';
+import { CORRECT_CHANGES } from './testing/correct-changes.ts';
 
 /** A known bug: a small patch of the sources in `core`. */
 interface Mutant {
@@ -80,7 +81,7 @@ describe('the known bugs', () => {
     expect(mutant.family ?? mutant.property).toBeDefined();
   });
 
-  it.each(mutants)(
+  it.each([...mutants, ...CORRECT_CHANGES.map((mutant) => ({ name: `correct/${mutant.id}.json`, mutant }))])(
     '$name applies to the current sources, and uses only names that exist',
     async ({ mutant }) => {
       const texts = new Map<string, string>();

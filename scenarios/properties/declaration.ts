@@ -39,6 +39,10 @@ export interface Declaration {
   readonly subject: Subject;
   /** Required for the tier `conformance`; see {@link PropertyInfo.ruleFile}. */
   readonly ruleFile?: string;
+  /** See {@link PropertyInfo.onlyIfNamed}. A new guarantee needs it, so that stored scenarios keep their verdicts. */
+  readonly onlyIfNamed?: boolean;
+  /** Other properties whose naming also selects this one, because they once included its checks. */
+  readonly namedWith?: readonly string[];
 }
 
 /** A property of the cluster. One of the kind `sometimes` cannot be violated, and so has no tier or subject. */
@@ -54,8 +58,11 @@ export function declared<const Id extends string>(
 }
 
 /** Returns a property as a scenario sees it: one that applies only if it is named is like any other once it is. */
-export function asNamedIn<P extends PropertyInfo>(named: readonly string[], property: P): P {
-  return property.onlyIfNamed === true && named.includes(property.id)
-    ? { ...property, onlyIfNamed: false }
-    : property;
+export function asNamedIn<P extends PropertyInfo & Pick<Declaration, 'namedWith'>>(
+  named: readonly string[],
+  property: P,
+): P {
+  const { id, onlyIfNamed, namedWith = [] } = property;
+  const isNamed = onlyIfNamed === true && [id, ...namedWith].some((each) => named.includes(each));
+  return isNamed ? { ...property, onlyIfNamed: false } : property;
 }

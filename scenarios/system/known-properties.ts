@@ -34,6 +34,11 @@ export const ALL_PROPERTIES: readonly PropertyInfo[] = withHeadlines(DECLARED, [
   PACE_HEADLINE,
 ]);
 
+/** The ids of the properties that a run checks only if its scenario names them. */
+export const ONLY_IF_NAMED: readonly string[] = DECLARED.flatMap(({ id, onlyIfNamed }) =>
+  onlyIfNamed === true ? [id] : [],
+);
+
 const WITH_ACCEPTANCE = withHeadlines(DECLARED, [
   ...headlinesOf(DECLARED),
   PACE_HEADLINE,

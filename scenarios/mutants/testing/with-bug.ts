@@ -2,7 +2,8 @@ import { fileURLToPath } from 'node:url';
 import { runInThisContext } from 'node:vm';
 import { build } from 'esbuild';
 import type { Plugin } from 'esbuild';
-import { mutatedSources, mutating } from '../../../dev/bundle/mutate.mjs';
+import { mutatedSources, mutating, patched } from '../../../dev/bundle/mutate.mjs';
+import { CORRECT_CHANGES } from './correct-changes.ts';
 
 const ROOT = new URL('../../../', import.meta.url);
 
@@ -29,11 +30,20 @@ const dependents = new Map<string, Bundle>();
 /**
  * Bundles a module with a known bug in `core`, as `--mutant` does, and returns its exports. The bundle shares the
  * simulator and the packages with the running test, because they do not depend on `core`, and V8 has already
- * optimised them.
+ * optimised them. `correct/ID` names a correct change instead.
  */
 export async function withBug(mutant: string, entry: BundleEntry): Promise<unknown> {
-  const sources = mutatedSources(mutant);
+  const change = CORRECT_CHANGES.find(({ id }) => mutant === `correct/${id}`);
+  const sources = change === undefined ? mutatedSources(mutant) : patched(change.patches);
   if (sources === null) throw new Error(`there is no known bug ${mutant}`);
+  return withSources(sources, entry);
+}
+
+/** Like {@link withBug}, with these texts in place of files of `core`. */
+export async function withSources(
+  sources: ReadonlyMap<string, string>,
+  entry: BundleEntry,
+): Promise<unknown> {
   const key = JSON.stringify(entry);
   const dependent = dependents.get(key) ?? (await bundled(entry, ['sim/*', 'core/*']));
   dependents.set(key, dependent);

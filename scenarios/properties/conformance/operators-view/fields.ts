@@ -111,7 +111,7 @@ export class MemberListCheck {
  * Returns whether a controller has learned another node's address, from the log, the initial configuration or
  * gossip.
  */
-function isLocated({ raft, membership }: ControllerState, id: number): boolean {
+export function isLocated({ raft, membership }: ControllerState, id: number): boolean {
   if (raft.replica.machine.bound[id] !== undefined) return true;
   const initialMembers = membership.bootstrap.durable.decided?.founders ?? [];
   if (initialMembers.some(({ node }) => node === id)) return true;

@@ -69,7 +69,19 @@ testRule(
   [
     [SKIPPED, { before: LEADER }, { 'before.durable.removed': true }],
     [HOLDS, { after: LEADER }, { ...NON_VOTER, sent: [] }],
+    [HOLDS, { 'after.leader': 0 }, { 'sent.length': 1 }],
     ['only 199999 µs', { now: NOW - 1 }],
+    ['still names a leader', { 'before.heardAt': 600_000, 'after.leader': 0 }],
+    ['requests no pre-vote', { 'before.heardAt': 600_000, 'sent.length': 1 }],
+  ],
+);
+
+testRule(
+  'stands-at-its-timeout',
+  'a timeout',
+  { 'before.heardAt': 800_000, 'after.leader': -1, sent: [to(1, 'hello'), to(1, 'vote')] },
+  [
+    [HOLDS, { now: NOW - 1, 'after.leader': 0 }],
     ['still names a leader', { 'after.leader': 0 }],
     ['requests no pre-vote', { 'sent.length': 1 }],
   ],

@@ -49,22 +49,26 @@ export const ELECTION_RULES: readonly Rule<RaftStep>[] = [
     tier: 'lemma',
     subject: 'single-leader',
     sentence:
-      'When its election timer fires, a member that has heard from a leader within a heartbeat timeout changes nothing; any other member forgets its leader and, if it is a voter, requests pre-votes.',
+      'When its election timer fires, a member that has heard from a leader within a heartbeat timeout changes nothing. After two such timeouts, it forgets its leader and, if it is a voter, requests pre-votes.',
     on: ['election timer'],
-    when: ({ before }) => before.role.kind !== 'leader' && !before.durable.removed,
+    when: mayStand,
     check(step) {
-      const { node, now, before, after } = step;
+      const { now, before, after } = step;
       const silence = now - before.heardAt;
-      if (silence < before.fixed.options.heartbeatTimeout)
-        return after === before ? null : `gives up on its leader after only ${silence} µs`;
-      if (after.role.kind === 'leader') return null;
-      if (after.leader >= 0) return `still names a leader after ${silence} µs of silence`;
-      const isVoter = isVoterIn(before.configuration, node, before.durable.incarnation);
-      return !isVoter || step.sent.some(isVoteRequest)
-        ? null
-        : `requests no pre-vote after ${silence} µs of silence`;
+      if (silence >= before.fixed.options.heartbeatTimeout) return missedElection(step, 2);
+      return after === before ? null : `gives up on its leader after only ${silence} µs`;
     },
-    expected: 'an election after a heartbeat timeout without a leader, and not before',
+    expected: 'an election when the leader is silent, and not before',
+  }),
+  raftRule({
+    id: 'stands-at-its-timeout',
+    subject: 'single-leader',
+    sentence:
+      'A member gives up its leader at the first expiry of its election timer after a heartbeat timeout of silence.',
+    on: ['election timer'],
+    when: mayStand,
+    check: (step) => missedElection(step, 1),
+    expected: 'an election after a heartbeat timeout without a leader',
   }),
   raftRule({
     id: 'campaigns-only-as-voter',
@@ -281,4 +285,20 @@ function mayGrant({ from, message, before }: RaftStep<'vote'>): boolean {
   if (message.lastTerm < lastTerm || (message.lastTerm === lastTerm && message.lastIndex < last))
     return false;
   return message.term > term || (!message.preVote && message.term === term && (vote < 0 || vote === from));
+}
+
+function mayStand({ before }: RaftStep<'election timer'>): boolean {
+  return before.role.kind !== 'leader' && !before.durable.removed;
+}
+
+/** Returns what a member has failed to do although its leader has been silent for this many heartbeat timeouts, or null. */
+function missedElection(
+  { node, now, before, after, sent }: RaftStep<'election timer'>,
+  timeouts: number,
+): string | null {
+  const silence = now - before.heardAt;
+  if (silence < timeouts * before.fixed.options.heartbeatTimeout || after.role.kind === 'leader') return null;
+  if (after.leader >= 0) return `still names a leader after ${silence} µs of silence`;
+  const isVoter = isVoterIn(before.configuration, node, before.durable.incarnation);
+  return !isVoter || sent.some(isVoteRequest) ? null : `requests no pre-vote after ${silence} µs of silence`;
 }

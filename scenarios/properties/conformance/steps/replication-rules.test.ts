@@ -75,7 +75,8 @@ testRule(
   },
   [
     [HOLDS, { 'before.commit': 3, 'after.replica.applied': 1, 'message.snapshot.term': 1 }],
-    ['does not install', { 'after.commit': 1 }, { 'after.replica.applied': 1 }],
+    [HOLDS, { 'after.replica.applied': 1 }],
+    ['does not install', { 'after.commit': 1 }, { 'after.replica.applied': 1, 'message.snapshot.term': 1 }],
     ['outdated snapshot', { 'before.commit': 3 }],
     ['does not end at 3', { 'message.snapshot.term': 1 }],
     ['does not end at 4', { 'after.durable.log.length': 2 }],

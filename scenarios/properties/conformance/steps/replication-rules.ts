@@ -74,21 +74,21 @@ export const REPLICATION_RULES: readonly Rule<RaftStep>[] = [
     tier: 'lemma',
     subject: 'replication',
     sentence:
-      'A member installs a snapshot of its leader if and only if it reaches beyond its commit index, keeps the entries after it if they agree with it, and acknowledges what it has committed.',
+      'A member commits up to a snapshot of its leader if and only if it reaches beyond its commit index, installs it unless its log has those entries, keeps the entries after it if they agree with it, and acknowledges what it has committed.',
     on: ['snapshot'],
     when: isFromLeader,
     check(step) {
       const { from, message, before, after } = step;
       const { index, term } = message.snapshot;
       const isNew = index > before.commit;
-      if (
-        after.commit !== Math.max(index, before.commit) ||
-        after.replica.applied !== (isNew ? index : before.replica.applied)
-      )
+      const { log } = before.durable;
+      // A member whose log has the snapshot's entries may apply those instead.
+      const least = isNew && termOf(log, index) !== term ? index : before.replica.applied;
+      const { applied } = after.replica;
+      if (after.commit !== Math.max(index, before.commit) || applied < least || (!isNew && applied > least))
         return isNew
           ? `does not install the snapshot at ${index}`
           : `acts on the outdated snapshot at ${index}`;
-      const { log } = before.durable;
       const last = !isNew || termOf(log, index) === term ? lastIndexOf(log) : index;
       if (lastIndexOf(after.durable.log) !== last)
         return `has a log that does not end at ${last} after a snapshot`;

@@ -1,8 +1,7 @@
 import { Activity } from './record/activity.ts';
 import { Leadership } from './record/leadership.ts';
-import type { StepChecker } from './record/step-recorder.ts';
-import { replicationIn } from './record/step.ts';
-import type { Step } from './record/step.ts';
+import { replicationIn } from '../../tracking/steps/step.ts';
+import type { Step } from '../../tracking/steps/step.ts';
 import { ClientRequests } from './speed/client-requests.ts';
 import { checkControllerWork } from './speed/controller-work.ts';
 import { Elections } from './speed/elections.ts';
@@ -14,7 +13,7 @@ import { checkSaves } from './waste/saves.ts';
 import { Timers } from './waste/timers.ts';
 
 /** Passes each step of one running member to the checks of speed and waste, and keeps the records that they share. */
-export class MemberChecker implements StepChecker {
+export class MemberChecker {
   readonly activity: Activity;
   readonly requests: ClientRequests;
   /** The record of the member's leadership, or null unless it leads. */
@@ -39,8 +38,10 @@ export class MemberChecker implements StepChecker {
     const { before, after, was, is } = step;
     // Four in ten steps only take note of a peer's status heartbeat.
     const isQuiet = step.sent.length === 0 && step.saves.length === 0 && step.responses.length === 0;
-    if (isQuiet && step.cause === 'heartbeat' && before === after && !step.hasNotes) return;
+    if (isQuiet && step.cause === 'heartbeat' && before === after && step.notes.length === 0) return;
     const { verdicts, leadership: earlier } = this;
+    verdicts.checks['steps-wait-for-nothing'].add();
+    verdicts.checks['steps-waste-nothing'].add();
     if (after.role.kind !== 'leader') {
       this.leadership = null;
       this.replication = null;

@@ -4,7 +4,7 @@ import type { RunResult } from '../../../../sim/index.ts';
 import { runScenarioText } from '../../../regressions/testing/run-scenario-text.ts';
 import { prepare } from '../../../system/prepare.ts';
 import { runControllers } from '../../../testing/run-controllers.ts';
-import { PACE_PROPERTIES } from './properties.ts';
+import { PACE_PROPERTIES, PACE_RULES } from './properties.ts';
 
 const ALL = PACE_PROPERTIES.map(({ id }) => id).join(', ');
 
@@ -42,6 +42,16 @@ faults:
   - { at: 15500ms, transfer: { to: ctrl2, via: ctrl1 } }
 requests:
 ${[1, 2, 3].map((n) => `  - { at: 15100ms, client: client${n}, put: { key: 0, value: ${n} } }`).join('\n')}`;
+
+/** A follower forwards an operator's request that its leader cannot complete. */
+const LOST_REQUEST = `cluster: { nodes: 3, config: { raft: { electionTimeout: 5s } } }
+network: { latency: 10ms }
+workload: { clients: 2, rate: 5/s }
+duration: 30s
+faults:
+  - { at: 12s, transfer: { to: ctrl1 } }
+  - { at: 15s, pause: { node: ctrl2, for: 15s } }
+  - { at: 17s, transfer: { to: ctrl2, via: ctrl3 } }`;
 
 function slowestWrite({ measures }: RunResult): number | undefined {
   const measure = measures['writeMs'];
@@ -98,15 +108,33 @@ describe('a status change that Raft has refused', () => {
   });
 });
 
+describe.each([
+  { change: 'leader-saves-before-sending', rule: 'steps-wait-for-nothing', keys: loneWrites(true) },
+  { change: 'commits-are-announced', rule: 'steps-waste-nothing', keys: loneWrites(true) },
+  { change: 'forwarding-backs-off', rule: 'work-is-on-schedule', keys: LOST_REQUEST },
+])('the correct change $change', ({ change, rule, keys }) => {
+  const run = (properties: string) => runControllers(keys, properties, `correct/${change}`);
+
+  it('keeps the guarantees', async () => {
+    expect((await run(ALL)).violation).toBeNull();
+  });
+
+  it(`breaks the rule ${rule}`, async () => {
+    expect((await run(rule)).violation?.property).toBe(rule);
+  });
+});
+
 describe('a scenario', () => {
   it.each([
     { keys: '', checked: [] },
     { keys: 'properties: all\nexercise: [guarantee, replication]', checked: [] },
-    { keys: 'exercise: [work-gets-done]', checked: ['work-gets-done'] },
+    { keys: 'exercise: [work-gets-done]', checked: ['work-gets-done', ...PACE_RULES.map(({ id }) => id)] },
     { keys: 'properties: [no-needless-saves]', checked: ['no-needless-saves'] },
   ])('with the keys "$keys" checks $checked of these properties', ({ keys, checked }) => {
     const text = `name: test\nsummary: a test\nduration: 1s\nrecovery: 0s\n${keys}`;
     const ids = runScenarioText('test.yaml', text, 1, prepare).properties.map(({ id }) => id);
-    expect(ids.filter((id) => PACE_PROPERTIES.some((each) => each.id === id))).toEqual(checked);
+    expect(ids.filter((id) => [...PACE_PROPERTIES, ...PACE_RULES].some((each) => each.id === id))).toEqual(
+      checked,
+    );
   });
 });

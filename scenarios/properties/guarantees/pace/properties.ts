@@ -1,12 +1,12 @@
 import { declared } from '../../declaration.ts';
 
-/** The guarantees that a cluster is as fast as its network and disks allow, wastes nothing, and finishes its work. */
-export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster' }, [
+/** The guarantees that bound the round trips, messages and waits of a cluster, however it batches and retries. */
+export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster', onlyIfNamed: true }, [
   {
     id: 'writes-are-prompt',
     subject: 'replication',
     sentence:
-      'A write takes one round trip from the leader to the fastest majority, and one save. Through a follower, it takes one more round trip, and no less than that follower needs to store the entry. It waits for no timer other than `applyDelay`.',
+      'A write waits only for responses and saves: a leader sends it to each peer that has acknowledged all earlier entries, commits it once a majority has stored it, and tells a waiting follower at once.',
     requirements: ['S3.3'],
     kind: 'always',
   },
@@ -14,7 +14,7 @@ export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster' 
     id: 'reads-are-prompt',
     subject: 'replication',
     sentence:
-      'A read takes no round trip while the responses of a majority give the leader a lease, and otherwise one to the fastest majority. Through a follower, it takes one more.',
+      "A read takes no round trip during the first half of the leader's lease, and is otherwise served as soon as a majority has confirmed it. Through a follower, it takes one more round trip.",
     requirements: ['S3.3'],
     kind: 'always',
   },
@@ -22,48 +22,47 @@ export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster' 
     id: 'catch-up-is-prompt',
     subject: 'replication',
     sentence:
-      'A lagging member needs one round trip for each conflicting term, one for a snapshot, and one for each window of full appends. What was lost is sent again as soon as a response shows the loss.',
+      "A leader finds where a lagging member's log matches in one round trip for each conflicting term, and at most logarithmically many more. It sends further entries as soon as the earlier ones are acknowledged.",
     requirements: ['S0.7'],
     kind: 'always',
   },
   {
     id: 'transfers-are-prompt',
     sentence:
-      'Once its target has the whole log, a leadership transfer takes one message and one round trip for the votes. A leader hands over only for an operator or a preference, chooses the voter that lags least, and does not give up before its timeout.',
+      'Once its target has the whole log, a leadership transfer takes one message and one round trip for the votes. A leader hands over only for an operator or a preference.',
     requirements: ['S0.7'],
     kind: 'always',
   },
   {
     id: 'elections-are-prompt',
     sentence:
-      'An election takes two round trips to the fastest majority that may vote for the candidate. No member gives up its leadership, its leader or its candidacy before its timeout without a reason.',
+      'An election takes two round trips to the fastest majority that may vote for the candidate. No member gives up its leadership or its leader before its timeout without a reason.',
     requirements: ['S0.7'],
     kind: 'always',
   },
   {
     id: 'controllers-are-prompt',
     sentence:
-      "A controller responds at once to a query, a probe or a step of a join. It starts a join, an operator's request or a status change, and each next step, without waiting for a timer.",
+      "A controller responds at once to a query, a probe or a step of a join. It starts a join or an operator's request, and each next step, without waiting for a timer.",
     requirements: ['S0.3', 'S1.6', 'S2.7'],
     kind: 'always',
   },
   {
     id: 'no-needless-messages',
     sentence:
-      'Every message has a reason: a request gets one response, a peer gets each entry once unless it was rejected or lost, a retry waits for its interval, and an idle member sends only its heartbeats and probes.',
+      'A member sends nothing twice in one step, no entry that the peer has acknowledged, and no append in response to a response that shows nothing new. A retry waits for at least a quarter of its interval.',
     requirements: [],
     kind: 'always',
   },
   {
     id: 'no-needless-saves',
-    sentence:
-      'Every save changes the disk, a follower saves once for each message, every log entry has a reason, and snapshots are taken as often as the settings say.',
+    sentence: 'Every save changes the disk.',
     requirements: [],
     kind: 'always',
   },
   {
     id: 'no-needless-timers',
-    sentence: 'No timer fires more often than its setting says, and none polls while there is nothing to do.',
+    sentence: 'No timer keeps firing over three times as often as its setting says.',
     requirements: [],
     kind: 'always',
   },
@@ -76,5 +75,41 @@ export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster' 
   },
 ]);
 
-/** The id of one of the {@link PACE_PROPERTIES}. */
-export type PaceProperty = (typeof PACE_PROPERTIES)[number]['id'];
+/** The exact choices of this implementation. A scenario that names one of the guarantees checks them too. */
+export const PACE_RULES = declared(
+  {
+    tier: 'conformance',
+    subject: 'cluster',
+    onlyIfNamed: true,
+    namedWith: PACE_PROPERTIES.map(({ id }) => id),
+  },
+  [
+    {
+      id: 'steps-wait-for-nothing',
+      ruleFile: 'scenarios/properties/guarantees/pace/speed/replication.ts',
+      sentence:
+        'Each step does all that its input has made possible, and fills each append as far as the settings allow.',
+      requirements: [],
+      kind: 'always',
+    },
+    {
+      id: 'steps-waste-nothing',
+      ruleFile: 'scenarios/properties/guarantees/pace/waste/messages.ts',
+      sentence:
+        'Each message, save, entry and timer has one of the causes that the implementation has for it.',
+      requirements: [],
+      kind: 'always',
+    },
+    {
+      id: 'work-is-on-schedule',
+      ruleFile: 'scenarios/properties/guarantees/pace/progress/deadlines.ts',
+      sentence:
+        'An undisturbed member advances each piece of its work within exactly the intervals and round trips that it needs.',
+      requirements: [],
+      kind: 'eventually',
+    },
+  ],
+);
+
+/** The id of one of the {@link PACE_PROPERTIES} or {@link PACE_RULES}. */
+export type PaceProperty = (typeof PACE_PROPERTIES | typeof PACE_RULES)[number]['id'];

@@ -1,9 +1,9 @@
 import { counterOf } from '../../../../sim/property/property.ts';
 import type { Counter } from '../../../../sim/property/property.ts';
 import type { Reporter, View } from '../../cluster.ts';
-import { PACE_PROPERTIES } from './properties.ts';
+import { PACE_PROPERTIES, PACE_RULES } from './properties.ts';
 import type { PaceProperty } from './properties.ts';
-import type { Step } from './record/step.ts';
+import type { Step } from '../../tracking/steps/step.ts';
 
 const EXPECTED: Readonly<Record<PaceProperty, string>> = {
   'writes-are-prompt': 'a write that waits only for the network and the disks',
@@ -13,9 +13,12 @@ const EXPECTED: Readonly<Record<PaceProperty, string>> = {
   'elections-are-prompt': 'no time without a leader beyond what the timeouts require',
   'controllers-are-prompt': 'work that starts in the step that makes it possible',
   'no-needless-messages': 'no message without a reason',
-  'no-needless-saves': 'no save or entry without a reason',
+  'no-needless-saves': 'no save without a change',
   'no-needless-timers': 'no timer without a reason',
   'work-gets-done': 'progress',
+  'steps-wait-for-nothing': 'a step that does all that its input has made possible',
+  'steps-waste-nothing': 'one of the usual causes',
+  'work-is-on-schedule': 'progress',
 };
 
 /** Reports the checks of single steps. A step is checked at its member's next input, so a violation names its time. */
@@ -28,7 +31,7 @@ export class Verdicts {
   constructor(view: View, report: Reporter) {
     this.view = view;
     this.report = report;
-    const counters = PACE_PROPERTIES.map(({ id }) => [id, counterOf(report, id)]);
+    const counters = [...PACE_PROPERTIES, ...PACE_RULES].map(({ id }) => [id, counterOf(report, id)]);
     this.checks = Object.fromEntries(counters) as Record<PaceProperty, Counter>;
   }
 

@@ -2,6 +2,7 @@ import { durationOfMicros } from '../../../../../sim/format/text/number-format.t
 import type { Micros } from '../../../../../sim/index.ts';
 import type { ClusterContext } from '../../../cluster.ts';
 import type { Connectivity } from '../../../availability/connectivity.ts';
+import type { PaceProperty } from '../properties.ts';
 import type { Verdicts } from '../verdicts.ts';
 import type { SaveTimes } from './save-times.ts';
 
@@ -16,7 +17,12 @@ export interface Work {
   readonly since: Micros;
   /** The time that its timers and round trips take, without saves. */
   readonly within: Micros;
+  /** Replaces {@link TOLERANCE} for work whose schedule is long, or that a periodic task would complete before that. */
+  readonly tolerance?: number | undefined;
 }
+
+/** The factor by which the guarantee lets work exceed its schedule, which leaves room for back-offs and other timer ranges. */
+const TOLERANCE = 4;
 
 /** Decides whether work is overdue. Its time counts only while its members are undisturbed and not saving. */
 export class Deadlines {
@@ -56,7 +62,12 @@ export class Deadlines {
   }
 
   /** Reports a violation if the work has had its time. */
-  check({ node, peers, what, since, within }: Work): void {
+  check(work: Work): void {
+    this.checkWithin('work-gets-done', work, (work.tolerance ?? TOLERANCE) * work.within);
+    this.checkWithin('work-is-on-schedule', work, work.within);
+  }
+
+  private checkWithin(property: PaceProperty, { node, peers, what, since }: Work, within: Micros): void {
     const { view, report } = this.verdicts;
     const needed = Math.ceil(within * this.slowestClock) + 2;
     // The latest start of a period that has the needed time besides the saves that took place in it.
@@ -68,7 +79,7 @@ export class Deadlines {
       saving = total;
     }
     if (from < since || ![node, ...peers].every((each) => this.isCalm(node, each, from))) return;
-    report.violate('work-gets-done', {
+    report.violate(property, {
       node,
       message: `${view.name(node)} has not ${what}, although nothing has kept it from that.`,
       expected: `progress within ${durationOfMicros(view.now - from)}`,

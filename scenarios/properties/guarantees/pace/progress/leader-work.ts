@@ -3,12 +3,14 @@ import type { ControllerState } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
 import { asMember, isBlank } from '../../../../raft-cluster/types.ts';
 import { longestRoundTrip } from '../../../bounds.ts';
-import type { ClusterContext, Member, MemberState, View } from '../../../cluster.ts';
-import { isActiveAs, lastIndexOf } from '../../../tracking/log-reading.ts';
+import type { ClusterContext, ClusterLog, Member, MemberState, View } from '../../../cluster.ts';
+import { entryOf, isActiveAs, lastIndexOf } from '../../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
-import { BEATS_FOR_COMMIT, hasStatusAfter } from '../record/status-entries.ts';
-import { isFreeToChange } from '../record/step.ts';
+import { isFreeToChange } from '../../../tracking/steps/step.ts';
 import type { Deadlines } from './deadlines.ts';
+
+/** The number of heartbeat intervals within which a leader proposes a status change again that is not committed. */
+const BEATS_TO_PROPOSE_AGAIN = 5;
 
 /** A leader at the time of a sample. */
 export interface SampledLeader {
@@ -50,7 +52,7 @@ export class LeaderWork {
       const last =
         member.suffrage === 'learner' && configuration.index > commit ? commit : lastIndexOf(durable.log);
       if (!follows || stream.acknowledged >= last) continue;
-      const progress = `${stream.acknowledged} ${stream.phase === 'streaming' ? '' : stream.position}`;
+      const progress = `${stream.acknowledged} ${stream.probed}`;
       const what = `replicated further entries to ${this.view.name(member.id)}`;
       this.expect(state, what, progress, [member.id], this.resend);
     }
@@ -69,8 +71,8 @@ export class LeaderWork {
       if (online === undefined || (record?.incarnation === incarnation && record.online === online)) continue;
       if (hasStatusAfter(durable.log, replica.applied, id)) continue;
       const what = `proposed the new status of ${this.view.name(id)}`;
-      const within = (BEATS_FOR_COMMIT + 1) * fixed.settings.heartbeat.interval;
-      this.expect(raft, what, `${online} ${status.proposed[id]?.at}`, [], within);
+      const within = BEATS_TO_PROPOSE_AGAIN * fixed.settings.heartbeat.interval;
+      this.expect(raft, what, `${online} ${status.proposed[id]?.at}`, [], within, 1);
     }
   }
 
@@ -126,9 +128,21 @@ export class LeaderWork {
     progress: string,
     peers: readonly number[],
     within: Micros,
+    tolerance?: number,
   ): void {
     const node = leader.fixed.self;
     const since = this.deadlines.unchangedSince(`${node} ${leader.durable.term} ${what} ${progress}`);
-    if (this.deadlines.hasPassed(since, within)) this.deadlines.check({ node, peers, what, since, within });
+    if (this.deadlines.hasPassed(since, within))
+      this.deadlines.check({ node, peers, what, since, within, tolerance });
   }
+}
+
+/** Returns whether a log has a status change of a node after an index. */
+function hasStatusAfter(log: ClusterLog, after: number, node: number): boolean {
+  for (let index = lastIndexOf(log); index > after; index -= 1) {
+    const entry = entryOf(log, index);
+    if (entry?.kind === 'command' && entry.command.kind === 'status' && entry.command.node === node)
+      return true;
+  }
+  return false;
 }

@@ -6,7 +6,7 @@ import type { MemberState } from '../../../cluster.ts';
 import { hasMember, isVoterIn } from '../../../tracking/log-reading.ts';
 import type { MemberChecker } from '../member-checker.ts';
 import type { Activity } from '../record/activity.ts';
-import { isCampaigning, isFreeToChange } from '../record/step.ts';
+import { isCampaigning, isFreeToChange } from '../../../tracking/steps/step.ts';
 import type { Deadlines } from './deadlines.ts';
 
 /** Checks that one member's periodic work and retries go on, each at the interval in its settings. */
@@ -45,7 +45,7 @@ export class OwnWork {
       // A transfer starts an election within the vote guard. A timer that fires in the guard is drawn again.
       const mayFireInGuard = since + options.electionTimeout < activity.heardAt + options.heartbeatTimeout;
       const afterGuard = mayFireInGuard ? activity.heardAt + leaderMissedWithin(options) - since : 0;
-      this.expect('requested votes again', since, Math.max(2 * options.electionTimeout, afterGuard));
+      this.expect('requested votes again', since, Math.max(2 * options.electionTimeout, afterGuard), 2);
       if (activity.deniedAt > since)
         this.expect(
           'requested a vote that has become available',
@@ -119,8 +119,8 @@ export class OwnWork {
     return Math.max(oldest, floor);
   }
 
-  private expect(what: string, since: Micros, within: Micros): void {
+  private expect(what: string, since: Micros, within: Micros, tolerance?: number): void {
     if (this.deadlines.hasPassed(since, within))
-      this.deadlines.check({ node: this.node, peers: [], what, since, within });
+      this.deadlines.check({ node: this.node, peers: [], what, since, within, tolerance });
   }
 }

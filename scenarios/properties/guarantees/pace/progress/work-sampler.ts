@@ -2,8 +2,9 @@ import { MILLISECOND } from '../../../../../sim/index.ts';
 import { asController, asMember } from '../../../../raft-cluster/types.ts';
 import type { ClusterContext, ClusterMonitor } from '../../../cluster.ts';
 import { Connectivity } from '../../../availability/connectivity.ts';
-import type { MemberChecker } from '../member-checker.ts';
-import type { StepRecorder } from '../record/step-recorder.ts';
+import { MemberChecker } from '../member-checker.ts';
+import { StepRecorder } from '../../../tracking/steps/step-recorder.ts';
+import { restartsRaft } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 import { Deadlines } from './deadlines.ts';
 import { LeaderWork } from './leader-work.ts';
@@ -13,23 +14,28 @@ import { SaveTimes } from './save-times.ts';
 /** The time between two samples. It is no multiple of a usual interval, so the samples meet every phase of a timer. */
 const SAMPLE_INTERVAL = 317 * MILLISECOND;
 
-/** Checks work-gets-done: samples the unfinished work of all running members, throughout the run. */
+/** Has each step of each member checked, and samples the unfinished work of all running members throughout the run. */
 export class WorkSampler implements ClusterMonitor {
   readonly parts: readonly ClusterMonitor[];
   private readonly verdicts: Verdicts;
-  private readonly recorder: StepRecorder<MemberChecker>;
+  private readonly recorder: StepRecorder;
+  /** By node: the checker of its steps, until it stops or becomes another member. */
+  private readonly checkers: (MemberChecker | undefined)[] = [];
   private readonly deadlines: Deadlines;
   private readonly ownWork: readonly OwnWork[];
   /** Null if the bandwidth is limited, because a message can then take any time. */
   private readonly leaderWork: LeaderWork | null;
 
-  constructor(context: ClusterContext, verdicts: Verdicts, recorder: StepRecorder<MemberChecker>) {
+  constructor(context: ClusterContext, verdicts: Verdicts) {
     const { view, report } = verdicts;
     const connectivity = Connectivity.of(context, view);
     const saves = new SaveTimes(view);
-    this.parts = [connectivity, saves, recorder];
+    this.recorder = StepRecorder.of(view, (step) => {
+      if (restartsRaft(step)) this.onStop(step.node);
+      else (this.checkers[step.node] ??= new MemberChecker(verdicts, step)).check(step);
+    });
+    this.parts = [connectivity, saves, this.recorder];
     this.verdicts = verdicts;
-    this.recorder = recorder;
     this.deadlines = new Deadlines(context, verdicts, connectivity, saves);
     this.ownWork = Array.from({ length: view.nodeCount }, (_, node) => new OwnWork(node, this.deadlines));
     const isBounded = context.profile.network.bandwidth === undefined;
@@ -37,16 +43,21 @@ export class WorkSampler implements ClusterMonitor {
     report.wakeAt(SAMPLE_INTERVAL);
   }
 
+  onStop(node: number): void {
+    this.checkers[node] = undefined;
+  }
+
   onWake(): void {
     const { view, report, checks } = this.verdicts;
     this.deadlines.beginSample();
     for (let node = 0; node < view.nodeCount; node += 1) {
-      const checker = this.recorder.upToDate(node);
+      const checker = this.recorder.catchUp(node) ? this.checkers[node] : undefined;
       if (checker === undefined || !this.deadlines.isCalm(node, node, view.now)) continue;
       const controller = asController(view.state(node));
       const state = controller?.raft ?? asMember(view.state(node));
       if (state === undefined) continue;
       checks['work-gets-done'].add();
+      checks['work-is-on-schedule'].add();
       this.ownWork[node]?.check(checker, state, controller);
       const { leadership, activity } = checker;
       if (leadership !== null)

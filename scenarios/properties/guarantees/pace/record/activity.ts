@@ -1,7 +1,7 @@
 import type { ControllerMessage } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
-import { isFreeToChange, isFromLeader } from './step.ts';
-import type { MessageOf, Step } from './step.ts';
+import { isFreeToChange, isFromLeader } from '../../../tracking/steps/step.ts';
+import type { MessageOf, Step } from '../../../tracking/steps/step.ts';
 
 /** The true times at which one member last did, or learned, the things that restart its deadlines. */
 export class Activity {

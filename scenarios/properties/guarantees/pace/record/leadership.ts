@@ -3,7 +3,7 @@ import type { Micros } from '../../../../../sim/index.ts';
 import type { MemberState } from '../../../cluster.ts';
 import { lastIndexOf, majorityOf } from '../../../tracking/log-reading.ts';
 import { PeerStream } from './peer-stream.ts';
-import type { Step } from './step.ts';
+import type { Step } from '../../../tracking/steps/step.ts';
 
 /** What the messages of one leader show, from its election until it steps down. Times are by its clock. */
 export class Leadership {
@@ -45,10 +45,10 @@ export class Leadership {
     return count >= majorityOf(members);
   }
 
-  /** Returns whether the responses so far entitle the leader to a lease, even with the worst drift of the clocks. */
-  hasLease(state: MemberState, now: Micros): boolean {
+  /** Returns whether the responses so far entitle the leader to this share of a lease, even with the worst drift of the clocks. */
+  hasLease(state: MemberState, now: Micros, share: number): boolean {
     const { leaderLeaseTimeout, heartbeatTimeout, clockDriftPpm } = state.fixed.options;
     const lease = Math.min(leaderLeaseTimeout, heartbeatTimeout * (1 - (2 * clockDriftPpm) / 1e6) - 2);
-    return !this.hasHandedOver && this.majorityHas(state, 'contactAt', now - lease + 1);
+    return !this.hasHandedOver && this.majorityHas(state, 'contactAt', now - share * lease + 1);
   }
 }

@@ -6,8 +6,8 @@ import type { Micros } from '../../../../../sim/index.ts';
 import { FORWARDED_WITHIN } from '../../../bounds.ts';
 import type { Payload } from '../../../cluster.ts';
 import type { Leadership } from '../record/leadership.ts';
-import { receivedIn, sentIn } from '../record/step.ts';
-import type { Step } from '../record/step.ts';
+import { receivedIn, sentIn } from '../../../tracking/steps/step.ts';
+import type { Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 import { writtenIndexIn } from './replication.ts';
 
@@ -22,7 +22,7 @@ interface OpenRequest {
   /** The tag under which the request travels between follower and leader. */
   tag: number;
   /** What the request waits for, before its entry or read index is applied. */
-  awaits: 'leader' | 'first commit' | 'majority' | 'nothing';
+  awaits: 'leader' | 'first commit' | 'majority' | 'nothing' | 'unknown';
   /** The heartbeat round that confirms a read, or 0 if none is needed. */
   round: number;
   /** The index that must be applied before the response. */
@@ -103,16 +103,22 @@ export class ClientRequests {
       request.tag = forward.request.tag;
       request.forwardedAt = step.now;
     } else if (role.kind !== 'leader' || leadership === null) {
-      this.verdicts.fail(request.property, step, 'neither forwards nor refuses a request');
+      this.dismiss(step, request, 'neither forwards nor refuses a request');
     } else if (request.property === 'reads-are-prompt') {
       request.awaits = 'first commit';
     } else {
       const proposal = role.proposals.findLast(
         (each) => each.tag === request.tag && (request.id < 0 || each.request === request.id),
       );
-      if (proposal === undefined) this.verdicts.fail(request.property, step, 'does not append a write');
+      if (proposal === undefined) this.dismiss(step, request, 'does not append a write');
       else request.index = proposal.index;
     }
+  }
+
+  /** Reports a request that the member holds for a later leader or batch. Only the client's deadline then bounds it. */
+  private dismiss(step: Step, request: OpenRequest, what: string): void {
+    request.awaits = 'unknown';
+    this.verdicts.fail('steps-wait-for-nothing', step, what);
   }
 
   private onLeaderResponse(step: Step, response: Parameters<typeof writtenIndexIn>[0]): void {
@@ -144,9 +150,10 @@ export class ClientRequests {
   }
 
   private checkWaiting(step: Step, request: OpenRequest, leadership: Leadership | null): void {
+    if (request.awaits === 'unknown') return;
     if (request.forwardedAt < 0) {
       if (leadership === null) {
-        this.verdicts.fail(request.property, step, 'keeps a request waiting after it has stepped down');
+        this.dismiss(step, request, 'keeps a request waiting after it has stepped down');
         return;
       }
       if (request.property === 'reads-are-prompt') this.advanceRead(step, request, leadership);
@@ -162,13 +169,15 @@ export class ClientRequests {
     const isReconfigured = before.configuration !== after.configuration;
     if (read.awaits === 'first commit') {
       read.index = after.commit;
-      const hasLease = after.fixed.options.reads === 'lease' && leadership.hasLease(after, now);
-      read.awaits = hasLease ? 'nothing' : 'majority';
-      read.round = hasLease && !isReconfigured ? 0 : after.role.round;
+      const hasLease = (share: number): boolean =>
+        after.fixed.options.reads === 'lease' && leadership.hasLease(after, now, share);
       const hasRound = before.role.kind === 'leader' && after.role.round > before.role.round;
       const isConfirmed = after.role.reads.at(-1)?.round === 0;
-      if (!hasLease && !hasRound && !isConfirmed)
-        this.verdicts.fail(read.property, step, 'sends no heartbeats to confirm a read');
+      const needsRound = !isConfirmed && !hasLease(1 / 2);
+      read.awaits = needsRound ? 'majority' : 'nothing';
+      read.round = needsRound || isReconfigured ? after.role.round + Number(!hasRound) : 0;
+      if (needsRound && (hasLease(1) || !hasRound))
+        this.verdicts.fail('steps-wait-for-nothing', step, 'does not confirm a read as soon as it can');
     }
     if (isReconfigured && read.round > 0) {
       read.awaits = 'majority';

@@ -1,10 +1,8 @@
 // Property: controllers-are-prompt.
 import type { ControllerMessage, ControllerState } from '../../../../../core/controller/index.ts';
 
-import { lastIndexOf } from '../../../tracking/log-reading.ts';
-import { hasStatusAfter } from '../record/status-entries.ts';
-import { isFreeToChange, sentIn } from '../record/step.ts';
-import type { Cause, Step } from '../record/step.ts';
+import { isFreeToChange, sentIn } from '../../../tracking/steps/step.ts';
+import type { Cause, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
 type Kind = ControllerMessage['kind'];
@@ -34,7 +32,6 @@ export function checkControllerWork(
   const isFrequent = cause === 'heartbeat' || cause === 'append' || cause === 'append-response';
   const omission =
     (isFrequent ? null : missingResponse(step, was)) ??
-    (was.status.view === is.status.view ? null : missingStatusChange(step, was, is)) ??
     (was.membership.joining === is.membership.joining ? null : missingJoinStep(step, was, is)) ??
     (was.membership.operating === is.membership.operating ? null : missingOperation(step, was, is)) ??
     (step.before.commit === step.after.commit ? null : missingResult(is));
@@ -57,32 +54,6 @@ function missingResponse(step: Step, was: ControllerState): string | null {
   if (responses === undefined || responses.some((kind) => sentIn(step, kind, -1) !== undefined)) return null;
   const isForeign = 'deployment' in input && input.deployment !== was.fixed.settings.discovery.deployment;
   return isForeign || from === step.node ? null : `does not respond to the message '${cause}'`;
-}
-
-/** Checks that a leader whose view has changed sends it to the members, and proposes the new statuses. */
-function missingStatusChange(
-  step: Step,
-  was: ControllerState,
-  { status, raft }: ControllerState,
-): string | null {
-  const { view } = status;
-  if (view === null || raft.role.kind !== 'leader' || step.before.configuration !== raft.configuration)
-    return null;
-  for (const { id, incarnation } of raft.configuration.members) {
-    if (id !== step.node && sentIn(step, 'heartbeat', id) === undefined) return 'does not send its new view';
-    const online = view.online[id];
-    if (online === undefined || online === was.status.view?.online[id] || raft.role.transfer !== null)
-      continue;
-    const record = raft.replica.machine.status[id];
-    const isRecorded = record?.incarnation === incarnation && record.online === online;
-    if (!isRecorded && was.status.proposed[id] === undefined && !hasAppendedStatus(step, id))
-      return 'does not propose a status change that it has observed';
-  }
-  return null;
-}
-
-function hasAppendedStatus({ before, after }: Step, node: number): boolean {
-  return hasStatusAfter(after.durable.log, lastIndexOf(before.durable.log), node);
 }
 
 function missingJoinStep(step: Step, was: ControllerState, is: ControllerState): string | null {
@@ -124,9 +95,6 @@ function missingOperation(step: Step, was: ControllerState, is: ControllerState)
   const after = is.membership.operating;
   if (isUnsent(step, 'operate-ask', before.forwarding, after.forwarding))
     return "does not forward an operator's request to the leader";
-  const latest = step.now + is.fixed.settings.operate.retryInterval;
-  if (after.serving.operations.some(({ retryAt }) => retryAt > latest))
-    return "postpones an operator's request";
   const isIdle = after.serving.operations.some(
     ({ token, waiting, lacksVoters, hasChangedConfiguration }) =>
       token >= before.serving.count && !waiting && !lacksVoters && !hasChangedConfiguration,

@@ -1,12 +1,11 @@
 // Properties: elections-are-prompt and transfers-are-prompt.
 import type { Transfer } from '../../../../../core/raft/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
-import { transferWithin } from '../../../bounds.ts';
 import type { MemberState } from '../../../cluster.ts';
 import { isVoterIn, lastIndexOf, majorityOf, termOf } from '../../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
-import { isAddressee, isCampaigning, isFromLeader, sentIn } from '../record/step.ts';
-import type { MessageOf, Step } from '../record/step.ts';
+import { isAddressee, isCampaigning, isFromLeader, sentIn } from '../../../tracking/steps/step.ts';
+import type { MessageOf, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
 /** Checks one member's part in elections and leadership transfers, as a voter, a candidate and a leader. */
@@ -16,8 +15,6 @@ export class Elections {
   private heardAt: Micros;
   /** The other voters that have granted the current request for votes or pre-votes. */
   private granted: number[] = [];
-  /** The local time at which the latest transfer began. */
-  private transferAt: Micros = 0;
 
   constructor(verdicts: Verdicts, startedAt: Micros) {
     this.verdicts = verdicts;
@@ -48,9 +45,12 @@ export class Elections {
     const property = request.transfer ? 'transfers-are-prompt' : 'elections-are-prompt';
     this.verdicts.checks[property].add();
     const response = sentIn(step, 'vote-response', step.from);
-    if (response === undefined) this.verdicts.fail(property, step, 'does not respond to a candidate');
-    else if (!response.granted && response.removedAt === 0 && isEligible(step, request))
-      this.verdicts.fail(property, step, 'denies a vote that it is free to give');
+    if (response?.granted === true || (response?.removedAt ?? 0) > 0 || !isEligible(step, request)) return;
+    // A member that campaigns itself may break the tie in its own favour.
+    if (request.preVote && isCampaigning(step.before)) return;
+    const what =
+      response === undefined ? 'does not respond to a candidate' : 'denies a vote that it is free to give';
+    this.verdicts.fail(property, step, what);
   }
 
   /** Returns whether a leader's lease may rely on this voter. */
@@ -98,25 +98,17 @@ export class Elections {
       this.checkLeader(step, leadership);
     } else if (isCampaigning(after)) {
       const isNewPhase = before.role.kind !== after.role.kind || before.durable.term !== after.durable.term;
-      if (isNewPhase || cause === 'election timer') this.checkRequests(step);
+      if (isNewPhase || cause === 'election timer') this.granted = [];
     } else if (isCampaigning(before) && after.role.kind === 'follower') {
       const hasReason = after.durable !== before.durable || after.leader >= 0 || cause === 'vote';
-      if (!hasReason) this.fail(step, 'gives up its candidacy without a reason');
+      if (!hasReason)
+        this.verdicts.fail('steps-wait-for-nothing', step, 'gives up its candidacy without a reason');
     }
-  }
-
-  private checkRequests(step: Step): void {
-    this.granted = [];
-    for (const { id, suffrage } of step.after.configuration.members)
-      if (suffrage === 'voter' && id !== step.node && sentIn(step, 'vote', id) === undefined)
-        this.fail(step, `does not request the vote of ${this.verdicts.name(id)}`, id);
   }
 
   private checkLeader(step: Step, leadership: Leadership): void {
     const { before, after, now, cause } = step;
     const { options } = before.fixed;
-    if (cause === 'transfer timer' && now - this.transferAt < transferWithin(options))
-      this.verdicts.fail('transfers-are-prompt', step, 'gives up a transfer before its timeout');
     if (after.role.kind !== 'leader') {
       if (
         after.durable.term > before.durable.term ||
@@ -130,15 +122,9 @@ export class Elections {
     }
     const { transfer } = after.role;
     if (transfer === null) return;
-    if (!isTransferring(before)) {
-      this.transferAt = now;
-      const flaw = flawOfTransfer(step, transfer, leadership);
-      if (flaw !== null) this.verdicts.fail('transfers-are-prompt', step, flaw, transfer.target);
-    }
+    if (!isTransferring(before)) this.checkTransfer(step, transfer, leadership);
     const stored = leadership.streams[transfer.target]?.acknowledged ?? 0;
     if (sentIn(step, 'timeout-now', -1) !== undefined) {
-      if (leadership.hasHandedOver)
-        this.verdicts.fail('no-needless-messages', step, 'sends TimeoutNow again');
       leadership.hasHandedOver = true;
     } else if (!leadership.hasHandedOver && stored >= lastIndexOf(after.durable.log)) {
       const what = 'does not hand over, although its target has the whole log';
@@ -146,24 +132,36 @@ export class Elections {
     }
   }
 
-  private fail(step: Step, what: string, peer = step.from): void {
-    this.verdicts.fail('elections-are-prompt', step, what, peer);
+  private checkTransfer(step: Step, transfer: Transfer, leadership: Leadership): void {
+    if (isNeedless(step, transfer, leadership)) {
+      const what = 'hands over, although neither an operator nor a preference requires it';
+      this.verdicts.fail('transfers-are-prompt', step, what, transfer.target);
+    } else if (passesOverBetter(step, transfer, leadership)) {
+      const what = 'chooses a successor that lags behind another voter';
+      this.verdicts.fail('steps-wait-for-nothing', step, what, transfer.target);
+    }
+  }
+
+  private fail(step: Step, what: string): void {
+    this.verdicts.fail('elections-are-prompt', step, what);
   }
 }
 
-/** Returns why a transfer that a step begins is needless or slow, or null if it is neither. */
-function flawOfTransfer(
-  { node, now, input, after, is }: Step,
+/** Returns whether a controller begins a transfer that neither an operator nor a due preference requires. */
+function isNeedless({ now, is }: Step, { target }: Transfer, { electedAt }: Leadership): boolean {
+  if (is === undefined || is.membership.operating.serving.operations.length > 0) return false;
+  const { preferredLeader, preference } = is.fixed.settings;
+  const isPreferred = !preferredLeader && is.status.peers[target]?.isPreferred === true;
+  return !isPreferred || now - electedAt < preference.preferredLeaderDelay;
+}
+
+/** Returns whether a leader that may choose its successor takes one that has stored less than another voter. */
+function passesOverBetter(
+  { node, input, after, is }: Step,
   transfer: Transfer,
   leadership: Leadership,
-): string | null {
+): boolean {
   const operations = is?.membership.operating.serving.operations ?? [];
-  if (is !== undefined && operations.length === 0) {
-    const { preferredLeader, preference } = is.fixed.settings;
-    const isPreferred = !preferredLeader && is.status.peers[transfer.target]?.isPreferred === true;
-    const isDue = isPreferred && now - leadership.electedAt >= preference.preferredLeaderDelay;
-    return isDue ? null : 'hands over, although neither an operator nor a preference requires it';
-  }
   const isOwnChoice =
     transfer.request < 0 ||
     (input?.kind === 'transfer' && input.target === null) ||
@@ -175,7 +173,7 @@ function flawOfTransfer(
   const hasBetter = after.configuration.members.some(
     ({ id, suffrage }) => suffrage === 'voter' && id !== node && storedBy(id) > storedBy(transfer.target),
   );
-  return isOwnChoice && hasBetter ? 'chooses a successor that lags behind another voter' : null;
+  return isOwnChoice && hasBetter;
 }
 
 function isTransferring({ role }: MemberState): boolean {

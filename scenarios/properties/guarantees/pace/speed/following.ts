@@ -1,9 +1,7 @@
 // Properties: writes-are-prompt and catch-up-is-prompt, at a member that stores and applies entries.
-import type { AppendResponse } from '../../../../../core/raft/index.ts';
-import type { ClusterLog } from '../../../cluster.ts';
-import { hasEntry, lastIndexOf, termOf } from '../../../tracking/log-reading.ts';
-import { isAddressee, sentIn } from '../record/step.ts';
-import type { MessageOf, Step } from '../record/step.ts';
+import { hasEntry } from '../../../tracking/log-reading.ts';
+import { isAddressee, sentIn } from '../../../tracking/steps/step.ts';
+import type { MessageOf, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
 /** Checks that a member responds to an append or a snapshot at once, with all that the leader needs to go on. */
@@ -12,14 +10,13 @@ export function checkFollowing(
   input: MessageOf<'append' | 'snapshot'>,
   verdicts: Verdicts,
 ): void {
-  if (!isAddressee(step, input)) return;
   const { before, after } = step;
+  if (!isAddressee(step, input) || input.term < before.durable.term) return;
   const response = sentIn(step, 'append-response', step.from);
   if (response === undefined) {
     verdicts.fail('writes-are-prompt', step, `does not respond to the ${input.kind} of a leader`);
     return;
   }
-  if (input.term < before.durable.term) return;
   if (response.sentAt < input.sentAt || response.round < input.round)
     verdicts.fail('reads-are-prompt', step, 'responds without confirming the message of its leader');
   if (input.kind === 'snapshot' || !response.success) verdicts.checks['catch-up-is-prompt'].add();
@@ -33,21 +30,11 @@ export function checkFollowing(
   if (!response.success) {
     if (hasEntry(before.durable, input.prevIndex, input.prevTerm))
       verdicts.fail('writes-are-prompt', step, 'rejects an append that matches its log');
-    else if (response.conflictIndex !== firstDoubtfulIndex(before.durable.log, response))
-      verdicts.fail('catch-up-is-prompt', step, 'does not tell its leader where their logs may match');
   } else if (response.index < last) {
     verdicts.fail('writes-are-prompt', step, `acknowledges only entry ${response.index} of ${last}`);
   } else if (after.commit < Math.min(input.commit, last)) {
     verdicts.fail('writes-are-prompt', step, "does not adopt its leader's commit index");
   }
-}
-
-/** Returns the first index that a rejection puts in doubt: that after the log, or the first of the conflicting term. */
-function firstDoubtfulIndex(log: ClusterLog, { index }: AppendResponse): number {
-  if (index > lastIndexOf(log)) return lastIndexOf(log) + 1;
-  let first = index;
-  while (first > log.baseIndex + 1 && termOf(log, first - 1) === termOf(log, index)) first -= 1;
-  return first;
 }
 
 /** Checks that a member applies a whole batch when entries are committed, and again whenever its timer fires. */
@@ -60,7 +47,7 @@ export function checkApplying(step: Step, verdicts: Verdicts): void {
   const committed = step.cause === 'apply timer' ? before.commit : after.commit;
   if (applyDelay === 0 || after.replica.applied < Math.min(committed, before.replica.applied + maxApplyBatch))
     verdicts.fail(
-      'writes-are-prompt',
+      'steps-wait-for-nothing',
       step,
       `does not apply the committed entry ${after.replica.applied + 1}`,
     );

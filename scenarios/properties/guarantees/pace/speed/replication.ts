@@ -1,19 +1,20 @@
 // Properties: writes-are-prompt, catch-up-is-prompt and no-needless-messages, at a leader.
 import type { AppendResponse, LogIndex } from '../../../../../core/raft/index.ts';
-import type { ClusterLog } from '../../../cluster.ts';
-import { hasMember, isVoterIn, lastIndexOf, termOf } from '../../../tracking/log-reading.ts';
+import { hasMember, isVoterIn, lastIndexOf } from '../../../tracking/log-reading.ts';
 import type { Leadership } from '../record/leadership.ts';
 import type { PeerStream } from '../record/peer-stream.ts';
-import { receivedIn, sentIn } from '../record/step.ts';
-import type { MessageOf, Sent, Step } from '../record/step.ts';
+import { receivedIn } from '../../../tracking/steps/step.ts';
+import type { MessageOf, Sent, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
-/** Checks that a leader sends, and commits, everything that its peers' responses allow, and nothing twice. */
+/** Checks that a leader sends, and commits, everything that its peers' responses allow, and nothing needless. */
 export class Replication {
   private readonly verdicts: Verdicts;
   private readonly leadership: Leadership;
   /** By peer: the appends without entries in the current step. */
   private emptyAppends: number[] = [];
+  /** Whether the input of the current step is a response that shows nothing new about its sender's log. */
+  private isOldNews = false;
   /** The number of commits for which followers wait, and whether it has exceeded what a leader must remember. */
   private awaitedCommits = 0;
   private mayHaveForgotten = false;
@@ -27,12 +28,12 @@ export class Replication {
   check(step: Step): void {
     const { before, after } = step;
     const response = receivedIn(step, 'append-response');
+    this.isOldNews = false;
     const hasResponse = response !== undefined && this.recordResponse(step, response);
     if (step.sent.length > 0) {
       if (this.emptyAppends.length > 0) this.emptyAppends = [];
       for (const sent of step.sent) this.checkMessage(step, sent);
     }
-    if (step.cause === 'heartbeat timer') this.checkRemovedPeers(step);
     if (before.durable !== after.durable || before.commit !== after.commit) {
       for (const { id, incarnation } of after.configuration.members)
         if (id !== step.node) this.checkPeer(step, id, this.leadership.streamTo(id, incarnation));
@@ -51,10 +52,17 @@ export class Replication {
       );
   }
 
-  private recordResponse({ from, now, before }: Step, response: AppendResponse): boolean {
-    const stream = this.leadership.streams[from];
-    if (response.term !== before.durable.term || stream?.incarnation !== response.incarnation) return false;
-    stream.onResponse(response, now, before.fixed.options, before.durable.log.baseIndex);
+  private recordResponse(step: Step, response: AppendResponse): boolean {
+    const stream = this.leadership.streams[step.from];
+    if (response.term !== step.before.durable.term || stream?.incarnation !== response.incarnation)
+      return false;
+    const hasNewRound = response.round > stream.round;
+    this.isOldNews = !stream.onResponse(response, step.now) && !hasNewRound;
+    const roundTrips = response.success ? null : stream.slowSearch;
+    if (roundTrips !== null) {
+      const what = `has not found where the log of ${this.verdicts.name(step.from)} matches in ${roundTrips} round trips`;
+      this.verdicts.fail('catch-up-is-prompt', step, what);
+    }
     return true;
   }
 
@@ -62,16 +70,17 @@ export class Replication {
     const { to, kind, message } = sent;
     if (kind === 'append') {
       const stream = this.leadership.streamTo(to, message.to);
-      if (stream.phase === 'due') this.checkProbe(step, to, stream, message);
-      else if (message.entries.length > 0) this.checkEntries(step, sent, stream, message);
-      else this.checkEmptyAppend(step, to, stream, message);
-      if (message.commit < step.before.commit)
-        this.verdicts.fail('writes-are-prompt', step, 'sends an outdated commit index', to);
+      if (message.entries.length > 0) this.checkEntries(step, sent, stream, message);
+      else if (stream.acknowledged > 0 && message.prevIndex <= stream.acknowledged)
+        this.checkEmptyAppend(step, to, stream, message);
       stream.onAppend(message);
     } else if (kind === 'snapshot') {
       const stream = this.leadership.streamTo(to, message.to);
-      if (!needsSnapshot(step, stream)) this.waste(step, to, 'a snapshot without need');
-      stream.onSnapshot(message.snapshot.index, step.now);
+      if (stream.acknowledged >= step.after.durable.log.baseIndex) {
+        const isAcknowledged = stream.acknowledged >= message.snapshot.index;
+        this.waste(isAcknowledged, step, to, 'a snapshot without need');
+      }
+      stream.onSnapshot(message.snapshot.index);
     } else {
       const index = awaitedIndexIn(sent);
       if (index === 0) return;
@@ -80,43 +89,20 @@ export class Replication {
     }
   }
 
-  private checkProbe(step: Step, to: number, stream: PeerStream, probe: MessageOf<'append'>): void {
-    const { verdicts } = this;
-    verdicts.checks['catch-up-is-prompt'].add();
-    const best = bestProbeOf(step, stream);
-    if (probe.prevIndex < best)
-      this.waste(step, to, `the entries after ${probe.prevIndex} instead of ${best}`);
-    else if (probe.prevIndex > best && step.input?.kind === 'append-response' && step.from === to)
-      verdicts.fail(
-        'catch-up-is-prompt',
-        step,
-        `goes back only to entry ${probe.prevIndex} instead of ${best}`,
-      );
-    this.checkFullness(step, to, probe);
-  }
-
   private checkEntries(step: Step, sent: Sent, stream: PeerStream, append: MessageOf<'append'>): void {
     const { to, afterSaves } = sent;
-    if (stream.phase !== 'streaming' || append.prevIndex < stream.position)
-      this.waste(step, to, `entry ${append.prevIndex + 1} again, although nothing shows that it is needed`);
-    else if (append.prevIndex > stream.position)
-      this.verdicts.fail('catch-up-is-prompt', step, `skips entry ${stream.position + 1} in its appends`, to);
-    this.checkFullness(step, to, append);
-    const isWrite = step.cause === 'command' || step.cause === 'forward';
-    if (isWrite && afterSaves > 0 && append.prevIndex === lastIndexOf(step.before.durable.log))
-      this.verdicts.fail('writes-are-prompt', step, 'sends a new entry only after it has saved it', to);
-  }
-
-  private checkFullness(
-    step: Step,
-    to: number,
-    { prevIndex, entries, to: incarnation }: MessageOf<'append'>,
-  ): void {
-    const { durable, fixed } = step.before;
-    const possible = Math.min(fixed.options.maxAppendEntries, lastIndexOf(durable.log) - prevIndex);
-    if (entries.length >= possible || mayWithhold(step, to, incarnation)) return;
-    const what = `sends ${entries.length} entries in an append that has room for ${possible}`;
-    this.verdicts.fail('catch-up-is-prompt', step, what, to);
+    const { prevIndex, entries } = append;
+    const { cause, before } = step;
+    const last = lastIndexOf(before.durable.log);
+    if (prevIndex < stream.acknowledged)
+      this.waste(true, step, to, `entry ${prevIndex + 1}, which it has acknowledged`);
+    else if (prevIndex < stream.sent && cause !== 'append-response')
+      this.waste(false, step, to, `entry ${prevIndex + 1} again, although nothing shows that it is needed`);
+    const possible = Math.min(before.fixed.options.maxAppendEntries, last - prevIndex);
+    if (entries.length < possible && !mayWithhold(step, to, append.to))
+      this.delay(step, to, `sends ${entries.length} entries in an append that has room for ${possible}`);
+    if ((cause === 'command' || cause === 'forward') && afterSaves > 0 && prevIndex === last)
+      this.delay(step, to, 'sends a new entry only after it has saved it');
   }
 
   private checkEmptyAppend(step: Step, to: number, stream: PeerStream, append: MessageOf<'append'>): void {
@@ -124,15 +110,12 @@ export class Replication {
     this.emptyAppends[to] = count;
     const isAwaited =
       stream.awaited.length > 0 && stream.awaited.some((index) => index <= stream.acknowledged);
-    if (count > Number(this.startsRound(step)) + Number(isAwaited))
-      this.waste(step, to, 'an append without entries that no heartbeat, read or waiting follower needs');
+    if (count > Number(this.startsRound(step)) + Number(isAwaited)) {
+      const what = 'an append without entries that no heartbeat, read or waiting follower needs';
+      this.waste(this.isOldNews, step, to, what);
+    }
     if (append.prevIndex < stream.acknowledged && stream.acknowledged >= step.after.durable.log.baseIndex)
-      this.verdicts.fail(
-        'writes-are-prompt',
-        step,
-        'sends a heartbeat that cannot commit all stored entries',
-        to,
-      );
+      this.delay(step, to, 'sends a heartbeat that cannot commit all stored entries');
   }
 
   /** Returns whether a step has a reason for a round of heartbeats: its timer, or reads that need confirming. */
@@ -144,24 +127,14 @@ export class Replication {
     return hasReads && before.commit < firstIndex && after.commit >= firstIndex;
   }
 
-  /** Checks that a step leaves nothing unsent that the peer could use. */
-  private checkPeer(step: Step, peer: number, stream: PeerStream): void {
-    const { verdicts } = this;
-    const { configuration, durable, fixed } = step.after;
-    if (!hasMember(configuration, peer, stream.incarnation)) return;
-    const isBehind = stream.position < lastIndexOf(durable.log) && stream.hasRoom(fixed.options);
-    if (stream.phase === 'due' || stream.needsSnapshot) {
-      verdicts.fail(
-        'catch-up-is-prompt',
-        step,
-        `sends ${verdicts.name(peer)} nothing to catch up with`,
-        peer,
-      );
-    } else if (isBehind && !mayWithhold(step, peer, stream.incarnation)) {
-      const isNew = stream.position >= lastIndexOf(step.before.durable.log);
-      const what = `holds entry ${stream.position + 1} back from ${verdicts.name(peer)}`;
-      verdicts.fail(isNew ? 'writes-are-prompt' : 'catch-up-is-prompt', step, what, peer);
-    }
+  /** Checks that a step leaves no peer idle that has acknowledged all that it was sent, and still lacks entries. */
+  private checkPeer(step: Step, peer: number, { acknowledged, sent, incarnation }: PeerStream): void {
+    const { configuration, durable } = step.after;
+    if (acknowledged === 0 || acknowledged < sent || acknowledged >= lastIndexOf(durable.log)) return;
+    if (!hasMember(configuration, peer, incarnation) || mayWithhold(step, peer, incarnation)) return;
+    const isNew = acknowledged >= lastIndexOf(step.before.durable.log);
+    const what = `holds entry ${acknowledged + 1} back from ${this.verdicts.name(peer)}`;
+    this.verdicts.fail(isNew ? 'writes-are-prompt' : 'catch-up-is-prompt', step, what, peer);
   }
 
   /** Checks that each follower that waits for an entry, and has stored it, learns of its commit. */
@@ -185,45 +158,14 @@ export class Replication {
     if (this.awaitedCommits === 0) this.mayHaveForgotten = false;
   }
 
-  /** Checks that a leader gives up a removed peer after two election timeouts. */
-  private checkRemovedPeers(step: Step): void {
-    const { configuration, commit, fixed } = step.after;
-    const { streams } = this.leadership;
-    for (let peer = 0; peer < streams.length; peer += 1) {
-      const stream = streams[peer];
-      if (stream === undefined || hasMember(configuration, peer, stream.incarnation)) continue;
-      if (configuration.index <= commit) stream.removedAt = Math.min(stream.removedAt, step.now);
-      const isOverdue = step.now - stream.removedAt >= 2 * fixed.options.electionTimeout;
-      if (isOverdue && sentIn(step, 'append', peer) !== undefined)
-        this.waste(step, peer, 'heartbeats long after its removal');
-    }
+  private waste(breaksPromise: boolean, step: Step, to: number, what: string): void {
+    const property = breaksPromise ? 'no-needless-messages' : 'steps-waste-nothing';
+    this.verdicts.fail(property, step, `sends ${this.verdicts.name(to)} ${what}`, to);
   }
 
-  private waste(step: Step, to: number, what: string): void {
-    this.verdicts.fail('no-needless-messages', step, `sends ${this.verdicts.name(to)} ${what}`, to);
+  private delay(step: Step, to: number, what: string): void {
+    this.verdicts.fail('steps-wait-for-nothing', step, what, to);
   }
-}
-
-/** Returns the index after which a probe should start: the highest at which the logs may still match. */
-function bestProbeOf({ input, before }: Step, stream: PeerStream): LogIndex {
-  const { log } = before.durable;
-  if (input?.kind !== 'append-response' || input.incarnation !== stream.incarnation) return lastIndexOf(log);
-  return Math.max(stream.acknowledged, Math.min(input.index - 1, lastSharedIndex(log, input)));
-}
-
-function lastSharedIndex(log: ClusterLog, { conflictTerm, conflictIndex }: AppendResponse): LogIndex {
-  if (conflictTerm > 0)
-    for (let index = lastIndexOf(log); index >= log.baseIndex; index -= 1)
-      if (termOf(log, index) === conflictTerm) return index;
-  return conflictIndex - 1;
-}
-
-/** Returns whether a peer needs entries that are compacted, and has no snapshot on its way. */
-function needsSnapshot(step: Step, stream: PeerStream): boolean {
-  const { durable, fixed } = step.after;
-  if (stream.phase === 'installing')
-    return stream.needsSnapshot || step.now - stream.waitingSince >= fixed.options.heartbeatTimeout;
-  return (stream.phase === 'due' ? bestProbeOf(step, stream) : stream.position) < durable.log.baseIndex;
 }
 
 /** Returns whether an uncommitted configuration may take this peer's vote, so that it must not get that entry yet. */

@@ -1,5 +1,5 @@
 import type { ControllerMessage } from '../../../../../core/controller/index.ts';
-import type { Cause } from '../record/step.ts';
+import type { Cause } from '../../../tracking/steps/step.ts';
 
 /** The inputs after which a controller may search for other nodes. */
 const SEARCH: readonly Cause[] = ['discovery timer', 'leaderless timer'];

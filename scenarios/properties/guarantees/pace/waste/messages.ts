@@ -1,11 +1,15 @@
-// Property: no-needless-messages, apart from a leader's appends and snapshots.
+// Properties: no-needless-messages and steps-waste-nothing, apart from a leader's appends and snapshots.
 import type { ControllerState, LeaderView } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
-import { isVoterIn, memberOf } from '../../../tracking/log-reading.ts';
-import { receivedIn, replicationIn } from '../record/step.ts';
-import type { Cause, MessageOf, Sent, Step } from '../record/step.ts';
+import { memberOf } from '../../../tracking/log-reading.ts';
+import { receivedIn, replicationIn } from '../../../tracking/steps/step.ts';
+import type { Cause, MessageOf, Sent, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 import { PASSED_ON, REASONS } from './message-reasons.ts';
+
+/** The flaws that break the guarantee. All others break only the rule. */
+const TWICE = 'twice';
+const AT_ONCE = 'again long before its retry interval has passed';
 
 /** Checks that each message of one member has a reason. Times are by the member's clock. */
 export class Messages {
@@ -16,8 +20,6 @@ export class Messages {
   /** The time at which each request that is retried was last sent. */
   private readonly attempts = new Map<string, Micros>();
   private probe = { at: -Infinity, sequence: -1, isAnswered: true };
-  /** Whether the member has denied a pre-vote since it last requested votes, which lets it repeat its request. */
-  private hasDenied = false;
 
   constructor(verdicts: Verdicts) {
     this.verdicts = verdicts;
@@ -26,20 +28,20 @@ export class Messages {
   /** Checks the messages of a step. */
   check(step: Step): void {
     const { sent } = step;
-    if (step.hasNotes && this.reported.length > 0) this.reported = [];
+    if (step.notes.length > 0 && this.reported.length > 0) this.reported = [];
     const ack = receivedIn(step, 'gossip-ack');
     if (ack?.relay === null && ack.sequence === this.probe.sequence) this.probe.isAnswered = true;
     if (sent.length === 0) return;
     this.verdicts.checks['no-needless-messages'].add();
     for (let i = 0; i < sent.length; i += 1) {
       const each = sent[i];
-      if (each === undefined || (each.kind === 'append' && step.after.role.kind === 'leader')) continue;
-      const flaw = isRepeated(sent, i, each) ? 'twice' : this.flawOf(step, each);
+      if (each === undefined || (each.kind === 'append' && each.message.entries.length === 0)) continue;
+      const flaw = isRepeated(sent, i, each) ? TWICE : this.flawOf(step, each);
       if (flaw === null) continue;
       const what = `sends ${this.verdicts.name(each.to)} the message '${each.kind}' ${flaw}`;
-      this.verdicts.fail('no-needless-messages', step, what, each.to);
+      const breaksPromise = flaw === TWICE || flaw === AT_ONCE;
+      this.verdicts.fail(breaksPromise ? 'no-needless-messages' : 'steps-waste-nothing', step, what, each.to);
     }
-    if (step.cause === 'heartbeat timer') this.hasDenied = false;
   }
 
   /** Returns why a message is needless, or null if it is not. */
@@ -53,8 +55,6 @@ export class Messages {
     if (causes !== 'any' && step.from >= 0 && to !== step.from && !PASSED_ON.has(kind)) return 'unasked';
 
     if (kind === 'forward') return to === step.before.leader ? null : 'although it does not lead';
-    if (kind === 'vote') return this.flawOfVoteRequest(step, to, message);
-    if (kind === 'vote-response') this.hasDenied ||= message.preVote && !message.granted;
     return step.is === undefined ? null : this.flawAtController(step, step.is, sent);
   }
 
@@ -74,9 +74,8 @@ export class Messages {
     const key = `${kind} ${'ask' in message ? '' : to} ${is.raft.durable.term} ${retry.subject}`;
     const last = this.attempts.get(key) ?? -Infinity;
     this.attempts.set(key, step.now);
-    return step.now - last < retry.interval && !isRenewed
-      ? 'again before its retry interval has passed'
-      : null;
+    if (step.now - last >= retry.interval || isRenewed) return null;
+    return 4 * (step.now - last) < retry.interval ? AT_ONCE : 'again before its retry interval has passed';
   }
 
   private flawOfHeartbeat(
@@ -94,16 +93,6 @@ export class Messages {
     return isPeer || memberOf(configuration, step.node)?.incarnation !== durable.incarnation
       ? null
       : 'although it is no member';
-  }
-
-  private flawOfVoteRequest(
-    { cause, before, after }: Step,
-    to: number,
-    request: MessageOf<'vote'>,
-  ): string | null {
-    if (!isVoterIn(after.configuration, to, request.to)) return 'although it has no vote';
-    const isRepeat = cause === 'heartbeat timer' ? !this.hasDenied : before.role.kind === after.role.kind;
-    return isRepeat && cause !== 'election timer' ? 'again without a reason' : null;
   }
 
   private flawOfSyncRequest(
@@ -146,6 +135,7 @@ function isRepeated(sent: readonly Sent[], position: number, { to, kind, message
     if (earlier?.to !== to || earlier.kind !== kind) continue;
     // The network can duplicate a forwarded request, and each copy gets a response.
     if (kind === 'forward-response') return false;
+    if (kind === 'append' && (earlier.message as typeof message).prevIndex !== message.prevIndex) continue;
     if (REASONS[kind] !== 'any' || JSON.stringify(earlier.message) === JSON.stringify(message)) return true;
   }
   return false;

@@ -1,17 +1,20 @@
-// Property: no-needless-timers.
+// Properties: no-needless-timers and steps-waste-nothing.
 import type { ControllerState } from '../../../../../core/controller/index.ts';
 import { SECOND } from '../../../../../sim/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
 import { FORWARDED_WITHIN, transferWithin } from '../../../bounds.ts';
 
-import type { Cause, Step } from '../record/step.ts';
+import type { Cause, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
+
+/** The number of expiries in a row, each after less than a third of its period, that show a timer to be too fast. */
+const HASTY_EXPIRIES = 8;
 
 /** Checks the time between two expiries of each timer of one member, by its own clock. */
 export class Timers {
   private readonly verdicts: Verdicts;
-  /** For each timer: the earliest time at which it may fire again, unless it then has a deadline to meet. */
-  private readonly earliest = new Map<Cause, Micros>();
+  /** For each timer: its last expiry, the period that must follow it, and the number of hasty expiries up to it. */
+  private readonly last = new Map<Cause, { at: Micros; period: Micros; hasty: number }>();
   /** What the member knew of its peers after the timer of their timeouts last fired. */
   private peers: ControllerState['status']['peers'] | undefined;
 
@@ -25,21 +28,26 @@ export class Timers {
   /** Checks a step. */
   check(step: Step): void {
     const { cause, now, was, is } = step;
-    if (this.backoff > 0 && (step.hasNotes || cause === 'hello' || cause === 'hello-answer')) {
+    if (this.backoff > 0 && (step.notes.length > 0 || cause === 'hello' || cause === 'hello-answer')) {
       this.backoff = 0;
-      this.earliest.delete('discovery timer');
+      this.last.delete('discovery timer');
     }
     if (step.input !== null) return;
     this.verdicts.checks['no-needless-timers'].add();
     const period = cause === 'discovery timer' ? this.nextBackoff(was) : periodOf(step);
-    let isNeedless = period > 0 && now < (this.earliest.get(cause) ?? 0);
-    this.earliest.set(cause, now + period);
+    const last = this.last.get(cause);
+    const share = last === undefined || period === 0 ? Infinity : (now - last.at) / last.period;
+    const hasty = share < 1 / 3 ? (last?.hasty ?? 0) + 1 : 0;
+    this.last.set(cause, { at: now, period, hasty });
+    let isNeedless = share < 1;
     if (cause === 'expiry timer') {
       // This timer finds nothing to do only if a heartbeat has extended the timeout for which it was set.
-      isNeedless = !step.hasNotes && was?.status.peers === this.peers;
+      isNeedless = step.notes.length === 0 && was?.status.peers === this.peers;
       this.peers = is?.status.peers;
     }
-    if (isNeedless) this.verdicts.fail('no-needless-timers', step, `wakes up for its ${cause} too often`);
+    if (!isNeedless && hasty < HASTY_EXPIRIES) return;
+    const property = hasty < HASTY_EXPIRIES ? 'steps-waste-nothing' : 'no-needless-timers';
+    this.verdicts.fail(property, step, `wakes up for its ${cause} too often`);
   }
 
   /** Returns the shortest wait after a search, which doubles while nothing is found, and leaves room for jitter. */
@@ -64,7 +72,7 @@ function periodOf(step: Step): Micros {
   return was === undefined ? 0 : periodAtController(step, was);
 }
 
-function periodAtController({ cause, hasNotes }: Step, was: ControllerState): Micros {
+function periodAtController({ cause, notes }: Step, was: ControllerState): Micros {
   const { settings } = was.fixed;
   const { joining, operating } = was.membership;
   if (cause === 'beat timer') return settings.heartbeat.interval;
@@ -73,7 +81,7 @@ function periodAtController({ cause, hasNotes }: Step, was: ControllerState): Mi
   if (cause === 'founding timer') return settings.discovery.retry.min;
   if (cause === 'eviction timer') return SECOND;
   if (cause === 'preference timer')
-    return hasNotes ? 0 : Math.min(SECOND, settings.preference.preferredLeaderDelay);
+    return notes.length > 0 ? 0 : Math.min(SECOND, settings.preference.preferredLeaderDelay);
   if (cause === 'forwarding timer') return (was.forwarded?.pending.length ?? 0) > 0 ? 0 : FORWARDED_WITHIN;
   if (cause === 'leaderless timer') return was.leaderless.since >= 0 ? 0 : settings.leaderless.settledAfter;
   if (cause === 'operating timer') {

@@ -44,7 +44,10 @@ export class LeaseReads {
     this.safety.exercised['reads-by-lease'].add();
     const was = before.role;
     const unconfirmed = reads.some((read) => read.round === 0 && !hasRead(was, read));
-    if (after.role.round === before.role.round || unconfirmed) this.checkLease(node, before, after, input);
+    // A read may also wait for a round that starts in a later step.
+    const waitsForRound = reads.length > was.reads.length && (reads.at(-1)?.round ?? 0) > was.round;
+    const hasRound = after.role.round > was.round || waitsForRound;
+    if (!hasRound || unconfirmed) this.checkLease(node, before, after, input);
   }
 
   /**

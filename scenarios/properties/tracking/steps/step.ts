@@ -1,8 +1,8 @@
-import type { ControllerMessage, ControllerState } from '../../../../../core/controller/index.ts';
-import type { Micros } from '../../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
-import type { MemberState, Payload } from '../../../cluster.ts';
-import type { Timer } from '../../../conformance/steps/step.ts';
+import type { ControllerMessage, ControllerState } from '../../../../core/controller/index.ts';
+import type { Micros } from '../../../../sim/index.ts';
+import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { MemberState, Payload } from '../../cluster.ts';
+import type { Timer } from '../../conformance/steps/step.ts';
 
 /** The input of a step: the kind of a message or request, or a timer. */
 export type Cause = Payload['kind'] | `${Timer} timer`;
@@ -46,8 +46,7 @@ export interface Step {
   responses: { readonly id: number; readonly at: Micros; readonly body: ClusterTypes['Response'] }[];
   /** Each save, with the image that it has replaced. */
   saves: { readonly before: ClusterTypes['Durable'] | undefined; readonly after: ClusterTypes['Durable'] }[];
-  /** Whether the member has logged anything. */
-  hasNotes: boolean;
+  notes: ClusterTypes['Note'][];
 }
 
 /** A message of one kind. */
@@ -100,4 +99,9 @@ export function isFreeToChange({ role, configuration, commit, fixed }: MemberSta
 export function isFromLeader(step: Step): boolean {
   const received = replicationIn(step);
   return received !== undefined && isAddressee(step, received) && received.term >= step.before.durable.term;
+}
+
+/** Returns whether a step has restarted Raft as another member, because the controller has joined or left a cluster. */
+export function restartsRaft({ before, after, was, is }: Step): boolean {
+  return after.fixed !== before.fixed || is?.cluster !== was?.cluster;
 }

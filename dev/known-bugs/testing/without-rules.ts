@@ -1,0 +1,10 @@
+import type { Scenario } from '../../../scenarios/file/scenario.ts';
+import { generateRun } from '../../../scenarios/generate/generate-run.ts';
+import { prepareWithoutConformance } from '../../../scenarios/testing/without-conformance.ts';
+import { run } from '../../../sim/index.ts';
+import type { RunResult } from '../../../sim/index.ts';
+
+/** Runs a seed with every property of its scenario but the conformance rules. */
+export function withoutRules(scenario: Scenario, seed: number): RunResult {
+  return run(prepareWithoutConformance(generateRun(scenario, seed)));
+}
