@@ -74,6 +74,8 @@ const LONG_TESTS = {
   scenarios: ['scenarios/'],
   'known-bugs': ['dev/known-bugs/'],
   'kept-tests': ['dev/known-bugs/kept-'],
+  'correct-changes': ['dev/known-bugs/correct-'],
+  outputs: ['dev/outputs/'],
   balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
   deployment: ['scenarios/haproxy/sound-files.', 'dev/bench/deployments/'],
   live: ['live/'],
@@ -171,6 +173,17 @@ export const LONG = [
       longTestFiles('known-bugs').map((file) =>
         longTestTask(`known bugs ${basename(file, '.long.test.ts')}`, [file]),
       ),
+  },
+  {
+    name: 'correct-changes',
+    covers: 'each known correct change of core passes 20 default seeds without the conformance rules',
+    tasks: () => [longTestTask('correct changes', longTestFiles('correct-changes'))],
+  },
+  {
+    name: 'outputs',
+    covers:
+      "a property notices the corruption of each field of a controller's responses, events and log lines",
+    tasks: () => [longTestTask('outputs', longTestFiles('outputs'))],
   },
   {
     name: 'kept-tests',

@@ -8,6 +8,7 @@ import { controllerCoverage, raftCoverage } from './coverage/index.ts';
 import { bootstrapAgreement } from './lemmas/discovery/bootstrap-agreement.ts';
 import { failureDetection } from './guarantees/discovery/failure-detection.ts';
 import { quorums } from './lemmas/discovery/quorums.ts';
+import { asNamedIn } from './declaration.ts';
 import { search } from './conformance/discovery/search.ts';
 import { gossip } from './guarantees/discovery/gossip.ts';
 import { joins } from './guarantees/join-validation/joins.ts';
@@ -20,6 +21,7 @@ import { membership } from './guarantees/membership/membership.ts';
 import { oneCluster } from './guarantees/one-cluster/one-cluster.ts';
 import { operating } from './guarantees/operating/operating.ts';
 import { operatorsView } from './conformance/operators-view/operators-view.ts';
+import { outputs } from './guarantees/outputs/outputs.ts';
 import { pace } from './guarantees/pace/pace.ts';
 import { perCluster } from './per-cluster/per-cluster.ts';
 import { preferredLeader } from './guarantees/preferred-leader/preferred-leader.ts';
@@ -45,10 +47,12 @@ export type { ClusterContext } from './cluster.ts';
  * and see the whole run.
  */
 export function clusterFamilies(context: ClusterContext): readonly ClusterFamily[] {
-  const { controller } = context;
-  return controller === undefined
-    ? raftFamilies(context)
-    : [...raftFamilies(context), ...controllerFamilies(context, controller)];
+  const { controller, named = [] } = context;
+  const above = controller === undefined ? [] : controllerFamilies(context, controller);
+  return [...raftFamilies(context), ...above].map((family) => ({
+    ...family,
+    properties: family.properties.map((property) => asNamedIn(named, property)),
+  }));
 }
 
 /** Returns the families of properties about the controller layer above Raft. */
@@ -74,6 +78,7 @@ function controllerFamilies(
     leaderChange(context),
     clusterEventsFamily(),
     operatorsView(),
+    outputs(),
     joinDetails,
     perCluster(context, (own) => operating(own, controller)),
     loneRequests(context, controller),

@@ -1,5 +1,6 @@
 import { isInternal } from '../../../../core/controller/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
+import type { ControllerState } from '../../../../core/controller/index.ts';
+import { asController, asMember } from '../../../raft-cluster/types.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 
 /** A leadership transfer whose deadline has not been checked yet. */
@@ -150,7 +151,8 @@ export class TransferDeadline {
     const { node } = each;
     const state = asMember(view.state(node));
     this.report.exercise('transfer-ends');
-    const isResponseOwed = this.pendingRequests.has(each.request);
+    const isRequested = this.pendingRequests.has(each.request);
+    const isResponseOwed = isRequested || awaitsEndedTransfer(asController(view.state(node)));
     if (state === undefined || view.starts(node) !== each.start) {
       this.pendingRequests.delete(each.request);
       return;
@@ -177,10 +179,17 @@ export class TransferDeadline {
         : `${view.name(node)} has not responded to the request for the transfer that it started in term ${each.term}.`,
       expected: `an end within the election timeout of ${this.timeout} µs`,
       since: each.beganAt,
-      ...(isResponseOwed && { request: each.request }),
+      ...(isRequested && { request: each.request }),
       seen: `${isOngoing ? `the transfer, ${transfer.announced ? 'announced' : 'not announced'}` : 'no response'}, as ${state.role.kind} in term ${state.durable.term}`,
     });
   }
+}
+
+/** Returns whether an operator's request still waits for the result of a transfer that Raft has ended. */
+function awaitsEndedTransfer(controller: ControllerState | undefined): boolean {
+  if (controller === undefined || transferOf(controller.raft) !== null) return false;
+  const { operations } = controller.membership.operating.serving;
+  return operations.some(({ operation, waiting }) => waiting && operation.verb === 'transfer-leadership');
 }
 
 interface Transfer {

@@ -1,0 +1,50 @@
+// Property: events-are-true.
+import type { ClusterEvent } from '../../../../core/controller/index.ts';
+import { isLocated } from '../../conformance/operators-view/fields.ts';
+import { settledConfiguration } from '../../tracking/log-reading.ts';
+import { firstFalse, isSame } from './output-record.ts';
+import type { ControllerStep, OutputRecord } from './output-record.ts';
+
+type Peer = NonNullable<ClusterEvent['peers']>[number];
+
+/** Returns the name of a field that a cluster event has wrong, or null. Other properties check when events occur. */
+export function wrongFieldOfEvent(
+  event: ClusterEvent,
+  step: ControllerStep,
+  record: OutputRecord,
+): string | null {
+  const { eventType, source, at, peers = [] } = event;
+  const ids = (list: readonly { readonly id: number }[]): number[] =>
+    list.map(({ id }) => id).sort((a, b) => a - b);
+  const wrong = firstFalse({
+    source: source === step.node,
+    time: at === step.now,
+    'list of peers':
+      eventType !== 'leadership.gained' || isSame(ids(peers), ids(settledConfiguration(step.is).members)),
+  });
+  return peers.reduce((found, peer) => found ?? wrongFieldOfPeer(peer, event, step, record), wrong);
+}
+
+function wrongFieldOfPeer(
+  peer: Peer,
+  { eventType }: ClusterEvent,
+  step: ControllerStep,
+  record: OutputRecord,
+): string | null {
+  const { id, addr, version, apiAddresses, isPreferredLeader } = peer;
+  const truth = record.settings[id];
+  if (truth === undefined) return null;
+  // A peer that has gone is described as it was last known.
+  const last =
+    eventType === 'peer.disconnected' ? step.was.view?.connected.find((each) => each.id === id) : undefined;
+  const knowsAddress = id === step.node || (last === undefined ? isLocated(step.is, id) : last.addr !== '');
+  const hasHeard = id === step.node || (step.is.status.peers[id]?.heardSentAt ?? -1) >= 0;
+  const url = `https://${truth.address.slice(truth.address.indexOf(':') + 1)}/health-checks`;
+  const hasApis = eventType.startsWith('peer.') && knowsAddress;
+  return firstFalse({
+    address: addr === (knowsAddress ? truth.address : ''),
+    version: version === truth.version,
+    'API address': isSame(apiAddresses, hasApis ? { 'health-checks': [{ url, version: 'v1' }] } : null),
+    preference: isPreferredLeader === (last?.isPreferredLeader ?? (hasHeard && truth.preferredLeader)),
+  });
+}
