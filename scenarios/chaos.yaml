@@ -16,7 +16,7 @@ cluster:
       electionTimeout: 2200ms..5s
       heartbeatTimeout: 1s..3s
 network: { latency: 50ms..200ms, duplicate: 0%..2% }
-workload: { clients: 4, queue: 64, visits: 1/s, lists: 0.3/s }
+workload: { clients: 10, queue: 64, visits: 1/s, lists: 0.3/s }
 duration: 70s..110s
 acceptance: drawn
 chaos:
@@ -46,6 +46,7 @@ chaos:
     balancer: 22%
     checkTimeout: 85%
     drift: 50%
+    overloadedClients: 10%
     busyClients: 25%
     fallingLeaders: 30%
     idleClients: 85%
@@ -58,6 +59,9 @@ chaos:
     lateMessages: 50%
     outdatedVoter: 50%
     conflictingLogs: 70%
+    unfitNodes: 20%
+    faultsByRole: 30%
+    pacedClients: 100%
   lasts: 500ms..12s
   armed: 40%
   absent: 30%
@@ -97,6 +101,7 @@ exercise: [
   suspicion-refuted, world-fidelity,
   writes-are-prompt, reads-are-prompt, catch-up-is-prompt, transfers-are-prompt, elections-are-prompt,
   controllers-are-prompt, no-needless-messages, no-needless-saves, no-needless-timers, work-gets-done,
+  events-are-true, log-lines-are-true, responses-are-true,
   not reads-by-lease, not truncation-discipline, not snapshot-sessions, not exactly-once,
   not departed-are-left, not heeds-only-members, not tells-stale-leaders, not ignores-other-incarnations,
   not removed-members-are-silent, not transfers-when-caught-up, not obeys-timeout-now,

@@ -21,9 +21,17 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   discovery: 'Nodes find each other through a registry or DNS, which sometimes respond wrongly.',
   balancer: 'A load balancer checks the leader endpoint. In half of these seeds, clients go through it.',
   drift: 'Clocks drift within the default `clockDriftBound`.',
+  overloadedClients:
+    'Clients get more requests than they can send, so that some expire in their queues. Not with `fewSessions`.',
+  pacedClients:
+    'Lowers the rate of requests that other features draw to what the clients can sustain during faults. Not with `overloadedClients`.',
+  unfitNodes:
+    'An operator tries to join blank nodes of an older version, a newer version and another deployment.',
+  faultsByRole:
+    'The links of a follower, a learner, a joining node and a removed one are cut, clogged or lose everything.',
   busyClients: 'Clients send bursts of requests for few keys. Not with `fewSessions`.',
   idleClients:
-    'Clients send few requests, and sometimes none for a while. Not with `busyClients` or `fallingLeaders`.',
+    'Clients send few requests, and sometimes none for a while. Not with the features that make them send many.',
   frequentFaults: 'A fault begins every few seconds. Not with `eviction`.',
   lostDisks: 'A minority of the voters can lose their disks, and the operator replaces them.',
   fallingLeaders:

@@ -31,7 +31,7 @@ export const operatorVariants: readonly Variant<ScenarioAction>[] = [
           required(
             'node',
             joiner,
-            'The running node to add. Three more names stand for controllers that the join must refuse, and of which little else is simulated: `foreign` is initialized in another cluster, and `other-deployment` and `other-version` are blank.',
+            'The running node to add. Four more names stand for controllers that the join must refuse, and of which little else is simulated: `foreign` is initialized in another cluster, and `other-deployment`, `other-version` and `older-version` are blank.',
           ),
           optional(
             'as',

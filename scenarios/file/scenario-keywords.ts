@@ -99,6 +99,7 @@ export const FEATURE_NAMES = [
   'discovery',
   'balancer',
   'drift',
+  'overloadedClients',
   'busyClients',
   'fallingLeaders',
   'idleClients',
@@ -114,6 +115,9 @@ export const FEATURE_NAMES = [
   'outdatedVoter',
   'checkTimeout',
   'conflictingLogs',
+  'unfitNodes',
+  'faultsByRole',
+  'pacedClients',
 ] as const;
 
 /** One of {@link FEATURE_NAMES}. */

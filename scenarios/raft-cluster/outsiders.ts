@@ -10,7 +10,7 @@ export const FOREIGN = 'foreign';
  * The names of the controllers that must never join: {@link FOREIGN}, and blank ones whose settings do not fit. A
  * run has each one whose join its plan requests.
  */
-export const OUTSIDERS = [FOREIGN, 'other-deployment', 'other-version'] as const;
+export const OUTSIDERS = [FOREIGN, 'other-deployment', 'other-version', 'older-version'] as const;
 
 /** The name of a controller that must never join. */
 export type Outsider = (typeof OUTSIDERS)[number];
@@ -39,6 +39,8 @@ export function outsiderSettings(name: Outsider, settings: ControllerSettings): 
       return { ...settings, discovery: { ...settings.discovery, deployment: 'elsewhere' } };
     case 'other-version':
       return { ...settings, version: 'v99' };
+    case 'older-version':
+      return { ...settings, version: 'v1.6.0' };
   }
 }
 

@@ -34,6 +34,8 @@ export function drawFeatures(
     if (feature.fits?.(nodes, names, { scenario, duration }) === false) continue;
     names.push(name);
     scenario = withDefaults(scenario, feature.keys?.(nodes, stream));
+    const replaced = feature.replacesKeys?.(scenario, names);
+    if (replaced !== undefined) scenario = withDefaults(withDefaults(file, replaced), scenario);
   }
   const openingLength = Math.max(0, ...names.map((name) => FEATURES[name].opening?.length ?? 0));
   return { names, scenario, openingLength };

@@ -1,6 +1,7 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros, Stream } from '../../../sim/index.ts';
 import { DEFAULTS } from '../../file/defaults.ts';
+import { FOREIGN, OUTSIDERS } from '../../raft-cluster/outsiders.ts';
 import type { ScenarioAction } from '../../file/scenario.ts';
 import type { EnvironmentFeatureName } from '../../file/scenario-keywords.ts';
 import { faultDuration } from '../fault-context.ts';
@@ -9,10 +10,12 @@ import { generateAmbush, generateFigureEight } from '../fault-sequences.ts';
 import { generateJoinTrial } from '../join-trial.ts';
 import { drawMultiple } from '../random-values.ts';
 import type { ActionGenerator, Feature } from './feature.ts';
+import { generateFaultsByRole } from './faults-by-role.ts';
 import { generateLateMessages } from './late-messages.ts';
 import { generateOperatorSessions } from './operator-sessions.ts';
 import { generateLongOutage, generateQuorumLoss } from './outages.ts';
 import { generateMissedReplacement, OUTDATED_VOTER } from './replacement.ts';
+import { sustainableRate } from './sustainable-rate.ts';
 import { generateSecondCluster } from './second-cluster.ts';
 
 /** The features that change what surrounds the controllers: services, clients, operators and faults. */
@@ -34,16 +37,11 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
     keys: () => ({ balancer: { timeout: [500 * MILLISECOND, SECOND] } }),
   },
   drift: { label: 'clock drift', keys: () => ({ clocks: { drift: [0, DEFAULTS.raft.clockDriftPpm] } }) },
-  busyClients: {
-    label: 'busy clients',
-    fits: (_nodes, earlier) => !earlier.includes('fewSessions'),
-    keys: () => ({
-      workload: { rate: [2, 4], bursts: 0.3, keys: [1, 3], attemptTimeout: [SECOND, 3 * SECOND] },
-    }),
-  },
+  overloadedClients: burstyClients('overloaded clients', [6, 10]),
+  busyClients: burstyClients('busy clients', [2, 4]),
   idleClients: {
     label: 'idle clients',
-    fits: (_nodes, earlier) => !earlier.includes('busyClients') && !earlier.includes('fallingLeaders'),
+    fits: (_nodes, earlier) => !earlier.some((name) => name.endsWith('Clients') || name === 'fallingLeaders'),
     keys: () => ({ workload: { rate: [0.1, 1], idle: [5 * SECOND, 20 * SECOND] } }),
   },
   frequentFaults: {
@@ -93,7 +91,29 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
     label: 'conflicting logs',
     fits: (_nodes, _earlier, { scenario }) => scenario.acceptance === 'drawn',
   },
+  unfitNodes: { label: 'unfit nodes', actions: generateUnfitJoins },
+  faultsByRole: { label: 'faults by role', actions: generateFaultsByRole },
+  pacedClients: {
+    label: 'paced clients',
+    fits: (_nodes, earlier) => !earlier.includes('overloadedClients'),
+    replacesKeys: (scenario, earlier) => ({ workload: { rate: sustainableRate(scenario, earlier) } }),
+  },
 };
+
+/** Returns a feature whose clients together start this many bursts a second. Only one such feature applies to a run. */
+function burstyClients(label: string, rate: readonly [number, number]): Feature {
+  return {
+    label,
+    fits: (_nodes, earlier) => !earlier.some((name) => name.endsWith('Clients') || name === 'fewSessions'),
+    keys: () => ({ workload: { rate, bursts: 0.3, keys: [1, 3], attemptTimeout: [SECOND, 3 * SECOND] } }),
+  };
+}
+
+/** Requests the join of each blank outsider, so that a comparison of settings is tested from both sides. */
+function generateUnfitJoins({ end }: FaultContext, stream: Stream): readonly ScenarioAction[] {
+  const blank = OUTSIDERS.filter((name) => name !== FOREIGN);
+  return blank.map((node) => ({ at: stream.int(0, end), operator: { kind: 'join', node } }));
+}
 
 /** Generates a join with a fault at one of its steps. Sometimes the node's API comes up later than its Raft port. */
 function generateInterruptedJoin(

@@ -18,6 +18,8 @@ export interface Feature {
   fits?(nodes: NodeCounts, earlier: readonly FeatureName[], run: RunOutline): boolean;
   /** Draws the scenario keys that switch it on. A key that the file or an earlier feature states wins. */
   keys?(nodes: NodeCounts, stream: Stream): FeatureKeys;
+  /** Returns keys that replace those of earlier features. A key that the file states still wins. */
+  replacesKeys?(scenario: Scenario, earlier: readonly FeatureName[]): FeatureKeys;
   readonly opening?: Opening;
   /** What happens among the other generated faults. */
   readonly actions?: ActionGenerator;

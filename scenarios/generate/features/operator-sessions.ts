@@ -1,7 +1,6 @@
 import { MILLISECOND, SECOND } from '../../../sim/index.ts';
 import type { Micros, NodeRef, Stream } from '../../../sim/index.ts';
 import type { OperatorKind, ScenarioAction } from '../../file/scenario.ts';
-import { OUTSIDERS } from '../../raft-cluster/outsiders.ts';
 import type { OperatorAction } from '../../raft-cluster/operator-action.ts';
 import { OPERATOR, clientName } from '../../raft-cluster/system.ts';
 import { faultDuration } from '../fault-context.ts';
@@ -102,6 +101,9 @@ function mayBootstrapAgain({ controller, voters, spares }: FeatureContext): bool
   return controller.bootstrapExpect > 0 && controller.bootstrapExpect < voters.length + spares.length;
 }
 
+/** Stored scenarios keep their plans, so further outsiders belong to the feature `unfitNodes`. */
+const REQUESTED_OUTSIDERS = ['foreign', 'other-deployment', 'other-version'];
+
 function anyNode({ voters, spares }: FeatureContext, stream: Stream): NodeRef {
   return stream.pick(
     stream.chance(0.7) ? [...voters, ...spares] : ['@leader', '@follower', '@learner', '@removed'],
@@ -118,7 +120,7 @@ function requestOf(
     case 'join':
       return {
         kind,
-        node: stream.chance(0.15) ? stream.pick(OUTSIDERS) : node,
+        node: stream.chance(0.15) ? stream.pick(REQUESTED_OUTSIDERS) : node,
         ...(stream.chance(0.25) && { as: 'learner' }),
         ...(stream.chance(0.5) && { via: anyNode(context, stream) }),
         ...(stream.chance(0.2) && { address: mistypedAddress(stream.pick(context.voters), stream) }),
