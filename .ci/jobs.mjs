@@ -281,7 +281,7 @@ export const LONG = [
       ['controllers', 'members'].map((system) =>
         task(
           `operated ${system}`,
-          `npm run -s sim -- --system live/simulated/testing/operated-${system}.ts --jobs 1 --no-shrink --seeds ${range(firstFreshSeed(), 200)}`,
+          `npm run -s sim -- --system live/simulated/testing/operated-${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 200)}`,
           700,
         ),
       ),

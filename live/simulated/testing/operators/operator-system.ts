@@ -9,8 +9,8 @@ import { MACHINES, drawSteps } from './steps.ts';
 
 const OPERATOR = 'operator';
 
-/** The operator waits for nothing without a limit, so only a mistake in this system makes a run last so long. */
-const MAX_RUN = 20 * MINUTE;
+/** Far more than the operator needs. A run that reaches it is incomplete. */
+const MAX_RUN = 10 * MINUTE;
 
 /** Starts the operator, turns its checks into verdicts, and lets the run last until it has finished. */
 const operatorChecks: PropertyFamily<ProcessTypes> = {
@@ -41,9 +41,9 @@ const operatorChecks: PropertyFamily<ProcessTypes> = {
         const { error } = response as { readonly error?: string };
         if (error !== undefined) throw new Error(`the operator has failed: ${error}`);
       },
-      overtime(end) {
-        if (end > MAX_RUN) throw new Error('the operator does not finish');
-        return hasFinished ? end : end + SECOND;
+      overtime: (end) => (hasFinished || end > MAX_RUN ? end : end + SECOND),
+      onEnd() {
+        if (!hasFinished) report.undecided?.('majority-serves', 'the operator has not finished');
       },
     };
   },
