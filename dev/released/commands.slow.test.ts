@@ -59,11 +59,15 @@ const commands = linesOf('commands.sh').map((line) => LINE.exec(line)?.groups ??
  */
 const WRONGLY_VACUOUS = '--scenario ./raft.yaml --properties promoted-when-caught-up,reads-by-lease';
 
+/** A release warned that a declared wait had got no response. A document without warnings has never had `remarks`. */
+const isWrongWarning = (file: string, field: string): boolean =>
+  file.endsWith('waiting.json') && field.startsWith('.remarks[]');
+
 it.each(commands)('lockstep $words', async ({ words = '', file, code }) => {
   const found = await typed(words.split(' '));
   expect(found.code, found.stdout + sandbox.stderr).toBe(words.includes(WRONGLY_VACUOUS) ? 0 : Number(code));
   if (file === undefined) return;
-  const missing = missingOutput(file, found.stdout);
+  const missing = missingOutput(file, found.stdout).filter((field) => !isWrongWarning(file, field));
   const hasRequests = file.endsWith('violated-programs.json');
   const alsoMissing = hasRequests ? missingOutput(file, runWithFailedRequest()) : missing;
   expect(missing.filter((field) => alsoMissing.includes(field))).toEqual([]);
