@@ -65,10 +65,12 @@ export function finalOperations(
       if (!done.has(goal)) return { goal, node, route: 'GET /store/1' };
       const wrong = members.find(
         ({ id }) =>
-          !world.members(node).some((row) => row.id === id && row.addr === addressOf(world.name(id))),
+          !world
+            .members(node)
+            .some((row) => row.name === world.name(id) && row.addr === addressOf(world.name(id))),
       );
       if (wrong !== undefined)
-        return { goal: `${world.name(node)} to list ${world.name(wrong.id)} with its address` };
+        return { goal: `${world.name(node)} to list ${world.name(wrong.id)} with its name and address` };
     }
     const node = members.find(({ id, isVoter }) => isVoter && id !== leader)?.id;
     if (node === undefined || done.has('a transfer')) return null;

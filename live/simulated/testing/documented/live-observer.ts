@@ -19,6 +19,8 @@ const HEARTBEAT = 250 * MILLISECOND;
 /** A row of `GET /members`. */
 export interface AddressedRow extends MemberRow {
   readonly addr: string;
+  /** The text of its `id`. */
+  readonly name: string;
 }
 
 interface Row {
@@ -202,7 +204,7 @@ export class LiveObserver implements Observation {
     const passes = (check: string): boolean =>
       health.data.checks.some(({ id, healthy }) => id === check && healthy);
     const indexed = <Result>({ data = [] }: List): Result[] =>
-      data.map((row) => ({ ...row, id: this.indexOf(row.id) })) as Result[];
+      data.map((row) => ({ ...row, name: row.id, id: this.indexOf(row.id) })) as Result[];
     const before = this.latest.get(node);
     this.latest.set(node, {
       list: indexed(list),
