@@ -41,6 +41,17 @@ function lastingFault(random: RandomSource, nodes: readonly string[]): Fault & {
   return { ...fault, for: random.int(base, base + base / 3) };
 }
 
+/** Resets a connection of a node, or silences one or two. A pair of nodes can have a second one that is not in use. */
+function brokenConnections(random: RandomSource, node: string): readonly Fault[] {
+  const silent: Fault = { kind: 'blackhole', node };
+  return random.pick([
+    [silent],
+    [silent, silent],
+    [silent, silent],
+    [{ kind: 'isolate', node, only: 'connection' }],
+  ]);
+}
+
 /** Draws faults one after another, of which some overlap. A long isolation comes last, and its end is the run's. */
 function drawFaults(random: RandomSource, nodes: readonly string[]): TimedFault[] {
   const faults: TimedFault[] = [];
@@ -53,14 +64,8 @@ function drawFaults(random: RandomSource, nodes: readonly string[]): TimedFault[
       end = Math.max(end, from + (fault.for ?? 0));
     };
     // Without an open connection, the simulator would silence a later one, at a time that the observer does not learn.
-    if (!isQuiet || random.chance(0.7)) add(at, lastingFault(random, nodes));
-    else
-      add(
-        at,
-        random.chance(0.6)
-          ? { kind: 'blackhole', node: member() }
-          : { kind: 'isolate', node: member(), only: 'connection' },
-      );
+    if (!isQuiet || random.chance(0.6)) add(at, lastingFault(random, nodes));
+    else for (const fault of brokenConnections(random, member())) add(at, fault);
     if (end > at && random.chance(0.3))
       add(random.int(at, Math.min(end, LAST_FAULT)), lastingFault(random, nodes));
     isQuiet = random.chance(0.8);
