@@ -56,7 +56,11 @@ function measureJoins(world: Observation, report: Reporter): void {
 export function specifications(isFirewalled: boolean): PropertyFamily<ProcessTypes> {
   return {
     name: 'documented',
-    properties: [...DOCUMENTED, OPERATIONS_SUCCEED],
+    // The simulator excuses a program's liveness after a silent connection, but these deadlines apply then too.
+    properties: [...DOCUMENTED, OPERATIONS_SUCCEED].map((property) => ({
+      ...property,
+      kind: 'always' as const,
+    })),
     monitor(view, report) {
       const world = new LiveObserver(view, report);
       const on = ({ id }: { readonly id: string }): Verdict => ({
