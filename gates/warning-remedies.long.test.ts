@@ -218,6 +218,14 @@ const WARNINGS: Record<string, Case> = {
     files: { 'app.mjs': server("if (count === 3) setTimeout(() => { throw new Error('tired'); })") },
     says: 'with an uncaught error',
   },
+  'an exit that the program has chosen': {
+    wrong: "...serviceOf(program('./app.mjs', { restartAfter: '100ms' }))",
+    right: "...serviceOf(program('./app.mjs', { restartAfter: '100ms', tolerate: ['tired'] }))",
+    files: {
+      'app.mjs': server("if (count === 3) setTimeout(() => { console.error('tired'); process.exit(1); })"),
+    },
+    says: 'If the program may exit on this error, declare it',
+  },
   'a long poll that is not declared': {
     wrong:
       "...service, requests: { ann: [get, { url: 'http://app/poll', timeout: '1s' }] }, properties: [fine]",

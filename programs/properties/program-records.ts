@@ -1,8 +1,9 @@
 import { PROGRAM_ENDED } from '../../sim/index.ts';
 import type { Finding, NodeIndex, ProcessTypes, ProgramRecord, RunObserver } from '../../sim/index.ts';
+import { sessionsOf } from '../databases/shared/client-sessions.ts';
 import { readableLine } from '../runtime/labels/log-lines.ts';
 import type { LogNote } from '../runtime/labels/log-lines.ts';
-import type { Invocation } from '../runtime/simulated-process.ts';
+import type { RunningProgram } from '../runtime/running-program.ts';
 import { isTolerated } from '../runtime/tolerated-errors.ts';
 import type { EndNote, StartNote } from '../runtime/termination.ts';
 import { LogTail } from './log-tail.ts';
@@ -19,11 +20,20 @@ interface Exits {
   readonly key: string;
   readonly times: number;
   readonly isUncaught: boolean;
-  /** Whether the option `restart` has accepted them without naming them. */
-  readonly isBlanket: boolean;
+  /** Whether the option `tolerate` could name them. */
+  readonly canBeNamed: boolean;
   /** Whether only the option `restart` has kept one of them from failing the run, and no fault explains it. */
   readonly isUnexplained: boolean;
   readonly error: LastError;
+}
+
+/** How a program has exited. */
+interface Circumstances {
+  readonly program: RunningProgram | undefined;
+  readonly isUncaught: boolean;
+  /** Whether the option `restart` has accepted the error without naming it. */
+  readonly isBlanket: boolean;
+  readonly hasFault: boolean;
 }
 
 const UNEXPLAINED_EXIT =
@@ -81,21 +91,24 @@ export function programRecords(): RunObserver<ProcessTypes> {
             const key = keyOf(error);
             const times = (exits.get(`${node} ${key}`)?.times ?? 0) + 1;
             const isUncaught = note.error !== null;
-            const { restart, tolerate } = programOf(view.state(node))?.invocation ?? {};
+            const program = programOf(view.state(node));
+            const { restart, tolerate } = program?.invocation ?? {};
             const isBlanket = isUncaught && typeof restart === 'string' && tolerate === undefined;
             const isUnexplained =
               exits.get(`${node} ${key}`)?.isUnexplained === true ||
               (isBlanket && (!hasFault || isProgrammingError(error.message)));
-            if (isUncaught && isExempt(error.message, { restart, tolerate }, hasFault)) return;
+            if (isExempt(error.message, { program, isUncaught, isBlanket, hasFault })) return;
             // A migration is repeated until it succeeds, and `migration-succeeds` checks that it does.
-            if (hasFault && view.version?.(node) === 'migrating') return;
+            const isMigration = view.version?.(node) === 'migrating';
+            if (hasFault && isMigration) return;
+            const isReadyMade = isMigration || (program !== undefined && sessionsOf(program) !== undefined);
             if (times > 1 || exits.size < MAX_DISTINCT_ERRORS || ASSERTION.test(error.message))
               exits.set(`${node} ${key}`, {
                 node: record.node,
                 key,
                 times,
                 isUncaught,
-                isBlanket,
+                canBeNamed: isUncaught ? isBlanket : !isReadyMade,
                 isUnexplained,
                 error,
               });
@@ -117,15 +130,14 @@ export function programRecords(): RunObserver<ProcessTypes> {
   };
 }
 
-/** Whether the system has named an uncaught error, or a fault explains that it has ended a start. */
-function isExempt(
-  message: string,
-  { restart, tolerate }: { readonly [K in 'restart' | 'tolerate']: Invocation[K] | undefined },
-  hasFault: boolean,
-): boolean {
-  if (isTolerated(message, tolerate ?? [])) return true;
-  const isBlanket = typeof restart === 'string' && tolerate === undefined;
-  return hasFault && !isBlanket && !isProgrammingError(message) && !ASSERTION.test(message);
+/** Whether the system has named the error of an exit, or a fault explains it. */
+function isExempt(message: string, { program, isUncaught, isBlanket, hasFault }: Circumstances): boolean {
+  const { tolerate } = program?.invocation ?? {};
+  // Any other uncaught error violates `no-crash`. The message may lack the code or the cause that has matched.
+  if (tolerate !== undefined && (isUncaught || isTolerated(message, tolerate))) return true;
+  if (isProgrammingError(message) || ASSERTION.test(message)) return false;
+  // An uncaught error that no option accepts has ended a start. A server may choose to exit when it cannot write.
+  return isUncaught ? hasFault && !isBlanket : program?.files.disk.isFull === true;
 }
 
 /** Failed assertions come first, and then the other uncaught errors, because a program has not chosen to exit on those. */
@@ -141,7 +153,7 @@ function findingsOf(all: readonly Exits[]): readonly Finding[] {
         key,
         subjects: [node],
         text: `${node} ${formatExits(exits)}: ${error.message}${error.place === null ? '' : ` (${error.place})`}`,
-        ...(exits.isBlanket && { remedy: NAME_THE_ERROR }),
+        ...(exits.canBeNamed && { remedy: NAME_THE_ERROR }),
         ...(exits.isUnexplained && { remedy: UNEXPLAINED_EXIT }),
         ...(isUncaught && { times }),
         ...(isAssertion(exits) && { isAssertion: true }),

@@ -82,6 +82,42 @@ describe('the exits of a program', () => {
     ]);
   });
 
+  it('get no warning if the program gives up on a full disk, unless its code is at fault', () => {
+    const world = new MockWorld(programRecords());
+    const { disk } = world.start(ANN).files;
+    disk.isFull = true;
+    world.exit(ANN, 1).note(ANN, error('TypeError: no')).exit(ANN, 1);
+    disk.isFull = false;
+    world.note(ANN, START).exit(ANN, 2);
+    expect(world.warnings()).toEqual(['ann exited with: TypeError: no', 'ann exited with: exit code 2']);
+  });
+
+  it('get no warning if tolerate names the error that the program has logged', () => {
+    const world = new MockWorld(programRecords());
+    world.start(ANN).invocation = { tolerate: ['ECONNREFUSED'] };
+    world.note(ANN, error('connect ECONNREFUSED')).exit(ANN, 1).note(ANN, error('other')).exit(ANN, 1);
+    expect(world.findings().findings).toMatchObject([
+      { text: 'ann exited with: other', remedy: expect.stringContaining('tolerate') as string },
+    ]);
+  });
+
+  it('get no warning if tolerate has matched the cause of an uncaught error', () => {
+    const world = new MockWorld(programRecords());
+    world.start(ANN).invocation = { tolerate: ['ECONNREFUSED'] };
+    expect(world.exit(ANN, 1, thrown('TypeError: fetch failed')).warnings()).toBeUndefined();
+  });
+
+  it('do not advise tolerate for a database, which has no such option', () => {
+    const world = new MockWorld(programRecords());
+    world.start(ANN).query(world.start(DB), 'select 1');
+    expect(
+      world
+        .exit(DB, 1)
+        .findings()
+        .findings?.map(({ remedy }) => remedy),
+    ).toEqual([undefined]);
+  });
+
   it('are listed by distinct error, a failed assertion first', () => {
     const world = started()
       .exit(ANN, 2)

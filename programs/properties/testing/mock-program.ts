@@ -29,8 +29,8 @@ export class MockProgram {
   readonly loader = { Module: { _cache: {} as Record<string, object> } };
   readonly childProcesses = { all: [] };
   readonly sockets = [];
-  readonly invocation = { restart: '1s' };
-  readonly files = { written: new Set<string>() };
+  invocation: object = { restart: '1s' };
+  readonly files = { written: new Set<string>(), disk: { isFull: false } };
   goroutines: (() => string[]) | null = null;
   hasTerminated = false;
   hasLoaded = true;
