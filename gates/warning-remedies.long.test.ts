@@ -1,3 +1,4 @@
+import { createRequire } from 'node:module';
 import { describe, expect, it } from 'vitest';
 import { KILL, forgetful, hasRemedy, server, testCases } from './testing/small-campaigns.ts';
 import type { Case } from './testing/small-campaigns.ts';
@@ -23,6 +24,19 @@ const unreplicated = (cause: string) =>
   `nodes: { one: program('./app.mjs'), two: program('./app.mjs') }, faults: [], duration: '3s',
   properties: [fine, lockstep.linearizableStore({ write: 'set', read: 'get' })],
   accept: [{ failure: 'linearizable-store | all | A read does not return the latest write.${cause}', reason: 'Known.' }]`;
+
+/** A service whose requests send these statements to a database with an invariant. */
+const SHOP =
+  "...serviceOf(program('./app.mjs'), { db: postgres({ schema: './schema.sql', invariants: { positive: 'select * from sales where n < 0' } }) })";
+const SALES = `create table sales (n int);
+  create function sell() returns void language sql as 'insert into sales values (1)';`;
+const sending = (...statements: readonly string[]) =>
+  server(
+    `const client = new pg.Client('postgres://shop@db/shop'); await client.connect();
+    for (const each of ${JSON.stringify(statements)}) await client.query(each);
+    await client.end()`,
+    `import pg from ${JSON.stringify(createRequire(import.meta.url).resolve('pg'))};`,
+  );
 
 const WARNINGS: Record<string, Case> = {
   'a misspelt field of a state': {
@@ -268,6 +282,20 @@ const WARNINGS: Record<string, Case> = {
       "...serviceOf(program('./app.mjs'), { db: program('./db.mjs') }), duration: '1m', defaultProperties: false",
     files: { 'app.mjs': caller(''), 'db.mjs': ECHO },
     says: 'grow from one quiet period to the next',
+  },
+  'invariants whose database only rolls back': {
+    wrong: SHOP,
+    files: { 'app.mjs': sending('begin', 'insert into sales values (1)', 'rollback'), 'schema.sql': SALES },
+    rightFiles: {
+      'app.mjs': sending('set synchronous_commit = off', 'begin', 'insert into sales values (1)', 'commit'),
+    },
+    says: 'the invariants of db saw only its initial data',
+  },
+  'invariants whose database is only read, but not if a function writes': {
+    wrong: SHOP,
+    files: { 'app.mjs': sending('select * from sales'), 'schema.sql': SALES },
+    rightFiles: { 'app.mjs': sending('select sell()') },
+    says: 'the invariants of db saw only its initial data',
   },
   'a store that never syncs': {
     wrong: `...store, properties: [lockstep.confirmedIsKept({ write: 'set', read: 'get' })]`,

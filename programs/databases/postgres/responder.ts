@@ -1,4 +1,5 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import { recordCommittedWrite } from '../shared/committed-writes.ts';
 import type { DatabaseData } from './database-data.ts';
 import { encodeMessage } from './messages.ts';
 import type { Message } from './messages.ts';
@@ -44,6 +45,8 @@ export class Responder {
     if (machine === undefined || backend === null || !machine.process(backend.pid).hasLogged) return 0;
     machine.clear(backend.pid, 'logged');
     this.data.server?.markWritten();
+    // The text of a statement does not show the writes of the functions that it calls.
+    recordCommittedWrite(this.program);
     return this.program.files.disk.syncMicros();
   }
 }

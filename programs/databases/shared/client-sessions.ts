@@ -2,11 +2,13 @@ import type { Micros, NodeIndex, SessionPhase } from '../../../sim/index.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import { nodeOf } from '../../os/tcp/addresses.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
+import { recordCommittedWrite } from './committed-writes.ts';
 import { matchesPattern } from './statement-pattern.ts';
 import { trackSubscription } from './subscriptions.ts';
 
 const BEGIN = /^\s*(?:begin|start\s+transaction|multi)\b/i;
 const COMMIT = /^\s*(?:commit|end|exec)\b/i;
+const ROLLBACK = /^\s*(?:rollback|abort|discard)\b/i;
 const SQL_WRITE = /(?<!\bfor\s+|\bkey\s+)\b(?:insert|update|delete|merge|replace|truncate|call)\s/i;
 
 /**
@@ -76,6 +78,8 @@ export class ClientSessions {
   /** Called for each write and each commit. */
   onWrite: ((session: ClientSession, isCommit: boolean) => void) | null = null;
   private readonly program: RunningProgram;
+  /** The sessions that have sent a write which is not yet committed or rolled back. */
+  private readonly writers = new WeakSet<ClientSession>();
 
   constructor(program: RunningProgram) {
     this.program = program;
@@ -123,7 +127,9 @@ export class ClientSessions {
     session.hasSessionState ||= SESSION_STATE.test(statement);
     trackSubscription(this.program.kernel, session);
     const phase = BEGIN.test(statement) ? 'begin' : COMMIT.test(statement) ? 'commit' : null;
-    if (this.onWrite !== null && (phase === 'commit' || writes())) this.onWrite(session, phase === 'commit');
+    const isWrite = writes();
+    if (isWrite) this.writers.add(session);
+    if (phase === 'commit' || isWrite) this.onWrite?.(session, phase === 'commit');
     return (phase === null || this.survivesPhase(session, phase)) && this.survivesPhase(session, 'statement');
   }
 
@@ -134,6 +140,9 @@ export class ClientSessions {
     session.respondedIn = kernel.event;
     session.activity = 'idle';
     session.isInTransaction = isInTransaction;
+    const hasEndedWrite = !isInTransaction && this.writers.delete(session);
+    if (hasEndedWrite && session.error === null && !ROLLBACK.test(session.statement))
+      recordCommittedWrite(this.program);
     const ended = isInTransaction ? this.reachPhase(session, 'transaction') : null;
     if (ended === null) return;
     kernel.after(leavesAt - kernel.now + 1, ended === 'session' ? session.terminate : () => reset(session));
