@@ -38,6 +38,15 @@ const sending = (...statements: readonly string[]) =>
     `import pg from ${JSON.stringify(createRequire(import.meta.url).resolve('pg'))};`,
   );
 
+const IS_RESTARTED = "const isRestarted = fs.existsSync('a'); fs.writeFileSync('a', '');";
+
+/** Reads `key1` before a crash, and this key several times after it. */
+const reading = (key: string) =>
+  `...service, faults: ['kill'], duration: '10s', properties: [answersInTheEnd()], generate: () => ({
+    faults: [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }],
+    requests: [1, 6, 7, 8, 9].map((at) => ({ at: at * SECOND, node: 'ann', body: { url: 'http://app/' + (at < 3 ? 'key1' : '${key}') } })),
+  })`;
+
 const WARNINGS: Record<string, Case> = {
   'a misspelt field of a state': {
     wrong: "...machines, properties: [always('p', (world) => world.state('a')?.cuont !== -1)]",
@@ -79,6 +88,12 @@ const WARNINGS: Record<string, Case> = {
     files: { 'app.mjs': forgetful(404) },
     rightFiles: { 'app.mjs': server("if (request.url === '/gone') status = 404") },
     says: 'the status 404 of GET http://app/ first came after a fault',
+  },
+  'a status 404 that follows a fault for good, but not for a key that has never existed': {
+    wrong: reading('key1'),
+    right: reading('key2'),
+    files: { 'app.mjs': server("if (isRestarted && request.url !== '/') status = 404", IS_RESTARTED) },
+    says: 'the status 404 of GET http://app/{key} first came after a fault',
   },
   'a latency that errors meet': {
     wrong: "...service, objectives: { p99: '1s' }",

@@ -12,7 +12,8 @@ import { ANSWERS_IN_THE_END, isServed } from '../responses.ts';
 
 /** The statuses with which a server denies access, and those that may also mean that it has lost its data. */
 const DENIALS = [401, 403];
-const REJECTIONS = [...DENIALS, 404];
+const NOT_FOUND = 404;
+const REJECTIONS = [...DENIALS, NOT_FOUND];
 
 /** A limiter throttles only some of the requests that expect it. */
 const TOO_MANY_REQUESTS = 429;
@@ -68,6 +69,10 @@ function expectedStatusOf({ request }: Operation): number | undefined {
   return isFetch(request) ? request.expectedStatus : undefined;
 }
 
+function urlOf({ request }: Operation): string | undefined {
+  return isFetch(request) ? request.url : undefined;
+}
+
 /** A request that is meant to be rejected has succeeded. That is a doubt if it is meant to be denied. */
 function unexpectedSuccesses(
   completed: readonly Completed[],
@@ -110,7 +115,10 @@ function lastingChanges(
     // A workload that gets the status without any fault, in any run, causes it by itself.
     if (plain.some((each) => each.precedesFaults && each.status === status))
       return [{ id, isMet: true, reason: '' }];
-    if (!final.every((each) => each.status === status) || plain.every((each) => (each.status ?? 0) >= 400))
+    // Requests of one kind can ask for different resources, of which some have never existed.
+    const before =
+      status === NOT_FOUND ? plain.filter((each) => final.map(urlOf).includes(urlOf(each))) : plain;
+    if (!final.every((each) => each.status === status) || before.every((each) => (each.status ?? 0) >= 400))
       return [];
     const reason = 'first came after a fault, and lasted to the end of the run';
     const remedy = `answersInTheEnd counts it as served. If it is meant, give the request expectedStatus: ${status}.`;
