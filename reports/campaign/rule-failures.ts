@@ -19,6 +19,6 @@ export function hasPromises(properties: readonly PropertyInfo[]): boolean {
 
 /** Says that the runs have violated nothing else once the conformance rules were left out. */
 export function formatOnlyRules(runs: number): string {
-  const where = runs === 1 ? 'this seed violates no' : `none of the ${runs} seeds violates a`;
-  return `only conformance has objected: without its rules, ${where} promise or lemma`;
+  const where = runs === 1 ? 'this seed' : `all ${runs} seeds`;
+  return `only conformance has objected: the checked promises and lemmas have held in ${where}`;
 }

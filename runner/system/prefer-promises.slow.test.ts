@@ -65,14 +65,14 @@ it('--until-failure runs 20 further seeds after a rule, and says that they viola
   const screen = await screenOf(systemWith(Infinity), '--until-failure', '--jobs', '1');
 
   expect(screen).toContain('21 runs (seeds 1..21)');
-  expect(screen).toContain('without its rules, none of the 21 seeds violates a promise or lemma');
+  expect(screen).toContain('the checked promises and lemmas have held in all 21 seeds');
 });
 
 it('--until-failure stops at a rule, and claims nothing else, if only rules are checked', async () => {
   const screen = await screenOf(systemWith(2), '--until-failure', '--jobs', '1', '--properties', 'rule');
 
   expect(screen).toContain('1 run (seeds 1..1)');
-  expect(screen).not.toContain('promise or lemma');
+  expect(screen).not.toContain('only conformance');
 });
 
 it('a campaign shows the promise that a later seed violates, and not the rule of the first', async () => {
@@ -84,5 +84,5 @@ it('a campaign shows the promise that a later seed violates, and not the rule of
   const screen = await screenOf(rare, '--until-failure', '--jobs', '1');
 
   expect(screen).toMatch(/virtual time promise seed (?!1 )/);
-  expect(screen).not.toContain('promise or lemma');
+  expect(screen).not.toContain('only conformance');
 });

@@ -20,7 +20,7 @@ import { loneRequests } from './guarantees/lone-requests/lone-requests.ts';
 import { membership } from './guarantees/membership/membership.ts';
 import { oneCluster } from './guarantees/one-cluster/one-cluster.ts';
 import { operating } from './guarantees/operating/operating.ts';
-import { operatorsView } from './conformance/operators-view/operators-view.ts';
+import { operatorsView } from './guarantees/operators-view/operators-view.ts';
 import { outputs } from './guarantees/outputs/outputs.ts';
 import { pace } from './guarantees/pace/pace.ts';
 import { perCluster } from './per-cluster/per-cluster.ts';

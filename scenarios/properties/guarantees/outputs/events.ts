@@ -1,6 +1,6 @@
 // Property: events-are-true.
 import type { ClusterEvent } from '../../../../core/controller/index.ts';
-import { isLocated } from '../../conformance/operators-view/fields.ts';
+import { isLocated } from '../operators-view/fields.ts';
 import { settledConfiguration } from '../../tracking/log-reading.ts';
 import { firstFalse, isSame } from './output-record.ts';
 import type { ControllerStep, OutputRecord } from './output-record.ts';

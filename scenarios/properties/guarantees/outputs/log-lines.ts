@@ -3,7 +3,7 @@ import type { ControllerNote, ControllerState, StatusAudit } from '../../../../c
 import { SECOND } from '../../../../sim/index.ts';
 import { entryOf, memberOf } from '../../tracking/log-reading.ts';
 import { receivedIn, restartsRaft } from '../../tracking/steps/step.ts';
-import { firstFalse, isSame, isVague } from './output-record.ts';
+import { firstFalse, isSame, isVague, timesOutAs } from './output-record.ts';
 import type { ControllerStep, OutputRecord } from './output-record.ts';
 
 type Kind = ControllerNote['kind'];
@@ -69,7 +69,7 @@ const FACTS: { readonly [K in Kind]?: Facts<K> } = {
   'join-ended': ({ join, node, outcome }, { now, was, before }) => {
     const { forwarding, leading } = was.membership.joining;
     const isLate = forwarding.pending.some(
-      ({ payload, deadline }) => payload.node === node && deadline <= now,
+      (each) => each.payload.node === node && timesOutAs(outcome, each, now),
     );
     const isUnderWay = leading.job?.step === 'binding' || memberOf(before.configuration, node) !== undefined;
     return { outcome: !isVague(outcome) || (join < 0 ? isLate : isUnderWay) };

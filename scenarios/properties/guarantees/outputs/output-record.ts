@@ -69,3 +69,12 @@ export function isSame(a: unknown, b: unknown): boolean {
 export function isVague(code: string): boolean {
   return code === 'TIMEOUT' || code === 'NO_LEADER';
 }
+
+/** Returns whether a forwarded request is past its deadline, and the code says truly whether a leader was sent it. */
+export function timesOutAs(
+  code: string,
+  { deadline, sentTerm }: { readonly deadline: Micros; readonly sentTerm: number },
+  now: Micros,
+): boolean {
+  return deadline <= now && code === (sentTerm < 0 ? 'NO_LEADER' : 'TIMEOUT');
+}

@@ -3,7 +3,7 @@ import { FORWARD_TIMEOUT } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { Payload } from '../../cluster.ts';
 import { receivedIn, sentIn } from '../../tracking/steps/step.ts';
-import { firstFalse, isSame, isVague } from './output-record.ts';
+import { firstFalse, isSame, isVague, timesOutAs } from './output-record.ts';
 import type { ControllerStep, OutputRecord } from './output-record.ts';
 
 type Of<K> = Extract<Payload, { readonly kind: K }>;
@@ -15,6 +15,7 @@ interface OpenRequest {
   readonly at: Micros;
   readonly now: Micros;
   readonly cluster: number;
+  readonly leader: number;
   /** The tag under which it was forwarded, and the first response to that. */
   readonly forwardedAs: number | undefined;
   relayed?: Payload;
@@ -39,7 +40,15 @@ export class ResponseCheck {
       if (request?.node === node) request.relayed ??= response;
     } else if (input !== null) {
       const forwardedAs = sentIn(step, 'forward', -1)?.request.tag;
-      const request = { node, body: input, at, now, cluster: was.cluster, forwardedAs };
+      const request = {
+        node,
+        body: input,
+        at,
+        now,
+        cluster: was.cluster,
+        leader: was.raft.leader,
+        forwardedAs,
+      };
       this.open.set(step.request, request);
       if (forwardedAs !== undefined) this.forwarded.set(forwardedAs, request);
     }
@@ -105,7 +114,10 @@ export class ResponseCheck {
         outcome: logged.some((each) => each.kind === 'done' && each.unchanged === outcome.unchanged),
       });
     const { code, found, remedy } = outcome.refusal;
-    const isLate = step.now - request.now >= step.is.fixed.settings.operate.timeout;
+    const { pending } = step.was.membership.operating.forwarding;
+    const isLate =
+      step.now - request.now >= step.is.fixed.settings.operate.timeout &&
+      pending.some((each) => timesOutAs(code, each, step.now));
     // The refusal of a later leader leaves open what an earlier one has done.
     const isOvertaken =
       logged.some((each) => each.kind === 'refused' && each.refusal.found === found) &&
@@ -114,7 +126,8 @@ export class ResponseCheck {
       outcome:
         code === 'BUSY' ||
         logged.some((each) => isSame(each, outcome)) ||
-        (isVague(code) && (isLate || isOvertaken)),
+        isLate ||
+        (isVague(code) && isOvertaken),
       reason: found !== '' && remedy !== '',
     });
   }
@@ -127,13 +140,18 @@ export class ResponseCheck {
   }
 }
 
-/** A follower passes the leader's response on. It gives up only after its timeout, or when it leaves the cluster. */
+/**
+ * A follower passes the leader's response on. It gives up only after its timeout, when it leaves the cluster, or for a
+ * read whose leader it no longer follows.
+ */
 function wrongAtFollower(
   { now, is }: ControllerStep,
   request: OpenRequest,
   response: Payload,
 ): string | null {
   if (isSame({ ...response, tag: 0 }, { ...request.relayed, tag: 0 })) return null;
+  if (request.body.kind === 'read' && response.kind === 'refused' && response.reason === 'NOT_LEADER')
+    return is.raft.leader !== request.leader && (response.leader ?? -1) === is.raft.leader ? null : 'outcome';
   const mayGiveUp = now - request.now >= FORWARD_TIMEOUT || is.cluster !== request.cluster;
   const reason = request.body.kind === 'read' ? 'BUSY' : 'UNKNOWN_OUTCOME';
   return mayGiveUp && response.kind === 'refused' && response.reason === reason ? null : 'outcome';

@@ -20,6 +20,8 @@ export class PeerStream {
   /** The send time and the round of the latest message to which the peer has responded. */
   contactAt: Micros = -Infinity;
   round = -1;
+  /** The time at which entries were last sent again without a response that called for it. */
+  resentAt: Micros = -Infinity;
   /** The committed entries for which the peer waits, because it has forwarded their requests. */
   awaited: LogIndex[] = [];
   /** One rejection for each round trip in which the leader has gone further back, since the peer last advanced. */

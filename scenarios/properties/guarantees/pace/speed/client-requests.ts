@@ -29,6 +29,8 @@ interface OpenRequest {
   index: LogIndex;
   /** For a request that this member has forwarded: the local time of that, or of the leader's response. */
   forwardedAt: Micros;
+  /** The leader to which this member has forwarded it, or -1. */
+  forwardedTo: number;
   /** The true time of its arrival. */
   readonly arrivedAt: Micros;
   /** The true time of its arrival or, if it is later, of the leader's response. */
@@ -87,6 +89,7 @@ export class ClientRequests {
       round: 0,
       index: -1,
       forwardedAt: -1,
+      forwardedTo: -1,
       arrivedAt: at,
       since: at,
     };
@@ -101,6 +104,7 @@ export class ClientRequests {
     if (forward !== undefined) {
       request.awaits = 'leader';
       request.tag = forward.request.tag;
+      request.forwardedTo = step.before.leader;
       request.forwardedAt = step.now;
     } else if (role.kind !== 'leader' || leadership === null) {
       this.dismiss(step, request, 'neither forwards nor refuses a request');
@@ -200,7 +204,9 @@ function mayRefuse(step: Step, request: OpenRequest, refusal: Refusal, others: n
   const { before, after, was, now, input } = step;
   if (request.forwardedAt >= 0) {
     const isPassedOn = input?.kind === 'forward-response' && input.response.kind === 'refused';
-    return isPassedOn || now - request.forwardedAt >= FORWARDED_WITHIN;
+    // A read has no effect, so its client may be sent elsewhere as soon as the leader is gone.
+    const isOrphanedRead = request.property === 'reads-are-prompt' && after.leader !== request.forwardedTo;
+    return isPassedOn || isOrphanedRead || now - request.forwardedAt >= FORWARDED_WITHIN;
   }
   if (reason === 'SESSION_EXPIRED' || reason === 'STALE_SEQUENCE') return true;
   const { role, leader, durable, fixed } = before;

@@ -94,10 +94,13 @@ export class Replication {
     const { prevIndex, entries } = append;
     const { cause, before } = step;
     const last = lastIndexOf(before.durable.log);
-    if (prevIndex < stream.acknowledged)
+    if (prevIndex < stream.acknowledged) {
       this.waste(true, step, to, `entry ${prevIndex + 1}, which it has acknowledged`);
-    else if (prevIndex < stream.sent && cause !== 'append-response')
-      this.waste(false, step, to, `entry ${prevIndex + 1} again, although nothing shows that it is needed`);
+    } else if (prevIndex < stream.sent && cause !== 'append-response') {
+      const isEarly = 4 * (step.now - stream.resentAt) < before.fixed.options.heartbeatInterval;
+      stream.resentAt = step.now;
+      this.waste(isEarly, step, to, `entry ${prevIndex + 1} again, although nothing shows that it is needed`);
+    }
     const possible = Math.min(before.fixed.options.maxAppendEntries, last - prevIndex);
     if (entries.length < possible && !mayWithhold(step, to, append.to))
       this.delay(step, to, `sends ${entries.length} entries in an append that has room for ${possible}`);

@@ -7,45 +7,38 @@ import { settledConfiguration } from '../../tracking/log-reading.ts';
 import { declared } from '../../declaration.ts';
 
 /** The properties that {@link operatorsView} checks. */
-const OPERATORS_VIEW = declared(
+const OPERATORS_VIEW = declared({ tier: 'guarantee', subject: 'reporting' }, [
   {
-    tier: 'conformance',
-    subject: 'reporting',
-    ruleFile: 'scenarios/properties/conformance/operators-view/operators-view.ts',
+    id: 'peer-events',
+    subject: 'status-convergence',
+    sentence:
+      'After every step, the peers that a controller has reported as connected are exactly those that it is connected with; a node that connects with the leader and is not a member a minute later is reported once as peer.not_member, and no other node is.',
+    requirements: ['S0.6'],
+    kind: 'always',
   },
-  [
-    {
-      id: 'peer-events',
-      subject: 'status-convergence',
-      sentence:
-        'After every step, the peers that a controller has reported as connected are exactly those that it is connected with; a node that connects with the leader and is not a member a minute later is reported once as peer.not_member, and no other node is.',
-      requirements: ['S0.6'],
-      kind: 'always',
-    },
-    {
-      id: 'leader-events',
-      subject: 'leaderless-warning',
-      sentence:
-        'After every step, a controller has reported with state.has_leader or state.is_leaderless whether it follows a leader, also at its start, and named that leader.',
-      requirements: ['S0.6'],
-      kind: 'always',
-    },
-    {
-      id: 'mode-events',
-      sentence:
-        'The events state.ro and state.rw alternate, and the cluster is reported as read-only exactly when a controller is connected to one with a different version.',
-      requirements: ['S0.6'],
-      kind: 'always',
-    },
-    {
-      id: 'listed-fields',
-      sentence:
-        "Each line of the member list correctly shows a controller's address (once it is known), its version (or <not connected>), its number of Raft connections, and whether it is the leader, is connected, is a preferred leader (once it has announced that), and is the controller that produced the list. The controller list agrees with it, and shows the local and the replicated status.",
-      requirements: ['S0.3', 'S0.6'],
-      kind: 'always',
-    },
-  ],
-);
+  {
+    id: 'leader-events',
+    subject: 'leaderless-warning',
+    sentence:
+      'After every step, a controller has reported with state.has_leader or state.is_leaderless whether it follows a leader, also at its start, and named that leader.',
+    requirements: ['S0.6'],
+    kind: 'always',
+  },
+  {
+    id: 'mode-events',
+    sentence:
+      'The events state.ro and state.rw alternate, and the cluster is reported as read-only exactly when a controller is connected to one with a different version.',
+    requirements: ['S0.6'],
+    kind: 'always',
+  },
+  {
+    id: 'listed-fields',
+    sentence:
+      "Each line of the member list correctly shows a controller's address (once it is known), its version (or <not connected>), its number of Raft connections, and whether it is the leader, is connected, is a preferred leader (once it has announced that), and is the controller that produced the list. The controller list agrees with it, and shows the local and the replicated status.",
+    requirements: ['S0.3', 'S0.6'],
+    kind: 'always',
+  },
+]);
 
 type State = ClusterTypes['State'];
 
