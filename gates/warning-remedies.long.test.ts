@@ -53,6 +53,13 @@ const WARNINGS: Record<string, Case> = {
     right: "...machines, properties: [always('p', (world) => world.state('a')?.count !== -1)]",
     says: 'Did you mean state.count instead of state.cuont?',
   },
+  'a parsed body that is taken for a text': {
+    wrong:
+      "...service, properties: [always('p', ({ responses }) => responses.every(({ response }) => !String(response.body).includes('bad')))]",
+    right:
+      "...service, properties: [always('p', ({ responses }) => responses.every(({ response }) => response.body?.token !== 'bad'))]",
+    says: 'A body of JSON is already parsed',
+  },
   'an error that only restart accepts': {
     wrong: "...serviceOf(program('./app.mjs', { restart: '1s' }))",
     right: "...serviceOf(program('./app.mjs', { restartAfter: '1s', tolerate: ['null'] }))",

@@ -55,6 +55,19 @@ it.each<[Condition, string]>([
   ]);
 });
 
+it.each([
+  [[{ ticket: 1 }, ''], 1],
+  [[{ error: 'busy' }, '7'], 0],
+  [[[1, 2]], 0],
+])('warns of a condition that takes a parsed body for a text, unless some are (%j)', (bodies, warnings) => {
+  const fields = new AbsentFields('p', '');
+  const responses = bodies.map((body: unknown) => ({ ...HTTP, response: { ...HTTP.response, body } }));
+  fields.probe({ nodes: [], responses }, (world) =>
+    world.responses.map(({ response }) => String(response.body)),
+  );
+  expect(fields.obligations().filter(({ isMet }) => !isMet)).toHaveLength(warnings);
+});
+
 it('warns of a condition that reads only absent fields', () => {
   expect(unmetBy((world) => world.state('a').phase)).toMatchObject([
     { id: 'each field that p reads', isWarning: true },

@@ -53,7 +53,19 @@ export class AbsentFields {
       })),
       ...this.suspects().map((read) => this.unmet(read)),
       ...this.values.obligations(),
+      ...this.conversions(),
     ];
+  }
+
+  /** A condition may convert every body, if those that matter are texts or numbers. */
+  private conversions(): readonly ObligationResult[] {
+    const { hasConvertedBody, hasScalarBody } = this.reads;
+    const id = `each response.body that ${this.property} reads`;
+    if (hasScalarBody) return [{ id, isMet: true, reason: '' }];
+    if (!hasConvertedBody) return [];
+    const reason = 'is an object, but it converts that to [object Object] or NaN';
+    const remedy = 'A body of JSON is already parsed: read its fields, or use JSON.stringify.';
+    return [{ id, isMet: false, reason, remedy, isWarning: true }];
   }
 
   /**

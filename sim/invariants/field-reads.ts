@@ -39,6 +39,8 @@ const IMPLICIT_FIELDS = ['toJSON', 'then'];
 const MAX_READS = 2000;
 const MAX_FIELDS = 100;
 
+const BODY = 'response.body';
+
 /** Records which fields a condition reads, and whether they exist. */
 export class FieldReads {
   readonly fields = new Map<string, FieldRead>();
@@ -48,6 +50,10 @@ export class FieldReads {
   hasSeenData = false;
   /** The nodes whose states a probe has read. */
   readonly statesRead = new Set<string>();
+  /** Whether a probe has converted the body of a response from an object to a text or a number, which loses its data. */
+  hasConvertedBody = false;
+  /** Whether a probe has read a body that is a text or a number. */
+  hasScalarBody = false;
   private limit = 0;
   private nodes: readonly string[] = [];
   private isProbing = false;
@@ -75,6 +81,7 @@ export class FieldReads {
   }
 
   private watched(value: unknown, origin: Origin, path: string, copies: Map<object, object>): unknown {
+    this.hasScalarBody ||= path === BODY && isScalar(value);
     if (!isPlain(value) || value === NOTHING) return value;
     const known = copies.get(value);
     if (known !== undefined) return known;
@@ -103,6 +110,7 @@ export class FieldReads {
     copies: Map<object, object>,
   ): unknown {
     const value: unknown = Reflect.get(object, key);
+    this.hasConvertedBody ||= key === Symbol.toPrimitive && path === BODY && !Array.isArray(object);
     // A condition may have kept a copy, and read it in a real check.
     if (typeof key === 'symbol' || !this.isProbing) return value;
     this.cost += 1;
@@ -179,6 +187,11 @@ function isOutcome({
   const possible = 'url' in request ? HTTP_FIELDS : 'call' in request ? CALL_FIELDS : [];
   const fields = Object.keys(response).sort();
   return fields.length > 0 && fields.every((field) => possible.includes(field));
+}
+
+/** An empty text is the body of many responses, whatever the others have. */
+function isScalar(value: unknown): boolean {
+  return typeof value === 'number' || (typeof value === 'string' && value !== '');
 }
 
 /** Instances of classes, such as maps, do not work behind a proxy. */
