@@ -2,6 +2,7 @@ import { hasMember } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import { isSameGeneration } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { admit, servingRank } from './admit.ts';
@@ -42,6 +43,8 @@ export interface AdmittingNode extends Pick<FounderFolder, 'howToJoin'> {
   greetAgain(): void;
   /** Closes all connections to peers, and drops whatever it has begun to fetch from them. */
   disconnect(): void;
+  /** Whether it joins only a cluster that has reserved it, so that it can listen to several. Default: false. */
+  readonly joinsByReservation?: boolean;
   /** Reports a peer to a node that is a member of no cluster, and whether the peer's cluster has ever had its name. */
   onBlankContact?(peer: NodeIndex, knowsMember: boolean): void;
   log(level: 'INFO' | 'WARNING', line: string): void;
@@ -111,7 +114,9 @@ export class Admission {
     const durable = this.node.membership()?.raft.durable;
     if (this.hasHalted || own === null || durable === undefined) return 'halt';
     if (performance.now() - (this.joining?.heardAt ?? 0) > JOINING_MS) this.joining = null;
-    const verdict = admit(own, peer, { durable, joining: this.joining?.greeting ?? null });
+    // Otherwise, the cluster that a blank controller has met first would keep an operator from adding it to another.
+    const isOpen = this.node.joinsByReservation === true && isSameGeneration(own.generation, peer.generation);
+    const verdict = admit(own, peer, { durable, joining: isOpen ? null : (this.joining?.greeting ?? null) });
     switch (verdict.kind) {
       case 'admit':
         this.acknowledgements.merge(peer.standing?.acknowledged ?? []);

@@ -160,6 +160,7 @@ export class RunningController {
     const discovers = config.seeds.length > 0 || discovery.bootstrapExpect > 0;
     const services = discovers ? [DIRECTORY] : [];
     this.admission = new Admission({
+      joinsByReservation: true,
       howToJoin: 'with bootstrapExpect: 0, and use ctl add instead of ctl init',
       folder: () => this.folder,
       membership: () => {
