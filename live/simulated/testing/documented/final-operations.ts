@@ -51,8 +51,11 @@ export function finalOperations(
   }
 
   function nextStep(): Step | null {
+    // Founders that meet the other cluster before their bootstrap join it, so its first member can lead them.
     const leader = world.controllers.find(
-      (node) => world.name(node) !== FOREIGN && world.responses(node)?.holdsLease,
+      (node) =>
+        world.responses(node)?.holdsLease === true &&
+        world.responses(node)?.list.some(({ id }) => world.name(id) !== FOREIGN),
     );
     if (leader === undefined) return { goal: 'a leader' };
     if (world.disk(spare) === null) {

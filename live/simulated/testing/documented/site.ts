@@ -39,6 +39,7 @@ function configurationOf(name: string, site: Site): string {
   const founders = foundersOf(site);
   const seeds = founders.filter((each) => each !== name).map((each) => `'${addressOf(each)}'`);
   const isHidden = name === SPARE && site.isFirewalled;
+  // Connections to its advertised port are refused, because it listens on another one.
   const expect = isHidden ? 0 : founders.length;
   return `v: 3
 identity: { cert: own.pem, key: own.key, ca: ca.pem }
@@ -48,7 +49,7 @@ cluster:
   criticalWhenLeaderlessFor: ${LEADERLESS.criticalAfter / SECOND}s
 ${site.compacts ? '  snapshotThreshold: 10\n  trailingLogs: 3' : ''}
 ctrl:
-  listener: tls:${isHidden ? '127.0.0.1' : '0.0.0.0'}:${PEER_PORT}
+  listener: tls:0.0.0.0:${isHidden ? PEER_PORT + 1 : PEER_PORT}
   options: { advertiseAddress: '${addressOf(name)}' }
 ${isHidden || founders.includes(name) ? `discovery: { bootstrapExpect: ${expect}, seeds: [${seeds.join(', ')}] }` : ''}
 controller: { forwarding: true }
