@@ -125,7 +125,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         this.network.disconnect();
       },
       onBlankContact: (node, knowsMember) => this.runtime.submit({ kind: 'contact', node, knowsMember }),
-      log: (_level, line) => log(line),
+      log: (level, line) => {
+        log(line);
+        // A second cluster halts nobody, and a member need not have a log.
+        if (level === 'WARNING') process.emitWarning(`startMember: ${line}`);
+      },
     });
     this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', this.admission, {
       refused: () => {
