@@ -1,6 +1,7 @@
 import { isInitialMember } from '../../core/controller/bootstrap/index.ts';
 import type { BootstrapDurable } from '../../core/controller/bootstrap/index.ts';
-import type { Configuration, MachineTypes, RaftState } from '../../core/raft/index.ts';
+import { configurationAt } from '../../core/raft/index.ts';
+import type { Configuration, Durable, MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 
 /** What a controller or member has stored, beside its Raft state, about how it came into its cluster. */
@@ -58,6 +59,14 @@ export function clusterIds(
   if (known.length === 0) return accepted === null ? [] : [(decided ?? accepted.charter).cluster];
   const isOwn = decided !== null && decided.founders.every(({ incarnation }) => known.includes(incarnation));
   return isOwn ? [decided.cluster] : known;
+}
+
+/** Like {@link clusterIds}, for the stored state of a node that does not run. */
+export function storedClusterIds(
+  { log, snapshot }: Durable<MachineTypes>,
+  origin: Origin,
+): readonly number[] {
+  return clusterIds(configurationAt(log, snapshot, log.baseIndex + log.length), origin);
 }
 
 /** Formats the result of {@link clusterIds} as an operator gives it to a recovery. */

@@ -1,4 +1,5 @@
 import type { ControllerDurable } from '../../core/controller/index.ts';
+import { storedClusterIds } from '../admission/cluster-identity.ts';
 import type { StateKind } from '../storage/state-folder.ts';
 import { durableChanges } from './durable-changes.ts';
 
@@ -10,4 +11,6 @@ export const CONTROLLER_STATE: StateKind<ControllerDurable> = {
   // accepted a bootstrap proposal is not blank, because the old cluster may have formed with its vote.
   isBlank: ({ raft, membership: { founding: bootstrap, joining } }) =>
     raft.snapshot.index === 0 && joining.cluster === 0 && (bootstrap?.accepted ?? null) === null,
+  clusterIds: ({ raft, membership: { founding, joining } }) =>
+    storedClusterIds(raft, { bootstrap: founding, joined: joining.cluster }),
 };

@@ -34,7 +34,6 @@ export async function recoverController(
       folder: resolve(dataDir),
       kind: CONTROLLER_STATE,
       nameOf: (other) => known.nameOf(other),
-      originOf: ({ membership: { founding, joining } }) => ({ bootstrap: founding, joined: joining.cluster }),
       imageOf(alone, { at }) {
         const { incarnation, term } = alone;
         const initialMember = { node, incarnation, address: settings.address };

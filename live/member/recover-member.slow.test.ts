@@ -1,5 +1,8 @@
 import { readFile, readdir, rename, rm, writeFile } from 'node:fs/promises';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { StateFile } from '../storage/state-file.ts';
+import { readIntactPart } from '../storage/state-format.ts';
+import { memberState } from './member-state.ts';
 import { recoverMember, restoreMember } from './recover-member.ts';
 import { LocalMembers, eventually } from './testing/local-members.ts';
 
@@ -63,12 +66,18 @@ it('one of three members is recovered, and the other two neither disturb it nor 
   expect(await restored.read('all')).toEqual(['before']);
 });
 
-/** Stops a cluster of two, and recovers `a` on a machine whose clock is an hour ahead. */
-async function afterWrongRecovery() {
+/** Returns a stopped cluster of two, whose members have each written their name. */
+async function stoppedPair(): Promise<LocalMembers> {
   const local = await LocalMembers.named('a', 'b');
   const old = await Promise.all([local.start('a'), local.start('b')]);
   for (const member of old) await member.propose(member.name);
   await Promise.all(old.map((member) => member.stop()));
+  return local;
+}
+
+/** Stops a cluster of two, and recovers `a` on a machine whose clock is an hour ahead. */
+async function afterWrongRecovery() {
+  const local = await stoppedPair();
   const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 3_600_000);
   const wrong = await recoverMember(local.settings('a'), yes).finally(() => clock.mockRestore());
   return { local, wrong: wrong?.cluster ?? '' };
@@ -83,6 +92,16 @@ it('two recoveries of one cluster refuse each other, whatever their clocks have 
   expect(await both[1].read('all')).toEqual(['a', 'b', 'only b']);
 });
 
+it('a member without a log warns when it meets a second recovery of its cluster', async () => {
+  const { local, wrong } = await afterWrongRecovery();
+  await recoverMember(local.settings('b'), yes);
+  const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => emitWarning.mockRestore());
+  await Promise.all(['a', 'b'].map((name) => local.start(name, { log() {} })));
+  const warning: unknown = expect.stringContaining(`a belongs to a second cluster (id ${wrong})`);
+  await eventually(() => expect(emitWarning).toHaveBeenCalledWith(warning));
+});
+
 it('a recovery stops a cluster that it names, also at later starts, although that has the later time', async () => {
   const { local, wrong } = await afterWrongRecovery();
   const right = await recoverMember(local.settings('b'), yes, { replaces: [wrong] });
@@ -92,6 +111,34 @@ it('a recovery stops a cluster that it names, also at later starts, although tha
   expect(local.lines).toContain(`the id of this cluster is ${right?.cluster}`);
   await b.stop();
   await expect(local.start('a')).rejects.toMatchObject(saying(/has replaced/));
+});
+
+/** Recovers a member as releases up to 0.3.0 do, which write no ids, and returns the path of the kept state file. */
+async function recoverWithoutIds(local: LocalMembers, name: string): Promise<string> {
+  const recovered = await recoverMember(local.settings(name), yes);
+  const { file, changes } = memberState();
+  const format = { path: local.path(`${name}/${file}`), owner: `spiffe://localhost/member/${name}`, changes };
+  const { image, generation } = readIntactPart(await readFile(format.path), format);
+  await StateFile.replace(format, image, { at: generation?.at ?? 0, by: name });
+  return recovered?.kept ?? '';
+}
+
+it("a recovery by an earlier release stops the rest of a cluster that today's code has founded", async () => {
+  const local = await stoppedPair();
+  const kept = await recoverWithoutIds(local, 'a');
+  const first = await local.start('a');
+  await first.propose('after');
+  await first.stop();
+  // The first start has stored what that file says.
+  await rm(kept);
+  const [, b] = await Promise.all([local.start('a'), local.start('b')]);
+  await expect(b.stopped).rejects.toMatchObject(saying(/recovery of a .* has replaced/));
+});
+
+it('a member that an earlier release has recovered starts although the kept state file is damaged', async () => {
+  const local = await stoppedPair();
+  await writeFile(await recoverWithoutIds(local, 'a'), 'damaged');
+  expect(await (await local.start('a')).read('all')).toEqual(['a', 'b']);
 });
 
 it.each(['', 'a', '0', '12 34', '1,', '1e3'])('a recovery refuses %j as the id of a cluster', async (id) => {

@@ -62,7 +62,6 @@ async function recover(
         folder: resolve(folder),
         kind: memberState(),
         nameOf: (node) => Object.keys(members).find((name) => nodeNumber(name) === node) ?? `node ${node}`,
-        originOf: ({ founding }) => ({ bootstrap: founding, joined: 0 }),
         imageOf(raft) {
           const initialMember = { node: nodeNumber(identity.id), incarnation: raft.incarnation, address: '' };
           return {

@@ -13,7 +13,10 @@ export interface Generation {
   readonly by: string;
   /** The random id of the new cluster. Releases up to 0.3.0 write neither this nor the following fields. */
   readonly id?: number;
-  /** The ids of the clusters that it replaces, including those that they have replaced. */
+  /**
+   * The ids of the clusters that it replaces, including those that they have replaced. After a recovery by an earlier
+   * release, the recovered member adds them when it starts.
+   */
   readonly replaces?: readonly number[];
   /** The latest generation without an id that it replaces. It also replaces what that one did. */
   readonly follows?: Generation;
@@ -44,21 +47,24 @@ export function lastWithoutId(generation: Generation | null): Generation | null 
   return generation?.id === undefined ? generation : (generation.follows ?? null);
 }
 
+/** Returns the ids of these clusters, and of those that they have replaced. */
+export function replacedIds({ ids, generations }: Predecessors): readonly number[] {
+  const inherited = generations.flatMap((each) => [each?.id ?? [], each?.replaces ?? []].flat());
+  return [...new Set([...ids, ...inherited])];
+}
+
 /** Returns the generation of the cluster `id`, which the member `by` begins at the wall-clock time `now`. */
 export function generationAfter(
-  { ids, generations }: Predecessors,
+  predecessors: Predecessors,
   { id, by, now }: { readonly id: number; readonly by: string; readonly now: number },
 ): Generation {
-  const known = generations.filter((each) => each !== null);
+  const known = predecessors.generations.filter((each) => each !== null);
   const follows = known.map(lastWithoutId).toSorted(compareGenerations).at(-1) ?? null;
-  const inherited = known.flatMap((each) =>
-    each.id === undefined ? [] : [each.id, ...(each.replaces ?? [])],
-  );
   return {
     at: Math.max(now, ...known.map(({ at }) => at + 1)),
     by,
     id,
-    replaces: [...new Set([...ids, ...inherited])],
+    replaces: replacedIds(predecessors),
     ...(follows && { follows }),
   };
 }

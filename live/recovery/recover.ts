@@ -4,8 +4,7 @@ import { dirname, join } from 'node:path';
 import { configurationAt, termAt } from '../../core/raft/index.ts';
 import type { Configuration, Durable, Entry, MachineTypes } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
-import { clusterIds, clusterText } from '../admission/cluster-identity.ts';
-import type { Origin } from '../admission/cluster-identity.ts';
+import { clusterText, storedClusterIds } from '../admission/cluster-identity.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
 import { preserveMachineFiles } from '../machines/streaming/copy-backup.ts';
@@ -22,6 +21,7 @@ import { StartError } from '../start-error.ts';
 import { readBackup } from './backup-file.ts';
 import { generationAfter, generationText } from './generation.ts';
 import type { Generation, Predecessors } from './generation.ts';
+import { predecessorsIn } from './predecessors.ts';
 import type { ConfirmRecovery, Recovered, RecoveryOptions, RecoveryPlan } from './recovery-plan.ts';
 
 /** A stopped node that is to be the first member of a new cluster. */
@@ -31,7 +31,6 @@ export interface RecoveredNode<M extends MachineTypes, Image extends { readonly 
   readonly folder: string;
   readonly kind: StateKind<Image>;
   nameOf(node: NodeIndex): string;
-  originOf(image: Image): Origin;
   /** Builds the node's whole persistent state around the recovered Raft state. */
   imageOf(raft: Durable<M>, generation: Generation): Image;
 }
@@ -76,21 +75,18 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
       backup === null
         ? await ownSource<M>(format.path, found, successor)
         : await backupSource<M>(backup, identity, found);
-    const own =
-      found === null ? [] : clusterIds(configurationOf(found.image.raft), node.originOf(found.image));
+    const own = predecessorsIn(found, kind);
     const notes = [
       ...(lock.weakness === null ? [] : [`${lock.weakness}: make sure that none uses it.`]),
-      ...(own.length === 0 ? [] : [`This member belongs to the cluster ${clusterText(own)}.`]),
+      ...(own.ids.length === 0 ? [] : [`This member belongs to the cluster ${clusterText(own.ids)}.`]),
       ...(named.length === 0 ? [] : [`The members of these clusters stop too: ${named.join(', ')}.`]),
     ];
     const plan = planOf(node, { ...source, losses: [...source.losses, ...notes] });
     if (!(await confirm(plan))) return null;
     const alone = withOnlyVoter(source.raft, nodeNumber(identity.id));
     const { ids = [], generations = [] } = source.predecessors ?? {};
-    // The generation of a blank node is that of a cluster which it has only met.
-    const ownGeneration = own.length === 0 ? null : (found?.generation ?? null);
     const generation = generationAfter(
-      { ids: [...own, ...ids, ...named], generations: [ownGeneration, successor, ...generations] },
+      { ids: [...own.ids, ...ids, ...named], generations: [...own.generations, successor, ...generations] },
       { id: alone.incarnation, by: identity.id, now: Date.now() },
     );
     const image = node.imageOf(alone, generation);
@@ -156,7 +152,7 @@ async function backupSource<M extends MachineTypes>(
 ): Promise<Source<M>> {
   const backup = await readBackup<M>(path, role);
   const { raft, generation, owner, at, restoreFiles } = backup;
-  const ids = backup.clusterIds ?? clusterIds(configurationOf(raft), { bootstrap: null, joined: 0 });
+  const ids = backup.clusterIds ?? storedClusterIds(raft, { bootstrap: null, joined: 0 });
   const losses = ['Every write since that backup is lost.'];
   if (found !== null && found.image.raft.snapshot.index > 0)
     losses.push(
@@ -198,6 +194,7 @@ function planOf<M extends MachineTypes>(
     `${id} becomes the only member of a new cluster, with ${name}: term ${term}, entry ${index}.`,
     ...losses,
     `The other members${others} stop as soon as they reach ${id}, even if their cluster still works. They keep their data.`,
+    'Recover or restore no other member: it would serve as a second cluster, unless it names this one to be replaced.',
   ].join('\n');
   return { text, term, index, dropped };
 }

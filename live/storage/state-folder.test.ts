@@ -12,6 +12,7 @@ const KIND = {
     applyChange: (_before: unknown, change: unknown) => change,
   },
   isBlank: () => false,
+  clusterIds: () => [],
 };
 const logOf = (...terms: number[]) => ({
   baseIndex: 0,

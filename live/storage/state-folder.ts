@@ -4,6 +4,7 @@ import { AddressBook } from '../peers/address-book.ts';
 import { LocalClock } from '../process/local-clock.ts';
 import { compareGenerations, generationText } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
+import { nameReplacedClusters } from '../recovery/predecessors.ts';
 import { StartError } from '../start-error.ts';
 import { replaceFile } from './durable-folder.ts';
 import { lockFolder } from './lock/folder-lock.ts';
@@ -33,6 +34,8 @@ export interface StateKind<Image> {
   readonly changes: ImageChanges<Image>;
   /** Returns whether a persistent state belongs to a node that is not part of any cluster. */
   isBlank(image: Image): boolean;
+  /** Returns the id of a persistent state's cluster, or several numbers of which one is that id. */
+  clusterIds(image: Image): readonly number[];
 }
 
 /**
@@ -88,7 +91,8 @@ export class StateFolder<Image extends MemberImage> {
     try {
       const { path } = lock;
       if (lock.weakness !== null) warn(lock.weakness);
-      state = await StateFile.open({ path: join(path, kind.file), owner, changes: kind.changes });
+      const format = { path: join(path, kind.file), owner, changes: kind.changes };
+      state = await StateFile.open(format);
       if (state.tornBytes > 0)
         warn(
           `dropped the last ${state.tornBytes} bytes of ${join(path, kind.file)}: a record that was not written completely, as after a power loss`,
@@ -102,6 +106,7 @@ export class StateFolder<Image extends MemberImage> {
       const successor = await successorIn(path);
       if (successor !== null && compareGenerations(successor, state.generation) > 0)
         throw new StartError(replacedText(path, successor));
+      await nameReplacedClusters(state, format, kind);
       return new StateFolder(path, kind, {
         state,
         addresses: await AddressBook.in(path),
