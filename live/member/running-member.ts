@@ -396,7 +396,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
     if (state === null) throw noLeaderError();
     const generation = this.folder?.generation ?? null;
-    const head = backupOf(state.raft, this.identity, generation, this.admission.clusterIds());
+    const failures = this.outcomes.failuresIn(state.raft);
+    const head = backupOf(state.raft, this.identity, generation, this.admission.clusterIds(), failures);
     await writeBackup(file, this.host.backup(head, state.raft.durable.snapshot.machine), () => this.end);
   }
 

@@ -1,6 +1,7 @@
 import type { Durable, MachineTypes, RaftState } from '../../core/raft/index.ts';
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { PeerIdentity, Role } from '../identity/peer-identity.ts';
+import type { Failures } from '../machines/outcomes/failure-record.ts';
 import { restoreCopy, verifyBackupRecords } from '../machines/streaming/copy-backup.ts';
 import { isStoredStateRef, newId } from '../machines/streaming/stored-state-ref.ts';
 import { applyRaftChange, raftChange } from '../storage/raft-change.ts';
@@ -31,6 +32,8 @@ interface FileHeader {
   readonly generation: Generation | null;
   /** The id of the cluster is one of these. Releases up to 0.3.0 omit it. */
   readonly clusterIds?: readonly number[];
+  /** Which of its commands have thrown. Controllers and releases up to 0.3.0 omit it. */
+  readonly failures?: Failures;
 }
 
 /** The contents of a backup file. */
@@ -48,6 +51,7 @@ export function backupOf<M extends MachineTypes>(
   { role, uri: owner }: PeerIdentity,
   generation: Generation | null,
   clusterIds: readonly number[],
+  failures?: Failures,
 ): Buffer {
   const header: FileHeader = {
     format: 'lockstep-backup',
@@ -57,6 +61,7 @@ export function backupOf<M extends MachineTypes>(
     at: Date.now(),
     generation,
     clusterIds,
+    ...(failures && { failures }),
   };
   const committed = { ...durable, log: { ...durable.log, length: commit - durable.log.baseIndex } };
   return Buffer.concat([header, raftChange(undefined, committed)].map((part) => recordOf(toExactJson(part))));

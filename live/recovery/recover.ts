@@ -7,6 +7,8 @@ import type { NodeIndex } from '../../sim/index.ts';
 import { clusterText, storedClusterIds } from '../admission/cluster-identity.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { PeerIdentity } from '../identity/peer-identity.ts';
+import { FailureFile } from '../machines/outcomes/failure-file.ts';
+import type { Failures } from '../machines/outcomes/failure-record.ts';
 import { preserveMachineFiles } from '../machines/streaming/copy-backup.ts';
 import { keptName, writeNewFile } from '../storage/durable-folder.ts';
 import { lockFolder } from '../storage/lock/folder-lock.ts';
@@ -40,6 +42,8 @@ interface Source<M extends MachineTypes> {
   readonly raft: Durable<M>;
   /** The cluster of the backup, if there is one. */
   readonly predecessors?: Predecessors;
+  /** Which of the commands in `raft` have thrown. They have the same outcome when the new cluster replays them. */
+  readonly failures: Failures | undefined;
   readonly name: string;
   /** Sentences for the operator that describe which data may be lost. */
   readonly losses: readonly string[];
@@ -94,6 +98,11 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
     if (content !== null) await writeNewFile(kept, content);
     await preserveMachineFiles(folder, generation.at);
     await source.restoreFiles?.(folder);
+    if (source.failures !== undefined) {
+      const file = new FailureFile(folder);
+      file.write(alone.incarnation, source.failures);
+      await file.written;
+    }
     await StateFile.replace(format, image, generation);
     return { ...plan, kept: content === null ? null : kept, cluster: clusterText([alone.incarnation]) };
   } finally {
@@ -136,13 +145,16 @@ async function ownSource<M extends MachineTypes>(
     losses.push(
       `Its state is damaged at byte ${found.size} of ${size}: every write from there on is lost, even if it was acknowledged.`,
     );
-  if (await hasLostEntries(dirname(path), found.image))
-    losses.push('It lacks writes that it has acknowledged.');
+  const lacksEntries = await hasLostEntries(dirname(path), found.image);
+  if (lacksEntries) losses.push('It lacks writes that it has acknowledged.');
   if (raft.removed) losses.push('It was removed from its cluster: it lacks every write since then.');
   if (successor !== null && successor.at > (found.generation?.at ?? 0))
     losses.push(`Its cluster was replaced by ${generationText(successor)}: every write since then is lost.`);
   const name = `its own state, last changed at ${mtime.toISOString()}`;
-  return { raft, name, losses };
+  // If entries are missing, the record may be about commands whose place the new cluster gives to others.
+  const isWhole = !found.isDamaged && !lacksEntries;
+  const failures = isWhole ? await new FailureFile(dirname(path)).read(raft.incarnation) : undefined;
+  return { raft, failures, name, losses };
 }
 
 async function backupSource<M extends MachineTypes>(
@@ -151,7 +163,7 @@ async function backupSource<M extends MachineTypes>(
   found: FoundState<{ readonly raft: Durable<M> }> | null,
 ): Promise<Source<M>> {
   const backup = await readBackup<M>(path, role);
-  const { raft, generation, owner, at, restoreFiles } = backup;
+  const { raft, generation, failures, owner, at, restoreFiles } = backup;
   const ids = backup.clusterIds ?? storedClusterIds(raft, { bootstrap: null, joined: 0 });
   const losses = ['Every write since that backup is lost.'];
   if (found !== null && found.image.raft.snapshot.index > 0)
@@ -159,7 +171,7 @@ async function backupSource<M extends MachineTypes>(
       `This member has a state of its own, up to entry ${lastIndexOf(found.image.raft)}. A recovery would use that instead.`,
     );
   const name = `the backup that ${owner} made at ${new Date(at).toISOString()}`;
-  return { raft, predecessors: { ids, generations: [generation] }, name, losses, restoreFiles };
+  return { raft, predecessors: { ids, generations: [generation] }, failures, name, losses, restoreFiles };
 }
 
 /**

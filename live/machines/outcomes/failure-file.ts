@@ -6,7 +6,7 @@ import type { Failures } from './failure-record.ts';
 
 const FILE = 'failed-commands';
 
-/** The content of the file. A recovery starts another history, and gives its member another incarnation. */
+/** The content of the file. It is about the history of one incarnation, so a recovery or a restore writes it anew. */
 interface StoredFailures extends Failures {
   readonly incarnation: number;
 }

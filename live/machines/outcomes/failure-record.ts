@@ -86,6 +86,12 @@ export class FailureRecord implements Failures {
     return { from, to: this.batches[end]?.[0] ?? this.to, batches: this.batches.slice(first, end) };
   }
 
+  /** Returns the part before a key. */
+  before(key: number): Failures {
+    const to = Math.min(key, this.to);
+    return { from: Math.min(this.from, to), to, batches: this.batches.slice(0, firstFrom(this.batches, to)) };
+  }
+
   /** Forgets the batches from a key on. */
   forgetFrom(key: number): void {
     if (key >= this.to) return;

@@ -150,6 +150,11 @@ export class OutcomeCheck {
     this.isStoreDue = true;
   }
 
+  /** Returns the failures among the batches that a state has applied, which a backup of that state needs. */
+  failuresIn({ replica }: RaftState<MachineTypes>): Failures {
+    return this.record.before(this.port.keyAfter(replica.applied, replica.machine));
+  }
+
   async close(): Promise<void> {
     clearTimeout(this.retry);
     clearInterval(this.ticks);
@@ -165,10 +170,8 @@ export class OutcomeCheck {
   }
 
   private store(): void {
-    const { from, to, batches } = this.record;
-    const durable = { from, to: this.durable, batches: batches.filter(([key]) => key < this.durable) };
-    this.isStoreDue = this.durable < to;
-    this.file?.write(this.port.raft().durable.incarnation, durable);
+    this.isStoreDue = this.durable < this.record.to;
+    this.file?.write(this.port.raft().durable.incarnation, this.record.before(this.durable));
   }
 
   private get next(): number {

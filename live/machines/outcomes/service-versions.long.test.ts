@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { recoverMember, restoreMember } from '../../member/recover-member.ts';
 import { eventually } from '../../member/testing/local-members.ts';
 import { numbersBelow } from '../testing/list-machine.ts';
 import { versionedCluster } from '../testing/versioned-cluster.ts';
-import type { Kind } from '../testing/versioned-cluster.ts';
+import type { Kind, VersionedCluster } from '../testing/versioned-cluster.ts';
 
 const MANY = numbersBelow(30);
 
@@ -99,6 +100,41 @@ describe.each<Kind>(['plain', 'streaming'])('a service with a %s machine', (kind
     for (const name of ['a', 'b'] as const) await run(name, 2);
     for (const name of ['a', 'b', 'c'] as const) expect(await wordsAt(name)).not.toContain('new');
     expect(warnings.mock.calls).toEqual([]);
+  });
+
+  describe.each(['recovery', 'restore'])('after a %s', (how) => {
+    async function beginAgain({ local, members: { a } }: VersionedCluster): Promise<void> {
+      await a.backup(local.path('backup'));
+      await a.stop();
+      if (how === 'recovery') await recoverMember(local.settings('a'), () => true);
+      else await restoreMember(local.settings('a'), local.path('backup'), () => true);
+    }
+
+    it('applies no command that has failed under the older version', async () => {
+      const cluster = await versionedCluster(kind, true, 1);
+      await cluster.write([`large ${'x'.repeat(50_000)}`, ...MANY]);
+      await expect(cluster.members.a.propose('new')).rejects.toMatchObject({ code: 'COMMAND_FAILED' });
+      await cluster.write(kind === 'plain' ? [] : MANY);
+      await cluster.run('a', 2);
+      await beginAgain(cluster);
+      await cluster.run('a', 2);
+      expect(await cluster.wordsAt('a')).not.toContain('new');
+    });
+
+    it('does not serve with a version that cannot apply a stored command', async () => {
+      const cluster = await versionedCluster(kind, false, 2);
+      await cluster.write([`large ${'x'.repeat(50_000)}`, ...MANY, 'new', ...(kind === 'plain' ? [] : MANY)]);
+      await beginAgain(cluster);
+      const outcome = await cluster.run('a', 1).then(
+        () =>
+          Promise.race([
+            cluster.suspensionOf('a').then(() => cluster.members.a.metrics().suspension),
+            cluster.members.a.read('all').then(() => 'it serves'),
+          ]),
+        ({ message }: Error) => message,
+      );
+      expect(outcome).toContain('has succeeded before');
+    });
   });
 
   it('warns if a command has failed on an older leader only, and no version is declared', async () => {
