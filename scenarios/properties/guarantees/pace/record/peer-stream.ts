@@ -22,6 +22,12 @@ export class PeerStream {
   round = -1;
   /** The time at which entries were last sent again without a response that called for it. */
   resentAt: Micros = -Infinity;
+  /** How often entries were sent again for a response that is older than they are. */
+  hastyResends = 0;
+  /** The send time of a snapshot whose acknowledgement the leader awaits, or Infinity. */
+  snapshotAt: Micros = Infinity;
+  /** The appends with entries that the peer has not acknowledged, in the order of the log. */
+  readonly unacknowledged: { readonly last: LogIndex; readonly at: Micros }[] = [];
   /** The committed entries for which the peer waits, because it has forwarded their requests. */
   awaited: LogIndex[] = [];
   /** One rejection for each round trip in which the leader has gone further back, since the peer last advanced. */
@@ -46,9 +52,11 @@ export class PeerStream {
     const { index, sentAt, round, success } = response;
     if (sentAt > this.contactAt && round > 0) this.contactAt = sentAt;
     if (round > this.round) this.round = round;
+    if (!success || index >= this.sent) this.snapshotAt = Infinity;
     if (index <= this.acknowledged) return false;
     if (success) {
       this.acknowledged = index;
+      while ((this.unacknowledged[0]?.last ?? Infinity) <= index) this.unacknowledged.shift();
       if (this.rejections.length > 0) this.rejections = [];
       return true;
     }
@@ -61,14 +69,19 @@ export class PeerStream {
   }
 
   /** Records an append, with or without entries. */
-  onAppend({ prevIndex, entries, commit }: MessageOf<'append'>): void {
+  onAppend({ prevIndex, entries, commit, sentAt }: MessageOf<'append'>): void {
     const last = prevIndex + entries.length;
     this.announced = Math.max(this.announced, Math.min(commit, last));
     this.sent = entries.length > 0 ? last : Math.max(this.sent, last);
+    if (entries.length === 0) return;
+    this.snapshotAt = Infinity;
+    while ((this.unacknowledged.at(-1)?.last ?? 0) > prevIndex) this.unacknowledged.pop();
+    this.unacknowledged.push({ last, at: sentAt });
   }
 
   /** Records a snapshot that ends at `index`. */
-  onSnapshot(index: LogIndex): void {
+  onSnapshot(index: LogIndex, now: Micros): void {
+    this.snapshotAt = now;
     this.announced = Math.max(this.announced, index);
     this.sent = index;
     this.probed = index;

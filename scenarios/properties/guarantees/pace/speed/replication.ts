@@ -7,6 +7,11 @@ import { receivedIn } from '../../../tracking/steps/step.ts';
 import type { MessageOf, Sent, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
+/** A delayed response can look like a current one, so a few needless repetitions in a term are no flaw. */
+const MAX_HASTY_RESENDS = 2;
+/** A snapshot is lost if its receiver responds to a message that was sent this many heartbeat intervals later. */
+const LOST_AFTER_HEARTBEATS = 6;
+
 /** Checks that a leader sends, and commits, everything that its peers' responses allow, and nothing needless. */
 export class Replication {
   private readonly verdicts: Verdicts;
@@ -80,7 +85,7 @@ export class Replication {
         const isAcknowledged = stream.acknowledged >= message.snapshot.index;
         this.waste(isAcknowledged, step, to, 'a snapshot without need');
       }
-      stream.onSnapshot(message.snapshot.index);
+      stream.onSnapshot(message.snapshot.index, step.now);
     } else {
       const index = awaitedIndexIn(sent);
       if (index === 0) return;
@@ -100,6 +105,11 @@ export class Replication {
       const isEarly = 4 * (step.now - stream.resentAt) < before.fixed.options.heartbeatInterval;
       stream.resentAt = step.now;
       this.waste(isEarly, step, to, `entry ${prevIndex + 1} again, although nothing shows that it is needed`);
+    } else if (prevIndex < stream.sent && prevIndex === stream.acknowledged) {
+      const respondsTo = receivedIn(step, 'append-response')?.sentAt ?? Infinity;
+      const isHasty = respondsTo < (stream.unacknowledged[0]?.at ?? -Infinity);
+      if (isHasty && (stream.hastyResends += 1) > MAX_HASTY_RESENDS)
+        this.waste(true, step, to, `entry ${prevIndex + 1} again, for a response to an earlier message`);
     }
     const possible = Math.min(before.fixed.options.maxAppendEntries, last - prevIndex);
     if (entries.length < possible && !mayWithhold(step, to, append.to))
@@ -130,12 +140,15 @@ export class Replication {
     return hasReads && before.commit < firstIndex && after.commit >= firstIndex;
   }
 
-  /** Checks that a step leaves no peer idle that has acknowledged all that it was sent, and still lacks entries. */
-  private checkPeer(step: Step, peer: number, { acknowledged, sent, incarnation }: PeerStream): void {
-    const { configuration, durable } = step.after;
-    if (acknowledged === 0 || acknowledged < sent || acknowledged >= lastIndexOf(durable.log)) return;
+  /** Checks that a step leaves no peer idle that lacks entries, and has acknowledged or lost all that it was sent. */
+  private checkPeer(step: Step, peer: number, stream: PeerStream): void {
+    const { acknowledged, sent, incarnation, contactAt, snapshotAt } = stream;
+    const { configuration, durable, fixed } = step.after;
+    const isLost = contactAt - snapshotAt > LOST_AFTER_HEARTBEATS * fixed.options.heartbeatInterval;
+    const isIdle = isLost || (acknowledged > 0 && acknowledged >= sent);
+    if (!isIdle || acknowledged >= lastIndexOf(durable.log)) return;
     if (!hasMember(configuration, peer, incarnation) || mayWithhold(step, peer, incarnation)) return;
-    const isNew = acknowledged >= lastIndexOf(step.before.durable.log);
+    const isNew = !isLost && acknowledged >= lastIndexOf(step.before.durable.log);
     const what = `holds entry ${acknowledged + 1} back from ${this.verdicts.name(peer)}`;
     this.verdicts.fail(isNew ? 'writes-are-prompt' : 'catch-up-is-prompt', step, what, peer);
   }
