@@ -307,18 +307,18 @@ describe('an invalid line is reported with its line and column, and the found an
       /^found 1e999, expected "key" to have numbers/,
     ],
     [
-      'a list that is too deep to be shown',
+      'a list that is nested too deeply',
       'register',
       [DEEP],
       '1:1',
-      /^found \[{40}…, expected a JSON object$/,
+      /^found values nested too deeply, expected at most 1000 levels$/,
     ],
     [
       'such a list in a field',
       'register',
       [`{"process":${DEEP}}`],
-      '1:12',
-      /^found \[{40}…, expected "process" to be a number or a string$/,
+      '1:1',
+      /^found values nested too deeply, expected at most 1000 levels$/,
     ],
   ])('for %s', async (_, model, lines, at, message) => {
     expect(await check(lines, '--model', model, '--json')).toBe(2);

@@ -13,10 +13,10 @@ export interface Excerpt extends TextPosition {
 export class HistorySyntaxError extends Error {
   readonly position: TextPosition;
 
-  constructor(place: TextPosition, found: string, expected: string, hint = '') {
+  constructor({ line, column }: TextPosition, found: string, expected: string, hint = '') {
     super(`found ${found}, expected ${expected}${hint}`);
     this.name = 'HistorySyntaxError';
-    this.position = place;
+    this.position = { line, column };
   }
 }
 
