@@ -2,7 +2,6 @@ import { hasMember } from '../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../core/raft/index.ts';
 import type { NodeIndex } from '../../sim/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
-import { isSameGeneration } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { admit, servingRank } from './admit.ts';
@@ -114,9 +113,12 @@ export class Admission {
     const durable = this.node.membership()?.raft.durable;
     if (this.hasHalted || own === null || durable === undefined) return 'halt';
     if (performance.now() - (this.joining?.heardAt ?? 0) > JOINING_MS) this.joining = null;
-    // Otherwise, the cluster that a blank controller has met first would keep an operator from adding it to another.
-    const isOpen = this.node.joinsByReservation === true && isSameGeneration(own.generation, peer.generation);
-    const verdict = admit(own, peer, { durable, joining: isOpen ? null : (this.joining?.greeting ?? null) });
+    const { joinsByReservation } = this.node;
+    const verdict = admit(own, peer, {
+      durable,
+      joining: this.joining?.greeting ?? null,
+      joinsByReservation,
+    });
     switch (verdict.kind) {
       case 'admit':
         this.acknowledgements.merge(peer.standing?.acknowledged ?? []);

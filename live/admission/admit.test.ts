@@ -135,6 +135,16 @@ it('a blank node prefers a serving cluster to an earlier release, and that to a 
   });
 });
 
+it('a blank node that has met a cluster listens to another only if a join reserves it', () => {
+  const [met, other] = [member(1, { isServing: true }), member(2, { isServing: true })];
+  const facts = { durable: { incarnation: 1, log }, joining: met };
+
+  const withReservation = admit(blank(), other, { ...facts, joinsByReservation: true }).kind;
+  const without = admit(blank(), other, facts).kind;
+
+  expect({ withReservation, without }).toEqual({ withReservation: 'admit', without: 'refuse' });
+});
+
 it('of two blank nodes with different generations, exactly one follows the other', () => {
   const generations = [undefined, EARLY, LATE, recoveryOf([1]), { ...recoveryOf([1]), id: 8 }];
   for (const [at, first] of generations.entries())

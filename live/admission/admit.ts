@@ -10,6 +10,8 @@ export interface Facts {
   readonly durable: Pick<Durable<MachineTypes>, 'incarnation' | 'log'>;
   /** For a blank node, a recent greeting from the cluster that it is going to join, or null if it has met none. */
   readonly joining: Greeting | null;
+  /** Whether a blank node joins only a cluster that has reserved it, so that it can listen to several. */
+  readonly joinsByReservation?: boolean | undefined;
 }
 
 /** What a node does about a peer. */
@@ -55,7 +57,7 @@ export function admit(own: Greeting, peer: Greeting, facts: Facts): Verdict {
   }
   if (peer.standing?.acknowledged.some((entry) => lacks(facts.durable, entry)) === true)
     return { kind: 'halt', reason: 'lost-entries' };
-  if (own.isBlank) return chooseCluster(own, peer, facts.joining);
+  if (own.isBlank) return chooseCluster(own, peer, facts);
   return isSameGeneration(own.generation, peer.generation) ? ADMIT : refuse('undecided');
 }
 
@@ -99,9 +101,10 @@ function yieldsTo(node: Greeting, peer: Greeting): boolean {
   return isServing && isListed && node.cluster?.knowsReceiverAs.length === 0;
 }
 
-/** Decides for a blank node. It listens to one cluster at a time, because two could both add it. */
-function chooseCluster(own: Greeting, peer: Greeting, joining: Greeting | null): Verdict {
+/** Decides for a blank node. Without reservations, it listens to one cluster at a time, because two could both add it. */
+function chooseCluster(own: Greeting, peer: Greeting, { joining, joinsByReservation }: Facts): Verdict {
   const isSame = isSameGeneration(own.generation, peer.generation);
+  if (isSame && joinsByReservation === true) return ADMIT;
   if (!peer.cluster) {
     if (isSame) return ADMIT;
     // Blank nodes need a common generation to bootstrap a cluster.
