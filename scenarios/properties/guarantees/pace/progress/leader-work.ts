@@ -85,9 +85,9 @@ export class LeaderWork {
     const { heartbeatInterval, leaderLeaseTimeout, electionTimeout } = fixed.options;
     // With shorter timeouts, a leader rightly doubts that it would keep its majority after a change.
     if (Math.min(leaderLeaseTimeout - heartbeatInterval, electionTimeout) < this.exchange) return;
-    const expect = (what: string, key: number, within: Micros): void => {
+    const expect = (what: string, key: number, within: Micros, tolerance?: number): void => {
       const peers = others.map(({ id }) => id);
-      this.expect(state, what, `${configuration.index} ${busyAt} ${key}`, peers, within);
+      this.expect(state, what, `${configuration.index} ${busyAt} ${key}`, peers, within, tolerance);
     };
     for (const { id, suffrage } of others)
       if (suffrage === 'staging' && (leadership.streams[id]?.acknowledged ?? 0) >= state.commit)
@@ -103,7 +103,7 @@ export class LeaderWork {
           operate.retryInterval + this.resend + 2 * this.exchange,
         );
     const { job } = joining.leading;
-    if (job?.step === 'entry') expect('added the node of a join', job.join, join.retryInterval);
+    if (job?.step === 'entry') expect('added the node of a join', job.join, join.retryInterval, 2);
     if (replica.applied < lastIndexOf(state.durable.log)) return;
     const founders = controller.membership.bootstrap.durable.decided?.founders ?? [];
     for (const { id, incarnation } of others)

@@ -29,7 +29,8 @@ export class OwnWork {
     if (controller === undefined) return;
     this.checkPeriodicWork(activity, controller);
     this.checkRetries(activity, controller);
-    this.expect('responded to a request that it has forwarded', requests.forwardedSince, FORWARDED_WITHIN);
+    // This timeout is documented, so it has no tolerance.
+    this.expect('responded to a request that it has forwarded', requests.forwardedSince, FORWARDED_WITHIN, 1);
   }
 
   private checkRaft(activity: Activity, state: MemberState): void {

@@ -23,11 +23,13 @@ export class PeerStream {
   /** The time at which entries were last sent again without a response that called for it. */
   resentAt: Micros = -Infinity;
   /** How often entries were sent again for a response that is older than they are. */
-  hastyResends = 0;
+  private hastyResends = 0;
+  /** Whether the last repetition followed a rejection. Any success may then start the replication again. */
+  private isProbing = false;
   /** The send time of a snapshot whose acknowledgement the leader awaits, or Infinity. */
   snapshotAt: Micros = Infinity;
   /** The appends with entries that the peer has not acknowledged, in the order of the log. */
-  readonly unacknowledged: { readonly last: LogIndex; readonly at: Micros }[] = [];
+  private readonly unacknowledged: { readonly last: LogIndex; readonly at: Micros }[] = [];
   /** The committed entries for which the peer waits, because it has forwarded their requests. */
   awaited: LogIndex[] = [];
   /** One rejection for each round trip in which the leader has gone further back, since the peer last advanced. */
@@ -66,6 +68,14 @@ export class PeerStream {
       this.probed = index;
     }
     return true;
+  }
+
+  /** Records that a response has caused entries to be sent again, and returns the number of hasty repetitions. */
+  onResend(prevIndex: LogIndex, { success, sentAt }: AppendResponse): number {
+    const isOlder = prevIndex === this.acknowledged && sentAt < (this.unacknowledged[0]?.at ?? -Infinity);
+    if (isOlder && !(success && this.isProbing)) this.hastyResends += 1;
+    this.isProbing = !success;
+    return this.hastyResends;
   }
 
   /** Records an append, with or without entries. */

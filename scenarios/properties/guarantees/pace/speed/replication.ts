@@ -105,10 +105,9 @@ export class Replication {
       const isEarly = 4 * (step.now - stream.resentAt) < before.fixed.options.heartbeatInterval;
       stream.resentAt = step.now;
       this.waste(isEarly, step, to, `entry ${prevIndex + 1} again, although nothing shows that it is needed`);
-    } else if (prevIndex < stream.sent && prevIndex === stream.acknowledged) {
-      const respondsTo = receivedIn(step, 'append-response')?.sentAt ?? Infinity;
-      const isHasty = respondsTo < (stream.unacknowledged[0]?.at ?? -Infinity);
-      if (isHasty && (stream.hastyResends += 1) > MAX_HASTY_RESENDS)
+    } else if (prevIndex < stream.sent) {
+      const response = receivedIn(step, 'append-response');
+      if (response !== undefined && stream.onResend(prevIndex, response) > MAX_HASTY_RESENDS)
         this.waste(true, step, to, `entry ${prevIndex + 1} again, for a response to an earlier message`);
     }
     const possible = Math.min(before.fixed.options.maxAppendEntries, last - prevIndex);
