@@ -19,6 +19,8 @@ const PAGES = new Map([['README.md', readme], ...manual, ...projectFiles(/\.md$/
 const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
+  // It imports the repository's sources. live/simulated/campaigns.slow.test.ts runs it.
+  'live/simulated/testing/controllers.ts',
   ...['system.ts', 'scenarios/no-leader.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
   'check',
   'go',

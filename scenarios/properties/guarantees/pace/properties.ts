@@ -50,13 +50,14 @@ export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster',
   {
     id: 'no-needless-messages',
     sentence:
-      'A member sends nothing twice in one step, no entry that the peer has acknowledged, and no append in response to a response that shows nothing new. A retry waits for at least a quarter of its interval.',
+      'A member sends nothing twice in one step, no entry that the peer has acknowledged, and no append in response to a response that shows nothing new. A retry waits for at least a quarter of its interval, and a member that follows a leader does not search for one.',
     requirements: [],
     kind: 'always',
   },
   {
     id: 'no-needless-saves',
-    sentence: 'Every save changes the disk.',
+    sentence:
+      'Every save changes the disk. A leader appends no second entry for a pending write, and a snapshot leaves the trailing entries in the log.',
     requirements: [],
     kind: 'always',
   },

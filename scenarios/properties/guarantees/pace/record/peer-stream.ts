@@ -24,8 +24,8 @@ export class PeerStream {
   resentAt: Micros = -Infinity;
   /** How often entries were sent again for a response that is older than they are. */
   private hastyResends = 0;
-  /** Whether the last repetition followed a rejection. Any success may then start the replication again. */
-  private isProbing = false;
+  /** Whether the leader searches for a matching entry. Even an older response can then tell it where to go on. */
+  private isProbing = true;
   /** The send time of a snapshot whose acknowledgement the leader awaits, or Infinity. */
   snapshotAt: Micros = Infinity;
   /** The appends with entries that the peer has not acknowledged, in the order of the log. */
@@ -73,7 +73,7 @@ export class PeerStream {
   /** Records that a response has caused entries to be sent again, and returns the number of hasty repetitions. */
   onResend(prevIndex: LogIndex, { success, sentAt }: AppendResponse): number {
     const isOlder = prevIndex === this.acknowledged && sentAt < (this.unacknowledged[0]?.at ?? -Infinity);
-    if (isOlder && !(success && this.isProbing)) this.hastyResends += 1;
+    if (isOlder && !this.isProbing) this.hastyResends += 1;
     this.isProbing = !success;
     return this.hastyResends;
   }

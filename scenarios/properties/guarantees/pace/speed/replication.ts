@@ -7,7 +7,7 @@ import { receivedIn } from '../../../tracking/steps/step.ts';
 import type { MessageOf, Sent, Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
 
-/** A delayed response can look like a current one, so a few needless repetitions in a term are no flaw. */
+/** The repetitions for outdated responses that are tolerated for each peer and term. */
 const MAX_HASTY_RESENDS = 2;
 /** A snapshot is lost if its receiver responds to a message that was sent this many heartbeat intervals later. */
 const LOST_AFTER_HEARTBEATS = 6;

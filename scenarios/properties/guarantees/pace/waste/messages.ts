@@ -10,6 +10,9 @@ import { PASSED_ON, REASONS } from './message-reasons.ts';
 /** The flaws that break the guarantee. All others break only the rule. */
 const TWICE = 'twice';
 const AT_ONCE = 'again long before its retry interval has passed';
+const SEARCHING = 'although it knows a leader';
+const CHATTY = 'several times within one interval, and without news';
+const BREAKING = new Set([TWICE, AT_ONCE, SEARCHING, CHATTY]);
 
 /** Checks that each message of one member has a reason. Times are by the member's clock. */
 export class Messages {
@@ -19,6 +22,8 @@ export class Messages {
   private reported: number[] = [];
   /** The time at which each request that is retried was last sent. */
   private readonly attempts = new Map<string, Micros>();
+  /** By peer: the heartbeats without news since the last periodic one. */
+  private readonly earlyBeats: number[] = [];
   private probe = { at: -Infinity, sequence: -1, isAnswered: true };
 
   constructor(verdicts: Verdicts) {
@@ -39,8 +44,12 @@ export class Messages {
       const flaw = isRepeated(sent, i, each) ? TWICE : this.flawOf(step, each);
       if (flaw === null) continue;
       const what = `sends ${this.verdicts.name(each.to)} the message '${each.kind}' ${flaw}`;
-      const breaksPromise = flaw === TWICE || flaw === AT_ONCE;
-      this.verdicts.fail(breaksPromise ? 'no-needless-messages' : 'steps-waste-nothing', step, what, each.to);
+      this.verdicts.fail(
+        BREAKING.has(flaw) ? 'no-needless-messages' : 'steps-waste-nothing',
+        step,
+        what,
+        each.to,
+      );
     }
   }
 
@@ -63,7 +72,7 @@ export class Messages {
     if (kind === 'sync-request') return this.flawOfSyncRequest(is, message);
     if (kind === 'gossip-ping' || kind === 'gossip-ping-request') return this.flawOfProbe(step, is, message);
     if (kind === 'hello' || kind === 'lookup' || kind === 'join-standing')
-      if (step.before.leader >= 0 && step.after.leader >= 0) return 'although it knows a leader';
+      if (step.before.leader >= 0 && step.after.leader >= 0) return SEARCHING;
     const retry = retryOf(sent, is);
     if (retry === null) return null;
     // A member that stays although it has missed its deadline gets a new one, and the message with it.
@@ -86,8 +95,12 @@ export class Messages {
     // A member responds at once to a leader whose join it has yet to find in its log.
     const isUnlisted = step.cause === 'heartbeat' && step.was?.status.peers[to]?.incarnation !== incarnation;
     if (isUnlisted && to === step.from && to === step.before.leader) return null;
-    if (step.cause !== 'beat timer')
-      return isSameView(step.was?.status.view ?? null, view) ? 'early, and without news' : null;
+    if (step.cause !== 'beat timer') {
+      if (!isSameView(step.was?.status.view ?? null, view)) return null;
+      const count = (this.earlyBeats[to] = (this.earlyBeats[to] ?? 0) + 1);
+      return count > 2 ? CHATTY : 'early, and without news';
+    }
+    this.earlyBeats[to] = 0;
     const { configuration, commit, durable } = step.before;
     const isPeer = configuration.index > commit || memberOf(configuration, to) !== undefined;
     return isPeer || memberOf(configuration, step.node)?.incarnation !== durable.incarnation

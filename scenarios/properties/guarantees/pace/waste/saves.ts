@@ -13,8 +13,43 @@ export function checkSaves(step: Step, verdicts: Verdicts): void {
   verdicts.checks['no-needless-saves'].add();
   if (step.saves.some(isRedundant))
     verdicts.fail('no-needless-saves', step, 'saves what its disk already holds');
-  const flaw = splitSave(step) ?? needlessEntry(step);
+  if (discardsTrailingLog(step))
+    verdicts.fail('no-needless-saves', step, 'discards entries that trailingLogs keeps for lagging members');
+  const flaw = splitSave(step);
   if (flaw !== null) verdicts.fail('steps-waste-nothing', step, flaw);
+  if (step.after.role.kind !== 'leader') return;
+  const { log } = step.after.durable;
+  const first = lastIndexOf(step.before.durable.log) + 1;
+  for (let index = first; index <= lastIndexOf(log); index += 1) {
+    const entry = entryOf(log, index);
+    if (entry === undefined) continue;
+    if (repeatsPending(step, entry))
+      verdicts.fail('no-needless-saves', step, `appends entry ${index}, which repeats a pending one`);
+    else if (!hasReason(step, entry, index === first))
+      verdicts.fail('steps-waste-nothing', step, `appends entry ${index} without a reason`);
+  }
+}
+
+function discardsTrailingLog({ cause, before, after: { durable, fixed } }: Step): boolean {
+  const { baseIndex } = durable.log;
+  const isCompacted = cause !== 'snapshot' && baseIndex > before.durable.log.baseIndex;
+  return isCompacted && baseIndex > durable.snapshot.index - fixed.options.trailingLogs;
+}
+
+/** Returns whether an entry repeats a write that is still pending, or a status change of the last two heartbeats. */
+function repeatsPending({ before, was, now, notes }: Step, entry: ClusterEntry): boolean {
+  if (entry.kind !== 'command') return false;
+  const { command, session, sequence } = entry;
+  if (command.kind === 'status') {
+    const earlier = was?.status.proposed[command.node];
+    if (was === undefined || notes.length > 0 || earlier?.online !== command.online) return false;
+    return now - earlier.at < 2 * was.fixed.settings.heartbeat.interval;
+  }
+  if (before.role.kind !== 'leader' || session <= 0) return false;
+  return before.role.proposals.some(({ index }) => {
+    const pending = entryOf(before.durable.log, index);
+    return pending?.kind === 'command' && pending.session === session && pending.sequence === sequence;
+  });
 }
 
 function isRedundant({ before, after }: Step['saves'][number]): boolean {
@@ -57,18 +92,6 @@ function changesController(before: Durable, after: Durable): boolean {
   if (was === undefined || is === undefined) return false;
   if (is.settled > was.settled && entryOf(is.raft.log, is.settled)?.kind === 'configuration') return true;
   return JSON.stringify(was.membership) !== JSON.stringify(is.membership);
-}
-
-function needlessEntry(step: Step): string | null {
-  const { log } = step.after.durable;
-  if (step.after.role.kind !== 'leader') return null;
-  const first = lastIndexOf(step.before.durable.log) + 1;
-  for (let index = first; index <= lastIndexOf(log); index += 1) {
-    const entry = entryOf(log, index);
-    if (entry !== undefined && !hasReason(step, entry, index === first))
-      return `appends entry ${index} without a reason`;
-  }
-  return null;
 }
 
 /** Returns whether a leader has a reason for an entry, which may be the first that it appends in a step. */
