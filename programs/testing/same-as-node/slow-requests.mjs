@@ -2,7 +2,7 @@
 import http from 'node:http';
 import net from 'node:net';
 
-const options = { headersTimeout: 100, requestTimeout: 300, connectionsCheckingInterval: 20 };
+const options = { headersTimeout: 400, requestTimeout: 1200, connectionsCheckingInterval: 50 };
 const server = http.createServer(options, (request, response) => {
   request.on('error', ({ code }) => console.log(request.url, code));
   request.resume().on('end', () => response.end(request.url));
@@ -14,7 +14,7 @@ const exchange = (parts) =>
     // A part that crosses the server's close resets the connection.
     socket.on('error', () => {});
     socket.on('data', (data) => (text += data)).on('close', () => done(text.split('\r\n')[0]));
-    parts.forEach((part, at) => setTimeout(() => socket.writable && socket.write(part), at * 60));
+    parts.forEach((part, at) => setTimeout(() => socket.writable && socket.write(part), at * 240));
   });
 const head = (path) => `POST ${path} HTTP/1.1\r\nHost: a\r\nConnection: close\r\nContent-Length: 2\r\n\r\n`;
 server.listen(0, async () => {
