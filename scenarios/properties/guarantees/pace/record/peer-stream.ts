@@ -25,7 +25,7 @@ export class PeerStream {
   /** How often entries were sent again for a response that is older than they are. */
   private hastyResends = 0;
   /** Whether the leader searches for a matching entry. Even an older response can then tell it where to go on. */
-  private isProbing = true;
+  isProbing = true;
   /** The send time of a snapshot whose acknowledgement the leader awaits, or Infinity. */
   snapshotAt: Micros = Infinity;
   /** The appends with entries that the peer has not acknowledged, in the order of the log. */
@@ -71,10 +71,9 @@ export class PeerStream {
   }
 
   /** Records that a response has caused entries to be sent again, and returns the number of hasty repetitions. */
-  onResend(prevIndex: LogIndex, { success, sentAt }: AppendResponse): number {
+  onResend(prevIndex: LogIndex, { sentAt }: AppendResponse): number {
     const isOlder = prevIndex === this.acknowledged && sentAt < (this.unacknowledged[0]?.at ?? -Infinity);
     if (isOlder && !this.isProbing) this.hastyResends += 1;
-    this.isProbing = !success;
     return this.hastyResends;
   }
 

@@ -79,6 +79,9 @@ export class Replication {
       else if (stream.acknowledged > 0 && message.prevIndex <= stream.acknowledged)
         this.checkEmptyAppend(step, to, stream, message);
       stream.onAppend(message);
+      const response = to === step.from ? receivedIn(step, 'append-response') : undefined;
+      if (response?.success === false) stream.isProbing = true;
+      else if (response !== undefined && message.entries.length > 0) stream.isProbing = false;
     } else if (kind === 'snapshot') {
       const stream = this.leadership.streamTo(to, message.to);
       if (stream.acknowledged >= step.after.durable.log.baseIndex) {
