@@ -6,6 +6,13 @@ import { uncheckedFields } from './testing/unchecked-fields.ts';
 const UNCHECKED = {
   'log hints-refused: (whole)':
     'Whether a hint is invalid depends on the parser of addresses, which a check would only repeat.',
+  'log join-reservation: event':
+    'A release can arrive when the reservation has just expired, so any end counts as true in that step.',
+  'log operator-wish/refused: outcome.refusal.code':
+    'A line is compared with the response, and nobody may be waiting for a request that has timed out.',
+  'response operated/refused: (whole)':
+    'After a change of leader, a refusal may truly become a timeout, and one rare code occurs only then.',
+  'response refused: reason': 'No check tells the two errors of a session apart. Both end the request.',
 };
 
 it('a property notices each corruption of an output that users see', async () => {
