@@ -1,5 +1,5 @@
 import { truncateSync } from 'node:fs';
-import { chmod, mkdir, mkdtemp, readFile, readdir, rm, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, readFile, readdir, realpath, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -25,7 +25,7 @@ const HAS_MODES = process.platform !== 'win32';
 
 let path: string;
 beforeEach(async () => {
-  path = join(await mkdtemp(join(tmpdir(), 'lockstep-folder-')), 'data');
+  path = join(await realpath(await mkdtemp(join(tmpdir(), 'lockstep-folder-'))), 'data');
 });
 afterEach(() => rm(join(path, '..'), { recursive: true }));
 

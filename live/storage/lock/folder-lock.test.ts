@@ -3,6 +3,7 @@ import {
   mkdtempSync,
   readFileSync,
   readdirSync,
+  realpathSync,
   rmSync,
   writeFileSync,
   existsSync,
@@ -19,7 +20,7 @@ import { startHolder } from './testing/lock-holder.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'lockstep-lock-'));
+  folder = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-lock-')));
 });
 afterEach(() => {
   rmSync(folder, { recursive: true });
