@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib';
 import { asScript } from './as-script.mjs';
 import { instrumentedSources } from './coverage.mjs';
 import { descriptionOf, mutating } from './mutate.mjs';
+import { withoutComments } from './without-comments.mjs';
 
 /** The absolute path of the repository's root folder. */
 export const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
@@ -145,7 +146,7 @@ export default await loadBundle(import.meta, ${JSON.stringify(variant)});
  * @param {string} what is bundled, for the error message
  * @param {string} file the absolute path of the variant
  * @param {boolean} isForDebuggers false if a debugger has no sources to show. The maps then serve only stack traces,
- *   so they are compressed.
+ *   so they are compressed, and the scripts lose their comments.
  * @param {import('esbuild').BuildOptions} options
  * @returns {Promise<Output[]>}
  */
@@ -179,14 +180,16 @@ async function scriptsOf(what, file, isForDebuggers, options) {
   const outputs = new Map(
     Object.entries(result.metafile.outputs).map(([path, output]) => [resolve(ROOT, path), output]),
   );
-  return result.outputFiles.map(({ path, text }) => {
+  const files = result.outputFiles.map(async ({ path, text }) => {
     if (path.endsWith('.map'))
       return isForDebuggers ? { path, contents: text } : { path: `${path}.gz`, contents: gzipSync(text) };
     const output = outputs.get(path);
     if (output === undefined) throw new Error(`esbuild did not describe its output ${path}`);
-    const link = isForDebuggers ? `//# sourceMappingURL=${basename(path)}.map\n` : '';
-    return { path, contents: asScript(text, output, path === `${file}.js`) + link };
+    const script = asScript(text, output, path === `${file}.js`);
+    const link = `//# sourceMappingURL=${basename(path)}.map\n`;
+    return { path, contents: isForDebuggers ? script + link : await withoutComments(script) };
   });
+  return Promise.all(files);
 }
 
 /** Bundles the viewer, the browser script that is embedded in HTML reports, and returns its code. */
