@@ -1,7 +1,7 @@
 import type { ProcessTypes, SettlingProcess, WithServiceFaults, Process } from '../../sim/index.ts';
 import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { CodeMeter } from './code-meter.ts';
-import type { ProgramInputs } from './program-inputs.ts';
+import type { RecordedInputs } from './recorded-inputs.ts';
 import { isSettling } from '../../sim/index.ts';
 import type { WithAudit } from '../../sim/system/audit/audited-run.ts';
 
@@ -25,7 +25,7 @@ export interface ProgramProcess
    */
   load(folderOf?: FolderOf, earlier?: EarlierRelease, patched?: PatchedFiles): Promise<string>;
   /** Returns the recorder of inputs for each loaded version of the program that sees real files. */
-  inputs?(): readonly { readonly file: string; readonly inputs: ProgramInputs }[];
+  inputs?(): readonly { readonly file: string; readonly inputs: RecordedInputs }[];
   /** Adds probes to the loaded code, for all later runs. */
   measure?(meter: CodeMeter): Promise<void>;
   /**

@@ -1,13 +1,8 @@
 import { parseEnvFile } from './env-file.ts';
 import { isEnvFile } from './modules/project-files.ts';
 import type { ProjectFile, ProjectView } from './modules/project-files.ts';
+import type { ProgramInput, RecordedInputs } from './recorded-inputs.ts';
 import type { Invocation } from './simulated-process.ts';
-
-/** A value that a program takes from the real machine, besides its code. */
-export type ProgramInput =
-  | { readonly kind: 'file'; readonly path: string }
-  | { readonly kind: 'option'; readonly variable: string }
-  | { readonly kind: 'env-file'; readonly path: string; readonly variable: string };
 
 /** The max number of missing files that are recorded. A program can look for other names in each run. */
 const MAX_MISSING = 100;
@@ -19,7 +14,7 @@ const NOT_OF_PROJECT = /^\/(?:tmp|\.outside)\/|\/node_modules(?:\/|$)/;
  * Shows a program its project's files, and records which files and variables it reads in all its runs. An env file
  * counts only through the variables that the program reads, because those of two machines are seldom equal.
  */
-export class ProgramInputs implements ProjectView {
+export class ProgramInputs implements ProjectView, RecordedInputs {
   private readonly files: ProjectView;
   private readonly env: Invocation['env'];
   private readonly envFiles: readonly string[];
@@ -56,7 +51,6 @@ export class ProgramInputs implements ProjectView {
       this.variables.set(name, value === undefined || value !== this.env[name]);
   }
 
-  /** The inputs that runs have read so far. */
   get all(): readonly ProgramInput[] {
     const paths = [...new Set([...this.opened, ...this.missing])];
     const envFiles = paths.filter((path) => isEnvFile(path) || this.envFiles.includes(path));
@@ -69,7 +63,6 @@ export class ProgramInputs implements ProjectView {
     ];
   }
 
-  /** Returns the value that an input has on this machine, whether or not a run has read it. Undefined if it is absent. */
   valueOf(input: ProgramInput): Buffer | string | undefined {
     if (input.kind === 'option') return this.env[input.variable];
     const content = this.files.at(input.path);

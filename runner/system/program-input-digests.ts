@@ -1,5 +1,5 @@
 import { isProgram } from '../../programs/runtime/loadable-process.ts';
-import type { ProgramInput, ProgramInputs } from '../../programs/runtime/program-inputs.ts';
+import type { ProgramInput, RecordedInputs } from '../../programs/runtime/recorded-inputs.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import type { ExternalInputs } from '../backend/external-inputs.ts';
 import { digestOf } from './input-values.ts';
@@ -8,7 +8,7 @@ import { digestOf } from './input-values.ts';
 const NAME = /^the (?:variable (?<variable>.*?) in the )?(?:file (?<path>\/.*)|option env)$/s;
 
 /** The digests of file contents, which are the same objects in all runs. */
-const contentDigests = new WeakMap<Buffer, string>();
+const contentDigests = new WeakMap<Uint8Array, string>();
 
 /** Returns the inputs that a system's programs have read so far. */
 export function inputsOfPrograms(system: DefinedSystem): ExternalInputs {
@@ -32,8 +32,8 @@ export function currentInputsOfPrograms(system: DefinedSystem, names: readonly s
 }
 
 /** Returns the recorder of each program by the end of its inputs' names. Programs with the same file are numbered. */
-function recordersOf({ programs = [] }: DefinedSystem): ReadonlyMap<string, ProgramInputs> {
-  const recorders = new Map<string, ProgramInputs>();
+function recordersOf({ programs = [] }: DefinedSystem): ReadonlyMap<string, RecordedInputs> {
+  const recorders = new Map<string, RecordedInputs>();
   for (const { file, inputs } of programs.filter(isProgram).flatMap((each) => each.inputs?.() ?? [])) {
     let suffix = ` of ${file}`;
     for (let number = 2; recorders.has(suffix); number += 1) suffix = ` of ${file} (${number})`;
@@ -53,7 +53,7 @@ function inputNamed(name: string): ProgramInput | null {
   return path === undefined ? { kind: 'option', variable } : { kind: 'env-file', path, variable };
 }
 
-function digestIn(inputs: ProgramInputs, input: ProgramInput): string {
+function digestIn(inputs: RecordedInputs, input: ProgramInput): string {
   const value = inputs.valueOf(input);
   if (value === undefined) return '';
   if (typeof value === 'string') return digestOf(value);

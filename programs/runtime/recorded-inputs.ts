@@ -1,0 +1,13 @@
+/** A value that a program takes from the real machine, besides its code. */
+export type ProgramInput =
+  | { readonly kind: 'file'; readonly path: string }
+  | { readonly kind: 'option'; readonly variable: string }
+  | { readonly kind: 'env-file'; readonly path: string; readonly variable: string };
+
+/** The inputs of a program. The package's public types include this one, so it uses none of Node's. */
+export interface RecordedInputs {
+  /** The inputs that runs have read so far. */
+  readonly all: readonly ProgramInput[];
+  /** Returns the value that an input has on this machine, whether or not a run has read it. Undefined if it is absent. */
+  valueOf(input: ProgramInput): Uint8Array | string | undefined;
+}
