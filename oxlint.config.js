@@ -90,25 +90,27 @@ const RELATIVE_OF_HOST = {
 
 const PROGRAMS_IN_CHECK = {
   group: ['../**/programs/**', '!../**/programs/api/*'],
-  message: 'check uses programs only through the files in programs/api/.',
+  message: 'check uses programs only through the files in extensions/programs/api/.',
 };
 
 const PROGRAMS_IN_AGENT = {
   group: ['../**/programs/**'],
-  message: "Every process of the user's tests loads this code, so it must not load programs/.",
+  message: "Every process of the user's tests loads this code, so it must not load extensions/programs/.",
 };
 
 /** The folders whose code runs on the simulated machine, which is Linux on every host. */
 const ON_THE_MACHINE = [
-  ...['os', 'node', 'runtime', 'services', 'properties', 'go/linux'].map((folder) => `programs/${folder}`),
-  ...['sqlite', 'redis'].map((database) => `programs/databases/${database}`),
+  ...['os', 'node', 'runtime', 'services', 'properties', 'go/linux'].map(
+    (folder) => `extensions/programs/${folder}`,
+  ),
+  ...['sqlite', 'redis'].map((database) => `extensions/programs/databases/${database}`),
 ];
 
 /** The files in those folders that may use what depends on the host: the source of the truth, and real paths. */
 const READS_THE_HOST = [
-  'programs/os/linux/*.ts',
-  'programs/node/fs/path.ts',
-  'programs/runtime/{real-frame,program-options,modules/source-maps}.ts',
+  'extensions/programs/os/linux/*.ts',
+  'extensions/programs/node/fs/path.ts',
+  'extensions/programs/runtime/{real-frame,program-options,modules/source-maps}.ts',
 ];
 
 /** The documented properties may use the types of a controller's outputs, but none of its code and none of its state. */
@@ -125,7 +127,7 @@ const OUTSIDE_ONLY = [
   },
 ];
 
-/** The layers of `programs/`, each with the folders above it, which it must not import. */
+/** The layers of `extensions/programs/`, each with the folders above it, which it must not import. */
 const LAYERS_ABOVE = {
   os: ['node', 'databases', 'services', 'properties'],
   node: ['services', 'properties'],
@@ -145,7 +147,7 @@ const SIM_LAYERS = [
 /** The files in which every run must be determined by its seed alone. */
 const DETERMINISTIC = [
   ...['core', 'sim', 'scenarios'].map((folder) => `${folder}/**/*.ts`),
-  'programs/runtime/generate-service-faults.ts',
+  'extensions/programs/runtime/generate-service-faults.ts',
   // The examples in subfolders are ordinary programs, which are exempt.
   'examples/*.ts',
 ];
@@ -222,9 +224,9 @@ function moduleRules(allowed) {
  */
 function layerRule(layer, above) {
   const group = above.map((folder) => `../**/${folder}/**`);
-  const message = `programs/${layer} may not import from a higher layer: move the shared code to a lower layer.`;
+  const message = `extensions/programs/${layer} may not import from a higher layer: move the shared code to a lower layer.`;
   return {
-    files: [`programs/${layer}/**/*.ts`],
+    files: [`extensions/programs/${layer}/**/*.ts`],
     excludeFiles: TESTS,
     rules: { 'no-restricted-imports': ['error', { patterns: [{ group, message }] }] },
   };
@@ -243,7 +245,7 @@ export default defineConfig({
     'dev/released/**/declarations.d.ts',
     'dev/released/*/project/',
     // These programs import packages that the project does not install.
-    'programs/compatibility/libraries/*.ts',
+    'extensions/programs/compatibility/libraries/*.ts',
   ],
   rules: {
     'lockstep/file-names': 'error',
@@ -304,12 +306,12 @@ export default defineConfig({
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     {
-      files: ['check/**/*.ts'],
+      files: ['extensions/check/**/*.ts'],
       excludeFiles: TESTS,
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_CHECK] }] },
     },
     {
-      files: ['check/agent/**/*.ts'],
+      files: ['extensions/check/agent/**/*.ts'],
       excludeFiles: TESTS,
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_AGENT] }] },
     },
@@ -359,9 +361,9 @@ export default defineConfig({
       // would break this order are rejected.
       files: [
         'sim/faults/fault-table.ts',
-        'sim/values/as-written.ts',
-        'scenarios/configuration/node-settings.ts',
-        'scenarios/trace/plan-requests.ts',
+        'sim/primitives/values/as-written.ts',
+        'scenarios/input/configuration/node-settings.ts',
+        'scenarios/input/trace/plan-requests.ts',
       ],
       rules: { 'lockstep/defined-order': 'off' },
     },

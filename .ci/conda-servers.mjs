@@ -5,8 +5,8 @@ import { join } from 'node:path';
 
 /** Runs the database tests against conda-forge's servers, which are newer than Debian's. */
 const TESTS = [
-  'programs/databases/postgres/postgres.slow.test.ts',
-  'programs/databases/redis/redis.slow.test.ts',
+  'extensions/programs/databases/postgres/postgres.slow.test.ts',
+  'extensions/programs/databases/redis/redis.slow.test.ts',
 ];
 
 if (spawnSync('micromamba', ['--version']).error) {

@@ -30,7 +30,7 @@ const LIBRARY_VERSIONS = [20, 22, 24];
 const NEXT_GO = 'go1.27.3';
 
 /** The folders whose tests compare the simulation with the Node that runs them. */
-const SAME_AS_NODE = 'programs/node/ programs/runtime/';
+const SAME_AS_NODE = 'extensions/programs/node/ extensions/programs/runtime/';
 
 /** The scenarios that get more seeds than the others: they vary most, or need them to exercise their properties. */
 const MIN_SEEDS = new Map([
@@ -58,7 +58,15 @@ const LONG_TOOLS = [...SERVERS, 'chromium'];
  */
 const SLOW_TESTS = {
   simulation: ['core/', 'sim/', 'scenarios/'],
-  commands: ['cli/', 'runner/', 'gates/', 'reports/', 'dev/documents/', 'dev/released/', 'live/simulated/'],
+  commands: [
+    'cli/',
+    'runner/',
+    'gates/',
+    'reports/',
+    'dev/documents/',
+    'dev/released/',
+    'extensions/live/simulated/',
+  ],
 };
 
 /**
@@ -66,8 +74,8 @@ const SLOW_TESTS = {
  * `compatibility-rest` runs all other files.
  */
 const LONG_TESTS = {
-  table: ['programs/compatibility/'],
-  found: ['dev/found/', 'programs/databases/sqlite/'],
+  table: ['extensions/programs/compatibility/'],
+  found: ['dev/found/', 'extensions/programs/databases/sqlite/'],
   'first-screen': ['dev/bench/first-screen/'],
   benchmarks: ['dev/documents/scripts.'],
   search: ['cli/commands/explore/'],
@@ -78,23 +86,33 @@ const LONG_TESTS = {
   outputs: ['dev/outputs/'],
   'quiet-or-broken': ['examples/quiet-or-broken.'],
   remedies: ['gates/warning-remedies.'],
-  balancer: ['live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
-  deployment: ['scenarios/haproxy/sound-files.', 'dev/bench/deployments/'],
-  live: ['live/'],
-  procedures: ['live/procedures/'],
-  'live-bugs': ['live/simulated/known-bugs.'],
+  balancer: ['extensions/live/simulated/haproxy.', 'examples/failover/', 'dev/bench/failovers/gaps/'],
+  deployment: ['scenarios/input/haproxy/sound-files.', 'dev/bench/deployments/'],
+  live: ['extensions/live/'],
+  procedures: ['extensions/live/procedures/'],
+  'live-bugs': ['extensions/live/simulated/known-bugs.'],
   'mixed-cluster': ['dev/released/mixed-cluster.'],
-  check: ['check/check.', 'check/finding-kinds.', 'check/spellings.', 'experiments/', 'dev/known-routes/'],
-  'in-place': ['check/in-place/'],
+  check: [
+    'extensions/check/check.',
+    'extensions/check/finding-kinds.',
+    'extensions/check/spellings.',
+    'extensions/check/experiments/',
+    'dev/known-routes/',
+  ],
+  'in-place': ['extensions/check/in-place/'],
   since: ['dev/known-routes/since.'],
-  mongodb: ['programs/databases/mongodb/', 'check/mongodb.', 'check/in-place/mongodb.'],
-  failover: ['programs/databases/failover/'],
+  mongodb: [
+    'extensions/programs/databases/mongodb/',
+    'extensions/check/mongodb.',
+    'extensions/check/in-place/mongodb.',
+  ],
+  failover: ['extensions/programs/databases/failover/'],
   go: [
-    'programs/go/',
+    'extensions/programs/go/',
     'cli/commands/replay/go-',
     'cli/commands/go-test/',
     'dev/released/go-test.',
-    'scenarios/configuration/go-syntax.',
+    'scenarios/input/configuration/go-syntax.',
     'examples/hashicorp-raft/',
   ],
   'go-servers': ['examples/etcd/', 'examples/nats/', 'dev/go-bugs/'],
@@ -103,7 +121,7 @@ const LONG_TESTS = {
   oracle: ['dev/oracle/'],
   'file-systems': ['dev/file-systems/'],
   differential: ['postgres', 'mariadb', 'redis'].map(
-    (server) => `programs/databases/${server}/differential.`,
+    (server) => `extensions/programs/databases/${server}/differential.`,
   ),
   clusters: ['cli/commands/live/', 'examples/key-value/'],
 };
@@ -270,7 +288,7 @@ export const LONG = [
       ['controllers', 'members'].map((system) =>
         task(
           `live ${system}`,
-          `npm run -s sim -- --system live/simulated/testing/${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 250)}`,
+          `npm run -s sim -- --system extensions/live/simulated/testing/${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 250)}`,
           900,
         ),
       ),
@@ -283,7 +301,7 @@ export const LONG = [
       ['controllers', 'members'].map((system) =>
         task(
           `operated ${system}`,
-          `npm run -s sim -- --system live/simulated/testing/operated-${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 200)}`,
+          `npm run -s sim -- --system extensions/live/simulated/testing/operated-${system}.ts --jobs 1 --no-shrink --require-complete --seeds ${range(firstFreshSeed(), 200)}`,
           700,
         ),
       ),
@@ -470,7 +488,7 @@ export const LONG = [
     debian: [...LONG_TOOLS, 'gcc-aarch64-linux-gnu', 'libc6-dev-arm64-cross'],
     tasks: () => [
       ...shards(2, (shard) => longTestTask(`long tests ${shard}`, shardOf(longTestFiles(undefined), shard))),
-      vitest('C libraries', 'npx vitest run --project slow programs/databases/shared/clock/', 10),
+      vitest('C libraries', 'npx vitest run --project slow extensions/programs/databases/shared/clock/', 10),
     ],
   },
 ];
@@ -624,7 +642,7 @@ function mysqlTasks() {
     `micromamba create -y -q -p "${prefix}" -c conda-forge mysql-server=9`,
     900,
   );
-  const files = 'check/in-place/databases/mariadb/ check/in-place/mariadb.';
+  const files = 'extensions/check/in-place/databases/mariadb/ extensions/check/in-place/mariadb.';
   const command = `MYSQLD="${prefix}/bin/mysqld" npx vitest run --project slow --project long ${files}`;
   return [install, { ...vitest('tests on MySQL', command, 120), after: [install.name] }];
 }
@@ -690,7 +708,7 @@ function testFiles(pattern, groups, group) {
 function libraries(name, which, kind, parts) {
   const install = task(
     'install libraries',
-    'node programs/compatibility/install.mjs build/ci/libraries',
+    'node extensions/programs/compatibility/install.mjs build/ci/libraries',
     2000,
   );
   const tasks = parts.map((shard) => ({

@@ -5,10 +5,10 @@ import { nodeOf } from './node-version.mjs';
 import { shardOf } from './shard.mjs';
 
 /**
- * `node .ci/libraries.mjs KIND SHARD NODE…` runs the programs in `programs/compatibility/libraries/` on each
+ * `node .ci/libraries.mjs KIND SHARD NODE…` runs the programs in `extensions/programs/compatibility/libraries/` on each
  * given Node version. All versions must give the same hash, and a library must work in every run.
  * KIND is `databases` for programs that use a database, or `others`.
- * `programs/compatibility/install.mjs` must first install the programs in `build/ci/libraries`.
+ * `extensions/programs/compatibility/install.mjs` must first install the programs in `build/ci/libraries`.
  */
 const [kind, shard = '', ...versions] = process.argv.slice(2);
 const INSTALLED = 'build/ci/libraries';
@@ -30,7 +30,7 @@ const programs = readdirSync(FOLDER).filter((file) => {
   return text.includes('export { outcome }') && DATABASES.test(text) === (kind === 'databases');
 });
 
-const SYSTEM = 'programs/compatibility/testing/library-system.ts';
+const SYSTEM = 'extensions/programs/compatibility/testing/library-system.ts';
 const OPTIONS = [
   '--system',
   SYSTEM,

@@ -108,7 +108,7 @@ try {
   writeIn('ring-seeds.ts', RING_SEEDS);
   writeIn('member.ts', MEMBER);
   for (const file of ['leader-online.ts', 'leader-online.test.ts'])
-    writeIn(file, pageBlock(file, 'docs/controllers.md'));
+    writeIn(file, pageBlock(file, 'docs/cluster/controllers.md'));
   const compilerOptions = {
     strict: true,
     skipLibCheck: false,
@@ -262,7 +262,7 @@ function writeIn(file, text) {
 }
 
 /** @param {string} file */
-function pageBlock(file, page = 'docs/testing-reference.md') {
+function pageBlock(file, page = 'docs/reference/testing-reference.md') {
   const start = `<!-- file: ${file} -->`;
   const [, code] =
     readFileSync(page, 'utf8')

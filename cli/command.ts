@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { withLoadStatus } from '../programs/runtime/load-status.ts';
-import { setOutputPaths } from '../programs/runtime/modules/lockstep-output.ts';
+import { withLoadStatus } from '../extensions/programs/runtime/load-status.ts';
+import { setOutputPaths } from '../extensions/programs/runtime/modules/lockstep-output.ts';
 import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import { MAX_YAML_BYTES } from '../runner/files/input-file.ts';
 import { receivePipes } from '../runner/files/input-pipe.ts';

@@ -4,9 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { Stream } from '../sim/random/stream.ts';
-import { keyValueGenerator } from '../sim/linearizability/testing/operation-generators.ts';
-import { randomHistory } from '../sim/linearizability/testing/random-history.ts';
+import { Stream } from '../sim/primitives/random/stream.ts';
+import { keyValueGenerator } from '../sim/checks/linearizability/testing/operation-generators.ts';
+import { randomHistory } from '../sim/checks/linearizability/testing/random-history.ts';
 
 const LAUNCHER = fileURLToPath(new URL('launch.mjs', import.meta.url));
 

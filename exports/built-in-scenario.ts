@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import type { Scenario } from '../scenarios/file/scenario.ts';
+import type { Scenario } from '../scenarios/input/file/scenario.ts';
 import { scenarioForm } from '../scenarios/system/scenario-form.ts';
 
 const ENDING = '.yaml';

@@ -1,4 +1,4 @@
-import { withQuietEnd } from '../scenarios/generate/ending.ts';
+import { withQuietEnd } from '../scenarios/runs/generate/ending.ts';
 import { DEFAULT_SCENARIO, ONE_CLUSTER_SCENARIO } from '../scenarios/system/default-scenario.ts';
 import { withOwnProperties } from '../scenarios/system/own-properties.ts';
 import type { ClusterProperty, ControllerCluster } from '../scenarios/system/own-properties.ts';

@@ -1,5 +1,5 @@
 /**
- * The built-in cluster of controllers, for properties of your own. See docs/controllers.md.
+ * The built-in cluster of controllers, for properties of your own. See docs/cluster/controllers.md.
  *
  * ```ts
  * import { always } from 'lockstep';
@@ -17,7 +17,7 @@
 export { controllerCluster } from './controller-cluster.ts';
 export type { ControllerClusterOptions } from './controller-cluster.ts';
 export type { ClusterProperty, ControllerCluster, PlannedRun } from '../scenarios/system/own-properties.ts';
-export type { OperatorAction } from '../scenarios/raft-cluster/operator-action.ts';
+export type { OperatorAction } from '../scenarios/nodes/raft-cluster/operator-action.ts';
 
 // The states of controllers.
 export { controllersOf } from '../scenarios/system/own-properties.ts';
@@ -26,6 +26,6 @@ export { listControllers, listMembers } from '../core/controller/index.ts';
 export type { ControllerState, ListedController, ListedMember } from '../core/controller/index.ts';
 
 // Monitors.
-export { asController } from '../scenarios/raft-cluster/types.ts';
-export type { ClusterTypes } from '../scenarios/raft-cluster/types.ts';
+export { asController } from '../scenarios/nodes/raft-cluster/types.ts';
+export type { ClusterTypes } from '../scenarios/nodes/raft-cluster/types.ts';
 export type { ControllerNote } from '../core/controller/index.ts';

@@ -78,91 +78,91 @@ export type {
 } from '../sim/index.ts';
 
 // Programs.
-export { httpClient, program } from '../programs/runtime/program.ts';
-export { goProgram } from '../programs/go/go-program.ts';
-export type { GoProgramOptions } from '../programs/go/go-program.ts';
-export { migration } from '../programs/deployment/migration.ts';
-export type { MigrationOptions } from '../programs/deployment/migration.ts';
+export { httpClient, program } from '../extensions/programs/runtime/program.ts';
+export { goProgram } from '../extensions/programs/go/go-program.ts';
+export type { GoProgramOptions } from '../extensions/programs/go/go-program.ts';
+export { migration } from '../extensions/programs/deployment/migration.ts';
+export type { MigrationOptions } from '../extensions/programs/deployment/migration.ts';
 export type { DeploymentSteps } from '../sim/index.ts';
-export { sharedDisk } from '../programs/os/machines/shared-disk.ts';
-export type { SharedDiskOptions } from '../programs/os/machines/shared-disk.ts';
+export { sharedDisk } from '../extensions/programs/os/machines/shared-disk.ts';
+export type { SharedDiskOptions } from '../extensions/programs/os/machines/shared-disk.ts';
 
 // Databases.
-export { postgres } from '../programs/databases/postgres/postgres.ts';
-export type { PostgresOptions } from '../programs/databases/postgres/postgres.ts';
-export type { PostgresReplicaOptions } from '../programs/databases/postgres/replication/options.ts';
-export { mariadb } from '../programs/databases/mariadb/mariadb.ts';
-export type { MariadbOptions } from '../programs/databases/mariadb/mariadb.ts';
-export { mongodb } from '../programs/databases/mongodb/mongodb.ts';
-export type { MongodbOptions } from '../programs/databases/mongodb/mongodb.ts';
-export type { MongodbQuery } from '../programs/databases/mongodb/query.ts';
-export { pgbouncer } from '../programs/databases/pgbouncer/pgbouncer.ts';
-export type { PgbouncerOptions } from '../programs/databases/pgbouncer/pgbouncer.ts';
-export { haproxy } from '../programs/databases/haproxy/haproxy.ts';
-export type { HaproxyOptions } from '../programs/databases/haproxy/haproxy.ts';
-export { redisSentinel } from '../programs/databases/redis/sentinel.ts';
-export type { RedisSentinelOptions } from '../programs/databases/redis/sentinel.ts';
-export { redis } from '../programs/databases/redis/redis.ts';
-export type { RedisOptions } from '../programs/databases/redis/redis.ts';
+export { postgres } from '../extensions/programs/databases/postgres/postgres.ts';
+export type { PostgresOptions } from '../extensions/programs/databases/postgres/postgres.ts';
+export type { PostgresReplicaOptions } from '../extensions/programs/databases/postgres/replication/options.ts';
+export { mariadb } from '../extensions/programs/databases/mariadb/mariadb.ts';
+export type { MariadbOptions } from '../extensions/programs/databases/mariadb/mariadb.ts';
+export { mongodb } from '../extensions/programs/databases/mongodb/mongodb.ts';
+export type { MongodbOptions } from '../extensions/programs/databases/mongodb/mongodb.ts';
+export type { MongodbQuery } from '../extensions/programs/databases/mongodb/query.ts';
+export { pgbouncer } from '../extensions/programs/databases/pgbouncer/pgbouncer.ts';
+export type { PgbouncerOptions } from '../extensions/programs/databases/pgbouncer/pgbouncer.ts';
+export { haproxy } from '../extensions/programs/databases/haproxy/haproxy.ts';
+export type { HaproxyOptions } from '../extensions/programs/databases/haproxy/haproxy.ts';
+export { redisSentinel } from '../extensions/programs/databases/redis/sentinel.ts';
+export type { RedisSentinelOptions } from '../extensions/programs/databases/redis/sentinel.ts';
+export { redis } from '../extensions/programs/databases/redis/redis.ts';
+export type { RedisOptions } from '../extensions/programs/databases/redis/redis.ts';
 
 // Mock services.
-export { httpService } from '../programs/services/http-service.ts';
-export type { HttpServiceOptions } from '../programs/services/http-service.ts';
-export type { Mishap, ServiceFault } from '../programs/services/service-faults.ts';
-export type { ServiceAnswer, ServiceRequest } from '../programs/services/routes.ts';
-export type { OpenApiState } from '../programs/services/openapi/operations.ts';
-export { paymentService } from '../programs/services/payments/payment-service.ts';
-export type { PaymentServiceOptions } from '../programs/services/payments/payment-service.ts';
-export type { PaymentState } from '../programs/services/payments/payment-objects.ts';
-export { smtpService } from '../programs/services/smtp/smtp-service.ts';
-export type { SmtpServiceOptions } from '../programs/services/smtp/smtp-service.ts';
-export type { MailMessage, SmtpState } from '../programs/services/smtp/mail-message.ts';
-export type { MigrateCommand } from '../programs/databases/shared/migration/migration.ts';
-export { storageService } from '../programs/services/storage/storage-service.ts';
-export type { StorageServiceOptions } from '../programs/services/storage/storage-service.ts';
-export type { StorageState } from '../programs/services/storage/storage-state.ts';
+export { httpService } from '../extensions/programs/services/http-service.ts';
+export type { HttpServiceOptions } from '../extensions/programs/services/http-service.ts';
+export type { Mishap, ServiceFault } from '../extensions/programs/services/service-faults.ts';
+export type { ServiceAnswer, ServiceRequest } from '../extensions/programs/services/routes.ts';
+export type { OpenApiState } from '../extensions/programs/services/openapi/operations.ts';
+export { paymentService } from '../extensions/programs/services/payments/payment-service.ts';
+export type { PaymentServiceOptions } from '../extensions/programs/services/payments/payment-service.ts';
+export type { PaymentState } from '../extensions/programs/services/payments/payment-objects.ts';
+export { smtpService } from '../extensions/programs/services/smtp/smtp-service.ts';
+export type { SmtpServiceOptions } from '../extensions/programs/services/smtp/smtp-service.ts';
+export type { MailMessage, SmtpState } from '../extensions/programs/services/smtp/mail-message.ts';
+export type { MigrateCommand } from '../extensions/programs/databases/shared/migration/migration.ts';
+export { storageService } from '../extensions/programs/services/storage/storage-service.ts';
+export type { StorageServiceOptions } from '../extensions/programs/services/storage/storage-service.ts';
+export type { StorageState } from '../extensions/programs/services/storage/storage-state.ts';
 
 // Requests and properties of programs.
-export type { HttpResponse, ProgramRequest } from '../programs/runtime/requests/request-types.ts';
-export { sometimes } from '../programs/properties/assertions.ts';
-export { linearizable } from '../programs/properties/linearizable.ts';
+export type { HttpResponse, ProgramRequest } from '../extensions/programs/runtime/requests/request-types.ts';
+export { sometimes } from '../extensions/programs/properties/assertions.ts';
+export { linearizable } from '../extensions/programs/properties/linearizable.ts';
 
 // Runs.
-export { runSystem } from '../programs/runtime/run-system.ts';
-export type { JudgedResult } from '../programs/runtime/judged-run.ts';
+export { runSystem } from '../extensions/programs/runtime/run-system.ts';
+export type { JudgedResult } from '../extensions/programs/runtime/judged-run.ts';
 
 // Ready-made properties.
-export { inTheEnd } from '../programs/properties/recovery/in-the-end.ts';
-export { answersInTheEnd } from '../programs/properties/ready-made/answers-in-the-end.ts';
-export type { AnswersOptions } from '../programs/properties/ready-made/answers-in-the-end.ts';
-export { confirmedIsKept } from '../programs/properties/ready-made/confirmed-is-kept.ts';
-export type { ConfirmedIsKeptOptions } from '../programs/properties/ready-made/confirmed-is-kept.ts';
-export { linearizableStore } from '../programs/properties/ready-made/linearizable-store.ts';
-export type { LinearizableStoreOptions } from '../programs/properties/ready-made/linearizable-store.ts';
-export { converges } from '../programs/properties/ready-made/converges.ts';
-export type { ConvergesOptions } from '../programs/properties/ready-made/converges.ts';
-export { doneAtLeastOnce, doneAtMostOnce } from '../programs/properties/ready-made/jobs.ts';
-export type { JobOptions } from '../programs/properties/ready-made/jobs.ts';
-export { noLeaks } from '../programs/properties/ready-made/no-leaks.ts';
-export { noServerErrors } from '../programs/properties/ready-made/no-server-errors.ts';
-export { oneOwner } from '../programs/properties/ready-made/one-owner.ts';
-export type { OneOwnerOptions } from '../programs/properties/ready-made/one-owner.ts';
-export type { Ask } from '../programs/properties/ready-made/request-template.ts';
+export { inTheEnd } from '../extensions/programs/properties/recovery/in-the-end.ts';
+export { answersInTheEnd } from '../extensions/programs/properties/ready-made/answers-in-the-end.ts';
+export type { AnswersOptions } from '../extensions/programs/properties/ready-made/answers-in-the-end.ts';
+export { confirmedIsKept } from '../extensions/programs/properties/ready-made/confirmed-is-kept.ts';
+export type { ConfirmedIsKeptOptions } from '../extensions/programs/properties/ready-made/confirmed-is-kept.ts';
+export { linearizableStore } from '../extensions/programs/properties/ready-made/linearizable-store.ts';
+export type { LinearizableStoreOptions } from '../extensions/programs/properties/ready-made/linearizable-store.ts';
+export { converges } from '../extensions/programs/properties/ready-made/converges.ts';
+export type { ConvergesOptions } from '../extensions/programs/properties/ready-made/converges.ts';
+export { doneAtLeastOnce, doneAtMostOnce } from '../extensions/programs/properties/ready-made/jobs.ts';
+export type { JobOptions } from '../extensions/programs/properties/ready-made/jobs.ts';
+export { noLeaks } from '../extensions/programs/properties/ready-made/no-leaks.ts';
+export { noServerErrors } from '../extensions/programs/properties/ready-made/no-server-errors.ts';
+export { oneOwner } from '../extensions/programs/properties/ready-made/one-owner.ts';
+export type { OneOwnerOptions } from '../extensions/programs/properties/ready-made/one-owner.ts';
+export type { Ask } from '../extensions/programs/properties/ready-made/request-template.ts';
 
 // Checks without invariants.
-export { experiment } from '../experiments/kept-experiment.ts';
-export type { Flow, FlowRequestOptions, FlowResponse } from '../experiments/flow/flow.ts';
+export { experiment } from '../extensions/check/experiments/kept-experiment.ts';
+export type { Flow, FlowRequestOptions, FlowResponse } from '../extensions/check/experiments/flow/flow.ts';
 
 // Scripted tests.
-export { simulate } from '../programs/script/simulate.ts';
-export type { SimulateOptions } from '../programs/script/simulate.ts';
-export type { FetchOptions, HttpAnswer, ScriptWorld } from '../programs/script/script-world.ts';
+export { simulate } from '../extensions/programs/script/simulate.ts';
+export type { SimulateOptions } from '../extensions/programs/script/simulate.ts';
+export type { FetchOptions, HttpAnswer, ScriptWorld } from '../extensions/programs/script/script-world.ts';
 
 // Programs.
-export { timeOfDay } from '../programs/runtime/time-of-day.ts';
-export type { ProgramProcess as ProgramNode } from '../programs/runtime/loadable-process.ts';
-export type { HttpClientOptions } from '../programs/runtime/program.ts';
-export type { ProgramOptions } from '../programs/runtime/program-options.ts';
+export { timeOfDay } from '../extensions/programs/runtime/time-of-day.ts';
+export type { ProgramProcess as ProgramNode } from '../extensions/programs/runtime/loadable-process.ts';
+export type { HttpClientOptions } from '../extensions/programs/runtime/program.ts';
+export type { ProgramOptions } from '../extensions/programs/runtime/program-options.ts';
 
 // Faults and plans.
 export type {

@@ -1,7 +1,7 @@
 /**
  * A Raft library with pre-vote, check-quorum, leases, snapshots, sessions, membership changes and leadership transfer.
  * {@link startMember} runs a member on this machine; {@link raft} creates one as a pure state machine for the simulator.
- * See docs/raft.md.
+ * See docs/real-machines/raft.md.
  *
  * ```ts
  * import { createIdentities, keyValueMachine, startMember } from 'lockstep/raft';
@@ -20,26 +20,26 @@
  */
 
 // Members on real machines.
-export { CommandTooLargeError, MAX_COMMAND_BYTES } from '../live/member/command-size.ts';
-export { createIdentities } from '../live/member/create-identities.ts';
-export { MEMBER_DEFAULTS } from '../live/member/member-defaults.ts';
-export { RaftError } from '../live/member/raft-error.ts';
-export type { RaftErrorCode } from '../live/member/raft-error.ts';
+export { CommandTooLargeError, MAX_COMMAND_BYTES } from '../extensions/live/member/command-size.ts';
+export { createIdentities } from '../extensions/live/member/create-identities.ts';
+export { MEMBER_DEFAULTS } from '../extensions/live/member/member-defaults.ts';
+export { RaftError } from '../extensions/live/member/raft-error.ts';
+export type { RaftErrorCode } from '../extensions/live/member/raft-error.ts';
 export type {
   MemberMetrics,
   MemberSettings,
   RaftMember,
   StreamingMemberSettings,
-} from '../live/member/raft-member.ts';
-export { recoverMember, restoreMember } from '../live/member/recover-member.ts';
-export type { RecoverySettings } from '../live/member/recover-member.ts';
+} from '../extensions/live/member/raft-member.ts';
+export { recoverMember, restoreMember } from '../extensions/live/member/recover-member.ts';
+export type { RecoverySettings } from '../extensions/live/member/recover-member.ts';
 export type {
   ConfirmRecovery,
   Recovered,
   RecoveryOptions,
   RecoveryPlan,
-} from '../live/recovery/recovery-plan.ts';
-export { startMember } from '../live/member/start-member.ts';
+} from '../extensions/live/recovery/recovery-plan.ts';
+export { startMember } from '../extensions/live/member/start-member.ts';
 
 // The pure Raft core.
 export {
@@ -56,7 +56,7 @@ export type { Applied, Machine, MachineTypes } from '../core/raft/index.ts';
 export type {
   StreamingMachine,
   StreamingMachineTypes,
-} from '../live/machines/streaming/streaming-machine.ts';
+} from '../extensions/live/machines/streaming/streaming-machine.ts';
 export { keyValueMachine } from '../core/key-value/index.ts';
 export type { KeyValue, KeyValueCommand, KeyValueResult } from '../core/key-value/index.ts';
 

@@ -13,7 +13,7 @@ const ENTRY = {
   resolveDir: import.meta.dirname,
   contents: `
     import { run } from '../sim/index.ts';
-    import { parseScenario } from '../scenarios/file/parse-scenario.ts';
+    import { parseScenario } from '../scenarios/input/file/parse-scenario.ts';
     import { PLAIN_SCENARIO, documentedRuns } from '../scenarios/system/documented-runs.ts';
     import { VOCABULARY } from '../scenarios/system/known-properties.ts';
     const [standard, plain] = [${JSON.stringify(DEFAULT_SCENARIO)}, PLAIN_SCENARIO].map(

@@ -15,7 +15,7 @@ import { seeds } from './plan/world-profiles.ts';
 import { withScenarios } from './run/command-report.ts';
 import { testHost } from './system/test-host.ts';
 import * as fc from 'fast-check';
-import { doubt } from '../sim/property/obligations.ts';
+import { doubt } from '../sim/checks/property/obligations.ts';
 import { mustBeUsed } from './unused-gate.ts';
 import type {
   DocumentedInput,

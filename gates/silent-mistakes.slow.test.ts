@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { inTheEnd } from '../programs/properties/recovery/in-the-end.ts';
+import { inTheEnd } from '../extensions/programs/properties/recovery/in-the-end.ts';
 import { SECOND, always, defineSystem } from '../sim/index.ts';
 import type { DefinedSystem, FaultPlan, InvariantView, Process, ProcessTypes } from '../sim/index.ts';
 import { gate } from './gate.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND } from './clock/micros.ts';
+import { MILLISECOND } from './primitives/clock/micros.ts';
 import { payloadOf } from './testing/scripted-process.ts';
 import type { Script } from './testing/scripted-process.ts';
 import { runScripted } from './testing/scripted-run.ts';
-import { traceLine } from './values/trace-line.ts';
+import { traceLine } from './primitives/values/trace-line.ts';
 
 /**
  * `a` pings `b` every 4 ms. `b` saves each ping, logs a note and responds. A client sends one request to `b`.

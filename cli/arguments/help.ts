@@ -1,6 +1,6 @@
 import { Help, Option } from 'commander';
 import type { Command, HelpConfiguration } from 'commander';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { COMMON_OPTIONS } from '../options/run-options.ts';
 import type { Subcommand } from '../subcommand.ts';

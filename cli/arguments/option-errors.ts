@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { SUBCOMMAND_NAMES } from './subcommands.ts';

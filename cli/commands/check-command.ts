@@ -1,12 +1,12 @@
-import { acceptFileOf } from '../../check/accept-file.ts';
-import { checkResult } from '../../check/check-report.ts';
-import { USUAL_SYSTEM, check } from '../../check/check.ts';
-import type { CheckRequest } from '../../check/check.ts';
-import type { InPlaceOptions } from '../../check/in-place/check-in-place.ts';
-import { checkAnnotations } from '../../check/report/check-annotations.ts';
-import { checkDocument } from '../../check/report/check-document.ts';
-import { CHECK_SUITE, checkSuite } from '../../check/report/check-suite.ts';
-import { checkSummary, checkVerdictLine, warningLines } from '../../check/report/check-summary.ts';
+import { acceptFileOf } from '../../extensions/check/accept-file.ts';
+import { checkResult } from '../../extensions/check/check-report.ts';
+import { USUAL_SYSTEM, check } from '../../extensions/check/check.ts';
+import type { CheckRequest } from '../../extensions/check/check.ts';
+import type { InPlaceOptions } from '../../extensions/check/in-place/check-in-place.ts';
+import { checkAnnotations } from '../../extensions/check/report/check-annotations.ts';
+import { checkDocument } from '../../extensions/check/report/check-document.ts';
+import { CHECK_SUITE, checkSuite } from '../../extensions/check/report/check-suite.ts';
+import { checkSummary, checkVerdictLine, warningLines } from '../../extensions/check/report/check-summary.ts';
 import { COMMAND, emptySuite, withActualCommand } from '../../reports/index.ts';
 import { parseShardNumber } from '../../runner/backend/shard.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
@@ -58,9 +58,9 @@ export const CHECK: Subcommand<Request & CheckRequest & JunitOptions> = {
   },
   help: withActualCommand(`Writes ${USUAL_SYSTEM} from the project's scripts and configuration, if it is missing.
 Without a test command, the requests are those of the system's flow, of the last recording, or of
-the system's requests. See docs/check.md.
+the system's requests. See docs/your-code/check.md.
 
-With --in-place, nothing is simulated, and no system is needed. First read docs/check-data.md,
+With --in-place, nothing is simulated, and no system is needed. First read docs/your-code/check-data.md,
 which says what can reach your data.
 
 Examples:

@@ -242,7 +242,7 @@ describe("--config runs a scenario with a controller's file", () => {
 });
 
 describe('an haproxy.cfg (S3.3)', () => {
-  const published = readFileSync('scenarios/balancer/testing/haproxy.cfg', 'utf8');
+  const published = readFileSync('scenarios/nodes/balancer/testing/haproxy.cfg', 'utf8');
   const tuned = published.replace('backend ctrl\n    mode', 'backend ctrl\n default-server inter 500\n mode');
 
   function run(text: string, ...argv: string[]): Promise<number> {

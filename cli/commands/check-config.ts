@@ -92,7 +92,7 @@ Reads an unmodified OpenZiti or HAProxy file. If it is valid, the exit code is 0
 printed: those of the file, and the defaults for the rest. Otherwise the exit code is 2, and each
 error is reported with its line and column, the value found, the value expected, and a suggestion.
 A valid file is INCOMPLETE if OpenZiti would not start, or if clients may not reach the leader.
-docs/configuration-reference.md lists every key. To see their effect, run a scenario with them:
+docs/reference/configuration-reference.md lists every key. To see their effect, run a scenario with them:
 --scenario slow-network --config /etc/ziti/ctrl1.yaml
 `),
   read: ({ positionals: [file = '', ...more] }) => ({

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../testing/sandbox.ts';
 
-const HAPROXY = readFileSync('scenarios/balancer/testing/haproxy.cfg', 'utf8');
+const HAPROXY = readFileSync('scenarios/nodes/balancer/testing/haproxy.cfg', 'utf8');
 const CONTROLLER = readFileSync('docs/examples/openziti.yaml', 'utf8');
 
 let sandbox: Sandbox;

@@ -31,7 +31,10 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         "one run, from an integer or any string (default: the scenario's, or random)",
       ),
       new Option('--seeds <A..B>', 'a campaign: one run per seed of the range, inclusive'),
-      new Option('--system <FILE>', 'your own system: a module such as ./lock.ts (see docs/systems.md)'),
+      new Option(
+        '--system <FILE>',
+        'your own system: a module such as ./lock.ts (see docs/your-code/systems.md)',
+      ),
       new Option(
         '--scenario <NAME>',
         `a name from list scenarios, or the path of a YAML file (default: ${DEFAULT_SYSTEM.catalogue.standard})`,
@@ -60,7 +63,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       ),
       new Option(
         '--upgrade-from <REF>',
-        "start with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/upgrades.md)",
+        "start with the programs of this git tag or commit, and upgrade them to the working tree's (see docs/your-code/upgrades.md)",
       ),
       new Option('--mutant <ID>', 'inject a known bug into the code (see list mutants)'),
     ],
@@ -81,14 +84,14 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       ),
       repeatableOption(
         '--vary <KEY=VALUES>',
-        `compare values of a key, such as fall=1,2,3 or inter=1s..3s:500ms (default: --seeds ${DEFAULT_COMPARED_SEEDS}; see docs/settings.md)`,
+        `compare values of a key, such as fall=1,2,3 or inter=1s..3s:500ms (default: --seeds ${DEFAULT_COMPARED_SEEDS}; see docs/cluster/settings.md)`,
       ),
       new Option('--jobs <N>', 'parallel runs, also for shrinking (default: number of processors)'),
       new Option('--resume', 'resume an interrupted campaign with the same options'),
       new Option('--shard <K/N>', 'run only shard K of N of the seeds (see merge)'),
       new Option(
         '--queue <URL>',
-        'distribute the runs to workers on other machines (see docs/testing-reference.md)',
+        'distribute the runs to workers on other machines (see docs/reference/testing-reference.md)',
       ),
     ],
     'Options for failures:': [
@@ -111,7 +114,7 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
       new Option('--trace', 'write the trace even if the run passes'),
       new Option(
         '--coverage',
-        'report the code that no run has reached, and write LCOV (see docs/coverage.md)',
+        'report the code that no run has reached, and write LCOV (see docs/your-code/coverage.md)',
       ),
       new Option('--junit <FILE>', 'write JUnit XML for CI servers'),
       new Option('--require-complete', 'exit with 4 if the verdict is INCOMPLETE'),

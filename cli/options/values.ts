@@ -3,7 +3,7 @@ import type { Seed } from '../../reports/index.ts';
 import { isSystemPath, pathOfModule } from '../../runner/files/system-path.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { trimInvisible } from '../../runner/host/option-values.ts';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 
 /** Parses the value of `--seed`. */
 export function seedValue(given: string): Seed {

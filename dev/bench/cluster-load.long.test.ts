@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld, MINUTE, run, SECOND } from '../../sim/index.ts';
-import { asMember } from '../../scenarios/raft-cluster/types.ts';
+import { asMember } from '../../scenarios/nodes/raft-cluster/types.ts';
 import { specOf, WARM_UP } from './cluster-load.ts';
 
 const calm = { nodes: 5, proposeEvery: SECOND / 10, checked: true, duration: 2 * MINUTE };

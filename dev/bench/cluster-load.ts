@@ -1,8 +1,8 @@
 import type { RaftOptions } from '../../core/raft/index.ts';
 import { raftFamilies } from '../../scenarios/properties/index.ts';
-import { raftCluster } from '../../scenarios/raft-cluster/system.ts';
-import { asMember } from '../../scenarios/raft-cluster/types.ts';
-import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
+import { raftCluster } from '../../scenarios/nodes/raft-cluster/system.ts';
+import { asMember } from '../../scenarios/nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../scenarios/nodes/raft-cluster/types.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../sim/index.ts';
 import type { Micros, RunSpec, System, TimedRequest, WorldProfile } from '../../sim/index.ts';
 import type { LoadName } from './benchmark-report.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { asController } from '../../scenarios/raft-cluster/types.ts';
+import { asController } from '../../scenarios/nodes/raft-cluster/types.ts';
 import { createWorld, MINUTE } from '../../sim/index.ts';
 import { controllerSpecOf } from './controller-load.ts';
 

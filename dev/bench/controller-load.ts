@@ -1,7 +1,7 @@
-import { generateRun } from '../../scenarios/generate/generate-run.ts';
-import { parseScenario } from '../../scenarios/file/parse-scenario.ts';
+import { generateRun } from '../../scenarios/runs/generate/generate-run.ts';
+import { parseScenario } from '../../scenarios/input/file/parse-scenario.ts';
 import { prepare } from '../../scenarios/system/prepare.ts';
-import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../scenarios/nodes/raft-cluster/types.ts';
 import { MINUTE } from '../../sim/index.ts';
 import type { Micros, RunSpec } from '../../sim/index.ts';
 

@@ -1,6 +1,6 @@
 import { createWorld, SECOND } from '../../sim/index.ts';
 import type { Micros, RunResult, RunSpec, World } from '../../sim/index.ts';
-import type { ClusterTypes } from '../../scenarios/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../scenarios/nodes/raft-cluster/types.ts';
 import type { Speed } from './benchmark-report.ts';
 import { specOf, WARM_UP } from './cluster-load.ts';
 import type { ClusterLoad } from './cluster-load.ts';

@@ -22,7 +22,7 @@ const OTHER_MODULES = ['live', 'reports', 'exports', 'runner', 'check', 'cli', '
  * uses.
  */
 const isLeftOut = (/** @type {string} */ folder) =>
-  (folder.endsWith('/testing') && folder !== 'live/testing') || folder === 'reports/out';
+  (folder.endsWith('/testing') && folder !== 'extensions/live/testing') || folder === 'reports/out';
 
 /** The file with the esbuild options for the HTML viewer. */
 const VIEWER = 'reports/page/viewer-build.json';

@@ -3,7 +3,7 @@ import { join, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 /** The function that creates the built-in system's nodes. Code to which it does not lead is not counted. */
-const NODES = { module: 'scenarios/raft-cluster/system.ts', exported: 'raftCluster' };
+const NODES = { module: 'scenarios/nodes/raft-cluster/system.ts', exported: 'raftCluster' };
 
 /** The files whose coverage is measured. `invariant.ts` has only assertions. */
 const MEASURED = /^core[\\/](?!.*invariant\.ts$)/;

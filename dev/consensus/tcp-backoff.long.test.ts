@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { observedRun, programWith } from '../../programs/testing/observed-run.ts';
+import { observedRun, programWith } from '../../extensions/programs/testing/observed-run.ts';
 import { SECOND, defineSystem } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 

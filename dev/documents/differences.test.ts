@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { DIFFERENCES } from '../../scenarios/openziti/differences.ts';
-import type { Difference } from '../../scenarios/openziti/differences.ts';
+import { DIFFERENCES } from '../../scenarios/input/settings/openziti-differences.ts';
+import type { Difference } from '../../scenarios/input/settings/openziti-differences.ts';
 import { formatted } from '../lint/testing/format.ts';
 
-const PAGE = join(import.meta.dirname, '../../docs/openziti.md');
+const PAGE = join(import.meta.dirname, '../../docs/cluster/openziti.md');
 
 const HEAD = `<!-- Generated from the source; do not edit. To renew: npx vitest run dev/documents/differences --update -->
 
@@ -20,7 +20,7 @@ Lockstep's [controllers](controllers.md) are a model of the part of OpenZiti's c
 - Connections between controllers, TLS and certificates. The model's messages need no connection.
 - Backups, restores, the recovery from a lost quorum, and clusters of mixed versions.
 
-Lockstep's [real controller](live.md) has connections, backups and recoveries of its own design, and [is simulated with them](../live/simulated/README.md).
+Lockstep's [real controller](live.md) has connections, backups and recoveries of its own design, and [is simulated with them](../extensions/live/simulated/README.md).
 
 ## What differs
 

@@ -1,14 +1,14 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { asCode } from '../../programs/compatibility/testing/compatibility-table.ts';
-import { API_TABLE, treatmentsOf } from '../../programs/node/api/api-table.ts';
-import { IGNORED_OPTIONS } from '../../programs/node/api/ignored-options.ts';
-import { NORMALISATIONS } from '../../programs/node/api/normalisations.ts';
-import { simulatedModules } from '../../programs/node/modules.ts';
-import { unsupportedModuleHints } from '../../programs/node/unsupported/modules.ts';
+import { asCode } from '../../extensions/programs/compatibility/testing/compatibility-table.ts';
+import { API_TABLE, treatmentsOf } from '../../extensions/programs/node/api/api-table.ts';
+import { IGNORED_OPTIONS } from '../../extensions/programs/node/api/ignored-options.ts';
+import { NORMALISATIONS } from '../../extensions/programs/node/api/normalisations.ts';
+import { simulatedModules } from '../../extensions/programs/node/modules.ts';
+import { unsupportedModuleHints } from '../../extensions/programs/node/unsupported/modules.ts';
 import { formatted } from '../lint/testing/format.ts';
 
-const PAGE = join(import.meta.dirname, '../../docs/node-api.md');
+const PAGE = join(import.meta.dirname, '../../docs/reference/node-api.md');
 
 const listed = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
 const tableOf = (head: string[], rows: string[][]) =>

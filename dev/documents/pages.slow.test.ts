@@ -19,8 +19,8 @@ const PAGES = new Map([['README.md', readme], ...manual, ...projectFiles(/\.md$/
 const PARSED_ONLY = new Set([
   ...['ctl', 'cluster', 'controller', 'merge', 'mutants', 'replay-recording', 'try', 'why', 'worker'],
   'lockstep/system.ts',
-  // It imports the repository's sources. live/simulated/campaigns.slow.test.ts runs it.
-  'live/simulated/testing/controllers.ts',
+  // It imports the repository's sources. extensions/live/simulated/campaigns.slow.test.ts runs it.
+  'extensions/live/simulated/testing/controllers.ts',
   ...['system.ts', 'scenarios/no-leader.yaml'].map((file) => `examples/hashicorp-raft/${file}`),
   'check',
   'go',
@@ -82,7 +82,7 @@ async function provide(sandbox: Sandbox, argv: readonly string[], page: string):
     const name = word.replace(/^\.\//, '');
     if (existsSync(join(sandbox.directory, name)) || !/\.(?:ts|yaml|jsonl|cfg)$/.test(name)) continue;
     if (name === 'haproxy.cfg') {
-      write(name, readFileSync(join(ROOT, 'scenarios/balancer/testing/haproxy.cfg'), 'utf8'));
+      write(name, readFileSync(join(ROOT, 'scenarios/nodes/balancer/testing/haproxy.cfg'), 'utf8'));
     } else if (name.endsWith('/trace.jsonl')) {
       await sandbox.run(
         createBackend(sandbox.host()),
@@ -138,7 +138,7 @@ describe('the README and the manual', () => {
   });
 
   it('list every exit code', () => {
-    const rows = [...(manual.get('docs/testing.md') ?? '').matchAll(/^\| `(\d+)` /gm)];
+    const rows = [...(manual.get('docs/your-code/testing.md') ?? '').matchAll(/^\| `(\d+)` /gm)];
     expect(new Set(rows.map(([, code]) => Number(code)))).toEqual(new Set(Object.values(EXIT)));
   });
 

@@ -78,7 +78,7 @@ describe('the documented path from a seed to a message handler', () => {
 });
 
 describe('the documented path of an HTTP request to PostgreSQL', () => {
-  const page = readFileSync(join(ROOT, 'programs/databases/postgres/README.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'extensions/programs/databases/postgres/README.md'), 'utf8');
   const section = page.split('\n## ').find((text) => text.startsWith('From an HTTP request')) ?? '';
   const rows = [...section.matchAll(/^\| `([^`]+)` +\| `(\w+)`/gm)];
 

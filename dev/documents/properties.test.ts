@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { propertiesDocument } from '../../scenarios/testing/properties-document.ts';
 
-describe('docs/properties.md', () => {
+describe('docs/reference/properties.md', () => {
   it("matches the properties' own descriptions (npx vitest run dev/documents -u)", async () => {
-    await expect(propertiesDocument()).toMatchFileSnapshot('../../docs/properties.md');
+    await expect(propertiesDocument()).toMatchFileSnapshot('../../docs/reference/properties.md');
   });
 });

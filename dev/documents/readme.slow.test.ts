@@ -58,8 +58,8 @@ function complaints(files: ReadonlyMap<string, string>): string[] {
 /** The flag of `npm run sim`, without which the bundle's code caches do not apply. */
 const V8_FLAG = '--max-semi-space-size=32';
 
-const debugging = manual.get('docs/debugging.md') ?? '';
-const protocolTutorial = manual.get('docs/test-a-protocol.md') ?? '';
+const debugging = manual.get('docs/your-code/debugging.md') ?? '';
+const protocolTutorial = manual.get('docs/your-code/test-a-protocol.md') ?? '';
 
 /** The property that the debugging example violates, and the seed that the page shows. */
 const [, violated = '', shownSeed = ''] = /^VIOLATED {2}(\S+) {2}\S+, seed (\d+)$/m.exec(debugging) ?? [];

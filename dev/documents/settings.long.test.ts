@@ -4,7 +4,7 @@ import { createBackend } from '../../runner/create-backend.ts';
 import { commandsOf } from './testing/page-commands.ts';
 import { manual, timeless, transcript } from './testing/readme.ts';
 
-const [FIRST = '', ...OTHERS] = commandsOf(manual.get('docs/settings.md') ?? '').lockstep;
+const [FIRST = '', ...OTHERS] = commandsOf(manual.get('docs/cluster/settings.md') ?? '').lockstep;
 
 const sandbox = new Sandbox();
 afterAll(() => sandbox.remove());

@@ -6,7 +6,7 @@ import { manual, timeless, transcript } from './testing/readme.ts';
 
 it('the manual shows the story that its commands print', async () => {
   const sandbox = new Sandbox();
-  const { lockstep } = commandsOf(manual.get('docs/debugging-reference.md') ?? '');
+  const { lockstep } = commandsOf(manual.get('docs/reference/debugging-reference.md') ?? '');
   for (const line of lockstep.filter((each) => each.includes('ordinary-failover')))
     expect(await sandbox.run(createBackend(sandbox.host()), ...line.split(' '))).toBe(0);
   expect(transcript('story of a failover')).toEqual(timeless(sandbox.stdout));

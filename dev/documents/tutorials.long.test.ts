@@ -10,7 +10,11 @@ import { ROOT, manual, timeless } from './testing/readme.ts';
  * Follows the tutorials block by block, as a new user would, in an empty project with the tarball of the current
  * build.
  */
-const TUTORIALS = ['docs/getting-started.md', 'docs/test-a-service.md', 'docs/test-a-protocol.md'];
+const TUTORIALS = [
+  'docs/cluster/getting-started.md',
+  'docs/your-code/test-a-service.md',
+  'docs/your-code/test-a-protocol.md',
+];
 
 /** The files that the installation leaves for the next tutorial. */
 const INSTALLED = /^(?:package(?:-lock)?\.json|node_modules|lockstep-.*\.tgz)$/;
@@ -58,7 +62,8 @@ function applyDiff(path: string, diff: string): void {
 beforeAll(() => {
   shell(`npm pack --ignore-scripts --silent --pack-destination '${project}'`, ROOT);
   // The commands of the installation are in the text and in a table.
-  const commands = manual.get('docs/getting-started.md')?.match(/(?<=`)npm (?:init|install) [^`]+/g) ?? [];
+  const commands =
+    manual.get('docs/cluster/getting-started.md')?.match(/(?<=`)npm (?:init|install) [^`]+/g) ?? [];
   expect(commands).toHaveLength(3);
   for (const command of commands) shell(command, project);
 }, 600_000);

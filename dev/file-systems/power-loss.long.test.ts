@@ -1,8 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { FILE_SYSTEMS, canLeave } from '../../programs/os/disk/power-loss/disk-models.ts';
-import { describeVolume, generateSequence, imageAfter } from '../../programs/os/disk/testing/file-steps.ts';
-import type { Sequence } from '../../programs/os/disk/testing/file-steps.ts';
-import { PATTERNS, showsLoss } from '../../programs/os/disk/testing/patterns.ts';
+import { FILE_SYSTEMS, canLeave } from '../../extensions/programs/os/disk/power-loss/disk-models.ts';
+import {
+  describeVolume,
+  generateSequence,
+  imageAfter,
+} from '../../extensions/programs/os/disk/testing/file-steps.ts';
+import type { Sequence } from '../../extensions/programs/os/disk/testing/file-steps.ts';
+import { PATTERNS, showsLoss } from '../../extensions/programs/os/disk/testing/patterns.ts';
 import { streams } from '../../sim/index.ts';
 import { realPowerLosses } from './testing/real-power-losses.ts';
 

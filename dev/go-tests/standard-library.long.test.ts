@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
 import type { TestEvent } from '../../reports/go-test/test-events.ts';
 import type { TestResult } from '../../reports/go-test/test-results.ts';
 import { KNOWN_FAILURES, MIN_PASSED } from './known-failures.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openScenario } from '../../scenarios/generate/testing/open-scenario.ts';
+import { openScenario } from '../../scenarios/runs/generate/testing/open-scenario.ts';
 import { CHAOS_BUGS } from '../bench/chaos-bugs.ts';
 import { firstFailingSeed } from './testing/first-failure.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { propertiesOf, readMutants } from '../../runner/backend/mutant-catalogue.ts';
-import { openScenario } from '../../scenarios/generate/testing/open-scenario.ts';
+import { openScenario } from '../../scenarios/runs/generate/testing/open-scenario.ts';
 import { FAMILIES } from '../../scenarios/mutants/families.ts';
 import { firstFailingSeed } from './testing/first-failure.ts';
 

@@ -1,9 +1,9 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { commitAll } from '../../check/in-place/testing/repository.ts';
-import { ShopServers } from '../../check/in-place/testing/shop-servers.ts';
-import { temporaryProject, writeTree } from '../../programs/testing/temporary-project.ts';
+import { commitAll } from '../../extensions/check/in-place/testing/repository.ts';
+import { ShopServers } from '../../extensions/check/in-place/testing/shop-servers.ts';
+import { temporaryProject, writeTree } from '../../extensions/programs/testing/temporary-project.ts';
 import { KIND_COUNT, generatedChange } from './generated-changes.ts';
 import type { Files } from './generated-changes.ts';
 

@@ -55,9 +55,9 @@ describe('the compiler', () => {
     ['dev/bench', 'cli/main.ts'],
     ['cli', 'gates/index.ts'],
     ['gates', 'dev/bench/run-benchmark.ts'],
-    ['core', 'live/index.ts'],
-    ['sim', 'live/index.ts'],
-    ['scenarios', 'live/index.ts'],
+    ['core', 'extensions/live/index.ts'],
+    ['sim', 'extensions/live/index.ts'],
+    ['scenarios', 'extensions/live/index.ts'],
     ['live', 'scenarios/planted-target.ts'],
     ['live', 'cli/main.ts'],
   ])('hides from %s the declarations of %s', (module, target) => {

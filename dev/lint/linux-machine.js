@@ -23,7 +23,7 @@ export const linuxMachine = {
     docs: { description: "the simulated machine takes no constants or file URLs from the host's platform" },
     messages: {
       path: "Paths of the simulated machine are POSIX paths on every host: import { posix } from 'node:path'.",
-      host: "'{{name}}' of '{{module}}' depends on the host, and the simulated machine is Linux: import it from programs/os/linux/.",
+      host: "'{{name}}' of '{{module}}' depends on the host, and the simulated machine is Linux: import it from extensions/programs/os/linux/.",
     },
   },
   create(context) {

@@ -80,9 +80,9 @@ describe.concurrent('imports between modules', () => {
 
   test.each([
     ['cli/planted.test.ts', '../scenarios/generate/generate-run.ts'],
-    ['cli/testing/planted.ts', '../../scenarios/generate/generate-run.ts'],
+    ['cli/testing/planted.ts', '../../scenarios/runs/generate/generate-run.ts'],
     ['gates/planted.test.ts', '../scenarios/generate/generate-run.ts'],
-    ['reports/terminal/planted.test.ts', '../../scenarios/generate/generate-run.ts'],
+    ['reports/terminal/planted.test.ts', '../../scenarios/runs/generate/generate-run.ts'],
   ])('%s, too, may not import %s', async (file, source) => {
     const code = `import { x } from '${source}';\nx();`;
     expect(await brokenRules(file, code)).toEqual(['no-restricted-imports']);
@@ -92,9 +92,9 @@ describe.concurrent('imports between modules', () => {
   });
 
   test.each([
-    ['check/record/planted.ts', '../../programs/api/sandbox.ts', []],
+    ['check/record/planted.ts', '../../extensions/programs/api/sandbox.ts', []],
     ['check/planted.ts', '../programs/runtime/program.ts', ['no-restricted-imports']],
-    ['check/agent/planted.ts', '../../programs/api/redis.ts', ['no-restricted-imports']],
+    ['check/agent/planted.ts', '../../extensions/programs/api/redis.ts', ['no-restricted-imports']],
   ])('an import in %s of %s breaks %j', async (file, source, rules) => {
     expect(await brokenRules(file, `import { x } from '${source}';\nx();`)).toEqual(rules);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { parseConfiguration } from '../../scenarios/configuration/parse-configuration.ts';
+import { parseConfiguration } from '../../scenarios/input/configuration/parse-configuration.ts';
 import { MILLISECOND, SECOND } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
 import { reportOf, runLibrary } from './testing/library-cluster.ts';

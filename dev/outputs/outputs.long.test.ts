@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { openScenario } from '../../scenarios/generate/testing/open-scenario.ts';
+import { openScenario } from '../../scenarios/runs/generate/testing/open-scenario.ts';
 import { uncheckedFields } from './testing/unchecked-fields.ts';
 
 /** The fields that no property compares with the truth, each with the reason. */

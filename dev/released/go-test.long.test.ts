@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { commandLine } from '../../live/testing/long-command.ts';
+import { commandLine } from '../../extensions/live/testing/long-command.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject } from './testing/released-project.ts';
 

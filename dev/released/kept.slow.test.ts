@@ -3,7 +3,7 @@ import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
-import { inRepository } from '../../live/testing/repository.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
 import { releasedProject } from './testing/released-project.ts';
 
 /** The second one is violated only if a crash loses the changes that were not synced, and the third only with its `diskModel`. */

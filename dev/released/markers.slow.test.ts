@@ -2,7 +2,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { recoverMember } from 'lockstep/raft';
 import { expect, it } from 'vitest';
-import { LocalMembers, eventually } from '../../live/member/testing/local-members.ts';
+import { LocalMembers, eventually } from '../../extensions/live/member/testing/local-members.ts';
 import { store } from './project/store.ts';
 
 /* The folders that `543b9a78/project/marked-members.ts` has written. */

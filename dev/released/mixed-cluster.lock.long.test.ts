@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it, onTestFinished } from 'vitest';
-import { startHolder } from '../../live/storage/lock/testing/lock-holder.ts';
-import { inRepository } from '../../live/testing/repository.ts';
+import { startHolder } from '../../extensions/live/storage/lock/testing/lock-holder.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
 
 // The job `last-release` builds that release before it runs this file. Its only lock is a process id.
 const PATH = inRepository('build/release-413a96f4/live/storage/folder-lock.ts');

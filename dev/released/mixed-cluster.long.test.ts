@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { BalancedCluster, CONTROLLERS } from '../../live/testing/balanced-cluster.ts';
-import { inRepository } from '../../live/testing/repository.ts';
-import { until } from '../../live/testing/until.ts';
+import { BalancedCluster, CONTROLLERS } from '../../extensions/live/testing/balanced-cluster.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
+import { until } from '../../extensions/live/testing/until.ts';
 
 const RELEASED = 'ctrl3';
 

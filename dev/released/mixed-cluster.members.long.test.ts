@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { Load } from '../../live/procedures/testing/load.ts';
-import { MemberOperator } from '../../live/procedures/testing/member-operator.ts';
-import { NAMES, Site } from '../../live/procedures/testing/site.ts';
-import { inRepository } from '../../live/testing/repository.ts';
+import { Load } from '../../extensions/live/procedures/testing/load.ts';
+import { MemberOperator } from '../../extensions/live/procedures/testing/member-operator.ts';
+import { NAMES, Site } from '../../extensions/live/procedures/testing/site.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
 
 // The job `last-release` builds these releases before it runs this file.
 describe.each(['build/last-release', 'build/release-e56089d0'])('members that %s has founded', (folder) => {

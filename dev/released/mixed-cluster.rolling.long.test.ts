@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { BalancedCluster, CONTROLLERS } from '../../live/testing/balanced-cluster.ts';
-import { inRepository } from '../../live/testing/repository.ts';
+import { BalancedCluster, CONTROLLERS } from '../../extensions/live/testing/balanced-cluster.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
 
 // The job `last-release` builds these releases before it runs this file.
 it.each(['build/last-release', 'build/release-e56089d0'])(

@@ -18,7 +18,7 @@ const OPEN_UNIONS = {
 
 /** The union of the cluster's messages is open too. It has no name, but is a field of `ClusterTypes`. */
 const CLUSTER_MESSAGES = /(?<=readonly Message: )MemberTypes\['Message'\][^;]*/;
-const CLUSTER_TYPES = join(HERE, '../../scenarios/raft-cluster/types.ts');
+const CLUSTER_TYPES = join(HERE, '../../scenarios/nodes/raft-cluster/types.ts');
 
 /**
  * Returns declarations in which each of the unions is a `WithNewVariants` of its released form.

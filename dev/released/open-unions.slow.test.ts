@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { inRepository } from '../../live/testing/repository.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
 import { withOpenUnions } from './open-unions.mjs';
 
 const CRASH = `{ kind: 'crash'; node: string }`;

@@ -2,7 +2,7 @@ import { symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { createBackend } from '../../runner/create-backend.ts';
-import { inRepository } from '../../live/testing/repository.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject } from './testing/released-project.ts';
 import { expectReplayed, expectSamePlan, expectShownWhole } from './testing/stored-trace.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
-import { MergedTrace, readRecording } from '../../live/index.ts';
+import { MergedTrace, readRecording } from '../../extensions/live/index.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';
 import { expectReplayed, expectSamePlan, expectShownWhole, linesOf } from './testing/stored-trace.ts';

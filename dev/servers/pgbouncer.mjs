@@ -1,7 +1,7 @@
 import { pgbouncer, postgres, program } from 'lockstep';
 import { systemOf } from './system-of.mjs';
 
-const client = program('../../programs/databases/postgres/testing/client.mjs');
+const client = program('../../extensions/programs/databases/postgres/testing/client.mjs');
 const requests = ['begin', 'update items set stock = stock + 1 returning stock, now()', 'commit'].map(
   (sql) => ({
     call: 'inSession',

@@ -10,7 +10,7 @@ export default systemOf(
     s1: sentinel,
     s2: sentinel,
     s3: sentinel,
-    ann: program('../../programs/databases/testing/redis-clients.mjs'),
+    ann: program('../../extensions/programs/databases/testing/redis-clients.mjs'),
   },
   { ann: [{ call: 'next' }] },
 );

@@ -1,7 +1,7 @@
 import { postgres, program } from 'lockstep';
 import { systemOf } from './system-of.mjs';
 
-const client = program('../../programs/databases/postgres/testing/client.mjs');
+const client = program('../../extensions/programs/databases/postgres/testing/client.mjs');
 const to = (host, ...statements) =>
   statements.map((sql) => ({ call: 'inSession', with: [`postgres://shop@${host}/shop`, sql] }));
 

@@ -1,4 +1,4 @@
-# To be copied to .github/workflows/lockstep-check.yml: docs/check.md explains it.
+# To be copied to .github/workflows/lockstep-check.yml: docs/your-code/check.md explains it.
 name: Lockstep check
 
 on: pull_request

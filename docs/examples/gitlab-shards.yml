@@ -1,4 +1,4 @@
-# To be included in .gitlab-ci.yml; a schedule of the project starts it. docs/testing-reference.md explains it.
+# To be included in .gitlab-ci.yml; a schedule of the project starts it. docs/reference/testing-reference.md explains it.
 .lockstep:
   image: node:24
   before_script:

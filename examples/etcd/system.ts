@@ -50,7 +50,7 @@ function someCall(random: RandomSource, index: number, { asksForProgress, compac
   return { call: compacts && percent <= 97 ? 'compact' : 'defragment' };
 }
 
-/** A cluster of the unchanged etcd, with Node clients. It needs Go; see docs/go.md. */
+/** A cluster of the unchanged etcd, with Node clients. It needs Go; see docs/your-code/go.md. */
 export function etcd({
   server = (options) => goProgram('./server', options),
   size = 3,

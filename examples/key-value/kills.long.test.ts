@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { checkLinearizability, keyValueStore } from 'lockstep';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { issueCertificate } from '../../live/certificates/issue-certificate.ts';
-import { StoreClients } from '../../live/testing/store-clients.ts';
-import { INITIAL_MEMBERS, StoreCluster } from '../../live/testing/store-cluster.ts';
+import { issueCertificate } from '../../extensions/live/certificates/issue-certificate.ts';
+import { StoreClients } from '../../extensions/live/testing/store-clients.ts';
+import { INITIAL_MEMBERS, StoreCluster } from '../../extensions/live/testing/store-cluster.ts';
 
 const KILLS = 100;
 
@@ -63,7 +63,7 @@ async function replaceKeys(names: readonly string[], files: Readonly<Record<stri
   await clients.waitForWrites(WRITES);
 }
 
-/** The three steps of `docs/live.md#certificates`. All members finish each before the next one. */
+/** The three steps of `docs/real-machines/live.md#certificates`. All members finish each before the next one. */
 async function renewAuthority(): Promise<void> {
   const dates = { from: new Date(Date.now() - DAY_MS), to: new Date(Date.now() + 90 * DAY_MS) };
   const authority = { name: 'Renewed', ...issueCertificate({ name: 'Renewed', ...dates }) };

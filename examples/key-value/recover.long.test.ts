@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { mkdir, rename } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { LocalMembers } from '../../live/member/testing/local-members.ts';
+import { LocalMembers } from '../../extensions/live/member/testing/local-members.ts';
 
 it('recovers the last member after a confirmation', async () => {
   const local = await LocalMembers.named('a', 'b');

@@ -28,7 +28,7 @@ interface Options {
   readonly server?: (options: GoProgramOptions) => ProgramNode;
 }
 
-/** Three unchanged NATS servers with one stream of three replicas, and a publisher in Go. It needs Go; see docs/go.md. */
+/** Three unchanged NATS servers with one stream of three replicas, and a publisher in Go. It needs Go; see docs/your-code/go.md. */
 export function jetStream({
   syncInterval,
   only,

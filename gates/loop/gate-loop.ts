@@ -1,7 +1,7 @@
 import { formatCount, neverRuns, resultOf } from '../../reports/index.ts';
 import type { Seed } from '../../reports/index.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 import { printNow } from '../announce-failure.ts';
 import type { TestLocation } from '../test-location.ts';
 import { GateEvidence } from './gate-evidence.ts';

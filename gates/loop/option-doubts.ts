@@ -1,6 +1,6 @@
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import type { ObligationResult } from '../../sim/index.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 
 /** The subject of the doubts about a gate as a whole. */
 export const THE_GATE = 'the gate';
@@ -41,7 +41,8 @@ export function unknownOptions(
     .filter((name) => !known.includes(name))
     .map((name) => {
       const nearest = closestMatch(name, known);
-      const remedy = nearest === null ? 'Its options are in docs/api-vitest.md.' : `Did you mean ${nearest}?`;
+      const remedy =
+        nearest === null ? 'Its options are in docs/reference/api-vitest.md.' : `Did you mean ${nearest}?`;
       return doubt(subject, `because it has no option '${name}'`, remedy);
     });
 }

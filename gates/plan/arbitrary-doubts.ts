@@ -1,7 +1,7 @@
 import type * as fc from 'fast-check';
 import type { Micros, ObligationResult, RunSpan } from '../../sim/index.ts';
 import { formatDuration } from '../../sim/index.ts';
-import { doubt, unitDoubts, unitHint } from '../../sim/property/obligations.ts';
+import { doubt, unitDoubts, unitHint } from '../../sim/checks/property/obligations.ts';
 import { unknownOptions } from '../loop/option-doubts.ts';
 import { drawnValues } from '../shrink/drawn-values.ts';
 

@@ -1,6 +1,6 @@
 import { PEERS, checkPeer } from '../../runner/host/peer-packages.ts';
 import type { ProcessTypes } from '../../sim/index.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 import { Counterexample } from '../counterexample.ts';
 import { thisTest, timeLeft } from '../current-test.ts';
 import { readOverrides } from '../environment-overrides.ts';

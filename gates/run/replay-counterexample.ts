@@ -8,7 +8,7 @@ import { gateInputOf, replayGateTrace } from './gate-trace.ts';
 import { reportedRun } from './reported-run.ts';
 import type { ReportOptions } from './reported-run.ts';
 import { THE_FIX, formatUndecided, printable, runVerdict } from '../../reports/index.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 import type { GateReplay } from '../loop/subject.ts';
 
 /** The gate's input is opaque, so no run near it can be generated. */

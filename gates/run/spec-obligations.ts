@@ -2,7 +2,7 @@ import { obligationObserver } from '../../runner/run/obligation-observer.ts';
 import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { ObligationResult, ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
-import type { ObservedSpec } from '../../sim/results/system-run.ts';
+import type { ObservedSpec } from '../../sim/runs/results/system-run.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 
 /** The properties that Lockstep adds by itself. They show nothing of what a gate was written for. */

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-import { commandLine } from '../../live/testing/long-command.ts';
+import { commandLine } from '../../extensions/live/testing/long-command.ts';
 import { codeDigest } from './code-digest.ts';
 
 it('a gate has the digest that the command writes into traces', () => {

@@ -1,4 +1,4 @@
-import { loadPrograms } from '../../programs/runtime/load-programs.ts';
+import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
 import type { Seed } from '../../reports/index.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';

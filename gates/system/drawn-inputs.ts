@@ -12,7 +12,7 @@ import type {
   WorldProfile,
 } from '../../sim/index.ts';
 import { drawingSeed } from '../environment-overrides.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 import { arbitraryDoubts, spanDoubts } from '../plan/arbitrary-doubts.ts';
 import { drawnValues, isArbitrary, smallerValues } from '../shrink/drawn-values.ts';
 import { sortByTime } from '../shrink/simpler-plan.ts';

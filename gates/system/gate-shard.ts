@@ -24,7 +24,7 @@ import { DEFAULT_OPTIONS } from './run-in-test.ts';
 import type { SystemSubject } from './system-subject.ts';
 import { TestMessage, testHost, textOf } from './test-host.ts';
 import type { GateTerms } from '../loop/gate-loop.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 
 /**
  * Runs one shard of a gate with the runner's campaign, as `--shard` does, and writes the file for `merge`. A shard

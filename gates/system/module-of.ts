@@ -1,4 +1,4 @@
-import { loadPrograms } from '../../programs/runtime/load-programs.ts';
+import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
 import { runCommand } from '../../reports/index.ts';
 import type { GateCommand, Seed } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';

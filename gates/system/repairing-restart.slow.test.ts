@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { SECOND, defineSystem } from '../../exports/index.ts';
-import { programWith } from '../../programs/testing/observed-run.ts';
+import { programWith } from '../../extensions/programs/testing/observed-run.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { runGate } from './system-gate.ts';
 

@@ -5,7 +5,7 @@ import { command } from '../../cli/command.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import { ROOT, block } from '../../dev/documents/testing/readme.ts';
 import { lockSystem } from '../../examples/lock.ts';
-import { program } from '../../programs/runtime/program.ts';
+import { program } from '../../extensions/programs/runtime/program.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import { always, defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, Process, ProcessTypes } from '../../sim/index.ts';
@@ -123,7 +123,7 @@ describe('a gate over a system', () => {
       return now >= before;
     });
     const system = defineSystem({
-      nodes: { a: program('../../programs/testing/echo-server.ts') },
+      nodes: { a: program('../../extensions/programs/testing/echo-server.ts') },
       requests: { a: [{ url: '/' }] },
       faults: [],
       properties: [goesOn],
@@ -193,7 +193,7 @@ describe('a gate over a system', () => {
   });
 });
 
-const RING = block('ring.ts', readFileSync(join(ROOT, 'docs/systems.md'), 'utf8'));
+const RING = block('ring.ts', readFileSync(join(ROOT, 'docs/your-code/systems.md'), 'utf8'));
 const PROPERTY = 'at-most-one-node-holds-the-token';
 
 const TEST = `

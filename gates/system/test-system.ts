@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import { loadPrograms } from '../../programs/runtime/load-programs.ts';
-import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
+import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
+import { withStoppableSteps } from '../../extensions/programs/runtime/watchdog/stoppable-steps.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { locateLoop } from '../../runner/run/endless-steps.ts';

@@ -1,5 +1,5 @@
 import type { Finding, Outage, RunCounts } from '../../sim/index.ts';
-import type { Recovery } from '../../sim/results/outage.ts';
+import type { Recovery } from '../../sim/runs/results/outage.ts';
 import type { Seed } from '../seed.ts';
 
 /**

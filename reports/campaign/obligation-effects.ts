@@ -1,5 +1,5 @@
 import type { ObligationResult } from '../../sim/index.ts';
-import { UNMET_OBLIGATION } from '../../sim/results/finding.ts';
+import { UNMET_OBLIGATION } from '../../sim/runs/results/finding.ts';
 import type { AttentionSummary } from './attention-tally.ts';
 import type { CampaignProperty } from './campaign-coverage.ts';
 

@@ -1,5 +1,5 @@
 import type { Activity, ExpectedService, ServedCount } from '../../sim/index.ts';
-import { addServed } from '../../sim/results/served-counts.ts';
+import { addServed } from '../../sim/runs/results/served-counts.ts';
 import type { Seed } from '../seed.ts';
 import type { RunEvidence } from './evidence.ts';
 

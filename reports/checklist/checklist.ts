@@ -1,6 +1,6 @@
 import { BUILT_IN, isObjective, sumOfExcused } from '../../sim/index.ts';
 import type { ExcusedChecks, Measure, PropertyInfo, PropertyResult, Violation } from '../../sim/index.ts';
-import { propertyIdOf } from '../../sim/invariants/always.ts';
+import { propertyIdOf } from '../../sim/checks/invariants/always.ts';
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Seed } from '../seed.ts';
 import {

@@ -1,7 +1,7 @@
 import { isLowerLimit, isObjective, limitsOf, meets, statisticOf } from '../../sim/index.ts';
 import type { MeasureLimit, PropertyInfo, Violation } from '../../sim/index.ts';
-import { LIMITED_STATISTICS } from '../../sim/service/measure-objectives.ts';
-import { acceptedProperty } from '../../sim/property/accepted-failure.ts';
+import { LIMITED_STATISTICS } from '../../sim/checks/service/measure-objectives.ts';
+import { acceptedProperty } from '../../sim/checks/property/accepted-failure.ts';
 import { acceptedField } from '../campaign/accepted-tally.ts';
 import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { Claim } from '../verdict/verdict.ts';

@@ -1,7 +1,7 @@
 import { outcomeOf } from '../../sim/format/text/outcome.ts';
 import { formatCount } from '../../sim/format/text/number-format.ts';
-import { UNDECIDED, UNENDED_OUTAGE, UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
-import { groupBy } from '../../sim/values/group-by.ts';
+import { UNDECIDED, UNENDED_OUTAGE, UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
+import { groupBy } from '../../sim/primitives/values/group-by.ts';
 import { formatRows, formatValues } from './comparison-texts.ts';
 import type { Comparison, ComparisonRow } from './comparison.ts';
 

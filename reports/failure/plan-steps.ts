@@ -1,7 +1,7 @@
 import { formatCount, durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
 import { faultKey, nodesOfFault } from '../../sim/index.ts';
 import type { Fault, TraceEvent } from '../../sim/index.ts';
-import { groupBy } from '../../sim/values/group-by.ts';
+import { groupBy } from '../../sim/primitives/values/group-by.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import type { ChainStep } from './chain-steps.ts';
 import { describeEffects, describeInput } from './described-event.ts';

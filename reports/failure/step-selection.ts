@@ -1,5 +1,5 @@
 import type { Violation } from '../../sim/index.ts';
-import { groupBy } from '../../sim/values/group-by.ts';
+import { groupBy } from '../../sim/primitives/values/group-by.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { duplicateOf } from './duplicates.ts';
 import { byEnd } from './run-steps.ts';

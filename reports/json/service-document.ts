@@ -1,5 +1,5 @@
 import type { Outage, ServedOperations, ServiceLevel } from '../../sim/index.ts';
-import type { Recovery } from '../../sim/results/outage.ts';
+import type { Recovery } from '../../sim/runs/results/outage.ts';
 
 /** A period in which clients made requests and none was served. */
 export interface OutageDocument {

@@ -1,7 +1,7 @@
 import type { AcceptedSummary } from '../campaign/accepted-tally.ts';
 import { formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExcusedChecks } from '../../sim/index.ts';
-import { ACCEPTED_FAILURE } from '../../sim/property/accepted-failure.ts';
+import { ACCEPTED_FAILURE } from '../../sim/checks/property/accepted-failure.ts';
 import type { JunitCase, JunitOutcome } from './junit-suite.ts';
 
 /** The outcome of a property that has an accepted failure, and no other. It has not held. */

@@ -5,9 +5,9 @@ import {
   minuteAndSecond,
   percentage,
 } from '../../sim/format/text/number-format.ts';
-import { formatSecond } from '../../sim/service/outage-fault.ts';
+import { formatSecond } from '../../sim/checks/service/outage-fault.ts';
 import type { Micros, Outage, RunAccount, ServedOperations, ServiceLevel } from '../../sim/index.ts';
-import type { Recovery } from '../../sim/results/outage.ts';
+import type { Recovery } from '../../sim/runs/results/outage.ts';
 import { evidenceOf } from '../campaign/evidence.ts';
 import type { Evidence, RunEvidence } from '../campaign/evidence.ts';
 import { columns } from './columns.ts';

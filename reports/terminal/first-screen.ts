@@ -1,6 +1,6 @@
 import type { Clue, Violation } from '../../sim/index.ts';
-import { HISTORY_CLUE, STATES_CLUE } from '../../sim/process/clue.ts';
-import { STACK_CLUE } from '../../sim/process/located-error.ts';
+import { HISTORY_CLUE, STATES_CLUE } from '../../sim/primitives/process/clue.ts';
+import { STACK_CLUE } from '../../sim/primitives/process/located-error.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import { formatVersions } from '../text/versions.ts';
 import { violationTexts } from '../text/violation-texts.ts';

@@ -1,6 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { Finding, RunResult } from '../../sim/index.ts';
-import { BROAD_ACCEPT } from '../../sim/results/finding.ts';
+import { BROAD_ACCEPT } from '../../sim/runs/results/finding.ts';
 import type { AcceptedKind, AcceptedSummary } from '../campaign/accepted-tally.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import { seedText } from '../seed.ts';

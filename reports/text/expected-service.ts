@@ -1,7 +1,7 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExpectedService, ServedCount } from '../../sim/index.ts';
-import type { ExclusionCause, ExplainedRequests } from '../../sim/results/activity.ts';
-import { NO_MAJORITY, PENDING_AT_END } from '../../sim/service/request-excuses.ts';
+import type { ExclusionCause, ExplainedRequests } from '../../sim/runs/results/activity.ts';
+import { NO_MAJORITY, PENDING_AT_END } from '../../sim/checks/service/request-excuses.ts';
 import { seedText } from '../seed.ts';
 
 /** The words that follow a number of excused requests, in the order in which they are listed. */

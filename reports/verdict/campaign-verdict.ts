@@ -1,8 +1,8 @@
 import type { CampaignProperty } from '../campaign/campaign-coverage.ts';
 import type { CampaignSummary } from '../campaign/campaign-summary.ts';
 import type { Finding } from '../../sim/index.ts';
-import { SERVED_REQUESTS } from '../../sim/property/obligations.ts';
-import { UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
+import { SERVED_REQUESTS } from '../../sim/checks/property/obligations.ts';
+import { UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import type { RemarkKind } from '../campaign/attention-tally.ts';
 import { resultOf, verdictOf } from './verdict.ts';
 import type { Claim, Outcome, Verdict, VerdictEvidence } from './verdict.ts';

@@ -1,5 +1,5 @@
 import type { ObligationResult } from '../../sim/index.ts';
-import { doubt } from '../../sim/property/obligations.ts';
+import { doubt } from '../../sim/checks/property/obligations.ts';
 import { seedsToConfirm } from '../campaign/confirming-seeds.ts';
 import type { RecheckReport } from '../run/recheck-report.ts';
 import type { JudgedCampaign } from './campaign-verdict.ts';

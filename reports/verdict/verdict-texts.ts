@@ -10,8 +10,8 @@ import {
   SKIPPED_STEPS,
   UNDECIDED,
   UNUSED_CONFIGURATION,
-} from '../../sim/results/finding.ts';
-import { STATED_FAULT } from '../../sim/property/obligations.ts';
+} from '../../sim/runs/results/finding.ts';
+import { STATED_FAULT } from '../../sim/checks/property/obligations.ts';
 
 /** The max number of undecided claims that a summary describes. */
 const MAX_DESCRIBED = 3;

@@ -1,5 +1,5 @@
 import { COMMAND } from '../../reports/index.ts';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { Mutant } from './mutant-catalogue.ts';

@@ -5,7 +5,7 @@ import {
 } from '../../scenarios/system/default-scenario.ts';
 import * as controllers from '../../exports/controllers.ts';
 import controllerCluster from '../../scenarios/index.ts';
-import { MODEL_CHECKED_SYSTEMS } from '../../scenarios/search/raft-systems.ts';
+import { MODEL_CHECKED_SYSTEMS } from '../../scenarios/runs/search/raft-systems.ts';
 import { BUILT_IN_PROBES } from '../coverage/built-in-probes.ts';
 import { scenarioFolder } from './scenario-folder.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
@@ -41,20 +41,20 @@ export const DEFAULT_SYSTEM = {
 };
 
 // The formatters for reports about running controllers.
-export { clusterFormatters } from '../../scenarios/labels/cluster-labels.ts';
+export { clusterFormatters } from '../../scenarios/observers/labels/cluster-labels.ts';
 
 // The comparison behind `npm run compare`.
-export { compareInSlices } from '../../scenarios/compare/compare.ts';
-export type { VariantResult } from '../../scenarios/compare/compare.ts';
-export { DETECTION_VARIANTS } from '../../scenarios/compare/detection-variants.ts';
+export { compareInSlices } from '../../scenarios/runs/compare/compare.ts';
+export type { VariantResult } from '../../scenarios/runs/compare/compare.ts';
+export { DETECTION_VARIANTS } from '../../scenarios/runs/compare/detection-variants.ts';
 
 // The configuration reader of `lockstep controller`.
-export { readController } from '../../scenarios/configuration/read-controller.ts';
-export type { ControllerFile } from '../../scenarios/configuration/read-controller.ts';
+export { readController } from '../../scenarios/input/configuration/read-controller.ts';
+export type { ControllerFile } from '../../scenarios/input/configuration/read-controller.ts';
 
 // The runs of the gate for the documented properties.
 export { PLAIN_NODES, PLAIN_SCENARIO, documentedRuns } from '../../scenarios/system/documented-runs.ts';
-export { withQuietEnd } from '../../scenarios/generate/ending.ts';
+export { withQuietEnd } from '../../scenarios/runs/generate/ending.ts';
 export type {
   DocumentedInput,
   DocumentedRuns,

@@ -1,5 +1,5 @@
 import { readFileSync, readdirSync } from 'node:fs';
-import { missing } from '../../sim/errors/missing.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import type { CatalogueEntry, Reading, ScenarioCatalogue } from '../../sim/index.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';
 

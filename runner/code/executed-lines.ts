@@ -1,7 +1,7 @@
 import type { ProcessTypes, Subsystem } from '../../sim/index.ts';
-import type { NamedOutbox } from '../../sim/process/process.ts';
+import type { NamedOutbox } from '../../sim/primitives/process/process.ts';
 import { nameOfPayload, payloadAction } from './payload-name.ts';
-import { valueAt, withWatchedReads } from '../../sim/values/watched-reads.ts';
+import { valueAt, withWatchedReads } from '../../sim/primitives/values/watched-reads.ts';
 import type { SourceLine, SourceOf } from './source-lines.ts';
 import type { TakenStep } from './taken-steps.ts';
 

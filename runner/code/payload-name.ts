@@ -1,4 +1,4 @@
-import { kindOfPayload } from '../../sim/values/payloads.ts';
+import { kindOfPayload } from '../../sim/primitives/values/payloads.ts';
 
 /** The name of a payload that has no kind. */
 export const UNNAMED = 'message';

@@ -1,5 +1,5 @@
 import type { FailureFiles } from '../../reports/index.ts';
-import { missing } from '../../sim/errors/missing.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import type { SimulationBackend } from '../backend/simulation-backend.ts';
 import { STOP_GRACE_MS } from '../campaign/workers/campaign-threads.ts';
 import type { CampaignSetup, CompletedRun } from '../campaign/workers/worker-pool.ts';

@@ -11,7 +11,7 @@ import {
   runDirectory,
 } from '../../reports/index.ts';
 import type { Comparison, FailureFiles } from '../../reports/index.ts';
-import { missing } from '../../sim/errors/missing.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import { InputCollector } from '../backend/external-inputs.ts';
 import type { KeyValue } from '../backend/key-value.ts';
 import { changesOf } from '../backend/run-request.ts';

@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { inRepository } from '../../live/testing/repository.ts';
+import { inRepository } from '../../extensions/live/testing/repository.ts';
 import type { CoverageResult } from './coverage-result.ts';
 
 const out = mkdtempSync(join(tmpdir(), 'lockstep-coverage-'));

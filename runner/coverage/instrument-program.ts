@@ -1,7 +1,7 @@
 import type { Node } from 'oxc-parser';
-import type { InstrumentedText } from '../../programs/runtime/code-meter.ts';
-import { TextEdits } from '../../programs/runtime/modules/compile/text-edits.ts';
-import { CONTEXT } from '../../programs/runtime/modules/compile/transformed-module.ts';
+import type { InstrumentedText } from '../../extensions/programs/runtime/code-meter.ts';
+import { TextEdits } from '../../extensions/programs/runtime/modules/compile/text-edits.ts';
+import { CONTEXT } from '../../extensions/programs/runtime/modules/compile/transformed-module.ts';
 import type { CodePoint } from '../../reports/index.ts';
 import { LineIndex, childrenOf, functionNameOf, isFunction, parseSource } from './syntax-tree.ts';
 

@@ -1,10 +1,10 @@
 import { existsSync, realpathSync } from 'node:fs';
 import type { SourceMap } from 'node:module';
 import { relativePath } from '../../reports/paths.ts';
-import type { CodeMeter, InstrumentedText } from '../../programs/runtime/code-meter.ts';
-import { isProgram } from '../../programs/runtime/loadable-process.ts';
-import { packageOf } from '../../programs/runtime/modules/project-layout.ts';
-import { loadSourceMap, originalPosition } from '../../programs/runtime/modules/source-maps.ts';
+import type { CodeMeter, InstrumentedText } from '../../extensions/programs/runtime/code-meter.ts';
+import { isProgram } from '../../extensions/programs/runtime/loadable-process.ts';
+import { packageOf } from '../../extensions/programs/runtime/modules/project-layout.ts';
+import { loadSourceMap, originalPosition } from '../../extensions/programs/runtime/modules/source-maps.ts';
 import type { CodePoint } from '../../reports/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { instrumentProgram } from './instrument-program.ts';

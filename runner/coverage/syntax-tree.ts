@@ -1,5 +1,5 @@
 import type { ArrowFunctionExpression, Function as FunctionNode, Node, Program } from 'oxc-parser';
-import { library } from '../../programs/runtime/modules/compile/libraries.ts';
+import { library } from '../../extensions/programs/runtime/modules/compile/libraries.ts';
 
 /**
  * Parses a JavaScript or TypeScript file.

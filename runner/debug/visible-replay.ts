@@ -1,7 +1,7 @@
 import inspector from 'node:inspector';
-import { expectDebugger, isInspectorOpen } from '../../programs/runtime/debugger.ts';
-import { setWatchdog } from '../../programs/runtime/watchdog/watchdog.ts';
-import { missing } from '../../sim/errors/missing.ts';
+import { expectDebugger, isInspectorOpen } from '../../extensions/programs/runtime/debugger.ts';
+import { setWatchdog } from '../../extensions/programs/runtime/watchdog/watchdog.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import { moment } from '../../sim/index.ts';
 import type { ProcessTypes, World } from '../../sim/index.ts';
 import type { TraceRequest } from '../backend/run-request.ts';

@@ -1,5 +1,5 @@
 import type { SearchEnding, SearchReport } from '../../reports/index.ts';
-import { missing } from '../../sim/errors/missing.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import { OrderSearch, SearchWorker } from '../../sim/index.ts';
 import type { SearchParameters, SearchSetup, SearchTask, SearchTaskResponse } from '../../sim/index.ts';
 import type { SearchableSystem } from '../backend/simulation-backend.ts';

@@ -9,7 +9,7 @@ import type {
   ReadFile,
   ScenarioChoices,
 } from '../../sim/index.ts';
-import { groupBy } from '../../sim/values/group-by.ts';
+import { groupBy } from '../../sim/primitives/values/group-by.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { MAX_YAML_BYTES, readInputBytes } from './input-file.ts';

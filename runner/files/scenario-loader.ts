@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import type { AnyForm, CommonScenario, FileDiagnostic, ScenarioCatalogue } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
 import { MAX_YAML_BYTES, UnreadableFile, readInputFile } from './input-file.ts';

@@ -4,7 +4,7 @@ import { campaignCommand } from '../../reports/rerun.ts';
 import type { RecheckReport } from '../../reports/index.ts';
 import { SpecError } from '../../sim/index.ts';
 import type { WorldCounts } from '../../sim/index.ts';
-import { acceptedProperty } from '../../sim/property/accepted-failure.ts';
+import { acceptedProperty } from '../../sim/checks/property/accepted-failure.ts';
 import type { NearbyOption } from '../backend/run-request.ts';
 import type {
   OpenScenario,

@@ -1,9 +1,13 @@
 import type { Seed } from '../../reports/index.ts';
 import { isObjective, mapNodes, nearbyInput } from '../../sim/index.ts';
 import type { AnyForm, DefinedSystem, PropertyInfo, SystemInput, TimedFault } from '../../sim/index.ts';
-import { withAddedFault } from '../../sim/shrink/added-fault.ts';
-import { hasOtherLengths, lengthRangesOf, withOtherLength } from '../../sim/shrink/fault-lengths.ts';
-import { retimed } from '../../sim/shrink/retime.ts';
+import { withAddedFault } from '../../sim/debugging/shrink/added-fault.ts';
+import {
+  hasOtherLengths,
+  lengthRangesOf,
+  withOtherLength,
+} from '../../sim/debugging/shrink/fault-lengths.ts';
+import { retimed } from '../../sim/debugging/shrink/retime.ts';
 import type { StoredFailure } from '../backend/simulation-backend.ts';
 import { decodeOrigin } from './origin.ts';
 

@@ -11,9 +11,9 @@ import type {
   TraceHeader,
   WorldCounts,
 } from '../../sim/index.ts';
-import { canBeAdded } from '../../sim/shrink/added-fault.ts';
-import type { LengthRange } from '../../sim/shrink/fault-lengths.ts';
-import { fromPortable, toPortable } from '../../sim/values/portable-json.ts';
+import { canBeAdded } from '../../sim/debugging/shrink/added-fault.ts';
+import type { LengthRange } from '../../sim/debugging/shrink/fault-lengths.ts';
+import { fromPortable, toPortable } from '../../sim/primitives/values/portable-json.ts';
 import { parseYaml } from '../../sim/format/yaml/load-yaml.ts';
 
 /** A run, as the header of its trace describes it. */

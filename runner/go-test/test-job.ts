@@ -1,7 +1,7 @@
-import type { GoBuild } from '../../programs/go/compile/build.ts';
-import { RunningTest, TestBinary } from '../../programs/go/tests/running-test.ts';
-import type { ProcessResult, TestInvocation } from '../../programs/go/tests/running-test.ts';
-import type { PackageFolders } from '../../programs/go/tests/test-packages.ts';
+import type { GoBuild } from '../../extensions/programs/go/compile/build.ts';
+import { RunningTest, TestBinary } from '../../extensions/programs/go/tests/running-test.ts';
+import type { ProcessResult, TestInvocation } from '../../extensions/programs/go/tests/running-test.ts';
+import type { PackageFolders } from '../../extensions/programs/go/tests/test-packages.ts';
 import { STOP_GRACE_MS } from '../campaign/workers/campaign-threads.ts';
 import type { Host } from '../host/host.ts';
 import { interruptedAt } from '../host/interrupt.ts';

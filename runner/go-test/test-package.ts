@@ -1,4 +1,4 @@
-import { COST_OF_LOADING } from '../../programs/go/tests/run-cost.ts';
+import { COST_OF_LOADING } from '../../extensions/programs/go/tests/run-cost.ts';
 import type { TestFailure, TestResult, TestRun } from '../../reports/go-test/test-results.ts';
 import { CommandError } from '../host/command-error.ts';
 import { CostLedger } from './cost-ledger.ts';

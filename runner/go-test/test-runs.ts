@@ -1,6 +1,6 @@
-import type { GoBuild } from '../../programs/go/compile/build.ts';
-import type { ProcessResult, Subjects } from '../../programs/go/tests/running-test.ts';
-import type { TestPackage } from '../../programs/go/tests/test-packages.ts';
+import type { GoBuild } from '../../extensions/programs/go/compile/build.ts';
+import type { ProcessResult, Subjects } from '../../extensions/programs/go/tests/running-test.ts';
+import type { TestPackage } from '../../extensions/programs/go/tests/test-packages.ts';
 import type { TestRun } from '../../reports/go-test/test-results.ts';
 import type { Seed } from '../../reports/index.ts';
 import { asCommandError } from '../host/command-error.ts';

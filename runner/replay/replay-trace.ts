@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { expectDebugger } from '../../programs/runtime/debugger.ts';
+import { expectDebugger } from '../../extensions/programs/runtime/debugger.ts';
 import {
   COMMAND,
   FailureTimeline,
@@ -229,7 +229,7 @@ function divergenceError(file: string, { line, event, expected, seen }: Divergen
       ...(event === null
         ? []
         : [
-            'For programs, use the version of Node that wrote the trace. Other causes: docs/debugging-reference.md.',
+            'For programs, use the version of Node that wrote the trace. Other causes: docs/reference/debugging-reference.md.',
           ]),
     ],
   });

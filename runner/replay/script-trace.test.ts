@@ -1,8 +1,8 @@
 import { existsSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { program } from '../../programs/runtime/program.ts';
-import { simulate } from '../../programs/script/simulate.ts';
+import { program } from '../../extensions/programs/runtime/program.ts';
+import { simulate } from '../../extensions/programs/script/simulate.ts';
 import { command } from '../../cli/command.ts';
 import { createBackend } from '../create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
@@ -13,7 +13,7 @@ let trace = '';
 
 beforeAll(async () => {
   const failed = simulate(7, async (world) => {
-    await world.start('server', program('../../programs/testing/echo-server.ts'));
+    await world.start('server', program('../../extensions/programs/testing/echo-server.ts'));
     throw new Error('enough');
   });
   const { message } = (await failed.catch((error: unknown) => error)) as Error;

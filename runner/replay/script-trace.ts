@@ -1,5 +1,5 @@
 import { packageManagerFor } from '../../reports/package-manager.ts';
-import { programLabels } from '../../programs/runtime/labels/labels.ts';
+import { programLabels } from '../../extensions/programs/runtime/labels/labels.ts';
 import { shellQuote, vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';

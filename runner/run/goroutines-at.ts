@@ -1,4 +1,4 @@
-import { programOf } from '../../programs/runtime/program-states.ts';
+import { programOf } from '../../extensions/programs/runtime/program-states.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { Micros, ProcessTypes, RunSpec, Watch } from '../../sim/index.ts';
 import type { GoroutineSnapshot } from '../backend/goroutine-snapshot.ts';

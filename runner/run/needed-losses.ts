@@ -1,5 +1,5 @@
 import type { NeededLoss } from '../../reports/index.ts';
-import { missing } from '../../sim/errors/missing.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import { RepeatedDraws, createWorld, fewestNeeded, kindOfFailure } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, Violation, Watch } from '../../sim/index.ts';
 import type { YieldNow } from '../host/slices.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadPrograms } from '../../programs/runtime/load-programs.ts';
-import { program } from '../../programs/runtime/program.ts';
+import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
+import { program } from '../../extensions/programs/runtime/program.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import { nextChange } from './next-change.ts';
 
@@ -12,7 +12,7 @@ it.each([
   'after a violation that read the file %s, finds the next write to that file, if there is one',
   async (file, did, second) => {
     const system = defineSystem({
-      nodes: { app: program('../../programs/testing/late-writer.ts') },
+      nodes: { app: program('../../extensions/programs/testing/late-writer.ts') },
       properties: [always('true', () => true)],
       chaos: SECOND,
       recovery: 0,

@@ -1,4 +1,4 @@
-import type { FileAction } from '../../programs/os/disk/file-action.ts';
+import type { FileAction } from '../../extensions/programs/os/disk/file-action.ts';
 import { canOverlap, usedBy } from '../../reports/index.ts';
 import { SECOND, createWorld } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';

@@ -12,7 +12,7 @@ import type {
   TimedFault,
   TimedRequest,
 } from '../../sim/index.ts';
-import { STATED_FAULT, doubt } from '../../sim/property/obligations.ts';
+import { STATED_FAULT, doubt } from '../../sim/checks/property/obligations.ts';
 
 /** Why a fault has not taken effect. */
 const CAUSES = {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { always, createWorld, defineSystem } from '../../sim/index.ts';
-import type { InvariantView } from '../../sim/invariants/always.ts';
+import type { InvariantView } from '../../sim/checks/invariants/always.ts';
 import { valuesRead } from './property-reads.ts';
 
 /** Returns the fields that a report shows for an invariant that fails once all nodes have started with these states. */

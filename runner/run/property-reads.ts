@@ -1,10 +1,10 @@
 import type { NodeFieldList } from '../../reports/index.ts';
 import { withRunTimes } from '../../sim/format/text/run-times.ts';
 import type { Micros, ProcessTypes, PropertyFamily, Violation, WorldView } from '../../sim/index.ts';
-import { isInvariant } from '../../sim/invariants/always.ts';
-import { stateViewOf } from '../../sim/invariants/state-view.ts';
-import { pathName, scalarReads, valueAt } from '../../sim/values/watched-reads.ts';
-import type { ReadState } from '../../sim/values/watched-reads.ts';
+import { isInvariant } from '../../sim/checks/invariants/always.ts';
+import { stateViewOf } from '../../sim/checks/invariants/state-view.ts';
+import { pathName, scalarReads, valueAt } from '../../sim/primitives/values/watched-reads.ts';
+import type { ReadState } from '../../sim/primitives/values/watched-reads.ts';
 import { invisibly } from '../debug/visible-run.ts';
 
 /** The maximum number of nodes whose values are shown, and of values for each. */

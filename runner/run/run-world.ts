@@ -1,8 +1,8 @@
-import { RunDriver } from '../../programs/runtime/settle.ts';
-import type { UnsettledRun } from '../../programs/runtime/settle.ts';
-import { tick } from '../../programs/runtime/watchdog/heartbeat.ts';
-import { runawayError } from '../../programs/runtime/watchdog/stoppable-steps.ts';
-import { stoppable } from '../../programs/runtime/watchdog/stoppable.ts';
+import { RunDriver } from '../../extensions/programs/runtime/settle.ts';
+import type { UnsettledRun } from '../../extensions/programs/runtime/settle.ts';
+import { tick } from '../../extensions/programs/runtime/watchdog/heartbeat.ts';
+import { runawayError } from '../../extensions/programs/runtime/watchdog/stoppable-steps.ts';
+import { stoppable } from '../../extensions/programs/runtime/watchdog/stoppable.ts';
 import { createWorld } from '../../sim/index.ts';
 import type {
   ProcessTypes,

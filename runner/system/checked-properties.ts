@@ -1,7 +1,7 @@
 import { BUILT_IN, REQUESTS_DELIVERED, isObjective } from '../../sim/index.ts';
 import type { AnyForm, CommonScenario, PropertyInfo } from '../../sim/index.ts';
-import { selectProperties } from '../../sim/property/headline.ts';
-import { isExclusion, nameIn, selectedBy } from '../../sim/property/property-selection.ts';
+import { selectProperties } from '../../sim/checks/property/headline.ts';
+import { isExclusion, nameIn, selectedBy } from '../../sim/checks/property/property-selection.ts';
 
 /** Returns the ids of the properties to check, or null for all. `requests-delivered` is always included. */
 export function selectedOf(

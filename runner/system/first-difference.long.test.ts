@@ -5,7 +5,7 @@ import { createBackend } from '../create-backend.ts';
 import { EXIT } from '../../cli/exit-code.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 
-const CLIENT = JSON.stringify(resolve('programs/databases/postgres/testing/client.mjs'));
+const CLIENT = JSON.stringify(resolve('extensions/programs/databases/postgres/testing/client.mjs'));
 
 let sandbox: Sandbox;
 beforeEach(() => {

@@ -1,6 +1,6 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
-import { isSegment } from '../../programs/os/tcp/segment.ts';
-import { programLabels } from '../../programs/runtime/labels/labels.ts';
+import { isSegment } from '../../extensions/programs/os/tcp/segment.ts';
+import { programLabels } from '../../extensions/programs/runtime/labels/labels.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { inSlices } from '../run/run-world.ts';

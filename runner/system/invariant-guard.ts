@@ -1,5 +1,5 @@
 import type { ImpureCall } from '../../sim/index.ts';
-import type { InvariantGuard } from '../../sim/property/world-view.ts';
+import type { InvariantGuard } from '../../sim/checks/property/world-view.ts';
 import { formatLocation } from '../host/stack-locations.ts';
 import type { StackOf } from '../host/stack-locations.ts';
 import { withImpureCalls } from './impure-calls.ts';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { mistakesOf } from '../../sim/format/yaml/problem.ts';
 import {
   BUILT_IN,
@@ -30,7 +30,7 @@ import { keepsStated } from './keeps-stated.ts';
 import { inputOf, objectivesIn, withAllGenerated, scenarioOf } from './scenario-input.ts';
 import { generates, jsonSchemaOf, parseSystemScenario, printSystemScenario } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
-import { WHOLE_DEFINITION } from '../../sim/property/obligations.ts';
+import { WHOLE_DEFINITION } from '../../sim/checks/property/obligations.ts';
 import { scenarioScope } from './scenario-scope.ts';
 
 /**

@@ -1,5 +1,5 @@
-import { isProgram } from '../../programs/runtime/loadable-process.ts';
-import type { ProgramInput, RecordedInputs } from '../../programs/runtime/recorded-inputs.ts';
+import { isProgram } from '../../extensions/programs/runtime/loadable-process.ts';
+import type { ProgramInput, RecordedInputs } from '../../extensions/programs/runtime/recorded-inputs.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import type { ExternalInputs } from '../backend/external-inputs.ts';
 import { digestOf } from './input-values.ts';

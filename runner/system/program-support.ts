@@ -1,8 +1,8 @@
-import { ASSERTIONS_HOLD } from '../../programs/properties/assertions.ts';
-import { earlyRestarts } from '../../programs/properties/early-restarts.ts';
-import { programObserver } from '../../programs/properties/program-observer.ts';
-import { PROGRAMS_RESTART } from '../../programs/properties/programs-restart.ts';
-import { SURVIVES_BLACKHOLE } from '../../programs/properties/silent-connections.ts';
+import { ASSERTIONS_HOLD } from '../../extensions/programs/properties/assertions.ts';
+import { earlyRestarts } from '../../extensions/programs/properties/early-restarts.ts';
+import { programObserver } from '../../extensions/programs/properties/program-observer.ts';
+import { PROGRAMS_RESTART } from '../../extensions/programs/properties/programs-restart.ts';
+import { SURVIVES_BLACKHOLE } from '../../extensions/programs/properties/silent-connections.ts';
 import type { ProgramSupport } from '../backend/loaded-system.ts';
 import { causesOfDifference } from './first-difference.ts';
 import { currentInputsOfPrograms, inputsOfPrograms } from './program-input-digests.ts';

@@ -1,7 +1,7 @@
 import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import type { DefinedSystem, ObligationResult } from '../../sim/index.ts';
-import { warning } from '../../sim/property/obligations.ts';
-import type { DefinitionScope } from '../../sim/property/obligations.ts';
+import { warning } from '../../sim/checks/property/obligations.ts';
+import type { DefinitionScope } from '../../sim/checks/property/obligations.ts';
 import { ALL, generates } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
 

@@ -1,6 +1,6 @@
 import { isMap } from 'yaml';
 import type { Document, Node } from 'yaml';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import type { AdjustedSetting, AnyForm, CommonScenario, ScenarioChoices } from '../../sim/index.ts';
 import type { KeyAdvice } from '../../reports/index.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -153,6 +153,6 @@ function pathOf(key: string, known: readonly string[], synonyms: Readonly<Record
     key,
     known.map((path) => path.split('.').slice(-depth).join('.')),
   );
-  const hint = nearest === null ? 'see docs/scenario-reference.md' : `did you mean ${nearest}?`;
+  const hint = nearest === null ? 'see docs/reference/scenario-reference.md' : `did you mean ${nearest}?`;
   throw new CommandError('usage', `the scenario has no key ${key}: ${hint}`);
 }

@@ -1,5 +1,5 @@
 import { substituteOf } from '../../reports/index.ts';
-import { missing } from '../../sim/errors/missing.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import {
   ANY_CLIENT,
   BUILT_IN,
@@ -9,7 +9,7 @@ import {
   createWorld,
   withMeasuresCheckedAtEnd,
 } from '../../sim/index.ts';
-import { SKIPPED_STEPS, UNUSED_CONFIGURATION } from '../../sim/results/finding.ts';
+import { SKIPPED_STEPS, UNUSED_CONFIGURATION } from '../../sim/runs/results/finding.ts';
 import type {
   AcceptedFailure,
   AnyForm,
@@ -41,11 +41,11 @@ import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
 import { locateLoop } from '../run/endless-steps.ts';
-import { withStoppableSteps } from '../../programs/runtime/watchdog/stoppable-steps.ts';
+import { withStoppableSteps } from '../../extensions/programs/runtime/watchdog/stoppable-steps.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
 import { broadEntries } from '../../reports/text/accepted-texts.ts';
-import { withAudit } from '../../sim/results/audit.ts';
+import { withAudit } from '../../sim/runs/results/audit.ts';
 
 /** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {

@@ -13,7 +13,7 @@ import {
 } from '../fix/origin.ts';
 import type { Origin, RecordedRun } from '../fix/origin.ts';
 import { largerRuns } from '../fix/larger-runs.ts';
-import { lengthRangesOf } from '../../sim/shrink/fault-lengths.ts';
+import { lengthRangesOf } from '../../sim/debugging/shrink/fault-lengths.ts';
 import type { Host } from '../host/host.ts';
 import { RunShrinking } from '../shrink/run-shrinking.ts';
 import { checkedOf } from './checked-properties.ts';

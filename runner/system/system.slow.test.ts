@@ -280,7 +280,7 @@ it("a scenario file can crash a node after one of the system's own messages", as
 });
 
 it('the example system in the documentation has the documented bug', async () => {
-  const page = readFileSync(join(ROOT, 'docs/systems.md'), 'utf8');
+  const page = readFileSync(join(ROOT, 'docs/your-code/systems.md'), 'utf8');
   writeFileSync(join(sandbox.directory, 'ring.ts'), block('ring.ts', page));
   const campaign = ['--system', './ring.ts', '--seeds', '1..100', '--jobs', '1', '--no-shrink', '--quiet'];
   expect(await run(...campaign)).toBe(1);

@@ -186,7 +186,7 @@ require('node:http').createServer(({ method, url }, response) => {
   project.write({
     'src/server.js': server('full_name'),
     'migrations/2_full_name.sql': 'alter table customers rename name to full_name;',
-    'lockstep/system.ts': block('lockstep/system.ts', manual.get('docs/upgrades.md')),
+    'lockstep/system.ts': block('lockstep/system.ts', manual.get('docs/your-code/upgrades.md')),
   });
   const argv = ['--system', 'project/lockstep/system.ts', '--seed', '1', '--no-shrink'];
   expect(await project.lockstep(...argv, '--upgrade-from', 'v1.2.0'), project.stderr).toBe(EXIT.violated);

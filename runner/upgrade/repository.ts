@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { missing } from '../../sim/errors/missing.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { SECOND, isShare, run } from '../../sim/index.ts';
-import { generateRun } from '../generate/generate-run.ts';
-import { openScenario } from '../generate/testing/open-scenario.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
+import { openScenario } from '../runs/generate/testing/open-scenario.ts';
 import { prepare } from '../system/prepare.ts';
 
 /** Scenarios that together exercise most properties, each with the duration of its faults in seconds. */

@@ -18,9 +18,9 @@ import type {
   NodeIndex,
   WorldProfile,
 } from '../../sim/index.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
-import type { BalancerSettings } from '../balancer/balancer-settings.ts';
-import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
+import type { BalancerSettings } from '../nodes/balancer/balancer-settings.ts';
+import type { ControllerLayerSettings } from '../nodes/raft-cluster/system.ts';
 import type { DeclaredProperty } from './declaration.ts';
 
 /** A member's Raft state after a released step, that is, a step whose saves are durable. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { run } from '../../sim/index.ts';
 import type { PropertyTier } from '../../sim/index.ts';
-import { GROUPS } from '../file/exercise.ts';
+import { GROUPS } from '../input/file/exercise.ts';
 import { ALL_PROPERTIES } from '../system/known-properties.ts';
 import { prepare } from '../system/prepare.ts';
 import { CALM_RUN } from '../testing/fake-cluster.ts';

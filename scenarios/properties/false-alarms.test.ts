@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { run } from '../../sim/index.ts';
-import { parseScenario } from '../file/parse-scenario.ts';
-import { generateRun } from '../generate/generate-run.ts';
+import { parseScenario } from '../input/file/parse-scenario.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
 import { prepare } from '../system/prepare.ts';
 
 const JUDGED = ['removal-is-final', 'transfer-ends', 'leader-forgotten'];

@@ -1,4 +1,4 @@
-import type { ControllerLayerSettings } from '../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../nodes/raft-cluster/system.ts';
 import { catchingUp } from './guarantees/catching-up/catching-up.ts';
 import { clusterEventsFamily } from './guarantees/cluster-events/cluster-events.ts';
 import { clientOperations } from './guarantees/client-operations/client-operations.ts';

@@ -1,6 +1,6 @@
-import { moment } from '../../sim/clock/duration.ts';
+import { moment } from '../../sim/primitives/clock/duration.ts';
 import type { PropertyFamily } from '../../sim/index.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 import { Availability } from './availability/availability.ts';
 import type { Period } from './availability/availability.ts';
 import type { ClusterContext } from './cluster.ts';

@@ -5,8 +5,8 @@ import { formatted } from '../../dev/lint/testing/format.ts';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
-import { scenarioSchema } from '../file/scenario-schema.ts';
-import { scenarioArbitrary } from '../file/testing/scenario-arbitrary.ts';
+import { scenarioSchema } from '../input/file/scenario-schema.ts';
+import { scenarioArbitrary } from '../input/file/testing/scenario-arbitrary.ts';
 import { scenarioJsonSchema } from './testing/scenario-schema.ts';
 import { scenarioReference } from './testing/scenario-reference.ts';
 
@@ -20,9 +20,9 @@ describe('the JSON schema of scenario files', () => {
     await expect(text).toMatchFileSnapshot('scenario.schema.json');
   });
 
-  it('matches docs/scenario-reference.md (npx vitest run scenarios/schema -u)', async () => {
+  it('matches docs/reference/scenario-reference.md (npx vitest run scenarios/schema -u)', async () => {
     await expect(scenarioReference(scenarioJsonSchema())).toMatchFileSnapshot(
-      '../../docs/scenario-reference.md',
+      '../../docs/reference/scenario-reference.md',
     );
   });
 

@@ -1,13 +1,13 @@
 import { defineSystem } from '../../sim/index.ts';
 import type { DefinedSystem, KnownBugs, PropertyFamily, ScenarioForm } from '../../sim/index.ts';
-import type { Scenario } from '../file/scenario.ts';
-import { clusterObserver } from '../findings/cluster-observer.ts';
-import type { GeneratedRun } from '../generate/generated-run.ts';
-import { clusterFormatters } from '../labels/cluster-labels.ts';
-import { clientTerms } from '../raft-cluster/client-terms.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { variationsOf } from '../raft-cluster/variations.ts';
-import type { Candidate } from '../shrink/candidate.ts';
+import type { Scenario } from '../input/file/scenario.ts';
+import { clusterObserver } from '../observers/findings/cluster-observer.ts';
+import type { GeneratedRun } from '../runs/generate/generated-run.ts';
+import { clusterFormatters } from '../observers/labels/cluster-labels.ts';
+import { clientTerms } from '../nodes/raft-cluster/client-terms.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
+import { variationsOf } from '../nodes/raft-cluster/variations.ts';
+import type { Candidate } from '../runs/shrink/candidate.ts';
 import { clusterOf, familiesOf } from './prepare.ts';
 
 /** The parts in which the built-in system differs from a user's extension of it. */

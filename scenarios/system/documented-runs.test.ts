@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { SECOND, run, streams } from '../../sim/index.ts';
-import { parseScenario } from '../file/parse-scenario.ts';
-import { generateRun } from '../generate/generate-run.ts';
+import { parseScenario } from '../input/file/parse-scenario.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
 import { PLAIN_SCENARIO, documentedRuns } from './documented-runs.ts';
 import { VOCABULARY } from './known-properties.ts';
 import { prepare } from './prepare.ts';
-import { drawFeatures } from '../generate/features/draw-features.ts';
+import { drawFeatures } from '../runs/generate/features/draw-features.ts';
 
 function parsed(text: string) {
   const result = parseScenario('documented.yaml', text, VOCABULARY);

@@ -1,20 +1,20 @@
 import { MILLISECOND, PEER, SECOND, SpecError, nodesOfFault } from '../../sim/index.ts';
 import type { FaultPlan, Micros, ProcessTypes, RunSpec, TimedFault } from '../../sim/index.ts';
-import type { Scenario } from '../file/scenario.ts';
-import { printScenario } from '../file/scenario-schema.ts';
-import { generateRun } from '../generate/generate-run.ts';
+import type { Scenario } from '../input/file/scenario.ts';
+import { printScenario } from '../input/file/scenario-schema.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
 import { livenessExemptions } from '../properties/bounds.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { HEADLINES } from '../properties/headlines.ts';
 import { undocumentedSettings } from '../properties/observer/documented-conditions.ts';
-import { hasPeer } from '../raft-cluster/states.ts';
-import { memberName } from '../raft-cluster/system.ts';
+import { hasPeer } from '../nodes/raft-cluster/states.ts';
+import { memberName } from '../nodes/raft-cluster/system.ts';
 import { actionsOf, plannedScenario, withOwnProperties } from './own-properties.ts';
 import type { PlannedRun } from './own-properties.ts';
 import { propertiesOf } from './known-properties.ts';
-import { exactRange } from '../configuration/defaults.ts';
-import { FEATURE_NAMES } from '../file/scenario-keywords.ts';
-import { withSetting } from '../settings/paths.ts';
+import { exactRange } from '../input/configuration/defaults.ts';
+import { FEATURE_NAMES } from '../input/file/scenario-keywords.ts';
+import { withSetting } from '../input/settings/paths.ts';
 
 /** The settings, the network and the clients of a run whose input has only a plan. Users' examples depend on them. */
 export const PLAIN_SCENARIO = `

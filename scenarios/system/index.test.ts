@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { createBackend } from '../../runner/create-backend.ts';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-import { generateRun } from '../generate/generate-run.ts';
-import { openScenario } from '../generate/testing/open-scenario.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
+import { openScenario } from '../runs/generate/testing/open-scenario.ts';
 
 it.each(['calm', 'leader-failover', 'lying-discovery'])(
   'a run of %s counts its generated clients, but not the operator, balancer or services',

@@ -1,15 +1,15 @@
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { BUILT_IN, objectiveProperties, withHeadlines, worldFidelity } from '../../sim/index.ts';
 import type { Objectives, PropertyInfo, WorldProfile } from '../../sim/index.ts';
-import { DEFAULTS } from '../file/defaults.ts';
-import type { Vocabulary } from '../file/check-scenario.ts';
-import type { SystemKind } from '../file/scenario.ts';
+import { DEFAULTS } from '../input/file/defaults.ts';
+import type { Vocabulary } from '../input/file/check-scenario.ts';
+import type { SystemKind } from '../input/file/scenario.ts';
 import { asNamedIn, declared } from '../properties/declaration.ts';
 import type { DeclaredProperty, Subject } from '../properties/declaration.ts';
 import { ACCEPTANCE_HEADLINE, PACE_HEADLINE, headlinesOf } from '../properties/headlines.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 
 const profile: WorldProfile = {
   network: { latency: DEFAULTS.latency, loss: 0, duplicate: 0, order: 'any' },

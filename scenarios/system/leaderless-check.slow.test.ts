@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, SECOND, run } from '../../sim/index.ts';
 import type { Micros } from '../../sim/index.ts';
-import { generateRun } from '../generate/generate-run.ts';
-import type { Scenario } from '../file/scenario.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
+import type { Scenario } from '../input/file/scenario.ts';
 import { prepare } from './prepare.ts';
 
 /**

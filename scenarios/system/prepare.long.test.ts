@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { MINUTE, createWorld, run } from '../../sim/index.ts';
 import type { RunResult } from '../../sim/index.ts';
 import { SCENARIO_NAMES } from '../testing/scenario-files.ts';
-import { generateRun } from '../generate/generate-run.ts';
-import type { GeneratedRun } from '../generate/generated-run.ts';
-import type { Scenario } from '../file/scenario.ts';
-import { openScenario } from '../generate/testing/open-scenario.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
+import type { GeneratedRun } from '../runs/generate/generated-run.ts';
+import type { Scenario } from '../input/file/scenario.ts';
+import { openScenario } from '../runs/generate/testing/open-scenario.ts';
 import { prepare } from './prepare.ts';
-import { asController, asMember } from '../raft-cluster/types.ts';
+import { asController, asMember } from '../nodes/raft-cluster/types.ts';
 
 const chaos = openScenario('swarm');
 

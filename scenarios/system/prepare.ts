@@ -1,18 +1,18 @@
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import { BUILT_IN, objectiveFamily, worldFidelity } from '../../sim/index.ts';
 import type { PropertyFamily, RunSpec, System } from '../../sim/index.ts';
-import { withAcceptance } from '../acceptance/with-acceptance.ts';
-import type { GeneratedRun } from '../generate/generated-run.ts';
+import { withAcceptance } from '../runs/acceptance/with-acceptance.ts';
+import type { GeneratedRun } from '../runs/generate/generated-run.ts';
 import { clusterFamilies } from '../properties/index.ts';
 import type { ClusterContext } from '../properties/index.ts';
 import { withLostMajority } from '../properties/lost-majority.ts';
-import { clientTerms } from '../raft-cluster/client-terms.ts';
-import { outsidersIn } from '../raft-cluster/outsiders.ts';
-import { plannedLearners } from '../raft-cluster/planned-learners.ts';
-import { raftCluster } from '../raft-cluster/system.ts';
-import type { ClusterRequest } from '../raft-cluster/system.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { slowestNetwork } from '../regions/regions.ts';
+import { clientTerms } from '../nodes/raft-cluster/client-terms.ts';
+import { outsidersIn } from '../nodes/raft-cluster/outsiders.ts';
+import { plannedLearners } from '../nodes/raft-cluster/planned-learners.ts';
+import { raftCluster } from '../nodes/raft-cluster/system.ts';
+import type { ClusterRequest } from '../nodes/raft-cluster/system.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
+import { slowestNetwork } from '../input/regions/regions.ts';
 
 /**
  * Returns all property families of a generated run: the cluster's, the simulator's own, and those of its

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseScenario } from '../file/parse-scenario.ts';
+import { parseScenario } from '../input/file/parse-scenario.ts';
 import { SCENARIO_NAMES, scenarioText } from '../testing/scenario-files.ts';
 import { VOCABULARY } from './known-properties.ts';
 import { reviewConfiguration } from './review-configuration.ts';

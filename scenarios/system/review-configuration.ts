@@ -1,12 +1,12 @@
 import { Document } from 'yaml';
 import { problemMessageOf } from '../../sim/format/yaml/problem.ts';
 import type { ConfigurationReview } from '../../sim/system/definition/scenario-form.ts';
-import { plainConfiguration } from '../configuration/configuration-schema.ts';
-import type { ControllerConfiguration } from '../configuration/configuration-schema.ts';
-import { withDefaults } from '../configuration/defaults.ts';
-import { parseConfiguration } from '../configuration/parse-configuration.ts';
-import type { Scenario } from '../file/scenario.ts';
-import { adjustedSettings } from '../generate/adjusted-settings.ts';
+import { plainConfiguration } from '../input/configuration/configuration-schema.ts';
+import type { ControllerConfiguration } from '../input/configuration/configuration-schema.ts';
+import { withDefaults } from '../input/configuration/defaults.ts';
+import { parseConfiguration } from '../input/configuration/parse-configuration.ts';
+import type { Scenario } from '../input/file/scenario.ts';
+import { adjustedSettings } from '../runs/generate/adjusted-settings.ts';
 
 /**
  * Writes the settings of a scenario's controllers into a file, as a user who follows the advice of `--vary` would, and

@@ -9,28 +9,28 @@ import type {
   TraceHeader,
   Violation,
 } from '../../sim/index.ts';
-import { parseScenario } from '../file/parse-scenario.ts';
-import { checkPlanSize } from '../file/plan-size.ts';
-import { printScenario, scenarioSchema } from '../file/scenario-schema.ts';
-import type { Scenario } from '../file/scenario.ts';
-import { adjustedSettings } from '../generate/adjusted-settings.ts';
-import { generateRun } from '../generate/generate-run.ts';
-import type { GeneratedRun } from '../generate/generated-run.ts';
-import { memberName } from '../raft-cluster/system.ts';
-import { withoutRegion } from '../regions/check-regions.ts';
-import type { Candidate } from '../shrink/candidate.ts';
-import { withVoters } from '../shrink/fewer-nodes.ts';
-import { freezeScenario, withPlanOf } from '../shrink/freeze.ts';
-import { fileOf, runShrinker, sameFailure } from '../shrink/shrink-run.ts';
-import { validateRequests } from '../trace/plan-requests.ts';
-import { configurationOf, runInputOf } from '../trace/run-input.ts';
+import { parseScenario } from '../input/file/parse-scenario.ts';
+import { checkPlanSize } from '../input/file/plan-size.ts';
+import { printScenario, scenarioSchema } from '../input/file/scenario-schema.ts';
+import type { Scenario } from '../input/file/scenario.ts';
+import { adjustedSettings } from '../runs/generate/adjusted-settings.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
+import type { GeneratedRun } from '../runs/generate/generated-run.ts';
+import { memberName } from '../nodes/raft-cluster/system.ts';
+import { withoutRegion } from '../input/regions/check-regions.ts';
+import type { Candidate } from '../runs/shrink/candidate.ts';
+import { withVoters } from '../runs/shrink/fewer-nodes.ts';
+import { freezeScenario, withPlanOf } from '../runs/shrink/freeze.ts';
+import { fileOf, runShrinker, sameFailure } from '../runs/shrink/shrink-run.ts';
+import { validateRequests } from '../input/trace/plan-requests.ts';
+import { configurationOf, runInputOf } from '../input/trace/run-input.ts';
 import { configurationFiles } from './configuration-files.ts';
 import { reviewConfiguration } from './review-configuration.ts';
 import { VOCABULARY, propertiesOf, subjectOf, validatePropertyIds } from './known-properties.ts';
-import { closestMatch } from '../../sim/values/closest-match.ts';
+import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
-import { requiredBy } from '../file/exercise.ts';
+import { requiredBy } from '../input/file/exercise.ts';
 
 /** See `ScenarioForm.editing`. */
 const SYNONYMS = {

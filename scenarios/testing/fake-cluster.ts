@@ -1,6 +1,6 @@
 import { SECOND } from '../../sim/index.ts';
-import { FindingContext } from '../facts/facts.ts';
-import { generateRun } from '../generate/generate-run.ts';
+import { FindingContext } from '../observers/facts/facts.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
 import { voters } from '../properties/testing/builders.ts';
 import { FakeWorld } from '../properties/testing/fake-world.ts';
 import { patched } from './patch.ts';

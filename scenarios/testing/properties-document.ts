@@ -1,6 +1,6 @@
-import { DEFAULTS } from '../file/defaults.ts';
+import { DEFAULTS } from '../input/file/defaults.ts';
 import { clusterFamilies } from '../properties/index.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 import type { PropertyInfo, PropertyTier, WorldProfile } from '../../sim/index.ts';
 import { BUILT_IN, objectiveProperties, worldFidelity } from '../../sim/index.ts';
 import { MEASURES } from '../properties/measures/descriptions.ts';
@@ -69,7 +69,7 @@ A run checks all of them, those that its scenario lists, or those given with \`-
 Every property counts how often it was _exercised_, that is, how often its antecedent was true. One that never was has shown nothing: a report says _not exercised_, and a campaign whose scenario requires it (\`exercise\` in the scenario's file) then ends with exit code 4. Ids such as S0.7 name the [requirements](../scenarios/requirements.md) that a property checks.
 `;
 
-/** Generates docs/properties.md from the properties' own descriptions. */
+/** Generates docs/reference/properties.md from the properties' own descriptions. */
 export function propertiesDocument(): string {
   const profile: WorldProfile = {
     network: { latency: DEFAULTS.latency, loss: 0, duplicate: 0, order: 'any' },

@@ -1,10 +1,10 @@
 import { describeProblem } from '../../sim/format/yaml/problem.ts';
 import { run } from '../../sim/index.ts';
 import type { RunResult, Watch } from '../../sim/index.ts';
-import { parseScenario } from '../file/parse-scenario.ts';
-import { generateRun } from '../generate/generate-run.ts';
-import type { GeneratedRun } from '../generate/generated-run.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
+import { parseScenario } from '../input/file/parse-scenario.ts';
+import { generateRun } from '../runs/generate/generate-run.ts';
+import type { GeneratedRun } from '../runs/generate/generated-run.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 import { VOCABULARY } from '../system/known-properties.ts';
 import { prepare } from '../system/prepare.ts';
 

@@ -1,6 +1,6 @@
 import { run } from '../../sim/index.ts';
 import type { Outbox, Process, RunResult, RunSpec } from '../../sim/index.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 
 /** The outbox that receives a controller's effects. */
 export type Out = Outbox<ClusterTypes>;

@@ -1,7 +1,7 @@
 import { BUILT_IN } from '../../sim/index.ts';
 import type { RunSpec } from '../../sim/index.ts';
-import type { GeneratedRun } from '../generate/generated-run.ts';
-import type { ClusterTypes } from '../raft-cluster/types.ts';
+import type { GeneratedRun } from '../runs/generate/generated-run.ts';
+import type { ClusterTypes } from '../nodes/raft-cluster/types.ts';
 import { prepare } from '../system/prepare.ts';
 
 /**

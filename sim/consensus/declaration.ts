@@ -1,10 +1,10 @@
-import { MILLISECOND, MINUTE } from '../clock/micros.ts';
-import type { Micros } from '../clock/micros.ts';
-import { entriesAsWritten } from '../values/as-written.ts';
+import { MILLISECOND, MINUTE } from '../primitives/clock/micros.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import { entriesAsWritten } from '../primitives/values/as-written.ts';
 import { MEMBERSHIP_CHANGES, OPERATION_KINDS } from './operations.ts';
 import type { ConsensusOperations, OperationKind } from './operations.ts';
-import { durationOf } from '../clock/duration.ts';
-import type { Duration } from '../clock/duration.ts';
+import { durationOf } from '../primitives/clock/duration.ts';
+import type { Duration } from '../primitives/clock/duration.ts';
 
 /** A member's state, as `world.state(name)` gives it. Annotate the parameter to have TypeScript check it. */
 type MemberState = ReturnType<typeof JSON.parse>;
@@ -16,7 +16,7 @@ type Ordinal = number | bigint | string;
 type Names = readonly string[] | null | undefined;
 
 /**
- * Tells Lockstep how to read the state of a member of a consensus cluster; see `docs/test-your-raft.md`. The functions
+ * Tells Lockstep how to read the state of a member of a consensus cluster; see `docs/your-code/test-your-raft.md`. The functions
  * must be pure. Each returns undefined or null as long as the member has nothing to report.
  *
  * ```ts

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../clock/micros.ts';
-import { always } from '../invariants/always.ts';
-import type { ProcessTypes } from '../process/process.ts';
-import type { PropertyFamily } from '../property/property.ts';
+import { MILLISECOND, SECOND } from '../primitives/clock/micros.ts';
+import { always } from '../checks/invariants/always.ts';
+import type { ProcessTypes } from '../primitives/process/process.ts';
+import type { PropertyFamily } from '../checks/property/property.ts';
 import { defineSystem } from '../system/define-system.ts';
 import type { DefinedSystem } from '../system/definition/system-definition.ts';
 import { scriptedProcess } from '../testing/scripted-process.ts';

@@ -1,4 +1,4 @@
-import type { NodeRef, TimedRequest } from '../plan/fault-plan.ts';
+import type { NodeRef, TimedRequest } from '../primitives/plan/fault-plan.ts';
 
 /**
  * The requests with which an operator changes a cluster. Each function returns the body of a request to the leader, and

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../clock/micros.ts';
+import { MILLISECOND, SECOND } from '../primitives/clock/micros.ts';
 import { faultVariants } from '../format/faults/fault-schemas.ts';
 import { groupsOf, nodeSchema } from '../format/faults/node-name-schemas.ts';
 import { formatFault } from '../format/text/fault.ts';
 import { YamlLocation } from '../format/yaml/yaml-location.ts';
 import { readYaml } from '../format/yaml/yaml-source.ts';
-import type { Fault } from '../plan/fault-plan.ts';
-import { streams } from '../random/streams.ts';
-import { simplerFaults } from '../shrink/simpler-fault.ts';
+import type { Fault } from '../primitives/plan/fault-plan.ts';
+import { streams } from '../primitives/random/streams.ts';
+import { simplerFaults } from '../debugging/shrink/simpler-fault.ts';
 import { registerRun } from '../testing/register-run.ts';
 import { run } from '../world/run.ts';
 import { checkFault } from '../world/spec/spec-check.ts';

@@ -1,4 +1,4 @@
-import type { Fault, NodeRef } from '../plan/fault-plan.ts';
+import type { Fault, NodeRef } from '../primitives/plan/fault-plan.ts';
 import type { Descriptor, FaultDescriptor } from './descriptor/fault-descriptor.ts';
 import type { FaultEffect } from './descriptor/fault-effect.ts';
 import type { FaultField } from './descriptor/fault-field.ts';

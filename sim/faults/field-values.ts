@@ -1,4 +1,4 @@
-import type { Fault } from '../plan/fault-plan.ts';
+import type { Fault } from '../primitives/plan/fault-plan.ts';
 import type { FaultField, FieldType, FieldValues, ValueField } from './descriptor/fault-field.ts';
 import type { FaultKey, FaultOf } from './descriptor/fault-key.ts';
 import { FAULTS, fieldsOf } from './fault-table.ts';

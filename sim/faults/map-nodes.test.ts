@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../plan/fault-plan.ts';
+import type { Fault } from '../primitives/plan/fault-plan.ts';
 import { mapNodes, nodesOfFault } from './map-nodes.ts';
 
 const link = { from: 'a', to: 'b' };

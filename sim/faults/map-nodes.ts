@@ -1,4 +1,4 @@
-import type { Fault, LinkRef, NodeRef } from '../plan/fault-plan.ts';
+import type { Fault, LinkRef, NodeRef } from '../primitives/plan/fault-plan.ts';
 import { descriptorOf } from './fault-table.ts';
 import { valuesOf } from './field-values.ts';
 import type { FieldValue } from './field-values.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Fault } from '../plan/fault-plan.ts';
+import type { Fault } from '../primitives/plan/fault-plan.ts';
 import { faultName, faultWord } from './released-names.ts';
 
 it.each([

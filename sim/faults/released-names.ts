@@ -1,4 +1,4 @@
-import type { Fault } from '../plan/fault-plan.ts';
+import type { Fault } from '../primitives/plan/fault-plan.ts';
 import { faultKey } from './descriptor/fault-key.ts';
 
 /* Subsets of `FaultKey` that appear in the signatures of the public API. All other code uses `FaultKey`. */

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { always, defineSystem } from '../index.ts';
 import type { StateView } from '../index.ts';
-import { selectSteps } from '../plan/event-order.ts';
+import { selectSteps } from '../primitives/plan/event-order.ts';
 import { runInOrder, searchInThread } from './testing/search-in-thread.ts';
 import type { TestProcess } from './testing/search-in-thread.ts';
 

@@ -1,6 +1,6 @@
-import type { ProcessTypes } from '../process/process.ts';
-import type { Watch } from '../property/property.ts';
-import { kindOfPayload } from '../values/payloads.ts';
+import type { ProcessTypes } from '../primitives/process/process.ts';
+import type { Watch } from '../checks/property/property.ts';
+import { kindOfPayload } from '../primitives/values/payloads.ts';
 import type { SearchSubject } from './search-subject.ts';
 
 /** The state labels, message kinds and timers that occurred in a search or a run. Each list is sorted. */

@@ -1,6 +1,6 @@
-import { missing } from '../errors/missing.ts';
-import { keysAsWritten } from '../values/as-written.ts';
-import { disableMutators } from '../values/deep-freeze.ts';
+import { missing } from '../primitives/values/missing.ts';
+import { keysAsWritten } from '../primitives/values/as-written.ts';
+import { disableMutators } from '../primitives/values/deep-freeze.ts';
 import { ReadTrap } from './assumptions.ts';
 import { SearchError } from './search-error.ts';
 

@@ -1,6 +1,6 @@
-import type { Micros } from '../clock/micros.ts';
-import { missing } from '../errors/missing.ts';
-import type { Disk, NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import { missing } from '../primitives/values/missing.ts';
+import type { Disk, NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import { CLEAR_TIMER, HALT, RESPOND, SAVE, SEND, SET_TIMER } from '../world/state/effects.ts';
 import type { EffectList } from '../world/state/effects.ts';
 import { NOT_SET } from './parts.ts';

@@ -1,6 +1,6 @@
-import type { Micros } from '../clock/micros.ts';
-import { missing } from '../errors/missing.ts';
-import type { NodeIndex } from '../process/process.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import { missing } from '../primitives/values/missing.ts';
+import type { NodeIndex } from '../primitives/process/process.ts';
 import { DigestMap, combineDigests } from './digest.ts';
 import type { DigestCache } from './digest.ts';
 import { NONE } from './parts.ts';

@@ -1,7 +1,7 @@
-import { missing } from '../errors/missing.ts';
-import { FIRST_READING } from '../plan/event-order.ts';
-import type { InvariantView } from '../invariants/always.ts';
-import type { RequestWithResponse } from '../invariants/responses.ts';
+import { missing } from '../primitives/values/missing.ts';
+import { FIRST_READING } from '../primitives/plan/event-order.ts';
+import type { InvariantView } from '../checks/invariants/always.ts';
+import type { RequestWithResponse } from '../checks/invariants/responses.ts';
 import type { NeedWatch } from './assumptions.ts';
 import { DigestMap } from './digest.ts';
 import type { Digest, DigestCache } from './digest.ts';

@@ -1,6 +1,6 @@
-import { missing } from '../errors/missing.ts';
-import { FIRST_READING } from '../plan/event-order.ts';
-import type { NodeIndex } from '../process/process.ts';
+import { missing } from '../primitives/values/missing.ts';
+import { FIRST_READING } from '../primitives/plan/event-order.ts';
+import type { NodeIndex } from '../primitives/process/process.ts';
 import type { NeedWatch } from './assumptions.ts';
 import type { DigestCache } from './digest.ts';
 import { InternedParts } from './interned-parts.ts';

@@ -1,6 +1,6 @@
-import { missing } from '../errors/missing.ts';
-import type { EventOrder, OrderedStep } from '../plan/event-order.ts';
-import { kindOfPayload } from '../values/payloads.ts';
+import { missing } from '../primitives/values/missing.ts';
+import type { EventOrder, OrderedStep } from '../primitives/plan/event-order.ts';
+import { kindOfPayload } from '../primitives/values/payloads.ts';
 import type { StepOutcome, Stimulus } from './parts.ts';
 import type { SearchSubject } from './search-subject.ts';
 import type { StateSpace } from './state-space.ts';

@@ -1,5 +1,5 @@
-import { missing } from '../errors/missing.ts';
-import type { EventOrder } from '../plan/event-order.ts';
+import { missing } from '../primitives/values/missing.ts';
+import type { EventOrder } from '../primitives/plan/event-order.ts';
 import type { Assumptions, Need } from './assumptions.ts';
 import { CoverageSet } from './coverage.ts';
 import type { Coverage } from './coverage.ts';

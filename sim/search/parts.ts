@@ -1,6 +1,6 @@
-import type { Micros } from '../clock/micros.ts';
-import type { OrderedStep } from '../plan/event-order.ts';
-import type { Disk, NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import type { OrderedStep } from '../primitives/plan/event-order.ts';
+import type { Disk, NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import type { Digest } from './digest.ts';
 import type { Mirrored } from './symmetry.ts';
 

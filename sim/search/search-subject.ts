@@ -1,5 +1,5 @@
-import type { Invariant } from '../invariants/always.ts';
-import type { ProcessTypes } from '../process/process.ts';
+import type { Invariant } from '../checks/invariants/always.ts';
+import type { ProcessTypes } from '../primitives/process/process.ts';
 import type { FaultModel } from '../world/spec/fault-limits.ts';
 import type { NodeSpec } from '../world/spec/system.ts';
 

@@ -1,5 +1,5 @@
-import type { EventOrder } from '../plan/event-order.ts';
-import { Stream } from '../random/stream.ts';
+import type { EventOrder } from '../primitives/plan/event-order.ts';
+import { Stream } from '../primitives/random/stream.ts';
 import { WrongAssumptionError } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import { StateExpander } from './state-expander.ts';

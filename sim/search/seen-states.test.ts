@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { streams } from '../random/streams.ts';
+import { streams } from '../primitives/random/streams.ts';
 import { SeenStates, WORDS_PER_STATE, wordsWithin } from './seen-states.ts';
 
 it.each([50_000, 100_000, 300_000])('behaves like a Map until it has filled %i bytes', (bytes) => {

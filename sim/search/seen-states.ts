@@ -1,4 +1,4 @@
-import { missing } from '../errors/missing.ts';
+import { missing } from '../primitives/values/missing.ts';
 
 /**
  * The storage of {@link SeenStates}, which threads can share. Pages that are never written use no physical

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Violation } from '../property/violation.ts';
+import type { Violation } from '../checks/property/violation.ts';
 import { specOf } from '../testing/scripted-run.ts';
 import { shortened } from './shortened.ts';
 

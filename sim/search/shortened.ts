@@ -1,8 +1,8 @@
-import type { EventOrder } from '../plan/event-order.ts';
-import { inputShrinker } from '../shrink/simplify-input.ts';
-import type { SystemInput } from '../input/system-input.ts';
+import type { EventOrder } from '../primitives/plan/event-order.ts';
+import { inputShrinker } from '../debugging/shrink/simplify-input.ts';
+import type { SystemInput } from '../runs/input/system-input.ts';
 import { SearchError } from './search-error.ts';
-import type { Violation } from '../property/violation.ts';
+import type { Violation } from '../checks/property/violation.ts';
 
 /**
  * Replays the path that a search found in a real world, and removes steps as long as the same property is

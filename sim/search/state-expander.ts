@@ -1,4 +1,4 @@
-import { missing } from '../errors/missing.ts';
+import { missing } from '../primitives/values/missing.ts';
 import type { Stimulus } from './parts.ts';
 import { SearchError } from './search-error.ts';
 import { SeenStates, wordsWithin } from './seen-states.ts';

@@ -1,4 +1,4 @@
-import { missing } from '../errors/missing.ts';
+import { missing } from '../primitives/values/missing.ts';
 import { SeenStates, WORDS_PER_STATE } from './seen-states.ts';
 import type { SeenMemory } from './seen-states.ts';
 import type { StateRange } from './state-expander.ts';

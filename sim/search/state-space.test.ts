@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { InvariantView } from '../invariants/always.ts';
+import type { InvariantView } from '../checks/invariants/always.ts';
 import { SmallSpace, subjectOf } from './testing/small-space.ts';
 import type { NodeParts } from './testing/small-space.ts';
 

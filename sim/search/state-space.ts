@@ -1,5 +1,5 @@
-import { missing } from '../errors/missing.ts';
-import type { NodeIndex } from '../process/process.ts';
+import { missing } from '../primitives/values/missing.ts';
+import type { NodeIndex } from '../primitives/process/process.ts';
 import { NeedWatch } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import { DigestCache, combineDigests } from './digest.ts';

@@ -1,6 +1,6 @@
-import { missing } from '../errors/missing.ts';
-import { incarnationInOrder } from '../plan/event-order.ts';
-import type { Input, NodeIndex, ProcessTypes } from '../process/process.ts';
+import { missing } from '../primitives/values/missing.ts';
+import { incarnationInOrder } from '../primitives/plan/event-order.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import { EffectList, RecordingOutbox } from '../world/state/effects.ts';
 import type { NeedWatch } from './assumptions.ts';
 import { afterCrash, endingsOf } from './endings.ts';

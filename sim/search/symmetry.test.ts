@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Outbox, ProcessTypes } from '../process/process.ts';
+import type { Outbox, ProcessTypes } from '../primitives/process/process.ts';
 import { WrongAssumptionError } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import { StateSpace } from './state-space.ts';

@@ -1,4 +1,4 @@
-import { missing } from '../errors/missing.ts';
+import { missing } from '../primitives/values/missing.ts';
 import { WrongAssumptionError } from './assumptions.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { Digest } from './digest.ts';

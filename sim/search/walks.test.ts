@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Stream } from '../random/stream.ts';
+import { Stream } from '../primitives/random/stream.ts';
 import { withExtremeDraws } from '../testing/extreme-draws.ts';
 import { SmallSpace, nameOfMove, subjectOf } from './testing/small-space.ts';
 import type { NodeParts } from './testing/small-space.ts';

@@ -1,4 +1,4 @@
-import type { Stream } from '../random/stream.ts';
+import type { Stream } from '../primitives/random/stream.ts';
 import type { Stimulus } from './parts.ts';
 import type { Move, StateSpace, SystemState } from './state-space.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { MINUTE, SECOND } from '../clock/micros.ts';
-import type { SystemInput } from '../input/system-input.ts';
-import { always } from '../invariants/always.ts';
-import { NO_CRASH } from '../property/built-in.ts';
+import { MINUTE, SECOND } from '../primitives/clock/micros.ts';
+import type { SystemInput } from '../runs/input/system-input.ts';
+import { always } from '../checks/invariants/always.ts';
+import { NO_CRASH } from '../checks/property/built-in.ts';
 import { manualWorld } from '../testing/manual-world.ts';
 import { scriptedProcess, scriptedProgram } from '../testing/scripted-process.ts';
 import { specOf } from '../testing/scripted-run.ts';

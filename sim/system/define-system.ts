@@ -1,7 +1,7 @@
 import { definitionAudit } from './audit/definition-audit.ts';
-import { HOUR } from '../clock/duration.ts';
-import { MINUTE } from '../clock/micros.ts';
-import type { Micros } from '../clock/micros.ts';
+import { HOUR } from '../primitives/clock/duration.ts';
+import { MINUTE } from '../primitives/clock/micros.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
 import { simplerClusterInputs } from '../consensus/acceptance/steps.ts';
 import { operationsOf } from '../consensus/declaration.ts';
 import { isPlannedOperation } from '../consensus/operations.ts';
@@ -9,7 +9,7 @@ import { afterCustomGenerator } from '../consensus/plans/cluster-inputs.ts';
 import { isOwnRequest } from '../consensus/plans/declared-requests.ts';
 import { withConsensusHeadlines } from '../consensus/properties/headlines.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
-import type { Calibration, ProgramProfile } from '../input/calibration.ts';
+import type { Calibration, ProgramProfile } from '../runs/input/calibration.ts';
 import {
   drawnFaults,
   hasPattern,
@@ -17,28 +17,28 @@ import {
   namesFault,
   serviceFaults,
   sparesClients,
-} from '../input/drawn-faults.ts';
-import { differingDefaults, settingsOf, smallerSettings } from '../input/settings.ts';
-import type { DeclaredSettings, Settings, StatedSettings } from '../input/settings.ts';
-import { withNetwork } from '../input/stated-network.ts';
-import type { SystemInput } from '../input/system-input.ts';
-import { isIntenseSeed, recoveryNeededBy, withProfile, withWorkloads } from '../input/workload.ts';
-import { deliveryOfRequests } from '../invariants/delivery.ts';
-import { completionOfDeployment } from '../invariants/deployment-steps.ts';
-import { withKnownHooks } from '../invariants/known-hooks.ts';
-import type { ProcessTypes } from '../process/process.ts';
-import { acceptedProperty, validateAcceptedProperties } from '../property/accepted-failure.ts';
-import type { AcceptedFailure } from '../property/accepted-failure.ts';
+} from '../runs/input/drawn-faults.ts';
+import { differingDefaults, settingsOf, smallerSettings } from '../runs/input/settings.ts';
+import type { DeclaredSettings, Settings, StatedSettings } from '../runs/input/settings.ts';
+import { withNetwork } from '../runs/input/stated-network.ts';
+import type { SystemInput } from '../runs/input/system-input.ts';
+import { isIntenseSeed, recoveryNeededBy, withProfile, withWorkloads } from '../runs/input/workload.ts';
+import { deliveryOfRequests } from '../checks/invariants/delivery.ts';
+import { completionOfDeployment } from '../checks/invariants/deployment-steps.ts';
+import { withKnownHooks } from '../checks/invariants/known-hooks.ts';
+import type { ProcessTypes } from '../primitives/process/process.ts';
+import { acceptedProperty, validateAcceptedProperties } from '../checks/property/accepted-failure.ts';
+import type { AcceptedFailure } from '../checks/property/accepted-failure.ts';
 import { SpecError } from '../world/spec/spec-check.ts';
-import { BUILT_IN } from '../property/built-in.ts';
-import { withHeadlines } from '../property/headline.ts';
-import type { PropertyFamily, PropertyInfo } from '../property/property.ts';
-import type { WorldView } from '../property/world-view.ts';
-import { streams } from '../random/streams.ts';
-import type { RunObserver } from '../results/system-run.ts';
-import { ANY_CLIENT } from '../service/client-waits.ts';
-import { objectiveFamily } from '../service/objective-family.ts';
-import { isObjectiveId, objectiveProperties } from '../service/objectives.ts';
+import { BUILT_IN } from '../checks/property/built-in.ts';
+import { withHeadlines } from '../checks/property/headline.ts';
+import type { PropertyFamily, PropertyInfo } from '../checks/property/property.ts';
+import type { WorldView } from '../checks/property/world-view.ts';
+import { streams } from '../primitives/random/streams.ts';
+import type { RunObserver } from '../runs/results/system-run.ts';
+import { ANY_CLIENT } from '../checks/service/client-waits.ts';
+import { objectiveFamily } from '../checks/service/objective-family.ts';
+import { isObjectiveId, objectiveProperties } from '../checks/service/objectives.ts';
 import { changeOf } from '../world/state/simulated-node.ts';
 import { DEFAULT_DURATION, DEFAULT_RECOVERY, normalize } from './definition/normal-definition.ts';
 import { headlineReferenceError } from './definition/check-headlines.ts';
@@ -54,7 +54,7 @@ import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
-import type { Pattern } from '../input/drawn-faults.ts';
+import type { Pattern } from '../runs/input/drawn-faults.ts';
 import type { CheckedRequests, LiteralRequests } from './definition/checked-requests.ts';
 
 /** The longest time for which a run waits for programs to recover, unless the system states its `recovery`. */

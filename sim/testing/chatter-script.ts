@@ -1,4 +1,4 @@
-import { MILLISECOND } from '../clock/micros.ts';
+import { MILLISECOND } from '../primitives/clock/micros.ts';
 import { payloadOf } from './scripted-process.ts';
 import type { Script } from './scripted-process.ts';
 import { deliveries } from './scripted-run.ts';

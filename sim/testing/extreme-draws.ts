@@ -1,4 +1,4 @@
-import { Stream } from '../random/stream.ts';
+import { Stream } from '../primitives/random/stream.ts';
 import { repair, sabotage } from './sabotage.ts';
 
 /** Calls `draw` while every random integer is at one end of its range, and only the listed probabilities come true. */

@@ -1,4 +1,4 @@
-import type { HostOutbox } from '../process/host-outbox.ts';
+import type { HostOutbox } from '../primitives/process/host-outbox.ts';
 import type { TraceEvent } from '../world/spec/run-spec.ts';
 import { payloadOf } from './scripted-process.ts';
 import type { ScriptTypes } from './scripted-process.ts';

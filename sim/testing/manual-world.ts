@@ -1,6 +1,6 @@
-import type { ProcessTypes } from '../process/process.ts';
-import type { Reporter, ViolationDetail } from '../property/property.ts';
-import type { WorldView } from '../property/world-view.ts';
+import type { ProcessTypes } from '../primitives/process/process.ts';
+import type { Reporter, ViolationDetail } from '../checks/property/property.ts';
+import type { WorldView } from '../checks/property/world-view.ts';
 
 /** A view whose time a test sets, and a reporter that records what a monitor reports. */
 export interface ManualWorld {

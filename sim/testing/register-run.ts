@@ -1,7 +1,7 @@
-import { MILLISECOND, SECOND } from '../clock/micros.ts';
-import type { TimedFault } from '../plan/fault-plan.ts';
-import { streams } from '../random/streams.ts';
-import { worldFidelity } from '../fidelity/world-fidelity.ts';
+import { MILLISECOND, SECOND } from '../primitives/clock/micros.ts';
+import type { TimedFault } from '../primitives/plan/fault-plan.ts';
+import { streams } from '../primitives/random/streams.ts';
+import { worldFidelity } from '../checks/fidelity/world-fidelity.ts';
 import type { RunSpec } from '../world/spec/run-spec.ts';
 import type { WorldProfile } from '../world/spec/system.ts';
 import { durability, registerSystem } from './replicated-register.ts';

@@ -1,7 +1,7 @@
-import { MILLISECOND } from '../clock/micros.ts';
-import type { Disk, Input, NodeIndex, Outbox, Process } from '../process/process.ts';
-import type { PropertyFamily } from '../property/property.ts';
-import { digestOfText } from '../values/rolling-hash.ts';
+import { MILLISECOND } from '../primitives/clock/micros.ts';
+import type { Disk, Input, NodeIndex, Outbox, Process } from '../primitives/process/process.ts';
+import type { PropertyFamily } from '../checks/property/property.ts';
+import { digestOfText } from '../primitives/values/rolling-hash.ts';
 import type { System } from '../world/spec/system.ts';
 
 /*

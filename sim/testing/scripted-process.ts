@@ -1,4 +1,4 @@
-import type { Disk, Input, NodeIndex, Outbox, Process } from '../process/process.ts';
+import type { Disk, Input, NodeIndex, Outbox, Process } from '../primitives/process/process.ts';
 import type { SettlingProcess } from '../world/spec/settling-process.ts';
 
 /** The payload of scripted nodes: a text, with an optional number. */

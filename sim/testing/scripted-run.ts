@@ -1,14 +1,14 @@
-import { MILLISECOND, SECOND } from '../clock/micros.ts';
-import type { Fault, NodeRef, TimedFault, TimedRequest } from '../plan/fault-plan.ts';
-import type { Disk, NodeIndex } from '../process/process.ts';
-import type { PropertyFamily } from '../property/property.ts';
-import { digestOfText } from '../values/rolling-hash.ts';
+import { MILLISECOND, SECOND } from '../primitives/clock/micros.ts';
+import type { Fault, NodeRef, TimedFault, TimedRequest } from '../primitives/plan/fault-plan.ts';
+import type { Disk, NodeIndex } from '../primitives/process/process.ts';
+import type { PropertyFamily } from '../checks/property/property.ts';
+import { digestOfText } from '../primitives/values/rolling-hash.ts';
 import type { RunResult, RunSpec, TraceEvent } from '../world/spec/run-spec.ts';
 import type { SettlingProcess } from '../world/spec/settling-process.ts';
 import { createWorld } from '../world/run.ts';
 import type { NetworkProfile, System } from '../world/spec/system.ts';
 import type { World } from '../world/world.ts';
-import type { WorldView } from '../property/world-view.ts';
+import type { WorldView } from '../checks/property/world-view.ts';
 import { scriptedProcess, scriptedProgram } from './scripted-process.ts';
 import type { Script, ScriptTypes, ScriptPayload } from './scripted-process.ts';
 

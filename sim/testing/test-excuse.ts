@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Excuse } from '../property/excuse.ts';
+import type { Excuse } from '../checks/property/excuse.ts';
 import type { RunResult } from '../world/spec/run-spec.ts';
 
 /** The causes that a run has excused, and the failure that it has reported, if any. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ACCEPTED_FAILURE } from '../property/accepted-failure.ts';
+import { ACCEPTED_FAILURE } from '../checks/property/accepted-failure.ts';
 import { testExcuse } from '../testing/test-excuse.ts';
 import { always, defineSystem, run, signatureOf } from '../index.ts';
 import type { Reporter } from '../index.ts';

@@ -1,7 +1,7 @@
-import { moment } from '../clock/duration.ts';
-import type { Clue } from '../process/clue.ts';
-import { acceptedProperty } from '../property/accepted-failure.ts';
-import type { AcceptedFailure, AcceptedResult } from '../property/accepted-failure.ts';
+import { moment } from '../primitives/clock/duration.ts';
+import type { Clue } from '../primitives/process/clue.ts';
+import { acceptedProperty } from '../checks/property/accepted-failure.ts';
+import type { AcceptedFailure, AcceptedResult } from '../checks/property/accepted-failure.ts';
 
 /** The texts by which a violation is recognised. */
 export interface Signatures {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../clock/micros.ts';
+import { SECOND } from '../primitives/clock/micros.ts';
 import { durability } from '../testing/replicated-register.ts';
 import { registerRun } from '../testing/register-run.ts';
 import { payloadOf } from '../testing/scripted-process.ts';

@@ -1,7 +1,7 @@
-import type { Micros } from '../clock/micros.ts';
-import { shareOf } from '../property/measure.ts';
-import type { Measure, MeasuredSoFar, Observation } from '../property/measure.ts';
-import { summarise } from '../property/summary.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import { shareOf } from '../checks/property/measure.ts';
+import type { Measure, MeasuredSoFar, Observation } from '../checks/property/measure.ts';
+import { summarise } from '../checks/property/summary.ts';
 
 /** The observations of one measure. */
 interface Series {

@@ -3,9 +3,9 @@ import type { ScriptTypes } from '../testing/scripted-process.ts';
 import { payloadOf } from '../testing/scripted-process.ts';
 import { runScripted } from '../testing/scripted-run.ts';
 import type { ScriptedRun } from '../testing/scripted-run.ts';
-import { counterOf } from '../property/property.ts';
-import type { Monitor, PropertyFamily, Reporter } from '../property/property.ts';
-import type { WorldView } from '../property/world-view.ts';
+import { counterOf } from '../checks/property/property.ts';
+import type { Monitor, PropertyFamily, Reporter } from '../checks/property/property.ts';
+import type { WorldView } from '../checks/property/world-view.ts';
 
 type MonitorOf = (view: WorldView<ScriptTypes>, report: Reporter) => Monitor<ScriptTypes>;
 

@@ -1,13 +1,13 @@
-import type { Micros } from '../clock/micros.ts';
-import type { Clue } from '../process/clue.ts';
-import { LocatedError, STACK_CLUE } from '../process/located-error.ts';
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import type { Clue } from '../primitives/process/clue.ts';
+import { LocatedError, STACK_CLUE } from '../primitives/process/located-error.ts';
+import type { NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
-import type { WorldView } from '../property/world-view.ts';
-import type { Measure } from '../property/measure.ts';
-import { BUILT_IN, NO_CRASH, NO_STORM } from '../property/built-in.ts';
-import { thrownText } from '../values/thrown-text.ts';
-import { patternOfError } from '../property/message-pattern.ts';
+import type { WorldView } from '../checks/property/world-view.ts';
+import type { Measure } from '../checks/property/measure.ts';
+import { BUILT_IN, NO_CRASH, NO_STORM } from '../checks/property/built-in.ts';
+import { thrownText } from '../primitives/values/thrown-text.ts';
+import { patternOfError } from '../checks/property/message-pattern.ts';
 import type {
   ClockJump,
   Monitor,
@@ -16,22 +16,22 @@ import type {
   Reporter,
   ViolationDetail,
   Watch,
-} from '../property/property.ts';
-import { WakeList } from '../property/wake-list.ts';
-import { RunawayError } from '../process/runaway-error.ts';
-import type { Violation } from '../property/violation.ts';
-import { acceptedProperty } from '../property/accepted-failure.ts';
-import type { AcceptedFailure, AcceptedResult } from '../property/accepted-failure.ts';
-import { failureSignature } from '../property/failure-signature.ts';
-import type { SignatureContext } from '../property/failure-signature.ts';
-import { signatureOf } from '../property/signature.ts';
+} from '../checks/property/property.ts';
+import { WakeList } from '../checks/property/wake-list.ts';
+import { RunawayError } from '../primitives/process/runaway-error.ts';
+import type { Violation } from '../checks/property/violation.ts';
+import { acceptedProperty } from '../checks/property/accepted-failure.ts';
+import type { AcceptedFailure, AcceptedResult } from '../checks/property/accepted-failure.ts';
+import { failureSignature } from '../checks/property/failure-signature.ts';
+import type { SignatureContext } from '../checks/property/failure-signature.ts';
+import { signatureOf } from '../checks/property/signature.ts';
 import { AcceptedFailures } from './accepted-failures.ts';
 import type { Signatures } from './accepted-failures.ts';
 import type { Probes } from './events/probes.ts';
 import { MeasureLog } from './measure-log.ts';
 import { PropertyTally } from './property-tally.ts';
-import { defineExcuse } from '../property/excuse.ts';
-import type { ObligationResult } from '../property/obligations.ts';
+import { defineExcuse } from '../checks/property/excuse.ts';
+import type { ObligationResult } from '../checks/property/obligations.ts';
 
 /** A jump of the clocks can expire leases and data, on which other properties rely. */
 export const AFTER_CLOCK_JUMP = defineExcuse({

@@ -1,6 +1,6 @@
-import { ACCEPTED_FAILURE } from '../property/accepted-failure.ts';
-import type { Excuse } from '../property/excuse.ts';
-import type { Counter, PropertyInfo } from '../property/property.ts';
+import { ACCEPTED_FAILURE } from '../checks/property/accepted-failure.ts';
+import type { Excuse } from '../checks/property/excuse.ts';
+import type { Counter, PropertyInfo } from '../checks/property/property.ts';
 import type { PropertyResult } from './spec/run-spec.ts';
 
 /** What the monitors of one run have reported about a property. */

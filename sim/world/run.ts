@@ -1,5 +1,5 @@
-import type { ProcessTypes } from '../process/process.ts';
-import type { Streams } from '../random/streams.ts';
+import type { ProcessTypes } from '../primitives/process/process.ts';
+import type { Streams } from '../primitives/random/streams.ts';
 import type { RunResult, RunSpec } from './spec/run-spec.ts';
 import { World } from './world.ts';
 

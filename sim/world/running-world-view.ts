@@ -1,5 +1,5 @@
-import type { Micros } from '../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../process/process.ts';
+import type { Micros } from '../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../primitives/process/process.ts';
 import { durableOf } from './state/simulated-node.ts';
 import type { Network } from './network/network.ts';
 import type { WorldState } from './state/world-state.ts';
@@ -10,7 +10,7 @@ import type {
   Standing,
   VersionState,
   WorldView,
-} from '../property/world-view.ts';
+} from '../checks/property/world-view.ts';
 import type { RunSpan } from './spec/system.ts';
 
 /** The {@link WorldView} of a running world. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { LocatedError } from '../process/located-error.ts';
-import { RunawayError } from '../process/runaway-error.ts';
-import type { PropertyFamily, Reporter } from '../property/property.ts';
+import { LocatedError } from '../primitives/process/located-error.ts';
+import { RunawayError } from '../primitives/process/runaway-error.ts';
+import type { PropertyFamily, Reporter } from '../checks/property/property.ts';
 import { payloadOf } from '../testing/scripted-process.ts';
 import type { ScriptTypes } from '../testing/scripted-process.ts';
 import { eventsOfKind, runScripted, startScripted } from '../testing/scripted-run.ts';

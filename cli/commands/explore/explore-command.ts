@@ -61,7 +61,7 @@ export const EXPLORE: Subcommand<Request & ExploreRequest> = {
     for: 'time limit (default: 60s)',
     jobs: 'threads of the search (default: number of processors)',
   },
-  help: withActualCommand(`A system can have other defaults: see docs/explore.md.
+  help: withActualCommand(`A system can have other defaults: see docs/your-code/explore.md.
 
 --scenario takes a scenario file of your own system, or one of these, for the Raft core:
   ${NAMES.join(', ')}

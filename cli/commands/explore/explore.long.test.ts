@@ -8,7 +8,7 @@ import { createBackend } from '../../../runner/create-backend.ts';
 import { manual } from '../../../dev/documents/testing/readme.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 
-const PAGE = manual.get('docs/explore.md') ?? '';
+const PAGE = manual.get('docs/your-code/explore.md') ?? '';
 const REGISTER = /```ts\n([^]*?)```/.exec(PAGE)?.[1] ?? '';
 const FIXED = REGISTER.replace(
   'out.save(value);',

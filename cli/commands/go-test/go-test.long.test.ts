@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../extensions/programs/testing/temporary-project.ts';
 import type { TestEvent } from '../../../reports/go-test/test-events.ts';
 
 const LAUNCH = `"${process.execPath}" "${resolve('cli/launch.mjs')}" sim`;
@@ -11,7 +11,7 @@ const LAUNCH = `"${process.execPath}" "${resolve('cli/launch.mjs')}" sim`;
 /** Runs a command line in the folder of the suite, in the form in which Lockstep prints its commands. */
 function shell(command: string, variables = {}) {
   return spawnSync(command.replace('npm run sim --', LAUNCH), {
-    cwd: resolve('programs/go/testing/suite'),
+    cwd: resolve('extensions/programs/go/testing/suite'),
     env: { ...process.env, ...variables },
     shell: true,
     encoding: 'utf8',
@@ -262,7 +262,7 @@ describe('go test', { timeout: 600_000 }, () => {
       '--for',
       '10m',
     ];
-    const child = spawn(process.execPath, command, { cwd: resolve('programs/go/testing/suite') });
+    const child = spawn(process.execPath, command, { cwd: resolve('extensions/programs/go/testing/suite') });
     let stdout = '';
     child.stdout.on('data', (piece) => (stdout += String(piece)));
     child.stderr.on(

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { splitTestFlags } from '../../../programs/go/compile/go-flags.ts';
+import { splitTestFlags } from '../../../extensions/programs/go/compile/go-flags.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { replayCommandOf } from '../../../runner/go-test/test-request.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';

@@ -1,4 +1,4 @@
-import type { GoFlag } from '../../../programs/go/compile/go-flags.ts';
+import type { GoFlag } from '../../../extensions/programs/go/compile/go-flags.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { isOn } from './go-flags.ts';
 import { RUN_FLAGS } from './read-go-test.ts';

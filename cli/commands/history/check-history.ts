@@ -3,7 +3,7 @@ import { MAX_LINES_BYTES } from '../../../runner/files/input-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
 import { runSliced } from '../../../runner/host/slices.ts';
-import { closestMatch } from '../../../sim/values/closest-match.ts';
+import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
 import { checkInSlices } from '../../../sim/index.ts';
 import type { LinearizabilityVerdict, Scalar, ScalarState } from '../../../sim/index.ts';
 import type { CommandHost } from '../../command-host.ts';

@@ -1,4 +1,4 @@
-import { closestMatch } from '../../../sim/values/closest-match.ts';
+import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
 import { lookAlikeIn } from '../../../sim/index.ts';
 import type { Excerpt, TextPosition } from './history-syntax-error.ts';
 import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';

@@ -1,5 +1,5 @@
-import { findJsonSyntaxError } from '../../../sim/trace/json-syntax.ts';
-import { isRecord } from '../../../sim/trace/line-reader.ts';
+import { findJsonSyntaxError } from '../../../sim/runs/trace/json-syntax.ts';
+import { isRecord } from '../../../sim/runs/trace/line-reader.ts';
 import type { Excerpt } from './history-syntax-error.ts';
 import { HistorySyntaxError, positionIn, positionOfContent } from './history-syntax-error.ts';
 import type { Notation } from './history-line.ts';

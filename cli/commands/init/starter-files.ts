@@ -102,7 +102,7 @@ export function workflowFile({ name, version, install, exec }: PackageManager): 
   };
 }
 
-/** The files of the default `init` example. Its system is the one in docs/test-a-protocol.md. */
+/** The files of the default `init` example. Its system is the one in docs/your-code/test-a-protocol.md. */
 export const STARTER_FILES: readonly StarterFile[] = [
   { path: 'lockstep/tickets.ts', text: SYSTEM, purpose: 'a small system, with a bug' },
   { path: 'lockstep/tickets.test.ts', text: TEST, purpose: 'a test that finds the bug' },

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { setUpService } from '../../../check/setup/set-up-service.ts';
+import { setUpService } from '../../../extensions/check/setup/set-up-service.ts';
 import { withActualCommand } from '../../../reports/index.ts';
 import { packageManagerFor } from '../../../reports/package-manager.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';

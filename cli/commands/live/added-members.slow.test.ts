@@ -1,9 +1,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { RunningController, availablePorts, writeClusterFiles } from '../../../live/index.ts';
-import type { LocalController } from '../../../live/index.ts';
-import { WebClient } from '../../../live/testing/web-client.ts';
+import { RunningController, availablePorts, writeClusterFiles } from '../../../extensions/live/index.ts';
+import type { LocalController } from '../../../extensions/live/index.ts';
+import { WebClient } from '../../../extensions/live/testing/web-client.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 import { readLiveConfig } from './read-live-config.ts';
 

@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { availablePorts } from '../../../live/cluster/available-ports.ts';
-import { writeClusterFiles } from '../../../live/cluster/cluster-files.ts';
-import { PrometheusMonitor, RunningController } from '../../../live/index.ts';
-import { RELEASE } from '../../../live/release.ts';
-import { WebClient } from '../../../live/testing/web-client.ts';
+import { availablePorts } from '../../../extensions/live/cluster/available-ports.ts';
+import { writeClusterFiles } from '../../../extensions/live/cluster/cluster-files.ts';
+import { PrometheusMonitor, RunningController } from '../../../extensions/live/index.ts';
+import { RELEASE } from '../../../extensions/live/release.ts';
+import { WebClient } from '../../../extensions/live/testing/web-client.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 import { readLiveConfig } from './read-live-config.ts';

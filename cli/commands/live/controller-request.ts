@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
-import { requestLocalController, writeNewFile } from '../../../live/index.ts';
+import { requestLocalController, writeNewFile } from '../../../extensions/live/index.ts';
 import { withActualCommand } from '../../../reports/index.ts';
 import { CommandError, messageOf, reasonOf } from '../../../runner/host/command-error.ts';
-import { closestMatch } from '../../../sim/values/closest-match.ts';
+import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
 import type { CommandHost } from '../../command-host.ts';
 import { EXIT } from '../../exit-code.ts';
 import type { ExitCode } from '../../exit-code.ts';
@@ -80,7 +80,9 @@ export async function sendControllerRequest(
   );
   if ('error' in response) {
     const { code, message } = response.error;
-    const notes = code.endsWith('NO_LEADER') ? ['If most members are lost for good, see docs/live.md.'] : [];
+    const notes = code.endsWith('NO_LEADER')
+      ? ['If most members are lost for good, see docs/real-machines/live.md.']
+      : [];
     throw new CommandError('usage', message.startsWith(`${code}:`) ? message : `${code}: ${message}`, {
       notes,
     });
@@ -167,10 +169,10 @@ export const CTL: Subcommand<CtlRequest> = {
   npm run sim -- ctl transfer-leadership ctrl2 --config ctrl1.yml
   npm run sim -- ctl backup monday.backup --config ctrl1.yml
 
-Any member accepts requests. If the cluster refuses, the exit code is 2. See docs/live.md.
+Any member accepts requests. If the cluster refuses, the exit code is 2. See docs/real-machines/live.md.
 
 recover and restore make a stopped controller the only member of a new cluster: with its own
-data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/live.md.
+data, or with a backup's. They show what may be lost, and ask for confirmation. See docs/real-machines/live.md.
 `),
   read({ positionals: [name = '', controller], own: { learner, yes, replaces }, raw: { config } }) {
     if (config === undefined)

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import type { Reply } from '../../../live/testing/client-connection.ts';
-import { RecordedClient } from '../../../live/testing/recorded-client.ts';
-import type { ClientRecord } from '../../../live/testing/recorded-client.ts';
+import type { Reply } from '../../../extensions/live/testing/client-connection.ts';
+import { RecordedClient } from '../../../extensions/live/testing/recorded-client.ts';
+import type { ClientRecord } from '../../../extensions/live/testing/recorded-client.ts';
 
 const CLOSED: Reply = { status: 0, json: null, isSent: true };
 const SERVED: Reply = { status: 200, json: { data: { value: 7 } }, isSent: true };

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { BalancedCluster, CONTROLLERS } from '../../../live/testing/balanced-cluster.ts';
-import { measureFailover, measureFailovers } from '../../../live/testing/failover.ts';
-import type { Failover } from '../../../live/testing/failover.ts';
-import { PrivateNetwork } from '../../../live/testing/private-network.ts';
-import type { StoreEvent } from '../../../live/testing/recorded-client.ts';
-import { RecordedLoad } from '../../../live/testing/recorded-load.ts';
+import { BalancedCluster, CONTROLLERS } from '../../../extensions/live/testing/balanced-cluster.ts';
+import { measureFailover, measureFailovers } from '../../../extensions/live/testing/failover.ts';
+import type { Failover } from '../../../extensions/live/testing/failover.ts';
+import { PrivateNetwork } from '../../../extensions/live/testing/private-network.ts';
+import type { StoreEvent } from '../../../extensions/live/testing/recorded-client.ts';
+import { RecordedLoad } from '../../../extensions/live/testing/recorded-load.ts';
 import { checkLinearizability, compareAndSetRegister } from '../../../sim/index.ts';
 
 /** Followers detect a failed leader after 0.5 to 1.5 s. */

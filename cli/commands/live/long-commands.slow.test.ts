@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { writeClusterFiles } from '../../../live/cluster/cluster-files.ts';
-import { LongCommand } from '../../../live/testing/long-command.ts';
-import { availablePorts } from '../../../live/cluster/available-ports.ts';
-import { WebClient } from '../../../live/testing/web-client.ts';
+import { writeClusterFiles } from '../../../extensions/live/cluster/cluster-files.ts';
+import { LongCommand } from '../../../extensions/live/testing/long-command.ts';
+import { availablePorts } from '../../../extensions/live/cluster/available-ports.ts';
+import { WebClient } from '../../../extensions/live/testing/web-client.ts';
 
 const LEADER = '/health-checks/controller/raft';
 

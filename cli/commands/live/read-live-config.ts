@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import type { LiveControllerConfig, HostAndPort } from '../../../live/index.ts';
+import type { LiveControllerConfig, HostAndPort } from '../../../extensions/live/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { readController } from '../../../runner/built-in/default-system.ts';
 import type { ControllerFile } from '../../../runner/built-in/default-system.ts';

@@ -1,8 +1,8 @@
 import { readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
-import { RunningController, availablePorts, writeClusterFiles } from '../../../live/index.ts';
-import { WebClient } from '../../../live/testing/web-client.ts';
+import { RunningController, availablePorts, writeClusterFiles } from '../../../extensions/live/index.ts';
+import { WebClient } from '../../../extensions/live/testing/web-client.ts';
 import { command } from '../../command.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../testing/sandbox.ts';

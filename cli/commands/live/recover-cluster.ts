@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
-import { recoverController } from '../../../live/index.ts';
-import type { RecoveryPlan } from '../../../live/index.ts';
+import { recoverController } from '../../../extensions/live/index.ts';
+import type { RecoveryPlan } from '../../../extensions/live/index.ts';
 import { COMMAND } from '../../../reports/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import type { CommandHost } from '../../command-host.ts';

@@ -1,7 +1,12 @@
 import { resolve } from 'node:path';
 import { joinPath } from '../../../reports/paths.ts';
-import { MergedTrace, RecordingError, RecordingReplay, readRecording } from '../../../live/index.ts';
-import type { StepDifference } from '../../../live/index.ts';
+import {
+  MergedTrace,
+  RecordingError,
+  RecordingReplay,
+  readRecording,
+} from '../../../extensions/live/index.ts';
+import type { StepDifference } from '../../../extensions/live/index.ts';
 import { COMMAND, withActualCommand, shellQuote } from '../../../reports/index.ts';
 import { OutputFile } from '../../../runner/files/output-file.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';

@@ -1,5 +1,10 @@
 import { resolve } from 'node:path';
-import { PrometheusMonitor, RunningController, StartError, StateFileError } from '../../../live/index.ts';
+import {
+  PrometheusMonitor,
+  RunningController,
+  StartError,
+  StateFileError,
+} from '../../../extensions/live/index.ts';
 import { withActualCommand } from '../../../reports/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { interruptible } from '../../../runner/host/interrupt.ts';
@@ -75,7 +80,7 @@ export const CONTROLLER: Subcommand<ControllerRequest> = {
   help: withActualCommand(`Example:
   npm run sim -- controller --config ctrl1.yml
 
-The controller is the one that is simulated, on real sockets, clocks and disks. See docs/live.md.
+The controller is the one that is simulated, on real sockets, clocks and disks. See docs/real-machines/live.md.
 `),
   read({ own: { record }, raw: { config } }) {
     if (config === undefined)

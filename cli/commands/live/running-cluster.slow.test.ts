@@ -1,8 +1,8 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { availablePorts } from '../../../live/cluster/available-ports.ts';
-import { writeClusterFiles } from '../../../live/cluster/cluster-files.ts';
-import { RunningController } from '../../../live/index.ts';
-import { WebClient } from '../../../live/testing/web-client.ts';
+import { availablePorts } from '../../../extensions/live/cluster/available-ports.ts';
+import { writeClusterFiles } from '../../../extensions/live/cluster/cluster-files.ts';
+import { RunningController } from '../../../extensions/live/index.ts';
+import { WebClient } from '../../../extensions/live/testing/web-client.ts';
 import { Sandbox } from '../../testing/sandbox.ts';
 import { readLiveConfig } from './read-live-config.ts';
 

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ON_LINUX } from '../../../dev/vitest/host.ts';
-import { availablePorts, writeClusterFiles } from '../../../live/index.ts';
-import { inRepository } from '../../../live/testing/repository.ts';
+import { availablePorts, writeClusterFiles } from '../../../extensions/live/index.ts';
+import { inRepository } from '../../../extensions/live/testing/repository.ts';
 
 const BIN = inRepository('cli/lockstep.mjs');
 const CONTROLLER = ['controller', '--config', 'ctrl1.yml'];

@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../extensions/programs/testing/temporary-project.ts';
 
-const PROBE = resolve('programs/go/testing/probe');
+const PROBE = resolve('extensions/programs/go/testing/probe');
 const OUT = 'reports/out/system-1';
 
 /** Creates a system that runs a command of the probe. Returns its folder, and a function that runs Lockstep there. */

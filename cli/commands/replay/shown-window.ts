@@ -1,7 +1,7 @@
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { EXPORT_FORMATS } from '../../../runner/replay/export-trace.ts';
 import type { ExportFormat } from '../../../runner/replay/export-trace.ts';
-import { closestMatch } from '../../../sim/values/closest-match.ts';
+import { closestMatch } from '../../../sim/primitives/values/closest-match.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { ShowTraceRequest } from './show-request.ts';
 import { nameListValue } from '../../options/values.ts';

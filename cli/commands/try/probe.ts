@@ -1,7 +1,7 @@
-import type { ProgramProcess } from '../../../programs/runtime/loadable-process.ts';
-import { program } from '../../../programs/runtime/program.ts';
-import type { ScriptWorld } from '../../../programs/script/script-world.ts';
-import { simulate } from '../../../programs/script/simulate.ts';
+import type { ProgramProcess } from '../../../extensions/programs/runtime/loadable-process.ts';
+import { program } from '../../../extensions/programs/runtime/program.ts';
+import type { ScriptWorld } from '../../../extensions/programs/script/script-world.ts';
+import { simulate } from '../../../extensions/programs/script/simulate.ts';
 import { IMPORTS, asFunctionBody } from './usage.ts';
 import type { Usage } from './usage.ts';
 

@@ -115,7 +115,7 @@ async function usageOf(
     throw new CommandError('system', `nothing was found in ${specifier} that has ${wanted}`, {
       notes: [
         ...exported.flatMap(describeExport),
-        `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}). A package that takes functions, or has no methods, needs a hand-written system: see docs/writing-properties.md.`,
+        `Name the methods with --property and --call (${kinds.map(({ name: kind, calls: names }) => `a ${kind}: ${names}`).join('; ')}). A package that takes functions, or has no methods, needs a hand-written system: see docs/your-code/writing-properties.md.`,
       ],
     });
   } finally {

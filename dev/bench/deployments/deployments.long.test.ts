@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
-import { BalancedCluster, CONTROLLERS } from '../../../live/testing/balanced-cluster.ts';
+import { BalancedCluster, CONTROLLERS } from '../../../extensions/live/testing/balanced-cluster.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { delayingOptions } from '../overload/delay-syncs.ts';
 import { distantPort } from './distant-port.ts';

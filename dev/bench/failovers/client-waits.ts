@@ -1,4 +1,4 @@
-import type { ClusterTypes } from '../../../scenarios/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../scenarios/nodes/raft-cluster/types.ts';
 import type { Fault, Micros, Monitor, WorldView } from '../../../sim/index.ts';
 
 /**

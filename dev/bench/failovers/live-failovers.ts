@@ -1,8 +1,8 @@
-import { BalancedCluster } from '../../../live/testing/balanced-cluster.ts';
-import { MODES } from '../../../live/testing/haproxy-files.ts';
-import { measureFailovers } from '../../../live/testing/failover.ts';
-import type { ProcessFault } from '../../../live/testing/failover.ts';
-import { RecordedLoad } from '../../../live/testing/recorded-load.ts';
+import { BalancedCluster } from '../../../extensions/live/testing/balanced-cluster.ts';
+import { MODES } from '../../../extensions/live/testing/haproxy-files.ts';
+import { measureFailovers } from '../../../extensions/live/testing/failover.ts';
+import type { ProcessFault } from '../../../extensions/live/testing/failover.ts';
+import { RecordedLoad } from '../../../extensions/live/testing/recorded-load.ts';
 import { checkLinearizability, compareAndSetRegister } from '../../../sim/index.ts';
 import { HAPROXY_LINES, RAFT } from './failover-settings.ts';
 import { simulatedFailovers } from './simulated-failovers.ts';

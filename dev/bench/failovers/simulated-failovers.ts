@@ -1,9 +1,9 @@
-import { parseScenario } from '../../../scenarios/file/parse-scenario.ts';
-import { generateRun } from '../../../scenarios/generate/generate-run.ts';
+import { parseScenario } from '../../../scenarios/input/file/parse-scenario.ts';
+import { generateRun } from '../../../scenarios/runs/generate/generate-run.ts';
 import { prepare } from '../../../scenarios/system/prepare.ts';
 import { createWorld } from '../../../sim/index.ts';
-import type { BalancerMode } from '../../../live/testing/haproxy-files.ts';
-import type { ProcessFault } from '../../../live/testing/failover.ts';
+import type { BalancerMode } from '../../../extensions/live/testing/haproxy-files.ts';
+import type { ProcessFault } from '../../../extensions/live/testing/failover.ts';
 import { ClientWaits } from './client-waits.ts';
 import { CHECKS, RAFT } from './failover-settings.ts';
 

@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { INITIAL_MEMBERS, NEW_MEMBER, StoreCluster } from '../../../live/testing/store-cluster.ts';
+import { INITIAL_MEMBERS, NEW_MEMBER, StoreCluster } from '../../../extensions/live/testing/store-cluster.ts';
 import { formatInteger } from '../performance-budget.ts';
 import { httpWriters } from './http-writer.ts';
 import { FEW_KEYS, figuresOf, fill, keyOf, runWriteLoad } from './write-load.ts';

@@ -1,10 +1,10 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { availablePorts } from '../../../live/index.ts';
-import { LongProcess } from '../../../live/testing/long-process.ts';
-import { StoreCluster } from '../../../live/testing/store-cluster.ts';
-import { until } from '../../../live/testing/until.ts';
+import { availablePorts } from '../../../extensions/live/index.ts';
+import { LongProcess } from '../../../extensions/live/testing/long-process.ts';
+import { StoreCluster } from '../../../extensions/live/testing/store-cluster.ts';
+import { until } from '../../../extensions/live/testing/until.ts';
 import { grpcWriters } from './grpc-writer.ts';
 import { httpWriters } from './http-writer.ts';
 import type { Writer } from './write-load.ts';
@@ -20,7 +20,7 @@ export interface Service {
 /** The candidate ports for etcd: three peer ports and three client ports, in a rarely used range. */
 const ETCD_PORTS = [25_001, 25_002, 25_003, 25_101, 25_102, 25_103];
 
-/** Starts the key-value store of `docs/raft.md`. */
+/** Starts the key-value store of `docs/real-machines/raft.md`. */
 export async function startStore(): Promise<Service> {
   const cluster = await StoreCluster.start();
   return {

@@ -1,14 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createIdentities, startMember } from '../../../exports/raft.ts';
-import { availablePorts } from '../../../live/index.ts';
-import { BalancedCluster, CONTROLLERS } from '../../../live/testing/balanced-cluster.ts';
-import type { ClientConnection } from '../../../live/testing/client-connection.ts';
-import { until } from '../../../live/testing/until.ts';
+import { availablePorts } from '../../../extensions/live/index.ts';
+import { BalancedCluster, CONTROLLERS } from '../../../extensions/live/testing/balanced-cluster.ts';
+import type { ClientConnection } from '../../../extensions/live/testing/client-connection.ts';
+import { until } from '../../../extensions/live/testing/until.ts';
 import { delaySyncs, delayingOptions } from './delay-syncs.ts';
 import type { Write } from './open-load.ts';
 
-/** The lines that `docs/live.md` recommends for HAProxy's backend. */
+/** The lines that `docs/real-machines/live.md` recommends for HAProxy's backend. */
 const HAPROXY_LINES = [
   'option redispatch 1',
   'default-server inter 500ms fall 2 rise 1 on-marked-down shutdown-sessions',

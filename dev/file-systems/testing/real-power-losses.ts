@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { FileSystem } from '../../../programs/os/disk/power-loss/disk-models.ts';
-import { perform } from '../../../programs/os/disk/testing/file-steps.ts';
-import type { FileOperations, Sequence } from '../../../programs/os/disk/testing/file-steps.ts';
-import { Volume } from '../../../programs/os/disk/volume.ts';
+import type { FileSystem } from '../../../extensions/programs/os/disk/power-loss/disk-models.ts';
+import { perform } from '../../../extensions/programs/os/disk/testing/file-steps.ts';
+import type { FileOperations, Sequence } from '../../../extensions/programs/os/disk/testing/file-steps.ts';
+import { Volume } from '../../../extensions/programs/os/disk/volume.ts';
 
 /** The options for ext4 are those of a large disk, and leave it no initialisation to do in the background. */
 const FORMAT_COMMANDS: Readonly<Record<FileSystem, string>> = {

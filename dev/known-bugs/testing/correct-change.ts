@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { openScenario } from '../../../scenarios/generate/testing/open-scenario.ts';
+import { openScenario } from '../../../scenarios/runs/generate/testing/open-scenario.ts';
 import type { CorrectChange } from '../../../scenarios/mutants/testing/correct-changes.ts';
 import { withSources } from '../../../scenarios/mutants/testing/with-bug.ts';
 import { patched } from '../../bundle/mutate.mjs';

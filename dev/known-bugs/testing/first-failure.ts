@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import type { Scenario } from '../../../scenarios/file/scenario.ts';
+import type { Scenario } from '../../../scenarios/input/file/scenario.ts';
 import { withBug } from '../../../scenarios/mutants/testing/with-bug.ts';
 import { violatedProperty } from './violated-property.ts';
 

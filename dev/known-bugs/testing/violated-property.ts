@@ -1,5 +1,5 @@
-import type { Scenario } from '../../../scenarios/file/scenario.ts';
-import { generateRun } from '../../../scenarios/generate/generate-run.ts';
+import type { Scenario } from '../../../scenarios/input/file/scenario.ts';
+import { generateRun } from '../../../scenarios/runs/generate/generate-run.ts';
 import { prepare } from '../../../scenarios/system/prepare.ts';
 import { run } from '../../../sim/index.ts';
 

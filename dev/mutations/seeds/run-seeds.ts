@@ -1,6 +1,6 @@
 import { readFileSync, writeSync } from 'node:fs';
-import { parseScenario } from '../../../scenarios/file/parse-scenario.ts';
-import { generateRun } from '../../../scenarios/generate/generate-run.ts';
+import { parseScenario } from '../../../scenarios/input/file/parse-scenario.ts';
+import { generateRun } from '../../../scenarios/runs/generate/generate-run.ts';
 import { VOCABULARY } from '../../../scenarios/system/known-properties.ts';
 import { prepare } from '../../../scenarios/system/prepare.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';

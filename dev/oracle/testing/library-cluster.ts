@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { goProgram } from '../../../programs/go/go-program.ts';
-import { loadPrograms } from '../../../programs/runtime/load-programs.ts';
-import { runToEnd } from '../../../programs/runtime/settle.ts';
+import { goProgram } from '../../../extensions/programs/go/go-program.ts';
+import { loadPrograms } from '../../../extensions/programs/runtime/load-programs.ts';
+import { runToEnd } from '../../../extensions/programs/runtime/settle.ts';
 import { MILLISECOND, createWorld, defineSystem } from '../../../sim/index.ts';
 import type { Micros, Monitor, ProcessTypes, TimedFault, WorldView } from '../../../sim/index.ts';
 import { FailoverWatch, SCHEDULE } from './leadership.ts';

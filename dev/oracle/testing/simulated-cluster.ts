@@ -1,7 +1,7 @@
-import { parseScenario } from '../../../scenarios/file/parse-scenario.ts';
-import { generateRun } from '../../../scenarios/generate/generate-run.ts';
-import { asMember } from '../../../scenarios/raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../scenarios/raft-cluster/types.ts';
+import { parseScenario } from '../../../scenarios/input/file/parse-scenario.ts';
+import { generateRun } from '../../../scenarios/runs/generate/generate-run.ts';
+import { asMember } from '../../../scenarios/nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../scenarios/nodes/raft-cluster/types.ts';
 import { prepareWithoutConformance } from '../../../scenarios/testing/without-conformance.ts';
 import { createWorld } from '../../../sim/index.ts';
 import { FailoverWatch, SCHEDULE } from './leadership.ts';

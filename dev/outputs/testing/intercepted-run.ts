@@ -1,6 +1,6 @@
 import type { ControllerOutbox } from '../../../core/controller/port.ts';
-import type { Scenario } from '../../../scenarios/file/scenario.ts';
-import { generateRun } from '../../../scenarios/generate/generate-run.ts';
+import type { Scenario } from '../../../scenarios/input/file/scenario.ts';
+import { generateRun } from '../../../scenarios/runs/generate/generate-run.ts';
 import { prepare } from '../../../scenarios/system/prepare.ts';
 import { createWorld } from '../../../sim/index.ts';
 import type { Output } from './corruptions.ts';

@@ -1,6 +1,6 @@
 import type { ControllerNote } from '../../../core/controller/index.ts';
-import { lineOf } from '../../../live/controller/note-lines.ts';
-import type { Scenario } from '../../../scenarios/file/scenario.ts';
+import { lineOf } from '../../../extensions/live/controller/note-lines.ts';
+import type { Scenario } from '../../../scenarios/input/file/scenario.ts';
 import { SECOND } from '../../../sim/index.ts';
 import { corruptionsOf } from './corruptions.ts';
 import type { Corruption, CorruptionContext, Output } from './corruptions.ts';

@@ -2,7 +2,7 @@ import { withActualCommand } from '../../../reports/index.ts';
 import { SUBCOMMANDS, readArguments } from '../../../cli/testing/read-arguments.ts';
 import { GENERATED } from './generated.ts';
 
-/** `docs/cli.md`: the help of the command and of each subcommand, as Markdown. */
+/** `docs/reference/cli.md`: the help of the command and of each subcommand, as Markdown. */
 export function cliReference(): string {
   const blocks = [
     GENERATED,

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../sim/values/group-by.ts';
+import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import { locationOf } from '../rank-lines.ts';
 import type { SourceLine } from '../source-lines.ts';

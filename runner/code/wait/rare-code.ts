@@ -1,5 +1,5 @@
 import type { WaitEntry } from '../../../reports/index.ts';
-import { groupBy } from '../../../sim/values/group-by.ts';
+import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { ExecutedLine } from '../executed-lines.ts';
 import { locationOf } from '../rank-lines.ts';
 import { functionOf } from './deciding-line.ts';

@@ -1,5 +1,5 @@
 import type { WaitEntry } from '../../../reports/index.ts';
-import { groupBy } from '../../../sim/values/group-by.ts';
+import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import { UNNAMED } from '../payload-name.ts';
 import { modelFor } from './deciding-line.ts';
 import type { DecidingLines } from './deciding-line.ts';

@@ -1,6 +1,6 @@
 import { SECOND, createWorld } from '../../../sim/index.ts';
 import type { Micros, ProcessTypes, RunSpec, Violation } from '../../../sim/index.ts';
-import type { NamedOutbox } from '../../../sim/process/process.ts';
+import type { NamedOutbox } from '../../../sim/primitives/process/process.ts';
 import { nameOfPayload, payloadAction } from '../payload-name.ts';
 import type { YieldNow } from '../../host/slices.ts';
 import { runUntil, withObservedSteps } from '../taken-steps.ts';

@@ -1,6 +1,6 @@
 import type { WaitEntry } from '../../../reports/index.ts';
 import { moment } from '../../../sim/format/text/number-format.ts';
-import { groupBy } from '../../../sim/values/group-by.ts';
+import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import type { DecidingLines } from './deciding-line.ts';
 import { actionOf, isRecent } from './step-log.ts';
 import type { LoggedEffect, LoggedStep } from './step-log.ts';

@@ -1,9 +1,9 @@
 import type { Fault, Micros, NodeIndex } from '../../../sim/index.ts';
-import { overlapOf } from '../../../sim/service/client-waits.ts';
-import type { Span } from '../../../sim/service/client-waits.ts';
-import { memberNodes } from '../../facts/members.ts';
-import { asClient, asController, asMember, isBlank } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { overlapOf } from '../../../sim/checks/service/client-waits.ts';
+import type { Span } from '../../../sim/checks/service/client-waits.ts';
+import { memberNodes } from '../../observers/facts/members.ts';
+import { asClient, asController, asMember, isBlank } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterContext, ClusterMonitor, MemberState, View } from '../cluster.ts';
 import { canExchange } from './conditions.ts';
 import type { Condition } from './conditions.ts';

@@ -1,5 +1,5 @@
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
-import { asMember, isBlank } from '../../raft-cluster/types.ts';
+import { asMember, isBlank } from '../../nodes/raft-cluster/types.ts';
 import { isWithinVoterLimit } from '../bounds.ts';
 import type { Member, MemberState, View } from '../cluster.ts';
 import { isActiveAs, isVoterIn, lastIndexOf, majorityOf, termOf, votersIn } from '../tracking/log-reading.ts';

@@ -1,7 +1,7 @@
 import type { LeaderlessEpisode, LeaderlessSettings } from '../../../core/controller/index.ts';
 import { moment } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { asController } from '../../raft-cluster/types.ts';
+import { asController } from '../../nodes/raft-cluster/types.ts';
 import type { Reporter, View } from '../cluster.ts';
 import { declared } from '../declaration.ts';
 import { followEpisodes } from '../documented/leaderless-episodes.ts';

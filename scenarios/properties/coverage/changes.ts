@@ -1,6 +1,6 @@
-import { isMembershipPayload } from '../../raft-cluster/membership-kinds.ts';
-import { asMember } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { isMembershipPayload } from '../../nodes/raft-cluster/membership-kinds.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import { sometimes } from './coverage.ts';
 

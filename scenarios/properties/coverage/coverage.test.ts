@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { patched } from '../../testing/patch.ts';
 import { partial } from '../testing/checker-cases.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';

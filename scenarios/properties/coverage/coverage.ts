@@ -1,6 +1,6 @@
 import type { Fault } from '../../../sim/index.ts';
-import { isMembershipNote } from '../../raft-cluster/membership-kinds.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { isMembershipNote } from '../../nodes/raft-cluster/membership-kinds.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../cluster.ts';
 import type { DeclaredProperty } from '../declaration.ts';
 

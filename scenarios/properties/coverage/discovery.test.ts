@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { discoveryCoverage } from './discovery.ts';
 

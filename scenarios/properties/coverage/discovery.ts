@@ -1,4 +1,4 @@
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter } from '../cluster.ts';
 import { sometimes } from './coverage.ts';
 

@@ -1,5 +1,5 @@
-import { asImage, asMember } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { asImage, asMember } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterLog, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
 import { lastIndexOf, termOf, majorityOf } from '../tracking/log-reading.ts';
 import { sometimes } from './coverage.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { leaseDuration } from '../../../core/raft/index.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { patched } from '../../testing/patch.ts';
 import { MonitorFixture } from '../testing/monitor-fixture.ts';
 import { follower, asLeader, options, preparedDisk } from '../testing/builders.ts';

@@ -1,6 +1,6 @@
 import { leaseUntil } from '../../../core/raft/index.ts';
-import { asMember } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
 import { sometimes } from './coverage.ts';
 import { canExchange } from '../availability/conditions.ts';

@@ -1,5 +1,5 @@
-import { asImage } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { asImage } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter } from '../cluster.ts';
 import { lastIndexOf, termOf } from '../tracking/log-reading.ts';
 import { sometimes } from './coverage.ts';

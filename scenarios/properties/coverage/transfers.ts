@@ -1,7 +1,7 @@
 import type { Micros } from '../../../sim/index.ts';
-import { asMember } from '../../raft-cluster/types.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
 import { transferWithin } from '../bounds.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../cluster.ts';
 import { sometimes } from './coverage.ts';
 import { canExchange } from '../availability/conditions.ts';

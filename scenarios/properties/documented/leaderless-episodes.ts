@@ -1,6 +1,6 @@
 import type { LeaderlessSettings } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { goDuration } from '../../configuration/go-value.ts';
+import { goDuration } from '../../input/configuration/go-value.ts';
 import type { Observation } from './observation.ts';
 
 /** The levels of the warning, in the order in which they are due. */

@@ -1,8 +1,8 @@
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
-import { FaultPeriods } from '../../../sim/service/fault-periods.ts';
-import { clientTerms } from '../../raft-cluster/client-terms.ts';
-import { asMember, isBlank } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { FaultPeriods } from '../../../sim/checks/service/fault-periods.ts';
+import { clientTerms } from '../../nodes/raft-cluster/client-terms.ts';
+import { asMember, isBlank } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { measureFollowerLag } from './follower-lag.ts';
 import { MajorityOutages } from './majority-outages.ts';

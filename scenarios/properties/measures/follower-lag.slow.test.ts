@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { findingsWatch } from '../../findings/cluster-observer.ts';
-import { asMember } from '../../raft-cluster/types.ts';
+import { findingsWatch } from '../../observers/findings/cluster-observer.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
 import { watchScenario } from '../../testing/watch-scenario.ts';
 import type { ClusterMonitor, MemberState, View } from '../cluster.ts';
 

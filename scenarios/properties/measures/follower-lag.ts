@@ -1,6 +1,6 @@
 import type { Input, NodeIndex } from '../../../sim/index.ts';
-import { asMember } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, MemberState, Reporter, View } from '../cluster.ts';
 import { isActiveAs, lastIndexOf } from '../tracking/log-reading.ts';
 

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../sim/index.ts';
-import { lengthOf } from '../../../sim/service/client-waits.ts';
+import { lengthOf } from '../../../sim/checks/service/client-waits.ts';
 import { Availability, clipped } from '../availability/availability.ts';
 import type { Period } from '../availability/availability.ts';
 import type { ClusterContext, ClusterMonitor, Reporter, View } from '../cluster.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../../sim/index.ts';
-import { DEFAULTS } from '../../file/defaults.ts';
+import { DEFAULTS } from '../../input/file/defaults.ts';
 import { patched } from '../../testing/patch.ts';
 import type { Patch } from '../../testing/patch.ts';
 import { ControllerFixture, documented } from '../testing/controllers.ts';

@@ -1,5 +1,5 @@
 import { durationOfMicros, percentage } from '../../../sim/format/text/number-format.ts';
-import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts';
 import type { ClusterContext } from '../cluster.ts';
 import { DOCUMENTED_LATENCY } from '../bounds.ts';
 

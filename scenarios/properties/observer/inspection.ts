@@ -6,9 +6,9 @@ import type {
   ListedMember,
 } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { FOREIGN } from '../../raft-cluster/outsiders.ts';
-import { asController, diskOf } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { FOREIGN } from '../../nodes/raft-cluster/outsiders.ts';
+import { asController, diskOf } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { View } from '../cluster.ts';
 import type { ClusterData, Responses } from '../documented/observation.ts';
 import { isInitialised } from '../tracking/disk-state.ts';

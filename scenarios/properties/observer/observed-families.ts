@@ -1,4 +1,4 @@
-import type { ControllerLayerSettings } from '../../raft-cluster/system.ts';
+import type { ControllerLayerSettings } from '../../nodes/raft-cluster/system.ts';
 import { WORKING_LOSS, leaderMissedWithin } from '../bounds.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter, View } from '../cluster.ts';
 import { EPISODE_HISTORY, checkEpisodeHistory } from '../conformance/episode-history.ts';

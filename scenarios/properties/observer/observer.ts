@@ -1,10 +1,10 @@
 import { leaderlessLine, logLineText } from '../../../core/controller/index.ts';
 import type { ListedMember } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { memberNodes } from '../../facts/members.ts';
-import { addressIn } from '../../raft-cluster/system.ts';
-import { diskOf } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { memberNodes } from '../../observers/facts/members.ts';
+import { addressIn } from '../../nodes/raft-cluster/system.ts';
+import { diskOf } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterContext, ClusterMonitor, Payload, View } from '../cluster.ts';
 import type { ClusterData, Connection, Listener, Observation, Responses } from '../documented/observation.ts';
 import type { Waker } from '../tracking/alarms.ts';

@@ -1,6 +1,6 @@
 import type { Disk, Fault, Input, Micros } from '../../../sim/index.ts';
-import { kindOf } from '../../raft-cluster/digest.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { kindOf } from '../../nodes/raft-cluster/digest.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import { OperatorBootstraps, bootstrapStateOf, clusterOnDisk } from '../tracking/bootstrap-history.ts';
 import type { ClusterMonitor, Payload, View } from '../cluster.ts';
 import { Scope } from './scope.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, run, worldFidelity } from '../../../sim/index.ts';
 import type { RunResult } from '../../../sim/index.ts';
-import { parseScenario } from '../../file/parse-scenario.ts';
-import { generateRun } from '../../generate/generate-run.ts';
-import type { GeneratedRun } from '../../generate/generated-run.ts';
-import { openScenario } from '../../generate/testing/open-scenario.ts';
+import { parseScenario } from '../../input/file/parse-scenario.ts';
+import { generateRun } from '../../runs/generate/generate-run.ts';
+import type { GeneratedRun } from '../../runs/generate/generated-run.ts';
+import { openScenario } from '../../runs/generate/testing/open-scenario.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
 import { contextOf, prepare } from '../../system/prepare.ts';
 import { prepareWithoutConformance } from '../../testing/without-conformance.ts';

@@ -1,5 +1,5 @@
 import { formatList } from '../../../sim/format/text/enumeration.ts';
-import { WakeList } from '../../../sim/property/wake-list.ts';
+import { WakeList } from '../../../sim/checks/property/wake-list.ts';
 import type { ClusterContext, ClusterFamily, ClusterMonitor, Reporter } from '../cluster.ts';
 import { ClusterRouter } from './cluster-router.ts';
 import type { Scope } from './scope.ts';

@@ -1,7 +1,7 @@
 import { Hooks } from '../../../sim/world/state/hooks.ts';
-import { payloadKinds } from '../../raft-cluster/digest.ts';
-import { stateParts } from '../../raft-cluster/state-parts.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { payloadKinds } from '../../nodes/raft-cluster/digest.ts';
+import { stateParts } from '../../nodes/raft-cluster/state-parts.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { View } from '../cluster.ts';
 import { ScopedView } from './scoped-view.ts';
 

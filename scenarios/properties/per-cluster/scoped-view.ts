@@ -1,5 +1,5 @@
 import type { LinkView, Micros } from '../../../sim/index.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { View } from '../cluster.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { operatorRefusal } from '../../../core/controller/operating/operate-context.ts';
-import { asController, sessionClusterOf } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { asController, sessionClusterOf } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Payload } from '../cluster.ts';
 

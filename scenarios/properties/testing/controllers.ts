@@ -1,9 +1,9 @@
 import type { ControllerState, StatusAudit, StatusRecord } from '../../../core/controller/index.ts';
 import type { Input, Micros } from '../../../sim/index.ts';
-import { DEFAULTS } from '../../file/defaults.ts';
-import { raftCluster } from '../../raft-cluster/system.ts';
-import { asController, diskOf } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { DEFAULTS } from '../../input/file/defaults.ts';
+import { raftCluster } from '../../nodes/raft-cluster/system.ts';
+import { asController, diskOf } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterContext } from '../cluster.ts';
 import { MonitorFixture } from './monitor-fixture.ts';
 import { asLeader } from './builders.ts';

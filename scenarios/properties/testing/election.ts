@@ -1,4 +1,4 @@
-import { asMember } from '../../raft-cluster/types.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterEntry, MemberState } from '../cluster.ts';
 import { hasEntry, lastIndexOf, termOf } from '../tracking/log-reading.ts';
 import type { MonitorFixture } from './monitor-fixture.ts';

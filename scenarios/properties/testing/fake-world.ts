@@ -1,7 +1,7 @@
 import type { ControllerDurable } from '../../../core/controller/index.ts';
 import type { Fault, LinkView, Micros } from '../../../sim/index.ts';
 import type { Image, MemberState, View } from '../cluster.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 
 /** The condition and the state of one node in a fake world. */
 interface FakeNode {

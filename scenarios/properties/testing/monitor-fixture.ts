@@ -2,7 +2,7 @@ import type { ControllerDurable } from '../../../core/controller/index.ts';
 import type { Fault, Input, Micros, ViolationDetail } from '../../../sim/index.ts';
 import { initialDurable } from '../../../core/raft/index.ts';
 import { replicatedMachine } from '../../../core/controller/index.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Image, MemberState, Payload } from '../cluster.ts';
 import { FakeWorld } from './fake-world.ts';
 import { follower, voters } from './builders.ts';

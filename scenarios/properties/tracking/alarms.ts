@@ -1,4 +1,4 @@
-import { missing } from '../../../sim/errors/missing.ts';
+import { missing } from '../../../sim/primitives/values/missing.ts';
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Reporter, View } from '../cluster.ts';

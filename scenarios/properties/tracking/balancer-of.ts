@@ -1,8 +1,8 @@
-import type { HeldClient } from '../../balancer/connections.ts';
-import type { BalancerState } from '../../balancer/balancer-state.ts';
-import { heldClients } from '../../balancer/connections.ts';
-import { BALANCER } from '../../raft-cluster/system.ts';
-import { asBalancer, asController, asMember } from '../../raft-cluster/types.ts';
+import type { HeldClient } from '../../nodes/balancer/connections.ts';
+import type { BalancerState } from '../../nodes/balancer/balancer-state.ts';
+import { heldClients } from '../../nodes/balancer/connections.ts';
+import { BALANCER } from '../../nodes/raft-cluster/system.ts';
+import { asBalancer, asController, asMember } from '../../nodes/raft-cluster/types.ts';
 import type { View } from '../cluster.ts';
 
 /**

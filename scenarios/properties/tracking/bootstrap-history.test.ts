@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { MINUTE, run } from '../../../sim/index.ts';
 import type { InitialConfiguration, BootstrapDurable } from '../../../core/controller/index.ts';
-import { generateRun } from '../../generate/generate-run.ts';
-import { openScenario } from '../../generate/testing/open-scenario.ts';
+import { generateRun } from '../../runs/generate/generate-run.ts';
+import { openScenario } from '../../runs/generate/testing/open-scenario.ts';
 import { prepare } from '../../system/prepare.ts';
 import { OperatorBootstraps, isSameInitialConfiguration, BootstrapHistory } from './bootstrap-history.ts';
 import type { Ballot, BallotRecord } from './bootstrap-history.ts';

@@ -1,7 +1,7 @@
 import { compareBallots } from '../../../core/controller/index.ts';
 import type { InitialConfiguration, BootstrapDurable } from '../../../core/controller/index.ts';
-import { diskOf } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { diskOf } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor } from '../cluster.ts';
 
 /** A Paxos ballot, which orders the attempts to bootstrap a cluster. */

@@ -1,6 +1,6 @@
 import type { JoinDurable } from '../../../core/controller/index.ts';
-import { diskOf } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { diskOf } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 
 /** Returns the join state on a controller's disk, or undefined if it is not a controller's disk. */
 export function joinStateOf(durable: ClusterTypes['Durable'] | undefined): JoinDurable | undefined {

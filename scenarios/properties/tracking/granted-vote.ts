@@ -1,5 +1,5 @@
 import type { Input } from '../../../sim/index.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 
 /**
  * Returns the node whose vote, or pre-vote, for this term a step has received. Returns -1 for any other input,

@@ -1,6 +1,6 @@
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
-import { asController, asMember } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { asController, asMember } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, View } from '../cluster.ts';
 
 /** A node's current term as leader. */

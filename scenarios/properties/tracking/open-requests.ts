@@ -1,6 +1,6 @@
 import type { Micros, NodeIndex } from '../../../sim/index.ts';
-import type { ClientOperation, ClientOutcome } from '../../raft-cluster/client-state.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import type { ClientOperation, ClientOutcome } from '../../nodes/raft-cluster/client-state.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, View } from '../cluster.ts';
 
 /** A read, a write or an operator's action that a client has been given. */

@@ -1,7 +1,7 @@
 import type { OperatorOutcome, OperatorVerb } from '../../../core/controller/index.ts';
 import type { Micros } from '../../../sim/index.ts';
-import { asMember } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { asMember } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 import type { View, ClusterMonitor } from '../cluster.ts';
 
 /** The time for which a request with an unknown outcome may still be carried out. */

@@ -4,15 +4,15 @@ import type { ControllerNote, ControllerState } from '../../../core/controller/i
 import { SECOND, createWorld } from '../../../sim/index.ts';
 import type { RunResult, World } from '../../../sim/index.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
-import { generateRun } from '../../generate/generate-run.ts';
-import { parseScenario } from '../../file/parse-scenario.ts';
-import type { Scenario } from '../../file/scenario.ts';
+import { generateRun } from '../../runs/generate/generate-run.ts';
+import { parseScenario } from '../../input/file/parse-scenario.ts';
+import type { Scenario } from '../../input/file/scenario.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 import { prepare } from '../../system/prepare.ts';
 import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
-import { memberName } from '../../raft-cluster/system.ts';
-import { asController } from '../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../raft-cluster/types.ts';
+import { memberName } from '../../nodes/raft-cluster/system.ts';
+import { asController } from '../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../nodes/raft-cluster/types.ts';
 
 /** The only properties to check when a known bug is injected (see {@link isDetectedBy}). */
 declare const __LOCKSTEP_CHECKED__: readonly string[] | undefined;

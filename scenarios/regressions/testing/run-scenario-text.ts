@@ -1,8 +1,8 @@
 import { run } from '../../../sim/index.ts';
 import type { RunResult } from '../../../sim/index.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
-import { generateRun } from '../../generate/generate-run.ts';
-import { parseScenario } from '../../file/parse-scenario.ts';
+import { generateRun } from '../../runs/generate/generate-run.ts';
+import { parseScenario } from '../../input/file/parse-scenario.ts';
 import { prepareWithoutConformance } from '../../testing/without-conformance.ts';
 import { describeProblem } from '../../../sim/format/yaml/problem.ts';
 

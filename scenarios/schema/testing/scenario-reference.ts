@@ -9,8 +9,8 @@ import {
 } from '../../../sim/format/yaml/quantity.ts';
 import { SHARE_PATTERN } from '../../../sim/index.ts';
 import type { JsonSchema } from '../../../sim/format/yaml/schema.ts';
-import { anyNode, requester, member } from '../../file/node-schemas.ts';
-import { CLUSTER_STATES } from '../../raft-cluster/states.ts';
+import { anyNode, requester, member } from '../../input/file/node-schemas.ts';
+import { CLUSTER_STATES } from '../../nodes/raft-cluster/states.ts';
 
 /** The parts of a JSON schema that the reference page uses. */
 interface SchemaNode {
@@ -57,7 +57,7 @@ const NOTATIONS = new Map([
   ['^\\d+(\\.\\.\\d+)?$', 'a range'],
 ]);
 
-/** Generates `docs/scenario-reference.md`, which lists every key of a scenario file, from the JSON schema. */
+/** Generates `docs/reference/scenario-reference.md`, which lists every key of a scenario file, from the JSON schema. */
 export function scenarioReference(schema: JsonSchema): string {
   const keys = Object.entries((schema as SchemaNode).properties ?? {});
   const sections = keys.filter(([, part]) => isSection(part));
@@ -92,7 +92,7 @@ export function scenarioReference(schema: JsonSchema): string {
     .concat('\n');
 }
 
-/** Generates `docs/configuration-reference.md`, which lists every key of a controller's file. */
+/** Generates `docs/reference/configuration-reference.md`, which lists every key of a controller's file. */
 export function configurationReference(schema: JsonSchema): string {
   const rowsOf = (path: string, parts: SchemaNodes): string[][] =>
     Object.entries(parts).flatMap(([key, part]) => {
@@ -105,7 +105,7 @@ export function configurationReference(schema: JsonSchema): string {
   const keys = Object.entries((schema as SchemaNode).properties ?? {}).filter(([key]) => key !== 'cluster');
   const head = ['key', 'takes', 'meaning', 'default'];
   return [
-    generatedBy('scenarios/configuration/reference'),
+    generatedBy('scenarios/input/configuration/reference'),
     "# Reference of controllers' files",
     "Every key of a [controller's configuration](configuration.md). The section `raft` can also be called `cluster`. The defaults and effects are those of a simulation; [real controllers](live.md) also use their addresses, certificates and data directory. OpenZiti ignores [some of these keys](openziti.md).",
     ...keys.flatMap(([key, { properties }]) =>

@@ -1,4 +1,4 @@
-import { scenarioSchema } from '../../file/scenario-schema.ts';
+import { scenarioSchema } from '../../input/file/scenario-schema.ts';
 import type { JsonSchema } from '../../../sim/format/yaml/schema.ts';
 
 /**
@@ -8,7 +8,7 @@ export function scenarioJsonSchema(): JsonSchema {
   return {
     $schema: 'http://json-schema.org/draft-07/schema#',
     title: 'A Lockstep scenario',
-    description: 'See docs/scenario-reference.md.',
+    description: 'See docs/reference/scenario-reference.md.',
     ...scenarioSchema.jsonSchema(),
   };
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { testExcuse } from '../../testing/test-excuse.ts';
 import { createWorld, run } from '../../world/run.ts';

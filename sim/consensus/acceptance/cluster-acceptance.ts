@@ -1,7 +1,7 @@
-import { BoundedSteps } from '../../acceptance/bounded-steps.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor } from '../../property/property.ts';
+import { BoundedSteps } from '../../checks/acceptance/bounded-steps.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from '../../checks/property/property.ts';
 import type { AcceptancePhase, Routine } from '../../world/spec/acceptance.ts';
 import { hasVoter } from '../members/configuration.ts';
 import { ClusterGoals } from './cluster-goals.ts';

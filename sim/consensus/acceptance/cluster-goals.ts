@@ -1,8 +1,8 @@
-import type { BoundedSteps } from '../../acceptance/bounded-steps.ts';
-import { SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Obstacle } from '../../property/acceptance-result.ts';
+import type { BoundedSteps } from '../../checks/acceptance/bounded-steps.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Obstacle } from '../../checks/property/acceptance-result.ts';
 import type { AcceptanceControls, Routine } from '../../world/spec/acceptance.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';

@@ -1,6 +1,6 @@
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor } from '../../property/property.ts';
-import { toPortable } from '../../values/portable-json.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from '../../checks/property/property.ts';
+import { toPortable } from '../../primitives/values/portable-json.ts';
 import { memberWatch } from '../members/member-watch.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { operationLabelOf } from '../plans/declared-requests.ts';

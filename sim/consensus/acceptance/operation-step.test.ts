@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { testExcuse } from '../../testing/test-excuse.ts';
 import { plannedOperation } from '../operations.ts';
 import { NO_QUORUM_LEFT, NO_SPARE } from '../properties/skipped-steps.ts';

@@ -1,5 +1,5 @@
-import type { NodeIndex } from '../../process/process.ts';
-import type { Obstacle } from '../../property/acceptance-result.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
+import type { Obstacle } from '../../checks/property/acceptance-result.ts';
 import type { Routine } from '../../world/spec/acceptance.ts';
 import { hasMember, hasVoter } from '../members/configuration.ts';
 import type { Configuration } from '../members/configuration.ts';

@@ -1,5 +1,5 @@
-import type { SystemInput } from '../../input/system-input.ts';
-import { streams } from '../../random/streams.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import { streams } from '../../primitives/random/streams.ts';
 import { OPERATION_KINDS, isPlannedOperation, operationsAmong } from '../operations.ts';
 import type { OperationKind } from '../operations.ts';
 

@@ -1,8 +1,8 @@
-import { MINUTE } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor } from '../../property/property.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import { MINUTE } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from '../../checks/property/property.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 import type { MemberTraits } from './member-traits.ts';
 
 /** The longest time by which backoffs extend one wait. Linux gives a connection up after about as long. */

@@ -1,4 +1,4 @@
-import type { NodeIndex } from '../../process/process.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
 
 /** The members of a cluster, as one of them sees it. Each list is in ascending order. */
 export interface Configuration {

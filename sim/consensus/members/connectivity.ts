@@ -1,6 +1,6 @@
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { LinkView, WorldView } from '../../property/world-view.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { LinkView, WorldView } from '../../checks/property/world-view.ts';
 
 /** The faults that keep a running member from saving in its usual time. */
 const DISK_FAULTS: readonly Fault['kind'][] = ['diskSlow', 'diskFull', 'syncError'];

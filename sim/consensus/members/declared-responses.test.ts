@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
-import { WHOLE_DEFINITION } from '../../property/obligations.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import { WHOLE_DEFINITION } from '../../checks/property/obligations.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { testExcuse } from '../../testing/test-excuse.ts';
 import { run } from '../../world/run.ts';

@@ -1,7 +1,7 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { ObligationResult } from '../../property/obligations.ts';
-import type { Monitor } from '../../property/property.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { ObligationResult } from '../../checks/property/obligations.ts';
+import type { Monitor } from '../../checks/property/property.ts';
 import { declaringOptionOf } from '../plans/declared-requests.ts';
 import { formatResponse } from '../story/format-response.ts';
 import type { ObservedCluster } from './observed-cluster.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { always } from '../../invariants/always.ts';
+import { always } from '../../checks/invariants/always.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { scriptedProcess, scriptedProgram } from '../../testing/scripted-process.ts';
 import { MemberReader } from './member-reader.ts';

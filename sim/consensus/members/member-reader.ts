@@ -1,8 +1,8 @@
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { WorldView } from '../../property/world-view.ts';
-import { isMap } from '../../values/any-realm.ts';
-import { toPortable } from '../../values/portable-json.ts';
-import { thrownText } from '../../values/thrown-text.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
+import { isMap } from '../../primitives/values/any-realm.ts';
+import { toPortable } from '../../primitives/values/portable-json.ts';
+import { thrownText } from '../../primitives/values/thrown-text.ts';
 import { SpecError } from '../../world/spec/spec-check.ts';
 import type { ParsedConsensus, Reading } from '../declaration.ts';
 import { configurationOf } from './configuration.ts';

@@ -1,4 +1,4 @@
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
 import type { NodeSpec } from '../../world/spec/system.ts';
 

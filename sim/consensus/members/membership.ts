@@ -1,4 +1,4 @@
-import type { NodeIndex } from '../../process/process.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
 import { configurationOf, hasMember, hasQuorum, hasVoter } from './configuration.ts';
 import type { Configuration } from './configuration.ts';
 import { appliedIndexOf } from './member-reader.ts';

@@ -1,5 +1,5 @@
-import type { NodeIndex } from '../../process/process.ts';
-import type { Standing } from '../../property/world-view.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
+import type { Standing } from '../../checks/property/world-view.ts';
 import { appliedIndexOf } from './member-reader.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 

@@ -1,5 +1,5 @@
-import { MINUTE, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
+import { MINUTE, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type { ObservedCluster } from './observed-cluster.ts';
 
 /** The limit if a library's timeouts are unknown. The backoff of TCP or gRPC alone can reach 2 minutes. */

@@ -1,11 +1,11 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import { ACTOR } from '../../plan/awaited-state.ts';
-import type { TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import { streams } from '../../random/streams.ts';
-import type { Objectives } from '../../service/objectives.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import { ACTOR } from '../../primitives/plan/awaited-state.ts';
+import type { TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import { streams } from '../../primitives/random/streams.ts';
+import type { Objectives } from '../../checks/service/objectives.ts';
 import type { ConsensusState } from './states.ts';
 import { DEPOSED, LEADER } from './symbols.ts';
 

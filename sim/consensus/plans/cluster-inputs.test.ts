@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
-import { worldFidelity } from '../../fidelity/world-fidelity.ts';
-import type { InputParts } from '../../input/input-parts.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import { worldFidelity } from '../../checks/fidelity/world-fidelity.ts';
+import type { InputParts } from '../../runs/input/input-parts.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { run } from '../../world/run.ts';
 import { BASIC, namesOf, smallRaft } from '../testing/small-raft.ts';

@@ -1,7 +1,7 @@
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import { withLastingLoss } from '../../input/stated-network.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import { SECOND } from '../../clock/micros.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import { withLastingLoss } from '../../runs/input/stated-network.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { withDrawnSteps, withoutFaultSteps } from '../acceptance/steps.ts';
 import { operationsOf } from '../declaration.ts';
 import type { ParsedConsensus } from '../declaration.ts';

@@ -1,8 +1,8 @@
-import type { NodeRef } from '../../plan/fault-plan.ts';
-import type { NodeIndex } from '../../process/process.ts';
-import { findNonJson } from '../../values/plain-json.ts';
-import { fromPortable, toPortable } from '../../values/portable-json.ts';
-import { thrownText } from '../../values/thrown-text.ts';
+import type { NodeRef } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
+import { findNonJson } from '../../primitives/values/plain-json.ts';
+import { fromPortable, toPortable } from '../../primitives/values/portable-json.ts';
+import { thrownText } from '../../primitives/values/thrown-text.ts';
 import { SpecError } from '../../world/spec/spec-check.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { isPlannedOperation } from '../operations.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { MINUTE, SECOND } from '../../clock/micros.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import { always } from '../../invariants/always.ts';
+import { MINUTE, SECOND } from '../../primitives/clock/micros.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import { always } from '../../checks/invariants/always.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { scriptedProcess } from '../../testing/scripted-process.ts';
 import { validateConsensus } from '../declaration.ts';

@@ -1,10 +1,10 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import { ACTOR } from '../../plan/awaited-state.ts';
-import type { AwaitedState } from '../../plan/awaited-state.ts';
-import type { NodeRef, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import { ACTOR } from '../../primitives/plan/awaited-state.ts';
+import type { AwaitedState } from '../../primitives/plan/awaited-state.ts';
+import type { NodeRef, TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
 import { plannedOperation } from '../operations.ts';
 import type { OperationKind } from '../operations.ts';
 import { SUBJECTS, drawProcedures } from './procedures.ts';

@@ -1,6 +1,6 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import { streams } from '../../random/streams.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import { streams } from '../../primitives/random/streams.ts';
 import { isPlannedChange } from './aimed-faults.ts';
 import { spreadOut } from './aimed-requests.ts';
 import { OperatorEpisodes } from './operator-episodes.ts';

@@ -1,5 +1,5 @@
-import type { NodeRef } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
+import type { NodeRef } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
 import type { OperationKind } from '../operations.ts';
 import { LEARNER, REMOVED, SPARE } from './symbols.ts';
 

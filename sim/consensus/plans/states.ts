@@ -1,5 +1,5 @@
-import { ACTOR, PEER } from '../../plan/awaited-state.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import { ACTOR, PEER } from '../../primitives/plan/awaited-state.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { StateDefinition } from '../../world/spec/state-definition.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { Member, MemberReader } from '../members/member-reader.ts';

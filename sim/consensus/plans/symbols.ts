@@ -1,5 +1,5 @@
-import type { NodeRef } from '../../plan/fault-plan.ts';
-import type { NodeIndex } from '../../process/process.ts';
+import type { NodeRef } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
 import { hasMember, hasVoter } from '../members/configuration.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 

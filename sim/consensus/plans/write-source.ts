@@ -1,4 +1,4 @@
-import type { PropertyWithWorkload, WorkloadRun } from '../../input/workload.ts';
+import type { PropertyWithWorkload, WorkloadRun } from '../../runs/input/workload.ts';
 import type { Consensus } from '../declaration.ts';
 import { declaredRequest } from './declared-requests.ts';
 

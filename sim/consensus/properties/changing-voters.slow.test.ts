@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { MINUTE, SECOND } from '../../clock/micros.ts';
+import { MINUTE, SECOND } from '../../primitives/clock/micros.ts';
 import { testExcuse } from '../../testing/test-excuse.ts';
 import { BY_NAME, runCluster } from '../testing/scripted-cluster.ts';
 import { UNCERTAIN_QUORUM } from './liveness.ts';

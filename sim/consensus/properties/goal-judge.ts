@@ -1,8 +1,8 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { AcceptanceResult } from '../../property/acceptance-result.ts';
-import { defineExcuse } from '../../property/excuse.ts';
-import type { Monitor, PropertyInfo, Reporter } from '../../property/property.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { AcceptanceResult } from '../../checks/property/acceptance-result.ts';
+import { defineExcuse } from '../../checks/property/excuse.ts';
+import type { Monitor, PropertyInfo, Reporter } from '../../checks/property/property.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
 import { CONVINCING_COMMITS } from '../acceptance/commit-watch.ts';
 import { ANY_OPERATION, OPERATION_STEPS } from '../acceptance/steps.ts';

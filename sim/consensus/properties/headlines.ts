@@ -1,5 +1,5 @@
-import { propertiesUnder } from '../../property/headline.ts';
-import type { Headline } from '../../property/headline.ts';
+import { propertiesUnder } from '../../checks/property/headline.ts';
+import type { Headline } from '../../checks/property/headline.ts';
 import type { Consensus } from '../declaration.ts';
 import {
   CATCH_UP,

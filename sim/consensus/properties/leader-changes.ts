@@ -1,8 +1,8 @@
-import { moment } from '../../clock/duration.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { ObligationResult } from '../../property/obligations.ts';
-import type { Monitor } from '../../property/property.ts';
+import { moment } from '../../primitives/clock/duration.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { ObligationResult } from '../../checks/property/obligations.ts';
+import type { Monitor } from '../../checks/property/property.ts';
 import { memberWatch } from '../members/member-watch.ts';
 import type { Leadership, ObservedCluster } from '../members/observed-cluster.ts';
 import { operationLabelOf } from '../plans/declared-requests.ts';

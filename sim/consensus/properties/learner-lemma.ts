@@ -1,5 +1,5 @@
-import type { ProcessTypes } from '../../process/process.ts';
-import type { PropertyFamily } from '../../property/property.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { PropertyFamily } from '../../checks/property/property.ts';
 import { formatConfiguration } from '../members/configuration.ts';
 import { memberWatch } from '../members/member-watch.ts';
 import type { ClusterOf } from '../members/observed-cluster.ts';

@@ -1,4 +1,4 @@
-import type { PropertyInfo } from '../../property/property.ts';
+import type { PropertyInfo } from '../../checks/property/property.ts';
 
 /** Describes a step of Raft's correctness argument. It fails long before a client could notice. */
 export function lemma(id: string, sentence: string): PropertyInfo {

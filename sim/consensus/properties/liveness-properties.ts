@@ -1,4 +1,4 @@
-import type { PropertyInfo } from '../../property/property.ts';
+import type { PropertyInfo } from '../../checks/property/property.ts';
 import { OPERATION_STEPS } from '../acceptance/steps.ts';
 import type { Consensus } from '../declaration.ts';
 

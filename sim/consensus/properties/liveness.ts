@@ -1,8 +1,8 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import { defineExcuse } from '../../property/excuse.ts';
-import type { Monitor, PropertyFamily, Reporter } from '../../property/property.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import { defineExcuse } from '../../checks/property/excuse.ts';
+import type { Monitor, PropertyFamily, Reporter } from '../../checks/property/property.ts';
 import type { Consensus } from '../declaration.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import { memberWatch } from '../members/member-watch.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MINUTE, SECOND } from '../../clock/micros.ts';
-import type { TimedFault } from '../../plan/fault-plan.ts';
+import { MINUTE, SECOND } from '../../primitives/clock/micros.ts';
+import type { TimedFault } from '../../primitives/plan/fault-plan.ts';
 import { MemberReader } from '../members/member-reader.ts';
 import { BY_NAME, logOf, runCluster } from '../testing/scripted-cluster.ts';
 import type { Timeline } from '../testing/scripted-cluster.ts';

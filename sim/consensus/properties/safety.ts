@@ -1,5 +1,5 @@
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { PropertyFamily, PropertyInfo } from '../../checks/property/property.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
 import type { NodeSpec } from '../../world/spec/system.ts';
 import { contentOf, shorten } from '../members/member-reader.ts';

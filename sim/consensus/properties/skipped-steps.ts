@@ -1,5 +1,5 @@
-import { defineExcuse } from '../../property/excuse.ts';
-import type { Reporter } from '../../property/property.ts';
+import { defineExcuse } from '../../checks/property/excuse.ts';
+import type { Reporter } from '../../checks/property/property.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { LEADER_RETURNS, OPERATIONS_SUCCEED } from './liveness-properties.ts';
 

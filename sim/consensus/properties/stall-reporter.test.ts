@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
-import { signatureOf } from '../../property/signature.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import { signatureOf } from '../../checks/property/signature.ts';
 import { BY_NAME, logOf, runCluster } from '../testing/scripted-cluster.ts';
 
 const consensus = {

@@ -1,9 +1,9 @@
-import { formatDuration } from '../../clock/duration.ts';
-import { SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex } from '../../process/process.ts';
-import type { AcceptanceResult } from '../../property/acceptance-result.ts';
-import type { PropertyInfo, Reporter, ViolationDetail } from '../../property/property.ts';
+import { formatDuration } from '../../primitives/clock/duration.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
+import type { AcceptanceResult } from '../../checks/property/acceptance-result.ts';
+import type { PropertyInfo, Reporter, ViolationDetail } from '../../checks/property/property.ts';
 import { SpecError } from '../../world/spec/spec-check.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
 import { hasMember, hasVoter } from '../members/configuration.ts';

@@ -1,5 +1,5 @@
-import type { NodeIndex } from '../../process/process.ts';
-import type { ViolationDetail } from '../../property/property.ts';
+import type { NodeIndex } from '../../primitives/process/process.ts';
+import type { ViolationDetail } from '../../checks/property/property.ts';
 
 /** What a node says about the leader of a term. */
 interface LeaderClaim {

@@ -1,7 +1,7 @@
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor, PropertyFamily, Reporter } from '../../property/property.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor, PropertyFamily, Reporter } from '../../checks/property/property.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 import { lemma } from './lemma.ts';
 import { formatLogEnd, isBehind } from './logs.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { run } from '../../world/run.ts';
 import { roleNarrator } from './role-story.ts';

@@ -1,4 +1,4 @@
-import type { Narrator } from '../../property/report-formatters.ts';
+import type { Narrator } from '../../checks/property/report-formatters.ts';
 import type { Member } from '../members/member-reader.ts';
 
 /** A member's new role, as a trace records it. It is null if the member's program has ended. */

@@ -1,6 +1,6 @@
-import { SECOND } from '../../clock/micros.ts';
-import type { TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
-import type { NamedProcess, ProcessTypes } from '../../process/process.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import type { TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { NamedProcess, ProcessTypes } from '../../primitives/process/process.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import type { SystemParts } from '../../system/definition/system-definition.ts';
 import { run } from '../../world/run.ts';

@@ -1,5 +1,5 @@
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { NamedOutbox, NamedProcess } from '../../process/process.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { NamedOutbox, NamedProcess } from '../../primitives/process/process.ts';
 import type { ParsedConsensus } from '../declaration.ts';
 
 /** The mistakes that {@link smallRaft} can make. */

@@ -1,5 +1,5 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { AnyTrigger, Fault, LinkRef, MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { AnyTrigger, Fault, LinkRef, MicrosRange, NodeRef } from '../../primitives/plan/fault-plan.ts';
 import type { FaultEffect } from './fault-effect.ts';
 import type { FaultField, FieldsOf } from './fault-field.ts';
 import type { FaultKey, FaultOf, StoredKinds } from './fault-key.ts';

@@ -1,5 +1,5 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { LinkRef, MicrosRange, NodeRef, Version } from '../../plan/fault-plan.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { LinkRef, MicrosRange, NodeRef, Version } from '../../primitives/plan/fault-plan.ts';
 
 /** A node as the end of a link. */
 export interface Endpoint {

@@ -1,5 +1,5 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../primitives/plan/fault-plan.ts';
 
 /**
  * Maps each type of fault field to the type of its values. Validation, the file syntax, the generators and

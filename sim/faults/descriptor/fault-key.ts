@@ -1,4 +1,4 @@
-import type { Fault, SessionPhase } from '../../plan/fault-plan.ts';
+import type { Fault, SessionPhase } from '../../primitives/plan/fault-plan.ts';
 
 /**
  * Maps each kind of fault that plans and traces store as a variant of another kind to the stored `kind`. For

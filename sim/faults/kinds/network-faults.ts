@@ -1,4 +1,4 @@
-import type { Fault, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
+import type { Fault, LinkRef, NodeRef } from '../../primitives/plan/fault-plan.ts';
 import type { FaultDescriptor } from '../descriptor/fault-descriptor.ts';
 import { linksOfNode } from '../descriptor/fault-effect.ts';
 import type { LinkCondition, LinksEffect } from '../descriptor/fault-effect.ts';

@@ -1,4 +1,4 @@
-import { smallerNumbers } from '../../plan/simpler-number.ts';
+import { smallerNumbers } from '../../primitives/plan/simpler-number.ts';
 import type { FaultDescriptor } from '../descriptor/fault-descriptor.ts';
 import { CLOCK_TRIGGER, DURATION, NODE, TRIGGER } from '../descriptor/fault-field.ts';
 import { simplerTriggers } from './simpler-fields.ts';

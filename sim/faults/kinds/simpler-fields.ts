@@ -1,6 +1,6 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ArmableFault, Fault, MicrosRange } from '../../plan/fault-plan.ts';
-import { rounderTimes, smallerNumbers } from '../../plan/simpler-number.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ArmableFault, Fault, MicrosRange } from '../../primitives/plan/fault-plan.ts';
+import { rounderTimes, smallerNumbers } from '../../primitives/plan/simpler-number.ts';
 
 /**
  * Yields the fault without its trigger, then with a trigger for any kind of message, then with earlier

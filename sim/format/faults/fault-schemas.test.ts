@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import { readWith } from '../testing/read-with.ts';
 import { keyedUnion } from '../yaml/keyed-union.ts';
 import { faultVariants } from './fault-schemas.ts';

@@ -1,8 +1,8 @@
 import { isMap, isScalar } from 'yaml';
 import { LONGEST_DURATION } from '../../index.ts';
-import type { MeasureLimits } from '../../property/measure.ts';
-import { LIMITED_STATISTICS, byMeasure, isTime } from '../../service/measure-objectives.ts';
-import type { MeasureObjectives } from '../../service/measure-objectives.ts';
+import type { MeasureLimits } from '../../checks/property/measure.ts';
+import { LIMITED_STATISTICS, byMeasure, isTime } from '../../checks/service/measure-objectives.ts';
+import type { MeasureObjectives } from '../../checks/service/measure-objectives.ts';
 import { durations, single } from '../yaml/quantity.ts';
 import { optional, record } from '../yaml/record.ts';
 import { UNREADABLE } from '../yaml/schema.ts';

@@ -1,6 +1,6 @@
 import { seedSchema } from '../seed.ts';
 import { listOf } from '../yaml/list-schema.ts';
-import { closestMatch } from '../../values/closest-match.ts';
+import { closestMatch } from '../../primitives/values/closest-match.ts';
 import { YamlLocation } from '../yaml/yaml-location.ts';
 import type { NameReference } from '../yaml/yaml-location.ts';
 import type { Problem } from '../yaml/problem.ts';

@@ -1,5 +1,5 @@
 import { isMap, isScalar } from 'yaml';
-import { closestMatch } from '../../values/closest-match.ts';
+import { closestMatch } from '../../primitives/values/closest-match.ts';
 import { UNREADABLE } from './schema.ts';
 import type { Schema } from './schema.ts';
 

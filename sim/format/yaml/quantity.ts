@@ -1,4 +1,4 @@
-import { missing } from '../../errors/missing.ts';
+import { missing } from '../../primitives/values/missing.ts';
 import { DURATION_PATTERN, formatDuration, parseDuration } from '../../index.ts';
 import type { Micros } from '../../index.ts';
 import { writtenText } from './yaml-location.ts';

@@ -1,6 +1,6 @@
 import { Scalar, isMap, isScalar } from 'yaml';
 import type { YAMLMap } from 'yaml';
-import { closestMatch } from '../../values/closest-match.ts';
+import { closestMatch } from '../../primitives/values/closest-match.ts';
 import type { YamlLocation } from './yaml-location.ts';
 import { UNREADABLE } from './schema.ts';
 import type { JsonSchema, Plain, Schema } from './schema.ts';

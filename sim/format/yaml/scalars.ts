@@ -1,6 +1,6 @@
 import { isScalar } from 'yaml';
-import { missing } from '../../errors/missing.ts';
-import { closestMatch } from '../../values/closest-match.ts';
+import { missing } from '../../primitives/values/missing.ts';
+import { closestMatch } from '../../primitives/values/closest-match.ts';
 import { writtenText } from './yaml-location.ts';
 import type { Range } from './quantity.ts';
 import { UNREADABLE } from './schema.ts';

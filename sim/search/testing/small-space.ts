@@ -1,5 +1,5 @@
-import { missing } from '../../errors/missing.ts';
-import type { Process, ProcessTypes } from '../../process/process.ts';
+import { missing } from '../../primitives/values/missing.ts';
+import type { Process, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Need } from '../assumptions.ts';
 import type { SearchBounds, SearchSubject, SearchedNode } from '../search-subject.ts';
 import { StateSpace } from '../state-space.ts';

@@ -1,6 +1,6 @@
-import type { SystemInput } from '../../input/system-input.ts';
-import type { DefinitionScope } from '../../property/obligations.ts';
-import type { Audit } from '../../results/audit.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import type { DefinitionScope } from '../../checks/property/obligations.ts';
+import type { Audit } from '../../runs/results/audit.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
 import type { NormalDefinition } from '../definition/normal-definition.ts';
 

@@ -1,14 +1,14 @@
-import { formatDuration } from '../../clock/duration.ts';
-import { MILLISECOND, MINUTE } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
+import { formatDuration } from '../../primitives/clock/duration.ts';
+import { MILLISECOND, MINUTE } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
-import { FAULT_OPTIONS, drawnFaults, namesFault } from '../../input/drawn-faults.ts';
-import type { StatedFault } from '../../input/drawn-faults.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
-import { doubt, warning } from '../../property/obligations.ts';
-import type { ObligationResult } from '../../property/obligations.ts';
-import { auditOf } from '../../results/audit.ts';
-import type { Audit } from '../../results/audit.ts';
+import { FAULT_OPTIONS, drawnFaults, namesFault } from '../../runs/input/drawn-faults.ts';
+import type { StatedFault } from '../../runs/input/drawn-faults.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import { doubt, warning } from '../../checks/property/obligations.ts';
+import type { ObligationResult } from '../../checks/property/obligations.ts';
+import { auditOf } from '../../runs/results/audit.ts';
+import type { Audit } from '../../runs/results/audit.ts';
 import type { AuditedRun } from './audited-run.ts';
 
 /** What a kind of fault needs. `isPossible` is false only if the definition alone shows that it cannot occur. */

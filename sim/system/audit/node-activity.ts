@@ -1,7 +1,7 @@
-import type { Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor } from '../../property/property.ts';
-import type { WorldView } from '../../property/world-view.ts';
-import type { ClientTerms } from '../../service/client-waits.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from '../../checks/property/property.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
+import type { ClientTerms } from '../../checks/service/client-waits.ts';
 
 /** The first restart of a node, and what a state machine has done around it. */
 export interface Restart {

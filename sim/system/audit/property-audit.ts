@@ -1,8 +1,8 @@
 import { LEADER_COMMITS } from '../../consensus/properties/liveness-properties.ts';
-import type { ObligationResult } from '../../property/obligations.ts';
-import type { PropertyInfo } from '../../property/property.ts';
-import { auditOf } from '../../results/audit.ts';
-import type { Audit } from '../../results/audit.ts';
+import type { ObligationResult } from '../../checks/property/obligations.ts';
+import type { PropertyInfo } from '../../checks/property/property.ts';
+import { auditOf } from '../../runs/results/audit.ts';
+import type { Audit } from '../../runs/results/audit.ts';
 import type { PropertyResult } from '../../world/spec/run-spec.ts';
 import type { AuditedRun } from './audited-run.ts';
 

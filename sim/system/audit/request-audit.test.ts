@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
-import { always } from '../../invariants/always.ts';
-import type { Process, ProcessTypes } from '../../process/process.ts';
-import type { DefinitionScope } from '../../property/obligations.ts';
-import { WHOLE_DEFINITION } from '../../property/obligations.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import { always } from '../../checks/invariants/always.ts';
+import type { Process, ProcessTypes } from '../../primitives/process/process.ts';
+import type { DefinitionScope } from '../../checks/property/obligations.ts';
+import { WHOLE_DEFINITION } from '../../checks/property/obligations.ts';
 import { run } from '../../world/run.ts';
 import { defineSystem } from '../define-system.ts';
 

@@ -1,9 +1,9 @@
-import { formatDuration } from '../../clock/duration.ts';
+import { formatDuration } from '../../primitives/clock/duration.ts';
 import { isPlannedOperation } from '../../consensus/operations.ts';
-import type { ObligationResult } from '../../property/obligations.ts';
-import { allAudits, auditOf } from '../../results/audit.ts';
-import type { Audit } from '../../results/audit.ts';
-import { entriesAsWritten } from '../../values/as-written.ts';
+import type { ObligationResult } from '../../checks/property/obligations.ts';
+import { allAudits, auditOf } from '../../runs/results/audit.ts';
+import type { Audit } from '../../runs/results/audit.ts';
+import { entriesAsWritten } from '../../primitives/values/as-written.ts';
 import type { AuditedRun } from './audited-run.ts';
 
 /** The max length of a request's text in a report. */

@@ -1,9 +1,9 @@
 import { isOwnRequest } from '../../consensus/plans/declared-requests.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor } from '../../property/property.ts';
-import type { WorldView } from '../../property/world-view.ts';
-import type { ClientTerms } from '../../service/client-waits.ts';
-import { looksLikeRefusal } from '../../service/refusals.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from '../../checks/property/property.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
+import type { ClientTerms } from '../../checks/service/client-waits.ts';
+import { looksLikeRefusal } from '../../checks/service/refusals.ts';
 
 /**
  * Where a request comes from.

@@ -1,7 +1,7 @@
 import { formatResponse } from '../../consensus/story/format-response.ts';
-import type { ObligationResult } from '../../property/obligations.ts';
-import { SERVED_REQUESTS } from '../../property/obligations.ts';
-import type { Audit } from '../../results/audit.ts';
+import type { ObligationResult } from '../../checks/property/obligations.ts';
+import { SERVED_REQUESTS } from '../../checks/property/obligations.ts';
+import type { Audit } from '../../runs/results/audit.ts';
 import { RequestOutcomes } from './request-outcomes.ts';
 import type { RequestOutcome } from './request-outcomes.ts';
 import type { AuditedRun } from './audited-run.ts';

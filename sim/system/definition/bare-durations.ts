@@ -1,7 +1,7 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import { LIMITED_STATISTICS, isTime } from '../../service/measure-objectives.ts';
-import { entriesAsWritten } from '../../values/as-written.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import { LIMITED_STATISTICS, isTime } from '../../checks/service/measure-objectives.ts';
+import { entriesAsWritten } from '../../primitives/values/as-written.ts';
 import type { SystemParts } from './system-definition.ts';
 
 /** A number of microseconds that is implausibly small for its option. */

@@ -1,25 +1,25 @@
 import { validateConsensus } from '../../consensus/declaration.ts';
-import { validateSettings } from '../../input/settings.ts';
-import { REQUESTS_DELIVERED } from '../../invariants/delivery.ts';
-import { validateDeployment, validateNextVersion } from '../../invariants/deployment-steps.ts';
-import { DISK_MODELS } from '../../process/disk-model.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import { validateSettings } from '../../runs/input/settings.ts';
+import { REQUESTS_DELIVERED } from '../../checks/invariants/delivery.ts';
+import { validateDeployment, validateNextVersion } from '../../checks/invariants/deployment-steps.ts';
+import { DISK_MODELS } from '../../primitives/process/disk-model.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import { validateProcessFunction } from '../../world/spec/pure-process.ts';
-import type { ReportFormatters } from '../../property/report-formatters.ts';
-import { validateAccept } from '../../property/accepted-failure.ts';
-import { BUILT_IN } from '../../property/built-in.ts';
-import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
+import type { ReportFormatters } from '../../checks/property/report-formatters.ts';
+import { validateAccept } from '../../checks/property/accepted-failure.ts';
+import { BUILT_IN } from '../../checks/property/built-in.ts';
+import type { PropertyFamily, PropertyInfo } from '../../checks/property/property.ts';
 import { validateBounds, isCount } from '../../search/search-subject.ts';
-import { objectiveProperties } from '../../service/objectives.ts';
-import type { Objectives } from '../../service/objectives.ts';
-import { entriesAsWritten, looksLikeInteger } from '../../values/as-written.ts';
-import { findNonJson } from '../../values/plain-json.ts';
-import { FAULT_OPTIONS } from '../../input/drawn-faults.ts';
+import { objectiveProperties } from '../../checks/service/objectives.ts';
+import type { Objectives } from '../../checks/service/objectives.ts';
+import { entriesAsWritten, looksLikeInteger } from '../../primitives/values/as-written.ts';
+import { findNonJson } from '../../primitives/values/plain-json.ts';
+import { FAULT_OPTIONS } from '../../runs/input/drawn-faults.ts';
 import { headlineFormError } from './check-headlines.ts';
 import type { SystemDefinition, SystemParts, SystemTemplate } from './system-definition.ts';
 import type { FaultLimits } from '../../world/spec/fault-limits.ts';
 import type { NormalDefinition } from './normal-definition.ts';
-import type { DeclaredSettings } from '../../input/settings.ts';
+import type { DeclaredSettings } from '../../runs/input/settings.ts';
 
 /** A system definition in which the parts that depend on settings have been evaluated. */
 export type ResolvedDefinition = Omit<NormalDefinition, Evaluated> &

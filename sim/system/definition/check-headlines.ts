@@ -1,6 +1,6 @@
-import { parseFigure } from '../../property/figure.ts';
-import { propertiesUnder } from '../../property/headline.ts';
-import type { Headline } from '../../property/headline.ts';
+import { parseFigure } from '../../checks/property/figure.ts';
+import { propertiesUnder } from '../../checks/property/headline.ts';
+import type { Headline } from '../../checks/property/headline.ts';
 
 const KEYS: readonly string[] = [
   'title',

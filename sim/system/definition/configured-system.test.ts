@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { always } from '../../invariants/always.ts';
+import { always } from '../../checks/invariants/always.ts';
 import { scriptedProcess, scriptedProgram } from '../../testing/scripted-process.ts';
 import { specOf } from '../../testing/scripted-run.ts';
 import { createConfigurer } from './configured-system.ts';

@@ -1,16 +1,16 @@
 import { nodesOfFault } from '../../faults/map-nodes.ts';
-import { PARTS, normalizePlan, partsOf, withParts } from '../../input/input-parts.ts';
-import type { InputParts } from '../../input/input-parts.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import { streams } from '../../random/streams.ts';
-import { entriesAsWritten } from '../../values/as-written.ts';
-import { DeepFreeze } from '../../values/deep-freeze.ts';
-import { findNonJson } from '../../values/plain-json.ts';
+import { PARTS, normalizePlan, partsOf, withParts } from '../../runs/input/input-parts.ts';
+import type { InputParts } from '../../runs/input/input-parts.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import { streams } from '../../primitives/random/streams.ts';
+import { entriesAsWritten } from '../../primitives/values/as-written.ts';
+import { DeepFreeze } from '../../primitives/values/deep-freeze.ts';
+import { findNonJson } from '../../primitives/values/plain-json.ts';
 import { SpecError, checkSpec } from '../../world/spec/spec-check.ts';
 import type { System } from '../../world/spec/system.ts';
 import type { NormalDefinition } from './normal-definition.ts';
-import { isParticipant } from '../../plan/awaited-state.ts';
+import { isParticipant } from '../../primitives/plan/awaited-state.ts';
 
 type CustomFunctions = Pick<NormalDefinition, 'generate' | 'simplify'>;
 

@@ -1,18 +1,18 @@
-import type { AcceptedFailure } from '../../property/accepted-failure.ts';
-import type { PropertyFamily, PropertyInfo } from '../../property/property.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { ClientTerms } from '../../service/client-waits.ts';
-import type { Variation } from '../../explain/variation.ts';
-import type { Failing } from '../../shrink/shrink-search.ts';
-import type { Shrinker } from '../../shrink/shrinker.ts';
-import type { FailureRate, TraceHeader } from '../../trace/trace-format.ts';
+import type { AcceptedFailure } from '../../checks/property/accepted-failure.ts';
+import type { PropertyFamily, PropertyInfo } from '../../checks/property/property.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { ClientTerms } from '../../checks/service/client-waits.ts';
+import type { Variation } from '../../debugging/explain/variation.ts';
+import type { Failing } from '../../debugging/shrink/shrink-search.ts';
+import type { Shrinker } from '../../debugging/shrink/shrinker.ts';
+import type { FailureRate, TraceHeader } from '../../runs/trace/trace-format.ts';
 import type { System } from '../../world/spec/system.ts';
-import type { SystemInput } from '../../input/system-input.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
 import type { KnownBugs, NodeConfiguration, Reading, ScenarioChoices } from './system-module.ts';
-import type { RunObserver } from '../../results/system-run.ts';
-import type { ReportFormatters } from '../../property/report-formatters.ts';
-import type { Violation } from '../../property/violation.ts';
-import type { DefinitionScope } from '../../property/obligations.ts';
+import type { RunObserver } from '../../runs/results/system-run.ts';
+import type { ReportFormatters } from '../../checks/property/report-formatters.ts';
+import type { Violation } from '../../checks/property/violation.ts';
+import type { DefinitionScope } from '../../checks/property/obligations.ts';
 
 /** The keys that the scenarios of all systems have. */
 export interface CommonScenario {

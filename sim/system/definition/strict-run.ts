@@ -1,4 +1,4 @@
-import { ImpureProcessError } from '../../process/impure-process-error.ts';
+import { ImpureProcessError } from '../../primitives/process/impure-process-error.ts';
 import type {
   Input,
   NamedOutbox,
@@ -6,13 +6,13 @@ import type {
   NodeIndex,
   Process,
   ProcessTypes,
-} from '../../process/process.ts';
-import { DeepFreeze, isFrozenWrite } from '../../values/deep-freeze.ts';
-import { kindOfPayload } from '../../values/payloads.ts';
+} from '../../primitives/process/process.ts';
+import { DeepFreeze, isFrozenWrite } from '../../primitives/values/deep-freeze.ts';
+import { kindOfPayload } from '../../primitives/values/payloads.ts';
 import type { RunSpec } from '../../world/spec/run-spec.ts';
 import { withProcesses } from '../../world/spec/system.ts';
 import { isSettling } from '../../world/spec/settling-process.ts';
-import type { Duration } from '../../clock/duration.ts';
+import type { Duration } from '../../primitives/clock/duration.ts';
 
 /** A call of a nondeterministic function by a pure process. */
 export interface ImpureCall {

@@ -1,37 +1,37 @@
-import type { ObligationResult, DefinitionScope } from '../../property/obligations.ts';
-import type { Micros } from '../../clock/micros.ts';
+import type { ObligationResult, DefinitionScope } from '../../checks/property/obligations.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type { Consensus } from '../../consensus/declaration.ts';
-import type { Variation } from '../../explain/variation.ts';
+import type { Variation } from '../../debugging/explain/variation.ts';
 import type { FaultName } from '../../faults/released-names.ts';
-import type { Calibration } from '../../input/calibration.ts';
-import type { InputParts } from '../../input/input-parts.ts';
-import type { DeclaredSettings, SettingValues, Settings, StatedSettings } from '../../input/settings.ts';
-import type { StatedNetwork } from '../../input/stated-network.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import type { DeploymentSteps } from '../../invariants/deployment-steps.ts';
-import type { DiskModel } from '../../process/disk-model.ts';
-import type { Disk, Process, ProcessTypes } from '../../process/process.ts';
-import type { ReportFormatters } from '../../property/report-formatters.ts';
-import type { AcceptedFailure } from '../../property/accepted-failure.ts';
-import type { Headline } from '../../property/headline.ts';
-import type { Monitor, PropertyFamily, PropertyInfo } from '../../property/property.ts';
-import type { WorldView } from '../../property/world-view.ts';
-import type { Stream } from '../../random/stream.ts';
-import type { Finding } from '../../results/finding.ts';
-import type { RunObserver, SystemRun } from '../../results/system-run.ts';
+import type { Calibration } from '../../runs/input/calibration.ts';
+import type { InputParts } from '../../runs/input/input-parts.ts';
+import type { DeclaredSettings, SettingValues, Settings, StatedSettings } from '../../runs/input/settings.ts';
+import type { StatedNetwork } from '../../runs/input/stated-network.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import type { DeploymentSteps } from '../../checks/invariants/deployment-steps.ts';
+import type { DiskModel } from '../../primitives/process/disk-model.ts';
+import type { Disk, Process, ProcessTypes } from '../../primitives/process/process.ts';
+import type { ReportFormatters } from '../../checks/property/report-formatters.ts';
+import type { AcceptedFailure } from '../../checks/property/accepted-failure.ts';
+import type { Headline } from '../../checks/property/headline.ts';
+import type { Monitor, PropertyFamily, PropertyInfo } from '../../checks/property/property.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import type { Finding } from '../../runs/results/finding.ts';
+import type { RunObserver, SystemRun } from '../../runs/results/system-run.ts';
 import type { SearchDefaults, SearchSubject } from '../../search/search-subject.ts';
-import type { ClientTerms } from '../../service/client-waits.ts';
-import type { Objectives, StatedObjectives } from '../../service/objectives.ts';
+import type { ClientTerms } from '../../checks/service/client-waits.ts';
+import type { Objectives, StatedObjectives } from '../../checks/service/objectives.ts';
 import type { RunResult, RunSpec } from '../../world/spec/run-spec.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 import type { NetworkProfile, NodeSpec } from '../../world/spec/system.ts';
-import type { StatedFaults } from '../../input/drawn-faults.ts';
+import type { StatedFaults } from '../../runs/input/drawn-faults.ts';
 import type { AnyForm } from './scenario-form.ts';
 import type { KnownBugs } from './system-module.ts';
 import type { FaultLimits } from '../../world/spec/fault-limits.ts';
-import type { ProgramProfile } from '../../input/calibration.ts';
-import type { Duration } from '../../clock/duration.ts';
-import type { Audit } from '../../results/audit.ts';
+import type { ProgramProfile } from '../../runs/input/calibration.ts';
+import type { Duration } from '../../primitives/clock/duration.ts';
+import type { Audit } from '../../runs/results/audit.ts';
 
 /**
  * A node with options.
@@ -93,7 +93,7 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   /** Order of upgrades and migrations, such as `['expand', ['a', 'b'], 'contract']`. Default: any order. */
   readonly deployment?: DeploymentSteps;
   /**
-   * The kinds of fault to inject: a list, or `{ except, also }` to change the default kinds, which `docs/systems.md`
+   * The kinds of fault to inject: a list, or `{ except, also }` to change the default kinds, which `docs/your-code/systems.md`
    * lists. `'none'` also makes the network reliable, and turns off rollbacks and the faults of mocks.
    */
   readonly faults?: StatedFaults | 'none';
@@ -105,7 +105,7 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   readonly atMost?: FaultLimits;
   /** Whether a restarted member still counts as down for {@link SystemTemplate.atMost}. Default: false. */
   isRecovering?(this: void, state: never): boolean;
-  /** Default bounds for model checking; see `docs/explore.md`. */
+  /** Default bounds for model checking; see `docs/your-code/explore.md`. */
   readonly explore?: SearchDefaults;
   /** The time in which faults are injected. A number is in microseconds. Default: `'1m'`. */
   readonly duration?: Duration | Micros;
@@ -146,7 +146,7 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   findings?(view: WorldView<ProcessTypes>, settings: SettingValues<S>): RunFinder;
   /** Folder of the system's scenario files, relative to its module. */
   readonly scenarios?: string;
-  /** Folder of the system's known bugs, relative to its module; see `docs/systems.md`. */
+  /** Folder of the system's known bugs, relative to its module; see `docs/your-code/systems.md`. */
   readonly knownBugs?: string;
 }
 
@@ -165,7 +165,7 @@ export interface SystemDefinition extends Omit<
   SystemTemplate,
   'nodes' | 'properties' | 'requests' | 'faults'
 > {
-  /** The kinds of fault to inject. Default: those that `docs/systems.md` lists. */
+  /** The kinds of fault to inject. Default: those that `docs/your-code/systems.md` lists. */
   readonly faults?: readonly FaultName[];
   /** The nodes by name. Processes address them by their index in this object, from 0. */
   readonly nodes: Nodes;

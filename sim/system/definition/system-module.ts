@@ -1,12 +1,12 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { PropertyInfo } from '../../property/property.ts';
-import type { Failing } from '../../shrink/shrink-search.ts';
-import type { Shrinker } from '../../shrink/shrinker.ts';
-import type { TraceHeader } from '../../trace/trace-format.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { PropertyInfo } from '../../checks/property/property.ts';
+import type { Failing } from '../../debugging/shrink/shrink-search.ts';
+import type { Shrinker } from '../../debugging/shrink/shrinker.ts';
+import type { TraceHeader } from '../../runs/trace/trace-format.ts';
 import type { RunSpec } from '../../world/spec/run-spec.ts';
-import type { SystemRun } from '../../results/system-run.ts';
-import type { Violation } from '../../property/violation.ts';
+import type { SystemRun } from '../../runs/results/system-run.ts';
+import type { Violation } from '../../checks/property/violation.ts';
 
 /**
  * A system with its own scenario format, as earlier releases of the command accepted it. The type remains for

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { withDeployment } from './generate-deployment.ts';
 
 interface Change {

@@ -1,13 +1,13 @@
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import { missing } from '../../errors/missing.ts';
-import type { TimedFault, Version } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import { streams } from '../../random/streams.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import { missing } from '../../primitives/values/missing.ts';
+import type { TimedFault, Version } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import { streams } from '../../primitives/random/streams.ts';
 import { changeOf } from '../../world/state/simulated-node.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
 
 /** A node that a deployment changes. */
 interface Deployed {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import type { TimedFault } from '../../plan/fault-plan.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import type { TimedFault } from '../../primitives/plan/fault-plan.ts';
 import { withExtremeDraws } from '../../testing/extreme-draws.ts';
 import { specOf } from '../../testing/scripted-run.ts';
 import { withEpisodes } from './generate-episodes.ts';

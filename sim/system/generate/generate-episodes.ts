@@ -1,13 +1,13 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import { streams } from '../../random/streams.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import type { Fault, TimedFault } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import { streams } from '../../primitives/random/streams.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
 import { overInTime } from './generate-fault.ts';
 import { durationForPrograms, triggerForPrograms, signalForPrograms } from './program-faults.ts';
-import type { ProgramProfile } from '../../input/calibration.ts';
+import type { ProgramProfile } from '../../runs/input/calibration.ts';
 
 /**
  * The nodes and kinds of fault that episodes can use. In an episode, a server gets a fault just before a

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { nodesOfFault } from '../../faults/map-nodes.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import { Stream } from '../../random/stream.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import { Stream } from '../../primitives/random/stream.ts';
 import { generateFault, overInTime } from './generate-fault.ts';
 import type { FaultTargets } from './generate-fault.ts';
 

@@ -1,14 +1,14 @@
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type { FaultKey } from '../../faults/descriptor/fault-key.ts';
 import { FAULTS, stoppedNode } from '../../faults/fault-table.ts';
 import { drawFault } from '../../faults/field-values.ts';
 import type { FieldDraws } from '../../faults/field-values.ts';
-import type { Fault, LinkRef, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
+import type { Fault, LinkRef, NodeRef, FaultTrigger } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
 import { durationForPrograms, triggerForPrograms, signalForPrograms } from './program-faults.ts';
-import type { ProgramProfile } from '../../input/calibration.ts';
+import type { ProgramProfile } from '../../runs/input/calibration.ts';
 
 /** The nodes that a generated fault can target. */
 export interface FaultTargets {

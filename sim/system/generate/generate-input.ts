@@ -1,14 +1,14 @@
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import type { TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import { streams } from '../../random/streams.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import type { TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import { streams } from '../../primitives/random/streams.ts';
 import type { RunSpan, WorldProfile } from '../../world/spec/system.ts';
 import { generateFault, overInTime } from './generate-fault.ts';
 import type { FaultTargets } from './generate-fault.ts';
 import { lateCallbacks } from './program-faults.ts';
-import type { SystemInput } from '../../input/system-input.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
 
 /** The nodes, faults, requests and phases from which a run's input is generated. */
 interface InputChoices extends FaultTargets {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import type { Fault, TimedFault } from '../../primitives/plan/fault-plan.ts';
 import { withExtremeDraws } from '../../testing/extreme-draws.ts';
 import { laggingReplicaFaults } from './lagging-replica.ts';
 import type { LagChoices } from './lagging-replica.ts';

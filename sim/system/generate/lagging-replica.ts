@@ -1,9 +1,9 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import { streams } from '../../random/streams.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import type { Fault, TimedFault } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import { streams } from '../../primitives/random/streams.ts';
 import { overInTime } from './generate-fault.ts';
 
 /** The nodes, kinds of fault and time that {@link laggingReplicaFaults} can use. */

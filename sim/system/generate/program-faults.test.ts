@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { FAULT_KINDS } from '../../faults/fault-table.ts';
 import type { ProgramProfile } from '../../index.ts';
-import type { Fault, TimedFault } from '../../plan/fault-plan.ts';
-import { Stream } from '../../random/stream.ts';
+import type { Fault, TimedFault } from '../../primitives/plan/fault-plan.ts';
+import { Stream } from '../../primitives/random/stream.ts';
 import { withExtremeDraws } from '../../testing/extreme-draws.ts';
 import { generateInput } from './generate-input.ts';
 import { durationForPrograms, lateCallbacks, triggerForPrograms } from './program-faults.ts';

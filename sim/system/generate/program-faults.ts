@@ -1,8 +1,8 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { Fault, FaultTrigger, TimedFault } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import type { ProgramProfile } from '../../input/calibration.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Fault, FaultTrigger, TimedFault } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import type { ProgramProfile } from '../../runs/input/calibration.ts';
 
 const MAX_DURATION = 30 * SECOND;
 

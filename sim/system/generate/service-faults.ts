@@ -1,10 +1,10 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { Calibration, ProgramProfile } from '../../input/calibration.ts';
-import type { FaultOption } from '../../input/drawn-faults.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import type { TimedRequest } from '../../plan/fault-plan.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { PropertyFamily } from '../../property/property.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Calibration, ProgramProfile } from '../../runs/input/calibration.ts';
+import type { FaultOption } from '../../runs/input/drawn-faults.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import type { TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { PropertyFamily } from '../../checks/property/property.ts';
 import type { SettlingProcess } from '../../world/spec/settling-process.ts';
 
 /** The nodes, kinds of fault and requests from which a service's faults are drawn. */

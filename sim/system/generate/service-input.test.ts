@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Calibration } from '../../input/calibration.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Calibration } from '../../runs/input/calibration.ts';
 import { withExtremeDraws } from '../../testing/extreme-draws.ts';
 import { specOf } from '../../testing/scripted-run.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';

@@ -1,10 +1,10 @@
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { Calibration } from '../../input/calibration.ts';
-import type { SystemInput } from '../../input/system-input.ts';
-import type { TimedRequest } from '../../plan/fault-plan.ts';
-import type { Stream } from '../../random/stream.ts';
-import { streams } from '../../random/streams.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Calibration } from '../../runs/input/calibration.ts';
+import type { SystemInput } from '../../runs/input/system-input.ts';
+import type { TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
+import { streams } from '../../primitives/random/streams.ts';
 import type { WorldProfile } from '../../world/spec/system.ts';
 import type { ConfiguredSystem } from '../definition/configured-system.ts';
 

@@ -1,8 +1,8 @@
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { AcceptanceResult } from '../../property/acceptance-result.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { AcceptanceResult } from '../../checks/property/acceptance-result.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 import type { Network } from '../network/network.ts';
 import type { AcceptanceControls, AcceptancePhase, Routine } from '../spec/acceptance.ts';
 import type { RunSpan } from '../spec/system.ts';

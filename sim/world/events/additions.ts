@@ -1,5 +1,5 @@
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Agenda } from './agenda.ts';
 import type { LinkFaults } from '../faults/link-faults.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';

@@ -1,6 +1,6 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Fault, FaultPlan, TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import { DEPLOY_RETRY_INTERVAL } from '../faults/deployment.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { FAULT, PLAN_REQUEST, RECOVERY } from '../state/world-event.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault, FaultTrigger } from '../../plan/fault-plan.ts';
+import type { Fault, FaultTrigger } from '../../primitives/plan/fault-plan.ts';
 import { outlineOf, runHosts } from '../../testing/host-run.ts';
 import type { HostAction } from '../../testing/host-run.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';

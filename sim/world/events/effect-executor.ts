@@ -1,8 +1,8 @@
-import { missing } from '../../errors/missing.ts';
+import { missing } from '../../primitives/values/missing.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
-import type { ArmableFault } from '../../plan/fault-plan.ts';
-import type { TracedAction } from '../../process/host-outbox.ts';
-import type { Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { ArmableFault } from '../../primitives/plan/fault-plan.ts';
+import type { TracedAction } from '../../primitives/process/host-outbox.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Network } from '../network/network.ts';
 import { holdDown } from '../nodes/held-programs.ts';
 import type { NodePower } from '../nodes/node-power.ts';

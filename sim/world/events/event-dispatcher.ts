@@ -1,5 +1,5 @@
-import { ImpureProcessError } from '../../process/impure-process-error.ts';
-import type { Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
+import { ImpureProcessError } from '../../primitives/process/impure-process-error.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { RecordingOutbox } from '../state/effects.ts';
 import { diskConditionOf } from '../state/simulated-node.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
@@ -9,7 +9,7 @@ import type { ReadyList } from '../nodes/ready-list.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { CLIENT_REQUEST, DROP, MESSAGE, START, TIMER } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
-import { RunawayError } from '../../process/runaway-error.ts';
+import { RunawayError } from '../../primitives/process/runaway-error.ts';
 
 /** The error message for stepping a world synchronously while a program's step is still pending. */
 export const PROGRAMS_ARE_ASYNC =

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { OrderedStep } from '../../plan/event-order.ts';
+import type { OrderedStep } from '../../primitives/plan/event-order.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import { deliveries, eventsOfKind, runScripted } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';

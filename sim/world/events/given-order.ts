@@ -1,11 +1,11 @@
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import { NodeClock } from '../../clock/node-clock.ts';
-import { FIRST_READING } from '../../plan/event-order.ts';
-import type { EventOrder, OrderedStep } from '../../plan/event-order.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { Monitor } from '../../property/property.ts';
-import { kindOfPayload } from '../../values/payloads.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import { NodeClock } from '../../primitives/clock/node-clock.ts';
+import { FIRST_READING } from '../../primitives/plan/event-order.ts';
+import type { EventOrder, OrderedStep } from '../../primitives/plan/event-order.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from '../../checks/property/property.ts';
+import { kindOfPayload } from '../../primitives/values/payloads.ts';
 import type { Agenda } from './agenda.ts';
 import { isWithinModel } from '../faults/fault-model.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
@@ -14,7 +14,7 @@ import type { WorldProfile } from '../spec/system.ts';
 import { CLIENT_REQUEST, MESSAGE, TIMER } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';
 import type { WorldState } from '../state/world-state.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 
 /**
  * The world profile for an explicit order of events. Nothing is random: no message is lost or duplicated, and

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { worldFidelity } from '../../fidelity/world-fidelity.ts';
+import { worldFidelity } from '../../checks/fidelity/world-fidelity.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import { runScripted, specOf } from '../../testing/scripted-run.ts';
 

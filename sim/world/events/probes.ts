@@ -1,6 +1,6 @@
-import { SECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import { advanceClocks } from '../nodes/timer-slot.ts';
 import { PROBES } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';

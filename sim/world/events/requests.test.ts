@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { Monitor, PropertyFamily } from '../../property/property.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Monitor, PropertyFamily } from '../../checks/property/property.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script, ScriptTypes } from '../../testing/scripted-process.ts';
 import { deliveries, runScripted } from '../../testing/scripted-run.ts';

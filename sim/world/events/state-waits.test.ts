@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND as MS } from '../../clock/micros.ts';
-import type { AwaitedState } from '../../plan/awaited-state.ts';
-import type { TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
+import { MILLISECOND as MS } from '../../primitives/clock/micros.ts';
+import type { AwaitedState } from '../../primitives/plan/awaited-state.ts';
+import type { TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script, ScriptTypes } from '../../testing/scripted-process.ts';
 import { runScripted } from '../../testing/scripted-run.ts';

@@ -1,9 +1,9 @@
-import type { Micros } from '../../clock/micros.ts';
-import { ACTOR, PEER, isParticipant } from '../../plan/awaited-state.ts';
-import type { AwaitedState, ReachedState } from '../../plan/awaited-state.ts';
-import type { TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import { ACTOR, PEER, isParticipant } from '../../primitives/plan/awaited-state.ts';
+import type { AwaitedState, ReachedState } from '../../primitives/plan/awaited-state.ts';
+import type { TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 import { messageState } from '../spec/state-definition.ts';
 import type { Participants, StateDefinition } from '../spec/state-definition.ts';
 import type { WorldEvent } from '../state/world-event.ts';

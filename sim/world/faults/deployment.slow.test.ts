@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND } from '../../clock/micros.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
-import { worldFidelity } from '../../fidelity/world-fidelity.ts';
+import { worldFidelity } from '../../checks/fidelity/world-fidelity.ts';
 import type { DefinedSystem, SystemParts } from '../../index.ts';
-import { always } from '../../invariants/always.ts';
-import type { TimedFault, Version } from '../../plan/fault-plan.ts';
-import type { NamedProcess, ProcessTypes } from '../../process/process.ts';
+import { always } from '../../checks/invariants/always.ts';
+import type { TimedFault, Version } from '../../primitives/plan/fault-plan.ts';
+import type { NamedProcess, ProcessTypes } from '../../primitives/process/process.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import { run } from '../run.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Version } from '../../plan/fault-plan.ts';
+import type { Version } from '../../primitives/plan/fault-plan.ts';
 import { outlineOf, runHosts } from '../../testing/host-run.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 

@@ -1,7 +1,7 @@
-import { MILLISECOND } from '../../clock/micros.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { Version } from '../../plan/fault-plan.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import { MILLISECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Version } from '../../primitives/plan/fault-plan.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import { TimerSlot } from '../state/simulated-node.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
 import type { NodePower } from '../nodes/node-power.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../plan/fault-plan.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import { outlineOf, runHosts } from '../../testing/host-run.ts';
 import { startScripted } from '../../testing/scripted-run.ts';
 import type { TraceEvent } from '../spec/run-spec.ts';

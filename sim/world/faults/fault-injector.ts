@@ -1,12 +1,12 @@
-import type { Micros } from '../../clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type { FaultEffect, LinksEffect } from '../../faults/descriptor/fault-effect.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import { descriptorOf, effectOf, stoppedNode } from '../../faults/fault-table.ts';
-import type { ReachedState } from '../../plan/awaited-state.ts';
-import type { AnyTrigger, ArmableFault, Fault, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
-import type { Disk, ProcessTypes } from '../../process/process.ts';
-import { digestOfText } from '../../values/rolling-hash.ts';
-import { traceLine } from '../../values/trace-line.ts';
+import type { ReachedState } from '../../primitives/plan/awaited-state.ts';
+import type { AnyTrigger, ArmableFault, Fault, LinkRef, NodeRef } from '../../primitives/plan/fault-plan.ts';
+import type { Disk, ProcessTypes } from '../../primitives/process/process.ts';
+import { digestOfText } from '../../primitives/values/rolling-hash.ts';
+import { traceLine } from '../../primitives/values/trace-line.ts';
 import { holdDown, releaseHeld } from '../nodes/held-programs.ts';
 import type { NodePower } from '../nodes/node-power.ts';
 import { sendSignal, setDrift, stopClock } from '../nodes/timer-slot.ts';

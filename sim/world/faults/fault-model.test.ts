@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Fault } from '../../plan/fault-plan.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import { outlineOf, runHosts } from '../../testing/host-run.ts';
 import type { FaultModel } from '../spec/fault-limits.ts';
 

@@ -1,6 +1,6 @@
 import { effectOf, stoppedNode } from '../../faults/fault-table.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { FaultModel } from '../spec/fault-limits.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
 import type { WorldState } from '../state/world-state.ts';

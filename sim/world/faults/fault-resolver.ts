@@ -1,8 +1,8 @@
-import type { Fault, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
+import type { Fault, LinkRef, NodeRef } from '../../primitives/plan/fault-plan.ts';
 import { mapNodes } from '../../faults/map-nodes.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { WorldState } from '../state/world-state.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 
 /**
  * Replaces the symbols of a fault with node names at the time of its injection. Within one fault, each symbol

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import { countBetween, deliveryTimes, chatterScript } from '../../testing/chatter-script.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script } from '../../testing/scripted-process.ts';

@@ -1,9 +1,9 @@
-import type { Fault, LinkRef, NodeRef } from '../../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { Fault, LinkRef, NodeRef } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Link, LinkEffect } from '../state/link.ts';
 import type { Network } from '../network/network.ts';
 import type { WorldState } from '../state/world-state.ts';
-import type { Micros } from '../../clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type { LinksEffect } from '../../faults/descriptor/fault-effect.ts';
 
 interface ActiveLinkFault<T extends ProcessTypes> {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script } from '../../testing/scripted-process.ts';
 import { eventsOfKind, runScripted } from '../../testing/scripted-run.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Fault } from '../../plan/fault-plan.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
 import { runScripted } from '../../testing/scripted-run.ts';
 import { SpecError } from '../spec/spec-check.ts';
 

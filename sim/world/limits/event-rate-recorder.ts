@@ -1,6 +1,6 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Monitor } from '../../property/property.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Input, NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from '../../checks/property/property.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { Payload } from '../state/world-event.ts';
 

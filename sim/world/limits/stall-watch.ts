@@ -1,7 +1,7 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { RunSpan, System } from '../spec/system.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 
 /** Detects a system that makes no progress during the recovery. */
 export class StallWatch<T extends ProcessTypes> {

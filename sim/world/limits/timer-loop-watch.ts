@@ -1,6 +1,6 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { ViolationDetail } from '../../property/property.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { ViolationDetail } from '../../checks/property/property.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { EventRateRecorder } from './event-rate-recorder.ts';
 

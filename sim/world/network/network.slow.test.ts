@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
 import { chatterScript } from '../../testing/chatter-script.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import { deliveries, runScripted } from '../../testing/scripted-run.ts';

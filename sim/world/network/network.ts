@@ -1,7 +1,7 @@
-import type { Micros } from '../../clock/micros.ts';
-import { missing } from '../../errors/missing.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { Stream } from '../../random/stream.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import { missing } from '../../primitives/values/missing.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
 import { LOOPBACK, Link } from '../state/link.ts';
 import { expediteMessages } from './slowed-messages.ts';
 import { usualLatency } from './usual-latency.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { HostOutbox } from '../../process/host-outbox.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { HostOutbox } from '../../primitives/process/host-outbox.ts';
 import { runHosts } from '../../testing/host-run.ts';
 import type { ScriptTypes } from '../../testing/scripted-process.ts';
 

@@ -1,5 +1,5 @@
-import type { PeerCondition } from '../../process/host-outbox.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { PeerCondition } from '../../primitives/process/host-outbox.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import { diskConditionOf } from '../state/simulated-node.ts';
 import type { WorldState } from '../state/world-state.ts';
 import type { Network } from './network.ts';

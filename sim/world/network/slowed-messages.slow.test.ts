@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
-import { worldFidelity } from '../../fidelity/world-fidelity.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import { worldFidelity } from '../../checks/fidelity/world-fidelity.ts';
 import { chatterScript } from '../../testing/chatter-script.ts';
 import { deliveries, runScripted, specOf } from '../../testing/scripted-run.ts';
 import type { ScriptedRun } from '../../testing/scripted-run.ts';

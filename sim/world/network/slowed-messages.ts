@@ -1,5 +1,5 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { Link } from '../state/link.ts';
 import { OUTDATED } from '../state/world-event.ts';
 import type { WorldEvent } from '../state/world-event.ts';

@@ -1,4 +1,4 @@
-import type { MicrosRange } from '../../plan/fault-plan.ts';
+import type { MicrosRange } from '../../primitives/plan/fault-plan.ts';
 import type { NetworkProfile } from '../spec/system.ts';
 
 /** One end of a link. */

@@ -1,5 +1,5 @@
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { armTimer, disarmTimer, sendSignal } from './timer-slot.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { streams } from '../../random/streams.ts';
+import { streams } from '../../primitives/random/streams.ts';
 import { incarnations } from './incarnations.ts';
 
 it('stays unique and positive beyond the range of small integers', () => {

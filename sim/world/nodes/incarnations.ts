@@ -1,4 +1,4 @@
-import type { Streams } from '../../random/streams.ts';
+import type { Streams } from '../../primitives/random/streams.ts';
 
 const COUNTER = 2 ** 16;
 const DRAWS = 2 ** 14;

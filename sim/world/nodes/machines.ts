@@ -1,6 +1,6 @@
-import { NodeClock } from '../../clock/node-clock.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { Streams } from '../../random/streams.ts';
+import { NodeClock } from '../../primitives/clock/node-clock.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { Streams } from '../../primitives/random/streams.ts';
 import type { NodeSpec, WorldProfile } from '../spec/system.ts';
 import { SimulatedNode, TimerSlot } from '../state/simulated-node.ts';
 import { isSettling } from '../spec/settling-process.ts';

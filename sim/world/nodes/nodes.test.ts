@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { PropertyFamily } from '../../property/property.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { PropertyFamily } from '../../checks/property/property.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script, ScriptTypes } from '../../testing/scripted-process.ts';
 import { deliveries, eventsOfKind, runScripted, startScripted } from '../../testing/scripted-run.ts';

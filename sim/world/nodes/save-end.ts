@@ -1,5 +1,5 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import { diskLatency } from '../state/simulated-node.ts';
 import type { SimulatedNode } from '../state/simulated-node.ts';
 import { DURABLE } from '../state/world-event.ts';

@@ -1,5 +1,5 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { SimulatedNode, TimerSlot } from '../state/simulated-node.ts';
 import type { WorldState } from '../state/world-state.ts';
 import { TIMER } from '../state/world-event.ts';

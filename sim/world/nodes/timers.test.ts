@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND } from '../../clock/micros.ts';
+import { MILLISECOND, SECOND } from '../../primitives/clock/micros.ts';
 import { payloadOf } from '../../testing/scripted-process.ts';
 import type { Script } from '../../testing/scripted-process.ts';
 import { eventsOfKind, runScripted, startScripted } from '../../testing/scripted-run.ts';

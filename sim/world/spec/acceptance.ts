@@ -1,9 +1,9 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { Fault } from '../../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { AcceptanceResult } from '../../property/acceptance-result.ts';
-import type { Monitor } from '../../property/property.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Fault } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { AcceptanceResult } from '../../checks/property/acceptance-result.ts';
+import type { Monitor } from '../../checks/property/property.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 
 /** A sequence of actions and waits. Each `yield` lets a short virtual time pass, and `yield 'stop'` ends the phase. */
 export type Routine<Result = void> = Generator<'stop' | undefined, Result, undefined>;

@@ -1,4 +1,4 @@
-import type { Process, ProcessTypes } from '../../process/process.ts';
+import type { Process, ProcessTypes } from '../../primitives/process/process.ts';
 import { isSettling } from './settling-process.ts';
 
 /**

@@ -1,14 +1,14 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { EventOrder } from '../../plan/event-order.ts';
-import type { FaultPlan } from '../../plan/fault-plan.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { ReportFormatters } from '../../property/report-formatters.ts';
-import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../property/property.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { EventOrder } from '../../primitives/plan/event-order.ts';
+import type { FaultPlan } from '../../primitives/plan/fault-plan.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { ReportFormatters } from '../../checks/property/report-formatters.ts';
+import type { Measure, PropertyFamily, PropertyKind, Watch } from '../../checks/property/property.ts';
 import type { RunSpan, System, WorldProfile } from './system.ts';
-import type { Violation } from '../../property/violation.ts';
-import type { AcceptedFailure, AcceptedResult } from '../../property/accepted-failure.ts';
-import type { ExcusedChecks } from '../../property/excuse.ts';
-import type { ObligationResult } from '../../property/obligations.ts';
+import type { Violation } from '../../checks/property/violation.ts';
+import type { AcceptedFailure, AcceptedResult } from '../../checks/property/accepted-failure.ts';
+import type { ExcusedChecks } from '../../checks/property/excuse.ts';
+import type { ObligationResult } from '../../checks/property/obligations.ts';
 
 /** Everything that determines a run. The same spec gives the same events on every machine. */
 export interface RunSpec<T extends ProcessTypes> {

@@ -1,9 +1,9 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { HostOutbox } from '../../process/host-outbox.ts';
-import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
-import type { ReportFormatters } from '../../property/report-formatters.ts';
-import type { PropertyFamily } from '../../property/property.ts';
-import type { ReportedOperation } from '../../process/reported-operation.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { HostOutbox } from '../../primitives/process/host-outbox.ts';
+import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../primitives/process/process.ts';
+import type { ReportFormatters } from '../../checks/property/report-formatters.ts';
+import type { PropertyFamily } from '../../checks/property/property.ts';
+import type { ReportedOperation } from '../../primitives/process/reported-operation.ts';
 
 /**
  * A process that runs asynchronous code, so that a step continues after its call has returned. The caller of

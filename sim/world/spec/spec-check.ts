@@ -3,12 +3,12 @@ import { FAULTS, descriptorOf, fieldsOf, isFaultKey } from '../../faults/fault-t
 import { propertiesOf, valuesOf } from '../../faults/field-values.ts';
 import type { FieldValue } from '../../faults/field-values.ts';
 import { MISPLACED_PHASE } from '../../faults/kinds/program-faults.ts';
-import type { AwaitedState } from '../../plan/awaited-state.ts';
-import { SESSION_PHASES } from '../../plan/fault-plan.ts';
-import type { Fault, LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../plan/fault-plan.ts';
-import { DISK_MODELS } from '../../process/disk-model.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import { validateAccept } from '../../property/accepted-failure.ts';
+import type { AwaitedState } from '../../primitives/plan/awaited-state.ts';
+import { SESSION_PHASES } from '../../primitives/plan/fault-plan.ts';
+import type { Fault, LinkRef, MicrosRange, NodeRef, FaultTrigger } from '../../primitives/plan/fault-plan.ts';
+import { DISK_MODELS } from '../../primitives/process/disk-model.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import { validateAccept } from '../../checks/property/accepted-failure.ts';
 import type { RunSpec } from './run-spec.ts';
 import { isSettling } from './settling-process.ts';
 

@@ -1,6 +1,6 @@
-import { ACTOR, PEER } from '../../plan/awaited-state.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { WorldView } from '../../property/world-view.ts';
+import { ACTOR, PEER } from '../../primitives/plan/awaited-state.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { WorldView } from '../../checks/property/world-view.ts';
 
 /** The nodes that `@actor` and `@peer` stand for. */
 export interface Participants {

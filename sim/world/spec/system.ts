@@ -1,8 +1,8 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { MicrosRange, NodeRef } from '../../plan/fault-plan.ts';
-import type { ProgramTiming } from '../../process/host-outbox.ts';
-import type { Disk, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
-import type { InvariantGuard, Standing, WorldView } from '../../property/world-view.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { MicrosRange, NodeRef } from '../../primitives/plan/fault-plan.ts';
+import type { ProgramTiming } from '../../primitives/process/host-outbox.ts';
+import type { Disk, NodeIndex, Process, ProcessTypes } from '../../primitives/process/process.ts';
+import type { InvariantGuard, Standing, WorldView } from '../../checks/property/world-view.ts';
 import type { AcceptanceControls, AcceptancePhase } from './acceptance.ts';
 import type { FaultModel } from './fault-limits.ts';
 import type { StateDefinition } from './state-definition.ts';

@@ -1,4 +1,4 @@
-import type { Micros } from '../../clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
 import type {
   DiskCondition,
   DiskMoment,
@@ -7,14 +7,14 @@ import type {
   NodeVersion,
   PeerCondition,
   TracedAction,
-} from '../../process/host-outbox.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+} from '../../primitives/process/host-outbox.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { ArmedFault } from './simulated-node.ts';
-import type { Fault, SessionPhase } from '../../plan/fault-plan.ts';
+import type { Fault, SessionPhase } from '../../primitives/plan/fault-plan.ts';
 import { faultKey } from '../../faults/descriptor/fault-key.ts';
 import type { WorldProfile } from '../spec/system.ts';
-import { microsOfText } from '../../clock/duration.ts';
-import type { Duration } from '../../clock/duration.ts';
+import { microsOfText } from '../../primitives/clock/duration.ts';
+import type { Duration } from '../../primitives/clock/duration.ts';
 
 /** The opcodes of effects. They are small integers, so that the switch that performs them is fast. */
 export const SEND = 1;

@@ -1,4 +1,4 @@
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { WorldState } from './world-state.ts';
 import type { TraceEvent, TraceSink } from '../spec/run-spec.ts';
 

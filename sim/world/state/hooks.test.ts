@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Monitor } from '../../property/property.ts';
+import type { Monitor } from '../../checks/property/property.ts';
 import type { StateParts } from '../spec/system.ts';
 import { Hooks } from './hooks.ts';
 

@@ -1,8 +1,8 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { ArmableFault, Fault, TimedFault, TimedRequest } from '../../plan/fault-plan.ts';
-import type { Disk, Input, NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { AcceptanceResult } from '../../property/acceptance-result.ts';
-import type { Monitor } from '../../property/property.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ArmableFault, Fault, TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { Disk, Input, NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { AcceptanceResult } from '../../checks/property/acceptance-result.ts';
+import type { Monitor } from '../../checks/property/property.ts';
 import type { StateParts } from '../spec/system.ts';
 import type { Payload } from './world-event.ts';
 

@@ -1,4 +1,4 @@
-import type { ProcessTypes } from '../../process/process.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 import type { SimulatedNode } from './simulated-node.ts';
 
 /**

@@ -1,8 +1,8 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { MicrosRange } from '../../plan/fault-plan.ts';
-import type { NodeIndex, ProcessTypes } from '../../process/process.ts';
-import type { LinkView } from '../../property/world-view.ts';
-import type { Stream } from '../../random/stream.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { MicrosRange } from '../../primitives/plan/fault-plan.ts';
+import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
+import type { LinkView } from '../../checks/property/world-view.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
 import type { WorldEvent } from './world-event.ts';
 
 /**

@@ -1,9 +1,15 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { NodeClock } from '../../clock/node-clock.ts';
-import type { AnyTrigger, ArmableFault, Fault, MicrosRange, SessionPhase } from '../../plan/fault-plan.ts';
-import type { DiskCondition, NodeVersion } from '../../process/host-outbox.ts';
-import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../process/process.ts';
-import type { Stream } from '../../random/stream.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { NodeClock } from '../../primitives/clock/node-clock.ts';
+import type {
+  AnyTrigger,
+  ArmableFault,
+  Fault,
+  MicrosRange,
+  SessionPhase,
+} from '../../primitives/plan/fault-plan.ts';
+import type { DiskCondition, NodeVersion } from '../../primitives/process/host-outbox.ts';
+import type { Disk, Input, NodeIndex, Process, ProcessTypes } from '../../primitives/process/process.ts';
+import type { Stream } from '../../primitives/random/stream.ts';
 import type { SettlingProcess } from '../spec/settling-process.ts';
 import type { NodeSpec } from '../spec/system.ts';
 import type { EffectList } from './effects.ts';

@@ -1,6 +1,6 @@
-import type { Micros } from '../../clock/micros.ts';
-import type { Queued } from '../../clock/event-queue.ts';
-import type { ProcessTypes } from '../../process/process.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Queued } from '../../primitives/clock/event-queue.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
 
 /** A message, a request or a response. */
 export type Payload<T extends ProcessTypes> = T['Message'] | T['Request'] | T['Response'];

@@ -1,11 +1,11 @@
-import { EventQueue } from '../../clock/event-queue.ts';
-import type { Micros } from '../../clock/micros.ts';
-import type { ProcessTypes } from '../../process/process.ts';
-import type { Streams } from '../../random/streams.ts';
+import { EventQueue } from '../../primitives/clock/event-queue.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { Streams } from '../../primitives/random/streams.ts';
 import type { Hooks } from './hooks.ts';
 import type { SimulatedNode } from './simulated-node.ts';
 import type { EventRecorder } from './event-recorder.ts';
-import { RollingHash } from '../../values/rolling-hash.ts';
+import { RollingHash } from '../../primitives/values/rolling-hash.ts';
 import type { System, WorldProfile } from '../spec/system.ts';
 import { EventPool } from './world-event.ts';
 import type { WorldEvent } from './world-event.ts';

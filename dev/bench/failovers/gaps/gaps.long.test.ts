@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { BalancedCluster } from '../../../../live/testing/balanced-cluster.ts';
-import { MODES } from '../../../../live/testing/haproxy-files.ts';
+import { BalancedCluster } from '../../../../extensions/live/testing/balanced-cluster.ts';
+import { MODES } from '../../../../extensions/live/testing/haproxy-files.ts';
 import { summaryOf } from '../wait-summary.ts';
 import { EXPERIMENTS, TIMEOUTS } from './experiments.ts';
 import { realGaps } from './real-gaps.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BalancedCluster } from '../../../../live/testing/balanced-cluster.ts';
-import type { BalancerMode } from '../../../../live/testing/haproxy-files.ts';
+import type { BalancedCluster } from '../../../../extensions/live/testing/balanced-cluster.ts';
+import type { BalancerMode } from '../../../../extensions/live/testing/haproxy-files.ts';
 import { WARM_UP, gapsOf } from './experiments.ts';
 import type { Experiment, Wait } from './experiments.ts';
 

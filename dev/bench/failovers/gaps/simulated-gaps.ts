@@ -1,7 +1,7 @@
-import { parseScenario } from '../../../../scenarios/file/parse-scenario.ts';
-import { generateRun } from '../../../../scenarios/generate/generate-run.ts';
-import { haproxyFiles } from '../../../../scenarios/haproxy/haproxy-files.ts';
-import { clientName } from '../../../../scenarios/raft-cluster/system.ts';
+import { parseScenario } from '../../../../scenarios/input/file/parse-scenario.ts';
+import { generateRun } from '../../../../scenarios/runs/generate/generate-run.ts';
+import { haproxyFiles } from '../../../../scenarios/input/haproxy/haproxy-files.ts';
+import { clientName } from '../../../../scenarios/nodes/raft-cluster/system.ts';
 import { prepare } from '../../../../scenarios/system/prepare.ts';
 import { SECOND, run } from '../../../../sim/index.ts';
 import { TIMEOUTS, WARM_UP, gapsOf } from './experiments.ts';

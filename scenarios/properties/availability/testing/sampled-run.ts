@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Micros, NodeIndex, Watch } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { contextOf } from '../../../system/prepare.ts';
 import { watchScenario } from '../../../testing/watch-scenario.ts';
 import type { ClusterContext, ClusterMonitor, MemberState, View } from '../../cluster.ts';

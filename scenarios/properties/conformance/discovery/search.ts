@@ -1,7 +1,7 @@
 import type { Input, Micros } from '../../../../sim/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,

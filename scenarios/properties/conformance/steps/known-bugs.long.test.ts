@@ -1,9 +1,9 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { openScenario } from '../../../generate/testing/open-scenario.ts';
-import { generateRun } from '../../../generate/generate-run.ts';
-import type { GeneratedRun } from '../../../generate/generated-run.ts';
+import { openScenario } from '../../../runs/generate/testing/open-scenario.ts';
+import { generateRun } from '../../../runs/generate/generate-run.ts';
+import type { GeneratedRun } from '../../../runs/generate/generated-run.ts';
 import { withBug } from '../../../mutants/testing/with-bug.ts';
 import { STEP_RULES } from './step-rules.ts';
 

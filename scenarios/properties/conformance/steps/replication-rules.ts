@@ -1,5 +1,5 @@
 import type { Progress } from '../../../../core/raft/index.ts';
-import { unwrapped } from '../../../raft-cluster/types.ts';
+import { unwrapped } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState } from '../../cluster.ts';
 import { hasEntry, lastIndexOf, majorityOf, termOf, votersIn } from '../../tracking/log-reading.ts';
 import { raftRule, sentTo } from './step.ts';

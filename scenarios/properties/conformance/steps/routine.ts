@@ -1,6 +1,6 @@
 import type { Input } from '../../../../sim/index.ts';
-import { unwrapped } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { unwrapped } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState } from '../../cluster.ts';
 import { lastIndexOf } from '../../tracking/log-reading.ts';
 import { BIT } from './step.ts';

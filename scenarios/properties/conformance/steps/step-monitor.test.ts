@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { generateRun } from '../../../generate/generate-run.ts';
-import { openScenario } from '../../../generate/testing/open-scenario.ts';
+import { generateRun } from '../../../runs/generate/generate-run.ts';
+import { openScenario } from '../../../runs/generate/testing/open-scenario.ts';
 import { clusterOf } from '../../../system/prepare.ts';
 import { patched } from '../../../testing/patch.ts';
 import { Bench, LEADING, partial } from '../../testing/checker-cases.ts';

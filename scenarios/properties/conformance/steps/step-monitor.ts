@@ -1,12 +1,12 @@
 import type { ControllerNote, ControllerState } from '../../../../core/controller/index.ts';
-import { missing } from '../../../../sim/errors/missing.ts';
+import { missing } from '../../../../sim/primitives/values/missing.ts';
 import { counterOf } from '../../../../sim/index.ts';
 import type { Counter, Input, Micros } from '../../../../sim/index.ts';
-import { NodeNames } from '../../../labels/field-format.ts';
-import { formatMembershipPayload } from '../../../labels/membership-labels.ts';
-import { isMembershipPayload } from '../../../raft-cluster/membership-kinds.ts';
-import { asController, asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { NodeNames } from '../../../observers/labels/field-format.ts';
+import { formatMembershipPayload } from '../../../observers/labels/membership-labels.ts';
+import { isMembershipPayload } from '../../../nodes/raft-cluster/membership-kinds.ts';
+import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, MemberState, Payload, Reporter, View } from '../../cluster.ts';
 import { ownMessages } from './own-messages.ts';
 import { routineOf, ROUTINES } from './routine.ts';

@@ -4,7 +4,7 @@ import type {
   ControllerState,
 } from '../../../../core/controller/index.ts';
 import type { Micros, PropertyInfo } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Payload } from '../../cluster.ts';
 import type { Declaration, Subject } from '../../declaration.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendResponse, VoteRequest, VoteResponse } from '../../../../core/raft/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState } from '../../cluster.ts';
 import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import {

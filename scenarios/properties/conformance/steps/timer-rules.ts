@@ -1,6 +1,6 @@
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { propertyServedBy } from '../../../raft-cluster/property-served-by.ts';
+import { propertyServedBy } from '../../../nodes/raft-cluster/property-served-by.ts';
 import type { MemberState } from '../../cluster.ts';
 import { isCampaigning, startsCandidacy } from './election-rules.ts';
 import { BIT, controllerRule, raftRule, sentTo, TIMERS } from './step.ts';

@@ -1,9 +1,9 @@
 import type { ControllerState, LeaderlessEpisode } from '../../../../core/controller/index.ts';
 import type { LeaderlessSettings } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import { asController } from '../../../raft-cluster/types.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 
 const SECOND = 1_000_000;

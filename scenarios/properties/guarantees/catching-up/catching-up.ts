@@ -1,5 +1,5 @@
 import type { Fault } from '../../../../sim/index.ts';
-import { asMember, isBlank } from '../../../raft-cluster/types.ts';
+import { asMember, isBlank } from '../../../nodes/raft-cluster/types.ts';
 import { isLivenessChecked, progressWithin } from '../../bounds.ts';
 import type {
   ClusterFamily,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { leaderReturnsWithin } from '../../bounds.ts';
 import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import { context, noop, options, preparedDisk, put, withEntries, withImage } from '../../testing/builders.ts';

@@ -1,5 +1,5 @@
 import { FORWARD_TIMEOUT } from '../../../../core/controller/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { balancerNode } from '../../tracking/balancer-of.ts';
 import type {
   ClusterFamily,

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { keyValueMachine } from '../../../../core/key-value/index.ts';
 import { ANYTHING } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import { context } from '../../testing/builders.ts';
 import { clientOperations } from './client-operations.ts';

@@ -1,6 +1,6 @@
 import { LinearizabilityWatch, SEARCH_LIMIT } from '../../../../sim/index.ts';
 import type { LinearizabilityVerdict, Operation } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { ClockTrust, leaseHint } from '../../tracking/clock-trust.ts';
 import type { Payload, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { describeOperation, storeModel } from './store-model.ts';

@@ -1,6 +1,6 @@
 import type { LogIndex } from '../../../../core/raft/index.ts';
-import { missing } from '../../../../sim/errors/missing.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
+import { missing } from '../../../../sim/primitives/values/missing.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../../bounds.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';

@@ -1,7 +1,7 @@
 import { listMembers } from '../../../../core/controller/index.ts';
 import type { ClusterEvent, ControllerState } from '../../../../core/controller/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../../cluster.ts';
 import { memberOf, settledConfiguration } from '../../tracking/log-reading.ts';
 import { expectedEventsOf, idsOf } from './expected-events.ts';

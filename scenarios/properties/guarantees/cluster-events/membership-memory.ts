@@ -1,6 +1,6 @@
 import { listControllers, listMembers } from '../../../../core/controller/index.ts';
 import type { ClusterEvent, ControllerState } from '../../../../core/controller/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
 import type { Reporter, View } from '../../cluster.ts';
 import { idsOf } from './expected-events.ts';
 

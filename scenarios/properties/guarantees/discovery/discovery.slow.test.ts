@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { watchedScenario } from '../../../findings/testing/watched-scenario.ts';
+import { watchedScenario } from '../../../observers/findings/testing/watched-scenario.ts';
 import type { InitialConfiguration } from '../../../../core/controller/index.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { ControllerFixture } from '../../testing/controllers.ts';
 import { asLeader } from '../../testing/builders.ts';
 import { bootstrapAgreement } from '../../lemmas/discovery/bootstrap-agreement.ts';

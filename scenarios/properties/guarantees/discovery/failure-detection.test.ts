@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ControllerState } from '../../../../core/controller/index.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { failureDetectedWithin, failureDetection } from './failure-detection.ts';
 

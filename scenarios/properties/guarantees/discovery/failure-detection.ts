@@ -1,8 +1,8 @@
 import type { GossipSettings } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import { memberNodes } from '../../../facts/members.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import { wakeUpScheduler } from '../../tracking/alarms.ts';

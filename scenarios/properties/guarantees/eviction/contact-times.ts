@@ -1,6 +1,6 @@
-import { missing } from '../../../../sim/errors/missing.ts';
+import { missing } from '../../../../sim/primitives/values/missing.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asImage } from '../../../raft-cluster/types.ts';
+import { asImage } from '../../../nodes/raft-cluster/types.ts';
 import type { Member, View } from '../../cluster.ts';
 
 /** The last message that a node has received from one disk of another node. */

@@ -1,5 +1,5 @@
 import type { Micros } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterContext, Member, MemberState, Reporter, View } from '../../cluster.ts';
 import { votersIn } from '../../tracking/log-reading.ts';
 import { Connectivity } from '../../availability/connectivity.ts';

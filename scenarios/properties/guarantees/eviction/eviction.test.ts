@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Member } from '../../cluster.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { eviction } from './eviction.ts';
 

@@ -1,8 +1,8 @@
 import { leaseUntil } from '../../../../core/raft/index.ts';
 import type { Disk, Fault, Micros } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,

@@ -1,5 +1,5 @@
 import type { Fault } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../../cluster.ts';
 import { sameMembers } from '../../tracking/log-reading.ts';
 import type { LeaseTimes } from './lease-times.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { SECOND, run } from '../../../../sim/index.ts';
-import { parseScenario } from '../../../file/parse-scenario.ts';
-import { generateRun } from '../../../generate/generate-run.ts';
+import { parseScenario } from '../../../input/file/parse-scenario.ts';
+import { generateRun } from '../../../runs/generate/generate-run.ts';
 import { VOCABULARY } from '../../../system/known-properties.ts';
 import { prepareWithoutConformance } from '../../../testing/without-conformance.ts';
 import { SILENT, partial, testCases } from '../../testing/checker-cases.ts';

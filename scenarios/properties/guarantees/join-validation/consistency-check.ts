@@ -1,5 +1,5 @@
 import type { ControllerState, MembershipMessage } from '../../../../core/controller/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
 import type { Reporter, View } from '../../cluster.ts';
 import { bootstrapStateOf } from '../../tracking/bootstrap-history.ts';
 import type { JoinAudit } from './join-progress.ts';

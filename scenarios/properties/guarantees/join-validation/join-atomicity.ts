@@ -1,7 +1,7 @@
 import type { MembershipMessage } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { diskOf } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { diskOf } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../../cluster.ts';
 import { isInitialised, joinStateOf } from '../../tracking/disk-state.ts';
 import { memberKey } from './committed-members.ts';

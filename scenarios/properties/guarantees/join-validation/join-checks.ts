@@ -1,5 +1,5 @@
 import type { MembershipMessage, MembershipNote } from '../../../../core/controller/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
 import type { Member, Reporter, View } from '../../cluster.ts';
 import type { JoinAtomicity } from './join-atomicity.ts';
 import { STEPS_BEFORE_ENTRY, STEPS, JoinProgress } from './join-progress.ts';

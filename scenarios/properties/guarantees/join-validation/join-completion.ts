@@ -1,7 +1,7 @@
 import { SECOND } from '../../../../sim/index.ts';
 import type { Micros, ViolationDetail } from '../../../../sim/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
 import { isLivenessChecked, longestRoundTrip } from '../../bounds.ts';
 import type { Member, MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import type { Connectivity } from '../../availability/connectivity.ts';

@@ -30,9 +30,9 @@
  */
 
 import type { MembershipNote } from '../../../../core/controller/index.ts';
-import { asController, asForeign, diskOf } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
+import { asController, asForeign, diskOf } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,
@@ -140,7 +140,7 @@ export function joins(context: ClusterContext, controller: ControllerLayerSettin
  *
  * The simulator calls only this class and its `parts`. A checker gets only the events that are forwarded
  * here, and a new kind of message must also be in `sendsOf` or `deliversOf` (see `Monitor` in
- * sim/property/property.ts).
+ * sim/checks/property/property.ts).
  *
  * In `onDurable` and `onStep`, the order matters: `committedMembers` is updated first, because `atomicity`
  * and `completion` read it; and `atomicity` marks the initial voters as bound before `completion` starts a

@@ -1,14 +1,14 @@
 import type { Micros } from '../../../../sim/index.ts';
-import type { BalancerSettings } from '../../../balancer/balancer-settings.ts';
+import type { BalancerSettings } from '../../../nodes/balancer/balancer-settings.ts';
 import {
   checkRoundTrips,
   downWithin,
   findShortLimit,
   longestCheck,
   upWithin,
-} from '../../../balancer/check-times.ts';
-import { handshakesOf } from '../../../balancer/handshakes.ts';
-import type { ClientFixed } from '../../../raft-cluster/client-state.ts';
+} from '../../../nodes/balancer/check-times.ts';
+import { handshakesOf } from '../../../nodes/balancer/handshakes.ts';
+import type { ClientFixed } from '../../../nodes/raft-cluster/client-state.ts';
 import { everywhereWithin, isLivenessChecked, leadersAreSteady, longestRoundTrip } from '../../bounds.ts';
 import type { ClusterContext } from '../../cluster.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { BALANCER_PROFILES } from '../../../balancer/balancer-settings.ts';
-import type { BalancerSettings } from '../../../balancer/balancer-settings.ts';
-import type { BalancerState, Connection } from '../../../balancer/balancer-state.ts';
-import { asBalancer } from '../../../raft-cluster/types.ts';
+import { BALANCER_PROFILES } from '../../../nodes/balancer/balancer-settings.ts';
+import type { BalancerSettings } from '../../../nodes/balancer/balancer-settings.ts';
+import type { BalancerState, Connection } from '../../../nodes/balancer/balancer-state.ts';
+import { asBalancer } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterContext } from '../../cluster.ts';
 import { MonitorFixture } from '../../testing/monitor-fixture.ts';
 import { context as calm, withLeaderRole } from '../../testing/builders.ts';

@@ -1,9 +1,9 @@
 import type { Micros } from '../../../../sim/index.ts';
-import { isUp } from '../../../balancer/server-health.ts';
-import type { BalancerSettings } from '../../../balancer/balancer-settings.ts';
-import type { BalancerState } from '../../../balancer/balancer-state.ts';
-import { downWithin, longestCheck, findShortLimit, upWithin } from '../../../balancer/check-times.ts';
-import { asBalancer } from '../../../raft-cluster/types.ts';
+import { isUp } from '../../../nodes/balancer/server-health.ts';
+import type { BalancerSettings } from '../../../nodes/balancer/balancer-settings.ts';
+import type { BalancerState } from '../../../nodes/balancer/balancer-state.ts';
+import { downWithin, longestCheck, findShortLimit, upWithin } from '../../../nodes/balancer/check-times.ts';
+import { asBalancer } from '../../../nodes/raft-cluster/types.ts';
 import type { Reporter, View } from '../../cluster.ts';
 import type { Connectivity } from '../../availability/connectivity.ts';
 import { NodeAlarms } from '../../tracking/alarms.ts';

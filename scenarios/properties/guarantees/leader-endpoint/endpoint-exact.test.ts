@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { HttpResponse } from '../../../../core/controller/index.ts';
 import { handleHttpRequest } from '../../../../core/controller/health/health.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { leaderEndpoint } from './leader-endpoint.ts';
 

@@ -1,4 +1,4 @@
-import { asBalancer } from '../../../raft-cluster/types.ts';
+import { asBalancer } from '../../../nodes/raft-cluster/types.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { MemberState, Reporter, View } from '../../cluster.ts';
 import { isServerUp } from './balancer-routing.ts';

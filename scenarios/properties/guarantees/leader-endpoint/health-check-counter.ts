@@ -1,6 +1,6 @@
-import type { BalancerSettings } from '../../../balancer/balancer-settings.ts';
-import type { BalancerState } from '../../../balancer/balancer-state.ts';
-import { longestCheck } from '../../../balancer/check-times.ts';
+import type { BalancerSettings } from '../../../nodes/balancer/balancer-settings.ts';
+import type { BalancerState } from '../../../nodes/balancer/balancer-state.ts';
+import { longestCheck } from '../../../nodes/balancer/check-times.ts';
 import type { ConnectRequest } from '../../../../core/controller/index.ts';
 import type { Reporter, View } from '../../cluster.ts';
 import { isServerUp } from './balancer-routing.ts';

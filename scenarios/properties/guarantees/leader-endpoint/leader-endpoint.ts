@@ -1,10 +1,10 @@
 import type { HttpRequest, HttpResponse } from '../../../../core/controller/index.ts';
-import { kindOf, payloadKinds } from '../../../raft-cluster/digest.ts';
-import type { BalancerState } from '../../../balancer/balancer-state.ts';
-import { FORWARDED_KINDS, isReused } from '../../../balancer/connections.ts';
-import { handshakeAfter, handshakeIn } from '../../../balancer/handshakes.ts';
-import { asBalancer, asController, asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { kindOf, payloadKinds } from '../../../nodes/raft-cluster/digest.ts';
+import type { BalancerState } from '../../../nodes/balancer/balancer-state.ts';
+import { FORWARDED_KINDS, isReused } from '../../../nodes/balancer/connections.ts';
+import { handshakeAfter, handshakeIn } from '../../../nodes/balancer/handshakes.ts';
+import { asBalancer, asController, asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { balancerNode } from '../../tracking/balancer-of.ts';
 import type {

@@ -1,8 +1,8 @@
 import type { ControllerState, JoinRequest } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import {
   ENTRIES_FOR_CHANGE,
   ENTRIES_FOR_RESEND,

@@ -1,6 +1,6 @@
 import type { Input } from '../../../../sim/index.ts';
-import { asImage, asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asImage, asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { ClockTrust } from '../../tracking/clock-trust.ts';
 import type {
   ClusterFamily,

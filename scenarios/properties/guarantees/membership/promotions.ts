@@ -1,4 +1,4 @@
-import { missing } from '../../../../sim/errors/missing.ts';
+import { missing } from '../../../../sim/primitives/values/missing.ts';
 import { ClockTrust } from '../../tracking/clock-trust.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { memberOf } from '../../tracking/log-reading.ts';

@@ -1,7 +1,7 @@
 import type { VoteRequest, VoteResponse } from '../../../../core/raft/index.ts';
 import type { Input } from '../../../../sim/index.ts';
-import { asImage, asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asImage, asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { Image, Member, MemberState, Reporter, View } from '../../cluster.ts';
 import { entryOf, lastIndexOf, termOf, hasMember } from '../../tracking/log-reading.ts';
 

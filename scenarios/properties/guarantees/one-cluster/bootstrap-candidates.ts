@@ -1,5 +1,5 @@
-import { asController, asService } from '../../../raft-cluster/types.ts';
-import { memberNodes } from '../../../facts/members.ts';
+import { asController, asService } from '../../../nodes/raft-cluster/types.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 import type { View } from '../../cluster.ts';
 import { bootstrapStateOf } from '../../tracking/bootstrap-history.ts';
 import { conditionOfLink } from '../../availability/conditions.ts';

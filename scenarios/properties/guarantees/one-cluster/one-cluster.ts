@@ -1,10 +1,10 @@
 import { diskOf } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import { isMember } from '../../../../core/raft/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import { memberNodes } from '../../../facts/members.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 import { leaderReturnsWithin, areTimeoutsSufficient } from '../../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../../cluster.ts';
 import {

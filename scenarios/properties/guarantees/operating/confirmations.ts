@@ -1,7 +1,7 @@
 import { knownConfiguration } from '../../../../core/controller/index.ts';
 import type { OperatorOutcome, OperatorVerb } from '../../../../core/controller/index.ts';
 import { isMember } from '../../../../core/raft/index.ts';
-import { asController, diskOf } from '../../../raft-cluster/types.ts';
+import { asController, diskOf } from '../../../nodes/raft-cluster/types.ts';
 import type { Configuration, Reporter, View } from '../../cluster.ts';
 import { Leaders } from '../../tracking/leaders.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { OperatorOutcome, OperatorVerb } from '../../../../core/controller/index.ts';
 import type { Member, Suffrage } from '../../../../core/raft/index.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { operating } from './operating.ts';
 

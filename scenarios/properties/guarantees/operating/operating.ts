@@ -1,7 +1,7 @@
 import type { Micros } from '../../../../sim/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
 import type {
   ClusterFamily,
   ClusterMonitor,

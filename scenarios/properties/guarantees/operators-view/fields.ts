@@ -1,6 +1,6 @@
 import { isOnline, listMembers } from '../../../../core/controller/index.ts';
 import type { ControllerState, ListedController, ListedMember } from '../../../../core/controller/index.ts';
-import { havePeersChanged } from '../../../raft-cluster/state-parts.ts';
+import { havePeersChanged } from '../../../nodes/raft-cluster/state-parts.ts';
 import type { View } from '../../cluster.ts';
 import { memberOf, settledConfiguration } from '../../tracking/log-reading.ts';
 

@@ -1,6 +1,6 @@
 import type { ClusterEvent, ControllerState } from '../../../../core/controller/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../../cluster.ts';
 import { MemberListCheck, isConnected, isNewMember, mayChangeReports } from './fields.ts';
 import { settledConfiguration } from '../../tracking/log-reading.ts';

@@ -4,8 +4,8 @@ import type {
   ControllerState,
 } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, View } from '../../cluster.ts';
 import type { Step } from '../../tracking/steps/step.ts';
 

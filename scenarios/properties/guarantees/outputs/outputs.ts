@@ -1,4 +1,4 @@
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View } from '../../cluster.ts';
 import { declared } from '../../declaration.ts';
 import { StepRecorder } from '../../tracking/steps/step-recorder.ts';

@@ -1,5 +1,5 @@
-import { counterOf } from '../../../../sim/property/property.ts';
-import type { Counter } from '../../../../sim/property/property.ts';
+import { counterOf } from '../../../../sim/checks/property/property.ts';
+import type { Counter } from '../../../../sim/checks/property/property.ts';
 import type { Reporter, View } from '../../cluster.ts';
 import { PACE_PROPERTIES, PACE_RULES } from './properties.ts';
 import type { PaceProperty } from './properties.ts';

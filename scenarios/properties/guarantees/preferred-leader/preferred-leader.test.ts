@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { ControllerFixture, documented } from '../../testing/controllers.ts';
 import { preferredLeader } from './preferred-leader.ts';
 import { patched } from '../../../testing/patch.ts';

@@ -1,9 +1,9 @@
 import type { Replicated } from '../../../../core/controller/index.ts';
 import type { RaftState } from '../../../../core/raft/index.ts';
 import { SECOND } from '../../../../sim/index.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { leadersAreSteady, isLivenessChecked } from '../../bounds.ts';
 import type { ClusterFamily, ClusterMonitor, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { lastIndexOf, memberOf } from '../../tracking/log-reading.ts';

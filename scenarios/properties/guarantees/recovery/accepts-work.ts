@@ -1,5 +1,5 @@
-import { violationOf } from '../../../../sim/acceptance/missed-goal.ts';
-import type { AcceptanceResult } from '../../../../sim/property/acceptance-result.ts';
+import { violationOf } from '../../../../sim/checks/acceptance/missed-goal.ts';
+import type { AcceptanceResult } from '../../../../sim/checks/property/acceptance-result.ts';
 import { livenessExemptions } from '../../bounds.ts';
 import type { ClusterContext, ClusterFamily, Reporter, View } from '../../cluster.ts';
 import { declared } from '../../declaration.ts';
@@ -30,7 +30,7 @@ const GOALS: ReadonlyMap<string, { readonly measure?: string; readonly property?
   ['failover-write', { measure: 'acceptanceBalancerMs', property: 'failover-serves-clients' }],
 ]);
 
-/** Returns the family that judges the results of the acceptance phase, which `scenarios/acceptance/` performs. */
+/** Returns the family that judges the results of the acceptance phase, which `scenarios/runs/acceptance/` performs. */
 export function acceptsWork(context: ClusterContext): ClusterFamily {
   return {
     name: 'acceptance',

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { watchedScenario } from '../../../findings/testing/watched-scenario.ts';
+import { watchedScenario } from '../../../observers/findings/testing/watched-scenario.ts';
 
 it('names a balancer whose health checks time out too soon as the reason why clients are not served', () => {
   const scenario = `

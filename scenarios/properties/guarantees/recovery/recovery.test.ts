@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientOperation, ClientOutcome, ClientState } from '../../../raft-cluster/client-state.ts';
+import type {
+  ClientOperation,
+  ClientOutcome,
+  ClientState,
+} from '../../../nodes/raft-cluster/client-state.ts';
 import type { MemberState, ClusterContext } from '../../cluster.ts';
 import { everywhereWithin, leaderReturnsWithin } from '../../bounds.ts';
 import { MonitorFixture } from '../../testing/monitor-fixture.ts';

@@ -1,8 +1,8 @@
 import { isMember } from '../../../../core/raft/index.ts';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import {
   everywhereWithin,
   leaderReturnsWithin,
@@ -22,10 +22,10 @@ import { hasWorkingMajority } from '../../availability/majority.ts';
 import { Connectivity } from '../../availability/connectivity.ts';
 import { UnservedOperations } from './unserved-operations.ts';
 import { LogGrowth, reachabilityIn, whyUnsettled } from './settled.ts';
-import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
+import type { Obstacle } from '../../../../sim/checks/property/acceptance-result.ts';
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
-import { isUp } from '../../../balancer/server-health.ts';
-import { BALANCER } from '../../../raft-cluster/system.ts';
+import { isUp } from '../../../nodes/balancer/server-health.ts';
+import { BALANCER } from '../../../nodes/raft-cluster/system.ts';
 import { balancerOf } from '../../tracking/balancer-of.ts';
 import { declared } from '../../declaration.ts';
 

@@ -3,7 +3,7 @@ import { initialDurable } from '../../../../core/raft/index.ts';
 import { replicatedMachine } from '../../../../core/controller/index.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import type { Fault } from '../../../../sim/index.ts';
-import type { ClientOutcome, ClientState } from '../../../raft-cluster/client-state.ts';
+import type { ClientOutcome, ClientState } from '../../../nodes/raft-cluster/client-state.ts';
 import { isLivenessChecked } from '../../bounds.ts';
 import type { ClusterContext } from '../../cluster.ts';
 import { MonitorFixture } from '../../testing/monitor-fixture.ts';

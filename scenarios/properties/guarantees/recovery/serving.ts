@@ -1,10 +1,10 @@
 import { SECOND } from '../../../../sim/index.ts';
 import type { Fault, Micros, WorldProfile } from '../../../../sim/index.ts';
 import { duration } from '../../../../sim/format/text/number-format.ts';
-import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
-import { memberNodes } from '../../../facts/members.ts';
+import type { ClientOutcome } from '../../../nodes/raft-cluster/client-state.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 import {
   SLOW_SAVE,
   leaderReturnsWithin,

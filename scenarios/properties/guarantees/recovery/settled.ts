@@ -1,14 +1,14 @@
 import { leaseUntil } from '../../../../core/raft/index.ts';
 import type { LogIndex } from '../../../../core/raft/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, View } from '../../cluster.ts';
 import { hasEntry, lastIndexOf, sameMembers, isActiveAs, termOf } from '../../tracking/log-reading.ts';
 import {
   digestOfMachine,
   digestOfSessions,
 } from '../../lemmas/raft-safety/replicas/reference-state-machine.ts';
-import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
+import type { Obstacle } from '../../../../sim/checks/property/acceptance-result.ts';
 import type { Connectivity } from '../../availability/connectivity.ts';
 
 /** Tells which nodes must have settled. */

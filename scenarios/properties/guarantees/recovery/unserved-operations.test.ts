@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
+import type { ClientOutcome } from '../../../nodes/raft-cluster/client-state.ts';
 import { context } from '../../testing/builders.ts';
 import { FakeWorld } from '../../testing/fake-world.ts';
 import { UnservedOperations } from './unserved-operations.ts';

@@ -1,6 +1,6 @@
-import type { Obstacle } from '../../../../sim/property/acceptance-result.ts';
-import type { ClientOutcome } from '../../../raft-cluster/client-state.ts';
-import { memberNodes } from '../../../facts/members.ts';
+import type { Obstacle } from '../../../../sim/checks/property/acceptance-result.ts';
+import type { ClientOutcome } from '../../../nodes/raft-cluster/client-state.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 import { isKeptFromLeader } from '../../tracking/balancer-of.ts';
 import type { View, ClusterContext } from '../../cluster.ts';
 import { OpenRequests, isReadOrWrite } from '../../tracking/open-requests.ts';

@@ -1,7 +1,7 @@
 import type { MembershipNote, OperateRequest } from '../../../../core/controller/index.ts';
 import { hasTicket, isInitialIncarnation } from '../../../../core/controller/joining/incarnation.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asController, asMember } from '../../../raft-cluster/types.ts';
+import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
 import { entryWithin } from '../../bounds.ts';
 import { joinStateOf } from '../../tracking/disk-state.ts';
 import { isActiveAs, votersIn } from '../../tracking/log-reading.ts';

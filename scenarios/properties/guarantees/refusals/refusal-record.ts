@@ -1,9 +1,9 @@
 import type { JoinDurable } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { addressIn } from '../../../raft-cluster/system.ts';
-import { memberNodes } from '../../../facts/members.ts';
-import { asController, asMember, diskOf } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { addressIn } from '../../../nodes/raft-cluster/system.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
+import { asController, asMember, diskOf } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { leadersAreSteady } from '../../bounds.ts';
 import type { ClusterContext, ClusterMonitor, MemberState, View } from '../../cluster.ts';
 import { clusterDataOf } from '../../observer/inspection.ts';

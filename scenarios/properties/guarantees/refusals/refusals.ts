@@ -1,7 +1,7 @@
 import { MAX_PENDING } from '../../../../core/controller/forwarding/forwarding.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { memberNodes } from '../../../facts/members.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type {
   ClusterContext,
   ClusterFamily,

@@ -1,4 +1,4 @@
-import { asMember } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { NodeAlarms, trueTimeOfPast } from '../../tracking/alarms.ts';
 

@@ -1,5 +1,5 @@
 import { leaseUntil } from '../../../../core/raft/index.ts';
-import { asMember, isBlank } from '../../../raft-cluster/types.ts';
+import { asMember, isBlank } from '../../../nodes/raft-cluster/types.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import { entryWithin, leaderReturnsWithin, livenessExemptions } from '../../bounds.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';

@@ -1,5 +1,5 @@
 import { leaseUntil } from '../../../../core/raft/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { ClockTrust } from '../../tracking/clock-trust.ts';
 import type { MemberState, Reporter, View } from '../../cluster.ts';
 

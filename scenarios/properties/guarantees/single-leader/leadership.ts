@@ -25,8 +25,8 @@
  */
 
 import type { Input, Micros } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { ClockTrust } from '../../tracking/clock-trust.ts';
 import type {
   ClusterFamily,
@@ -128,7 +128,7 @@ export function leadership(context: ClusterContext): ClusterFamily {
 /**
  * Detects what a step has changed, by comparing references, and notifies the checkers concerned.
  *
- * `Monitor` in sim/property/property.ts documents the hooks, their filters and `parts`. The checkers are not
+ * `Monitor` in sim/checks/property/property.ts documents the hooks, their filters and `parts`. The checkers are not
  * parts, so they get only the calls that this class makes. To add one, list its property in `LEADERSHIP`,
  * construct it here, forward the hooks that it needs, and widen the filters if they exclude its events.
  *
@@ -137,9 +137,9 @@ export function leadership(context: ClusterContext): ClusterFamily {
  * property is reported if one event violates several (see `Reporter.violate`).
  */
 class LeadershipMonitor implements ClusterMonitor {
-  /** Defined in scenarios/raft-cluster/state-parts.ts. `contact` adds the steps that only renew a lease. */
+  /** Defined in scenarios/nodes/raft-cluster/state-parts.ts. `contact` adds the steps that only renew a lease. */
   readonly stepsOf = ['raft', 'contact'];
-  /** The kinds that `guard` needs, from `payloadKinds` in scenarios/raft-cluster/digest.ts. */
+  /** The kinds that `guard` needs, from `payloadKinds` in scenarios/nodes/raft-cluster/digest.ts. */
   readonly sendsOf = ['vote-response', 'timeout-now'];
   /** The kinds whose delay `backlog` measures. It ignores the payload, so a further kind would count too. */
   readonly deliversOf = ['append', 'append-response'];

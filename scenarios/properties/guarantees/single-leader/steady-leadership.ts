@@ -1,6 +1,6 @@
 import type { Input } from '../../../../sim/index.ts';
 import { leaseUntil } from '../../../../core/raft/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { leadersAreSteady, longestRoundTrip } from '../../bounds.ts';
 import type { Configuration, MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 import { grantingNode } from '../../tracking/granted-vote.ts';

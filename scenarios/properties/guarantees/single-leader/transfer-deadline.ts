@@ -1,6 +1,6 @@
 import { isInternal } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
-import { asController, asMember } from '../../../raft-cluster/types.ts';
+import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Reporter, View, ClusterContext } from '../../cluster.ts';
 
 /** A leadership transfer whose deadline has not been checked yet. */

@@ -1,6 +1,6 @@
 import type { Input } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Payload, Reporter, View } from '../../cluster.ts';
 import { guardEnd } from './lease-coverage.ts';
 

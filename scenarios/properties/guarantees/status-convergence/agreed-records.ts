@@ -1,5 +1,5 @@
 import { isOnline } from '../../../../core/controller/index.ts';
-import { asController, asMember } from '../../../raft-cluster/types.ts';
+import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
 import type { Observation } from '../../documented/observation.ts';
 import { CONVERGENCE_BOUND } from '../../documented/status-convergence.ts';

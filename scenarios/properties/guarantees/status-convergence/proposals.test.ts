@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { REPAIR } from '../../../../core/controller/index.ts';
 import type { StatusAudit, StatusCommand } from '../../../../core/controller/index.ts';
 import type { Input } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 import { documented } from '../../testing/controllers.ts';
 import { append } from '../../testing/election.ts';

@@ -1,7 +1,7 @@
 import { REPAIR } from '../../../../core/controller/index.ts';
 import type { ControllerState, StatusCommand } from '../../../../core/controller/index.ts';
 import type { Input } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { Reporter, View } from '../../cluster.ts';
 import { entryOf, lastIndexOf } from '../../tracking/log-reading.ts';
 

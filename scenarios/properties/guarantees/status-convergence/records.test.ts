@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LeaderView, StatusAudit } from '../../../../core/controller/index.ts';
 import type { Progress } from '../../../../core/raft/index.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { documented } from '../../testing/controllers.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 import { peer } from '../../testing/builders.ts';

@@ -1,9 +1,9 @@
 import { isOnline, isOnlineLocally } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import { memberNodes } from '../../../facts/members.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 import type { Reporter, View, ClusterContext } from '../../cluster.ts';
 import { isAwake } from '../../availability/conditions.ts';
 import { Connectivity } from '../../availability/connectivity.ts';

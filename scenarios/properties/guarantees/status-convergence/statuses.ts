@@ -1,9 +1,9 @@
 import { BEAT } from '../../../../core/controller/index.ts';
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import type { Fault, Input } from '../../../../sim/index.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type {
   ClusterContext,
   ClusterFamily,
@@ -112,7 +112,7 @@ export function statuses(context: ClusterContext, controller: ControllerLayerSet
 
 /**
  * Routes the simulator's events to the checkers of the status properties. A checker gets only the events that pass
- * the filters (see `Monitor` in sim/property/property.ts) and are forwarded here.
+ * the filters (see `Monitor` in sim/checks/property/property.ts) and are forwarded here.
  */
 class StatusesMonitor implements ClusterMonitor {
   readonly stepsOf = ['raft', 'contact', 'status'];

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { BEAT } from '../../../../core/controller/index.ts';
 import type { LeaderView, StatusHeartbeat } from '../../../../core/controller/index.ts';
 import type { Input } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ControllerFixture } from '../../testing/controllers.ts';
 import { documented } from '../../testing/controllers.ts';
 import { MS, SECOND, startedControllers, heartbeat } from './testing/status-fixture.ts';

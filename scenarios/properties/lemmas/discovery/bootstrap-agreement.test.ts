@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ControllerDurable } from '../../../../core/controller/index.ts';
-import { DEFAULTS } from '../../../file/defaults.ts';
+import { DEFAULTS } from '../../../input/file/defaults.ts';
 import { patched } from '../../../testing/patch.ts';
 import { partial } from '../../testing/checker-cases.ts';
 import type { Payload } from '../../cluster.ts';

@@ -1,8 +1,8 @@
 import { compareBallots } from '../../../../core/controller/index.ts';
 import type { InitialConfiguration } from '../../../../core/controller/index.ts';
 import type { Disk } from '../../../../sim/index.ts';
-import type { ControllerLayerSettings } from '../../../raft-cluster/system.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ControllerLayerSettings } from '../../../nodes/raft-cluster/system.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Payload, Reporter, View } from '../../cluster.ts';
 import {
   OperatorBootstraps,

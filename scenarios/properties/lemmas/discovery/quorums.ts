@@ -1,7 +1,7 @@
 import type { ControllerState } from '../../../../core/controller/index.ts';
 import type { Input } from '../../../../sim/index.ts';
-import { asController } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asController } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterFamily, ClusterMonitor, Configuration, Reporter, View } from '../../cluster.ts';
 import { grantingNode } from '../../tracking/granted-vote.ts';
 import { describeMembers, lastIndexOf, majorityOf } from '../../tracking/log-reading.ts';

@@ -1,5 +1,5 @@
 import type { InitialConfiguration } from '../../../../core/controller/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import { bootstrapStateOf, clusterOnDisk } from '../../tracking/bootstrap-history.ts';
 
 type Disk = ClusterTypes['Durable'] | undefined;

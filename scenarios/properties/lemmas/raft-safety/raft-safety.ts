@@ -1,6 +1,6 @@
 import type { Input } from '../../../../sim/index.ts';
-import { asImage, asMember, asRaftRequest, asRaftResponse } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asImage, asMember, asRaftRequest, asRaftResponse } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type {
   ClusterContext,
   ClusterFamily,

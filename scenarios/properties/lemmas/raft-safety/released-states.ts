@@ -1,5 +1,5 @@
 import type { Input } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState } from '../../cluster.ts';
 import { entryOf } from '../../tracking/log-reading.ts';
 import type { Checkers } from './checkers.ts';

@@ -1,7 +1,7 @@
 import { counterOf } from '../../../../sim/index.ts';
 import type { Counter } from '../../../../sim/index.ts';
-import { asMember } from '../../../raft-cluster/types.ts';
-import { memberNodes } from '../../../facts/members.ts';
+import { asMember } from '../../../nodes/raft-cluster/types.ts';
+import { memberNodes } from '../../../observers/facts/members.ts';
 import type { Image, MemberState, Reporter, View } from '../../cluster.ts';
 import { BootstrapOrder } from './bootstrap-order.ts';
 import { RAFT_SAFETY } from './properties.ts';

@@ -1,4 +1,4 @@
-import { missing } from '../../../../sim/errors/missing.ts';
+import { missing } from '../../../../sim/primitives/values/missing.ts';
 import type { Image } from '../../cluster.ts';
 import { entryOf, lastIndexOf, termOf } from '../../tracking/log-reading.ts';
 import { LogChange } from './logs/log-change.ts';

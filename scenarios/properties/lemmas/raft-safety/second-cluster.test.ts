@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { watchedScenario } from '../../../findings/testing/watched-scenario.ts';
+import { watchedScenario } from '../../../observers/findings/testing/watched-scenario.ts';
 
 it('attributes the second cluster to initial members that have lost their disks', () => {
   const scenario = `

@@ -1,5 +1,5 @@
-import { asController, asMember } from '../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import { asController, asMember } from '../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterMonitor, Payload, View } from '../../cluster.ts';
 import { TIMERS } from '../../conformance/steps/step.ts';
 import { MESSAGE_KINDS } from '../../guarantees/pace/waste/message-reasons.ts';

@@ -1,6 +1,6 @@
 import type { ControllerMessage, ControllerState } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import type { ClusterTypes } from '../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
 import type { MemberState, Payload } from '../../cluster.ts';
 import type { Timer } from '../../conformance/steps/step.ts';
 

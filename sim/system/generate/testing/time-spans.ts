@@ -1,6 +1,6 @@
-import { MILLISECOND } from '../../../clock/micros.ts';
+import { MILLISECOND } from '../../../primitives/clock/micros.ts';
 import { nodesOfFault } from '../../../faults/map-nodes.ts';
-import type { TimedFault } from '../../../plan/fault-plan.ts';
+import type { TimedFault } from '../../../primitives/plan/fault-plan.ts';
 
 /** Formats faults with their start and duration in milliseconds: `crash a 20+10`. */
 export function timeSpansOf(faults: readonly TimedFault[]): string[] {

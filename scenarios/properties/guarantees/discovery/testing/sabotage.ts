@@ -1,11 +1,11 @@
 import { MINUTE } from '../../../../../sim/index.ts';
 import type { RunResult } from '../../../../../sim/index.ts';
-import { generateRun } from '../../../../generate/generate-run.ts';
-import { openScenario } from '../../../../generate/testing/open-scenario.ts';
+import { generateRun } from '../../../../runs/generate/generate-run.ts';
+import { openScenario } from '../../../../runs/generate/testing/open-scenario.ts';
 import { prepare } from '../../../../system/prepare.ts';
 import { runWithSabotage } from '../../../../testing/with-sabotage.ts';
 import type { Sabotage } from '../../../../testing/with-sabotage.ts';
-import type { DiscoveryKeys } from '../../../../file/section-schemas.ts';
+import type { DiscoveryKeys } from '../../../../input/file/section-schemas.ts';
 
 const HOUR = 60 * MINUTE;
 

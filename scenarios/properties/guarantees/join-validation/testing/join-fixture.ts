@@ -6,8 +6,8 @@ import type {
   MembershipNote,
 } from '../../../../../core/controller/index.ts';
 import type { Suffrage } from '../../../../../core/raft/index.ts';
-import { DEFAULTS } from '../../../../file/defaults.ts';
-import { diskOf } from '../../../../raft-cluster/types.ts';
+import { DEFAULTS } from '../../../../input/file/defaults.ts';
+import { diskOf } from '../../../../nodes/raft-cluster/types.ts';
 import type { Member } from '../../../cluster.ts';
 import { leaderReturnsWithin } from '../../../bounds.ts';
 import { ControllerFixture, documented } from '../../../testing/controllers.ts';

@@ -1,7 +1,7 @@
 // Property: work-gets-done, for a leader's work that needs other members.
 import type { ControllerState } from '../../../../../core/controller/index.ts';
 import type { Micros } from '../../../../../sim/index.ts';
-import { asMember, isBlank } from '../../../../raft-cluster/types.ts';
+import { asMember, isBlank } from '../../../../nodes/raft-cluster/types.ts';
 import { longestRoundTrip } from '../../../bounds.ts';
 import type { ClusterContext, ClusterLog, Member, MemberState, View } from '../../../cluster.ts';
 import { entryOf, isActiveAs, lastIndexOf } from '../../../tracking/log-reading.ts';

@@ -1,5 +1,5 @@
 import { MILLISECOND } from '../../../../../sim/index.ts';
-import { asController, asMember } from '../../../../raft-cluster/types.ts';
+import { asController, asMember } from '../../../../nodes/raft-cluster/types.ts';
 import type { ClusterContext, ClusterMonitor } from '../../../cluster.ts';
 import { Connectivity } from '../../../availability/connectivity.ts';
 import { MemberChecker } from '../member-checker.ts';

@@ -1,6 +1,6 @@
 // Properties: no-needless-saves and steps-waste-nothing.
-import { asImage, diskOf, unwrapped } from '../../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
+import { asImage, diskOf, unwrapped } from '../../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../../nodes/raft-cluster/types.ts';
 import type { ClusterEntry, Image } from '../../../cluster.ts';
 import { entryOf, lastIndexOf, termOf } from '../../../tracking/log-reading.ts';
 import type { Step } from '../../../tracking/steps/step.ts';

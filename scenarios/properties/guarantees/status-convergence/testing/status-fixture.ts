@@ -1,5 +1,5 @@
 import type { StatusHeartbeat, StatusRecord } from '../../../../../core/controller/index.ts';
-import { DEFAULTS } from '../../../../file/defaults.ts';
+import { DEFAULTS } from '../../../../input/file/defaults.ts';
 import type { ClusterContext } from '../../../cluster.ts';
 import { ControllerFixture, documented } from '../../../testing/controllers.ts';
 import { statuses } from '../statuses.ts';

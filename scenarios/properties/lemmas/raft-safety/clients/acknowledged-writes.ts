@@ -1,7 +1,7 @@
 // Properties: acknowledged-is-durable.
 import type { Replicated } from '../../../../../core/controller/index.ts';
 import type { RaftRequest } from '../../../../../core/raft/index.ts';
-import { asImage } from '../../../../raft-cluster/types.ts';
+import { asImage } from '../../../../nodes/raft-cluster/types.ts';
 import type { Configuration, Image, Member } from '../../../cluster.ts';
 import { hasEntry, lastIndexOf, majorityOf } from '../../../tracking/log-reading.ts';
 import type { CommittedLog } from '../commitment/committed-log.ts';

@@ -1,5 +1,5 @@
 // Properties: state-machine-safety.
-import { missing } from '../../../../../sim/errors/missing.ts';
+import { missing } from '../../../../../sim/primitives/values/missing.ts';
 import type { ClusterEntry, ClusterSnapshot, MemberState, WholeConfiguration } from '../../../cluster.ts';
 import { describeEntry, entryOf, sameEntry } from '../../../tracking/log-reading.ts';
 import { IndexWindow } from '../logs/index-window.ts';

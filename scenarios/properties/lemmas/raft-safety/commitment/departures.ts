@@ -1,6 +1,6 @@
 // Properties: departed-are-left.
 import type { RaftOptions } from '../../../../../core/raft/index.ts';
-import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../../nodes/raft-cluster/types.ts';
 import type { Input } from '../../../../../sim/index.ts';
 import type { MemberState } from '../../../cluster.ts';
 import type { SafetyContext } from '../safety-context.ts';

@@ -1,5 +1,5 @@
 // Properties: durable-quorum, message-term, durable-before-send.
-import { isMembershipPayload } from '../../../../raft-cluster/membership-kinds.ts';
+import { isMembershipPayload } from '../../../../nodes/raft-cluster/membership-kinds.ts';
 import type { Image, Member, MemberState, Payload } from '../../../cluster.ts';
 import {
   configurationsIn,

@@ -1,5 +1,5 @@
 // Properties: vote-sound, elected-by-majority, term-vote-monotonic, counts-only-members.
-import { missing } from '../../../../../sim/errors/missing.ts';
+import { missing } from '../../../../../sim/primitives/values/missing.ts';
 import type { Image, MemberState } from '../../../cluster.ts';
 import { majorityOf, memberOf } from '../../../tracking/log-reading.ts';
 import type { SafetyContext } from '../safety-context.ts';

@@ -1,6 +1,6 @@
 // Properties: reads-by-lease.
-import { unwrapped } from '../../../../raft-cluster/types.ts';
-import type { ClusterTypes } from '../../../../raft-cluster/types.ts';
+import { unwrapped } from '../../../../nodes/raft-cluster/types.ts';
+import type { ClusterTypes } from '../../../../nodes/raft-cluster/types.ts';
 import type { Input, Micros } from '../../../../../sim/index.ts';
 import type { MemberState } from '../../../cluster.ts';
 import { majorityOf, votersIn } from '../../../tracking/log-reading.ts';

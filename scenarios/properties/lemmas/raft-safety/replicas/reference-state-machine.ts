@@ -1,6 +1,6 @@
 import type { KeyValueCommand, Value } from '../../../../../core/key-value/index.ts';
 import { NO_SESSION } from '../../../../../core/raft/index.ts';
-import { missing } from '../../../../../sim/errors/missing.ts';
+import { missing } from '../../../../../sim/primitives/values/missing.ts';
 import type { ClusterEntry, ClusterSnapshot, CommandResult, StateMachine } from '../../../cluster.ts';
 import { IndexWindow } from '../logs/index-window.ts';
 import { digestOfBound, digestOfRecords, ReferenceRecords, mix } from './reference-records.ts';

@@ -1,0 +1,193 @@
+import type { RunFiles } from '../../reports/index.ts';
+import type { Subject } from './experiments/probes/probe.ts';
+import type { CheckFinding } from './experiments/verdict/finding.ts';
+import type { MissingHost } from '../programs/api/simulation.ts';
+import type { Cause } from './causes/causes.ts';
+import type { CheckShard } from './shard.ts';
+import { resultOf, verdictOf } from '../../reports/verdict/verdict.ts';
+import type { Claim, Outcome, Verdict } from '../../reports/verdict/verdict.ts';
+import { defineExcuse } from '../../sim/index.ts';
+import type { ExcusedChecks } from '../../sim/index.ts';
+
+/** The user has listed the cause or the id of a finding in the accept file. */
+export const ACCEPTED = defineExcuse({ effect: 'exempt', cause: 'as an accepted finding' });
+
+/** `check` promises nothing for the differences that `docs/your-code/check-verdicts.md` lists as minor. */
+export const MINOR = defineExcuse({ effect: 'exempt', cause: 'as a minor finding' });
+
+/** A route that may change data, and was not checked. */
+export interface UncheckedRoute {
+  readonly route: string;
+  readonly reason: string;
+}
+
+/** Two routes that use the same tables, and were not raced against each other. */
+export interface UnracedPair {
+  readonly routes: readonly [string, string];
+  readonly reason: string;
+}
+
+/** The reason given for a route that was not checked within the time limit. */
+export const OUT_OF_TIME = 'the time ran out';
+/** The reason given for a route whose method promises a change that none of its requests has made. */
+export const NEVER_CHANGED = 'none of its requests changed any data';
+/** Like {@link OUT_OF_TIME}, for a budget in experiments. */
+export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
+/** The reason given for experiments that the last run of the tests has not reached, although some budget was left. */
+export const LEFT_BY_STALL = 'a process stalled before the remaining experiments';
+
+/** A finding with the requests that it is about. */
+export interface ReportedFinding extends CheckFinding {
+  readonly subjects: readonly Subject[];
+}
+
+/** The worst major finding of one id that is not accepted. */
+export interface MajorFinding extends ReportedFinding {
+  readonly origin: Cause;
+  /** The entries of `check.yaml` that accept all of this id's causes. The first is that of `origin`. */
+  readonly causeIds: readonly string[];
+}
+
+/** A finding that has been reproduced in a fresh simulation. */
+export interface ProvenFinding extends MajorFinding {
+  /** The files of the reproduction. `experiment` is the module that runs it again. */
+  readonly files: RunFiles & { readonly experiment: string };
+}
+
+/** A finding in the processes of the tests that has appeared again in a second run. */
+export interface ConfirmedFinding extends MajorFinding {
+  /** The command that looks for this finding only. */
+  readonly repeat: string;
+}
+
+/** What `--since` has found. */
+export interface ReportedChanges {
+  /** The routes whose requests have run a changed file. */
+  readonly triedFirst: readonly string[];
+  /** The routes that count for the verdict, which are all routes. */
+  readonly routes: readonly string[];
+  /** The changed files. Each of them may affect any route. */
+  readonly unattributed: readonly string[];
+  /** One sentence for each of those files. */
+  readonly reasons: readonly string[];
+}
+
+/** The result of `lockstep check`. */
+export interface CheckReport {
+  /** The path of the system's module. It is empty for a check in place. */
+  readonly system: string;
+  /** Where the requests come from. */
+  readonly source: 'tests' | 'recording' | 'flow' | 'requests' | 'in-place';
+  /** For a check in place: how the tests have ended, unless Lockstep has ended them, and the file with their output. */
+  readonly testRun?: { readonly exit: string | null; readonly log: string };
+  /** Why the tests have not run to their end, and what to do about it. */
+  readonly cutShort?: string | undefined;
+  /** If the tests were cut short: the files that have not started, as far as their runner has listed them. */
+  readonly filesNotRun?: readonly string[];
+  /** One sentence for each process that Lockstep has ended, because it stalled after experiments. */
+  readonly stalls?: readonly string[];
+  readonly requests: number;
+  readonly checkedRoutes: readonly string[];
+  readonly unchecked: readonly UncheckedRoute[];
+  /** Those of `checkedRoutes` for which some planned experiments have not run. */
+  readonly partlyChecked: readonly UncheckedRoute[];
+  /** The routes that lack a test for a refusal, which may or may not be due to a limit. They do not affect the verdict. */
+  readonly possibleLimits?: readonly UncheckedRoute[];
+  /** For a check in place: the routes with some calls that it cannot interrupt. They do not affect the verdict. */
+  readonly uninterruptedRoutes?: readonly UncheckedRoute[];
+  /** For a check in place: the routes that never had their experiments on the same copies. They do not affect the verdict. */
+  readonly unracedPairs?: readonly UnracedPair[];
+  /** The registered routes that may change data, and that no test calls. They do not affect the verdict. */
+  readonly untestedRoutes?: readonly string[];
+  /** In the simulation: the hosts that requests have called, and that no node stands for. */
+  readonly missingHosts?: readonly MissingHost[];
+  readonly changes?: ReportedChanges;
+  /** The major findings that are not accepted, the most severe first. */
+  readonly findings: readonly (ProvenFinding | ConfirmedFinding)[];
+  readonly minor: readonly ReportedFinding[];
+  /** Ids of findings that the accept file covers. */
+  readonly accepted: readonly string[];
+  /** The causes behind each entry of the accept file that is the id of a finding. */
+  readonly covered: readonly { readonly entry: string; readonly causeIds: readonly string[] }[];
+  /** The ids of major findings that could not be reproduced. */
+  readonly unproven: readonly string[];
+  /** The routes of those findings. */
+  readonly unprovenRoutes: readonly string[];
+  readonly acceptFile: string;
+  /** Tables that are not compared, because the service changes them while it is idle. */
+  readonly backgroundTables: readonly string[];
+  /** The objects that hold data and cannot be compared, such as `materialized view totals`. */
+  readonly uncompared: readonly string[];
+  /** The tables and columns that the accept file excludes. */
+  readonly ignored: readonly string[];
+  /** The tables that make findings minor, because they behave like logs. */
+  readonly logTables: readonly string[];
+  /** Whether the accept file or `--require-complete` makes an incomplete check fail. */
+  readonly requiresComplete: boolean;
+  /** For a check in place: what has happened to the user's own data, or may have. */
+  readonly warnings?: readonly string[];
+  /** Whether an original database has changed, or could not be compared. Something may then have bypassed the check. */
+  readonly mayHaveChangedOriginal?: boolean;
+  /** Sentences about further limits of this check. */
+  readonly notes: readonly string[];
+  readonly experiments: number;
+  /** The numbers of combinations that have run, that could not run in full, and for which the budget was too short. */
+  readonly probes: { readonly done: number; readonly skipped: number; readonly left: number };
+  /**
+   * The shard that this machine has run, and the number of probes left to the others. It is null without
+   * `--shard`.
+   */
+  readonly shard: (CheckShard & { readonly probesElsewhere: number }) | null;
+  readonly isInterrupted: boolean;
+  readonly realMs: number;
+}
+
+/** The routes that were not checked in full. */
+export function gapsOf({ unchecked, partlyChecked }: CheckReport): readonly UncheckedRoute[] {
+  return [...unchecked, ...partlyChecked];
+}
+
+/** Counts the findings that do not fail a check. */
+export function excusedFindings({
+  accepted,
+  minor,
+}: Pick<CheckReport, 'accepted' | 'minor'>): readonly ExcusedChecks[] {
+  return [
+    { effect: ACCEPTED.effect, cause: ACCEPTED.cause, checks: accepted.length },
+    { effect: MINOR.effect, cause: MINOR.cause, checks: minor.length },
+  ].filter(({ checks }) => checks > 0);
+}
+
+/**
+ * The verdict of a check. It is complete if every route that changes data was checked, every planned combination has
+ * run, and every finding is proven.
+ */
+export function checkVerdict(report: CheckReport): Verdict {
+  const { findings, unproven, checkedRoutes, probes, shard, cutShort } = report;
+  const claims = (kind: 'held' | 'violated' | 'undecided', ids: readonly string[]): Claim[] =>
+    ids.map((id) => ({ id, held: 0, violated: 0, undecided: 0, isRequired: false, [kind]: 1 }));
+  const isEmptyShard = probes.done + probes.skipped + probes.left === 0 && (shard?.probesElsewhere ?? 0) > 0;
+  return verdictOf({
+    claims: [
+      ...claims('held', checkedRoutes),
+      ...claims(
+        'violated',
+        findings.map(({ id }) => id),
+      ),
+      ...claims('undecided', [
+        ...gapsOf(report).map(({ route }) => route),
+        ...unproven,
+        ...(cutShort === undefined ? [] : ['the remaining experiments']),
+        ...(report.mayHaveChangedOriginal === true ? ['the original databases'] : []),
+      ]),
+    ],
+    untested: checkedRoutes.length === 0 && !isEmptyShard ? ['no route was checked'] : [],
+    isCutShort: report.isInterrupted,
+    isSample: false,
+  });
+}
+
+/** The verdict of a check as scripts get it. */
+export function checkResult(report: CheckReport): Outcome {
+  return resultOf(checkVerdict(report), report.requiresComplete);
+}

@@ -1,0 +1,284 @@
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { stripVTControlCharacters } from 'node:util';
+import { relativePath } from '../../../reports/paths.ts';
+import { ProgramError } from '../../programs/api/project.ts';
+import type { ProgramCall } from '../../programs/api/project.ts';
+import { inheritedEnv, runInSandbox } from '../../programs/api/sandbox.ts';
+import type { Sandbox, SandboxLaunch, SandboxResult } from '../../programs/api/sandbox.ts';
+import { formatCount } from '../../../reports/index.ts';
+import { writeFileWhole } from '../../../runner/files/output-file.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import type { Host } from '../../../runner/host/host.ts';
+import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
+import { envFilesOf, partsOf, realStartOf, variablesOf } from './real-service.ts';
+import { commandLine, lastLines, lineByLine } from './command-output.ts';
+import { variablesSetByTests } from './test-variables.ts';
+import type { Variables } from '../project/env-file.ts';
+import { hidingPlaceholders } from '../project/placeholders.ts';
+import { ignoreFolderOf, readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
+import type { RecordedRequest, TestRecording } from './test-recording.ts';
+import { UNATTENDED, inTestSandbox } from './test-sandbox.ts';
+
+const TIMEOUT_MS = 30 * 60_000;
+const START_TIMEOUT_MS = 5 * 60_000;
+const MAX_LOG_CHARS = 10_000_000;
+/** Tests that have made requests, and are then idle for this long, have ended without closing a connection. */
+const MAX_IDLE_MS = 30_000;
+/** The same, if their output ends like the summary of a test runner. */
+const MAX_IDLE_AFTER_SUMMARY_MS = 3000;
+const SUMMARY =
+  /did not exit|^Ran all test suites|^\s*\d+ passing\b|^\s*Duration\s+[\d.]+m?s|\bduration_ms [\d.]+\s*$/m;
+const SUMMARY_CHARS = 600;
+
+type RunOptions = Pick<SandboxLaunch, 'env' | 'timeoutMs' | 'onOutput'> & { readonly signal: AbortSignal };
+
+/**
+ * Runs a test command with temporary servers for the system's databases, and records the requests that it
+ * makes. If the tests expect a running service, starts the system's first program. Writes the recording
+ * beside the system. The tests get the system's variables, except for those named in `withheld`.
+ *
+ * The tests may run more than once. If they record nothing and a connection was refused, they run again in
+ * the same sandbox, with the service. If placeholders among the variables are `hiding` values of the tests'
+ * own env files, the function calls itself with those names withheld, on new servers.
+ *
+ * @throws {CommandError} if no request was recorded
+ */
+export async function recordTests(
+  command: readonly string[],
+  loaded: LoadedSystem,
+  host: Pick<Host, 'directory' | 'onInterrupt' | 'progress'>,
+  withheld: readonly string[] = [],
+): Promise<TestRecording> {
+  const { directory } = host;
+  const path = recordingPathOf(resolve(directory, loaded.path));
+  const logPath = join(dirname(path), 'output.log');
+  const { service, databases } = partsOf(loaded);
+  const variables = service === undefined ? {} : variablesOf(service);
+  // Test runners set NODE_ENV only if it is unset.
+  const forTests = Object.fromEntries(
+    Object.entries(variables).filter(([name]) => name !== 'NODE_ENV' && !withheld.includes(name)),
+  );
+  const line = commandLine(command);
+  const interrupt = new AbortController();
+  const stopListening = host.onInterrupt(() => interrupt.abort());
+  let log = '';
+  const show = lineByLine((each) => host.progress.status(each));
+  const onOutput = (text: string): void => {
+    if (log.length < MAX_LOG_CHARS) log += text;
+    show(text);
+  };
+
+  host.progress.notes([`Recording ${line}`]);
+  try {
+    const result = await inTestSandbox<TestRecording | { readonly hiding: readonly string[] }>(
+      databases,
+      { directory, variables },
+      async ({ sandbox, env, collector, envFiles, empty }) => {
+        const options = (own: object): RunOptions => ({
+          env: { ...inheritedEnv(), ...UNATTENDED, ...own, ...env },
+          timeoutMs: TIMEOUT_MS,
+          onOutput,
+          signal: interrupt.signal,
+        });
+        const hasSummary = (): boolean => SUMMARY.test(stripVTControlCharacters(log.slice(-SUMMARY_CHARS)));
+        const maxIdleMs = (): number => {
+          if (!collector.hasRequests) return Infinity;
+          return hasSummary() ? MAX_IDLE_AFTER_SUMMARY_MS : MAX_IDLE_MS;
+        };
+        collector.onReport = () => sandbox.touch();
+        const runTests = (): Promise<SandboxResult> =>
+          runInSandbox({ kind: 'command', command: line, cwd: directory, env: {} }, sandbox, {
+            ...options(forTests),
+            maxIdleMs,
+          });
+
+        // Null means that the tests have not run: they need the service, or its start was interrupted.
+        let outcome = service !== undefined && neededService(path, command) ? null : await runTests();
+        const foundNoServer = (await collector.requests()).length === 0 && sandbox.ports().refused.length > 0;
+        const startedService =
+          service !== undefined && !interrupt.signal.aborted && (outcome === null || foundNoServer);
+        if (startedService) {
+          host.progress.notes([`The tests expect a running service: starting ${service.entry}`]);
+          log = '';
+          outcome = await withService(service, sandbox, options(variables), runTests);
+        }
+        const requests = await collector.requests();
+        const notes = notesOn(requests, sandbox.ports().refused);
+        const [lossNote] = collector.losses.map(
+          (first, _, { length }) => `the recording lacks ${formatCount(length, 'request')}, such as ${first}`,
+        );
+        ignoreFolderOf(logPath);
+        writeFileWhole(logPath, stripVTControlCharacters(log));
+        const isInterrupted = interrupt.signal.aborted;
+        // An interrupted recording does not replace a complete one.
+        if (outcome === null || (isInterrupted && (requests.length === 0 || existsSync(path))))
+          throw new CommandError('interrupted', 'Interrupted while recording.');
+        // The developer's own .env may hold real secrets, so it counts only if the tests fail without it.
+        const hasFailed = outcome.failure !== null;
+        const files = envFiles().filter((file) => hasFailed || basename(file) !== '.env');
+        const hiding =
+          service === undefined || startedService
+            ? []
+            : hidingPlaceholders(forTests, envFilesOf(service), files);
+        if (hiding.length > 0 && !isInterrupted) return { hiding };
+        if (requests.length === 0)
+          throw new CommandError(
+            'usage',
+            `no HTTP request was recorded from '${line}' (${outcome.failure ?? 'exit code 0'})`,
+            {
+              notes: [
+                ...notes.concat(lossNote ?? []),
+                ...lastLines(outcome.output),
+                `The whole output is in ${relativePath(directory, logPath)}.`,
+              ],
+            },
+          );
+        if (outcome.failure !== null)
+          notes.unshift(
+            `The tests failed (${outcome.failure}), so requests may be missing: see ${relativePath(directory, logPath)}.`,
+          );
+        if (outcome.wasIdle) notes.push('The tests did not exit, and were ended once they were idle.');
+        for (const node of empty) notes.push(...offerSchema(node, requests, loaded.path, directory));
+        const ofTests = variablesSetByTests(
+          collector.variables,
+          options(forTests).env as Variables,
+          variables,
+        );
+        const cutShort = lossNote ?? whyCutShort(outcome, hasSummary());
+        const untestedRoutes = collector.untested.names;
+        const recording = {
+          command,
+          exitCode: outcome.exitCode,
+          startedService,
+          variables: ofTests,
+          ...(cutShort !== undefined && { cutShort }),
+          ...(untestedRoutes.length > 0 && { untestedRoutes }),
+          notes,
+          requests,
+        };
+        writeTestRecording(path, recording);
+        if (isInterrupted)
+          throw new CommandError('interrupted', 'Interrupted while recording.', {
+            notes: [
+              `The ${formatCount(requests.length, 'request')} so far can be checked with: lockstep check`,
+            ],
+          });
+        host.progress.notes([
+          `Recorded ${formatCount(requests.length, 'request')} in ${relativePath(directory, path)}`,
+          ...notes,
+        ]);
+        return recording;
+      },
+    );
+    if (!('hiding' in result)) return result;
+    host.progress.notes([
+      `The tests load their own ${result.hiding.join(', ')}, so they run again without the example's values.`,
+    ]);
+    return await recordTests(command, loaded, host, [...withheld, ...result.hiding]);
+  } catch (error) {
+    throw error instanceof ProgramError ? new CommandError('system', error.message, { cause: error }) : error;
+  } finally {
+    stopListening();
+  }
+}
+
+function whyCutShort({ wasIdle, exitCode, failure }: SandboxResult, hasSummary: boolean): string | undefined {
+  if (hasSummary) return undefined;
+  if (wasIdle)
+    return `the recorded tests were ended after ${MAX_IDLE_MS / 1000} s without work or a summary: let them exit on their own`;
+  return exitCode === null
+    ? `the recorded tests did not run to their end (${failure ?? 'interrupted'})`
+    : undefined;
+}
+
+/** Whether the last recording shows that this command expects a running service. */
+function neededService(path: string, command: readonly string[]): boolean {
+  try {
+    const last = readTestRecording(path);
+    return last.startedService && last.command.join('\0') === command.join('\0');
+  } catch (error) {
+    if (error instanceof CommandError) return false;
+    throw error;
+  }
+}
+
+/**
+ * Starts the service, runs the tests once it listens, and then ends it. Returns null if it was interrupted
+ * before the tests.
+ */
+async function withService(
+  service: ProgramCall,
+  sandbox: Sandbox,
+  options: RunOptions,
+  runTests: () => Promise<SandboxResult>,
+): Promise<SandboxResult | null> {
+  const stop = new AbortController();
+  const known = sandbox.ports().listening.length;
+  const running = runInSandbox(await realStartOf(service), sandbox, { ...options, signal: stop.signal });
+  try {
+    for (let waited = 0; sandbox.ports().listening.length === known; waited += 200) {
+      if (options.signal.aborted) return null;
+      if (waited > START_TIMEOUT_MS) stop.abort();
+      const ended = await Promise.race([running, sleep(200)]);
+      if (ended === undefined) continue;
+      const cause = stop.signal.aborted
+        ? 'within 5 minutes'
+        : `before it ended (${ended.failure ?? 'exit code 0'})`;
+      throw new CommandError('system', `'${service.entry}' did not listen on a port ${cause}`, {
+        notes: lastLines(ended.output),
+      });
+    }
+    return await runTests();
+  } finally {
+    stop.abort();
+    await running;
+  }
+}
+
+function notesOn(requests: readonly RecordedRequest[], refused: readonly number[]): string[] {
+  const some = (matches: (request: RecordedRequest) => boolean, text: string): readonly string[] => {
+    const { length } = requests.filter(matches);
+    return length === 0 ? [] : [`${formatCount(length, 'request')} ${text}`];
+  };
+  return [
+    ...(refused.length === 0
+      ? []
+      : [
+          `Connections to port ${refused.join(', ')} were refused: tests reach only their own servers and the system's databases.`,
+        ]),
+    ...some(
+      ({ overlaps }) => overlaps,
+      'overlapped with others. If test files run in parallel, use one worker.',
+    ),
+    ...some(
+      ({ inTransaction }) => inTransaction,
+      'began while several transactions were open, whose rows are not recorded.',
+    ),
+    ...some(
+      ({ before, after }) => before === null || after === null,
+      'found a table locked, and no state is recorded for them.',
+    ),
+  ];
+}
+
+/**
+ * If the tests or the service created the tables, writes their schema to `schema.sql` beside the system,
+ * unless that file exists. Returns the advice to use it.
+ */
+function offerSchema(
+  node: string,
+  requests: readonly RecordedRequest[],
+  system: string,
+  directory: string,
+): readonly string[] {
+  const contents = requests.at(-1)?.after?.[node];
+  const file = join(dirname(system), 'schema.sql');
+  if (contents === undefined || Object.keys(contents.tables).length === 0 || contents.schema === '')
+    return [];
+  if (!existsSync(resolve(directory, file))) writeFileWhole(resolve(directory, file), contents.schema);
+  return [
+    `The node ${node} starts without tables. Unless the service creates them, give it schema: './schema.sql' (see ${file}).`,
+  ];
+}

@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { NO_PROGRESS } from '../../../runner/host/progress.ts';
+import { setUpService } from './set-up-service.ts';
+
+const MIGRATION = `
+  const [Redis, { Client }] = [require('ioredis'), require('pg')];
+  const [queue, db] = [new Redis(process.env.REDIS_URL), new Client(process.env.DATABASE_URL)];
+  queue.ping().then(() => db.connect()).then(() => db.query('create table notes (id int)')).then(() => {
+    console.log('migrated');
+    process.exit();
+  });`;
+
+it('takes the start from the process that listens, and lets a migration reach Redis', async () => {
+  const directory = temporaryProject({
+    'package.json': {
+      scripts: { start: 'sh -c "$(cat command.txt)"', migrate: 'node migrate.js' },
+      dependencies: { pg: '*', ioredis: '*' },
+    },
+    node_modules: `-> ${resolve('node_modules')}`,
+    '.env': 'DATABASE_URL=postgres://ann:hunter22@localhost/notes\nREDIS_URL=redis://localhost',
+    'command.txt': 'REGION=eu SIGNING_KEY=k-12345 node lib/web.js 4100',
+    'lib/web.js': `if (process.env.REGION && process.env.SIGNING_KEY) require('http').createServer().listen(process.argv[2]);`,
+    'migrate.js': MIGRATION,
+  });
+  const lines: string[] = [];
+  const progress = { ...NO_PROGRESS, status: (line: string) => void lines.push(line) };
+  expect(await setUpService({ directory, progress })).toMatchObject({ port: 4100 });
+  const read = (file: string): string => readFileSync(join(directory, 'lockstep', file), 'utf8');
+  expect(read('system.ts')).toMatch(/REGION: 'eu'[^]*program\('node lib\/web\.js 4100'/);
+  expect(read('system.ts')).not.toMatch(/hunter22|k-12345/);
+  expect(read('local.env')).toBe("SIGNING_KEY='k-12345'\n");
+  expect(read('.gitignore')).toBe('local.env\n');
+  expect(lines).toContain('│ migrated');
+});
+
+it('shows why the real start has failed, and suggests the form that needs no system', async () => {
+  const directory = temporaryProject({
+    'package.json': { scripts: { start: 'sh -c "echo no licence; exit 3"' } },
+  });
+  await expect(setUpService({ directory, progress: NO_PROGRESS })).rejects.toMatchObject({
+    message: 'no script of package.json leads to a Node program that can be started',
+    notes: expect.arrayContaining(['  no licence', expect.stringContaining('--in-place')]) as unknown,
+  });
+});

@@ -1,0 +1,187 @@
+import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { dirname, join, resolve } from 'node:path';
+import { ProgramError } from '../../programs/api/project.ts';
+import { writeFileWhole } from '../../../runner/files/output-file.ts';
+import { CommandError } from '../../../runner/host/command-error.ts';
+import type { Host } from '../../../runner/host/host.ts';
+import { loadSystem } from '../../../runner/system/load-system.ts';
+import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
+import { readEnvFile } from '../project/env-file.ts';
+import { showingMigrations } from '../record/command-output.ts';
+import { partsOf } from '../record/real-service.ts';
+import { startOnce } from './first-start.ts';
+import { guessService } from './guess-service.ts';
+import type { Guess } from './guess.ts';
+import { startsToTry } from './observe/choose-start.ts';
+import type { ObservedStart } from './observe/observed-start.ts';
+import { startForReal } from './observe/start-for-real.ts';
+import { LOCAL_ENV_FILE, envFileText, withoutSecrets } from './secrets.ts';
+import { systemText } from './system-text.ts';
+
+/** The path of the system that describes a project's service. */
+export const SYSTEM_FILE = 'lockstep/system.ts';
+
+const CORRECT_IT = `Correct ${SYSTEM_FILE}, and run the command again.`;
+const MAX_REAL_STARTS = 2;
+
+const SERVER_NAMES = {
+  postgres: 'PostgreSQL',
+  mariadb: 'MariaDB',
+  mongodb: 'MongoDB',
+  redis: 'Redis',
+  mail: 'SMTP mock',
+} as const;
+
+type SetupHost = Pick<Host, 'directory' | 'progress'>;
+
+/** A loaded system whose service is known to start. */
+export interface ServiceSetup {
+  readonly systemFile: string;
+  readonly loaded: LoadedSystem;
+  readonly port: number;
+  /** The description from which the file was written, or null if the file existed already. */
+  readonly guess: Guess | null;
+}
+
+/**
+ * Writes a system for the project in the current folder, unless there is one, and starts its service once.
+ * `testCommand` selects the CI job that the variables and migrations are taken from.
+ *
+ * @throws {CommandError} if the service does not start. The file stays, to be corrected.
+ */
+export async function setUpService(host: SetupHost, testCommand = ''): Promise<ServiceSetup> {
+  try {
+    if (!existsSync(resolve(host.directory, SYSTEM_FILE)))
+      return await showingMigrations(host.progress, () => writeSystem(host, testCommand));
+    host.progress.notes([`${SYSTEM_FILE} exists, and is left as it is.`]);
+    return announced(await showingMigrations(host.progress, () => startSimulated(host, null)), host);
+  } catch (error) {
+    return suggestInPlace(error);
+  }
+}
+
+/** Throws an error of the set-up again, with the advice to try the form of `check` that needs none. */
+export function suggestInPlace(error: unknown): never {
+  if (!(error instanceof CommandError) || error.kind === 'interrupted') throw error;
+  throw error.withNote('Or run the experiments inside your tests: lockstep check --in-place -- TEST COMMAND');
+}
+
+/**
+ * Guesses a system, observes a real start, and then writes and simulates each candidate until one starts. If
+ * none does, the first is written again, so that the file matches the error that is thrown.
+ */
+async function writeSystem(host: SetupHost, testCommand: string): Promise<ServiceSetup> {
+  const guess = guessService(host.directory, testCommand);
+  const { observed, failures } = await observeStart(guess, host);
+  const candidates = startsToTry(guess, observed, host.directory);
+  if (candidates.length === 0)
+    throw new CommandError('usage', 'no script of package.json leads to a Node program that can be started', {
+      notes: [
+        ...guess.startProblems,
+        ...failures,
+        'Run this in the folder of the service, after installing its packages.',
+        `If it starts in another way, add a script such as "serve": "node server.js", or write ${SYSTEM_FILE}: see docs/your-code/programs.md.`,
+      ],
+    });
+  const errors: CommandError[] = [];
+  for (const candidate of candidates) {
+    try {
+      write(candidate, host);
+      const setup = await startSimulated(host, candidate);
+      host.progress.notes(described(candidate, observed !== null));
+      return announced(setup, host);
+    } catch (error) {
+      if (!(error instanceof CommandError)) throw error;
+      errors.push(error);
+    }
+  }
+  const [first = guess] = candidates;
+  write(first, host);
+  host.progress.notes([...described(first, observed !== null), ...failures]);
+  throw errors[0] as CommandError;
+}
+
+/** Starts the project's own scripts for real, until one of them listens. `failures` describes those that did not. */
+async function observeStart(
+  guess: Guess,
+  host: SetupHost,
+): Promise<{ readonly observed: ObservedStart | null; readonly failures: readonly string[] }> {
+  const { directory, progress } = host;
+  const failures: string[] = [];
+  if (guess.startScripts.length === 0) return { observed: null, failures };
+  const file = join(dirname(SYSTEM_FILE), `.servers-${process.pid}.ts`);
+  write({ ...guess, start: null }, host, file);
+  try {
+    const { databases } = partsOf(await loadSystem(`./${file}`, directory));
+    const files = guess.envFiles.map((name) => readEnvFile(join(directory, name)));
+    const variables = Object.assign({}, ...files, guess.env) as Guess['env'];
+    for (const command of guess.startScripts.slice(0, MAX_REAL_STARTS)) {
+      progress.status(`Starting '${command}' once, against temporary servers`);
+      const started = await startForReal(command, databases, { directory, variables, port: guess.port });
+      if ('command' in started) return { observed: started, failures: [] };
+      failures.push(`On the real machine, ${started.problem}.`, ...started.output);
+    }
+  } catch (error) {
+    // The complete system fails in the same way, and its error names the file to correct.
+    if (!(error instanceof CommandError || error instanceof ProgramError)) throw error;
+  } finally {
+    rmSync(resolve(directory, file));
+  }
+  return { observed: null, failures };
+}
+
+/** Overwrites a system file. Variables with secrets go into a local env file, which Git is told to ignore. */
+function write(guess: Guess, { directory }: SetupHost, file = SYSTEM_FILE): void {
+  const { env, localEnv } = withoutSecrets(guess.env, guess.secrets);
+  const folder = dirname(SYSTEM_FILE);
+  const hasLocal = Object.keys(localEnv).length > 0;
+  if (hasLocal) {
+    const ignoreFile = resolve(directory, folder, '.gitignore');
+    const ignored = existsSync(ignoreFile) ? readFileSync(ignoreFile, 'utf8') : '';
+    if (!ignored.split('\n').includes(LOCAL_ENV_FILE))
+      writeFileWhole(ignoreFile, `${LOCAL_ENV_FILE}\n${ignored}`);
+    writeFileWhole(resolve(directory, folder, LOCAL_ENV_FILE), envFileText(localEnv));
+  }
+  const envFiles = [...guess.envFiles, ...(hasLocal ? [join(folder, LOCAL_ENV_FILE)] : [])];
+  writeFileWhole(resolve(directory, file), systemText({ ...guess, env, envFiles }));
+}
+
+/** Loads the system and starts its service. If `guess` has written it with another port, that is corrected. */
+async function startSimulated(host: SetupHost, guess: Guess | null): Promise<ServiceSetup> {
+  const load = (): Promise<LoadedSystem> =>
+    loadSystem(`./${SYSTEM_FILE}`, host.directory).catch((error: unknown) => {
+      throw error instanceof CommandError ? error.withNote(CORRECT_IT) : error;
+    });
+  const loaded = await load();
+  const start = await startOnce(loaded.system);
+  if (start.port === null)
+    throw new CommandError('system', `the service does not start: ${start.problem}`, {
+      notes: [...start.log.map((line) => `  ${line}`), CORRECT_IT],
+    });
+  const { port } = start;
+  if (guess === null || guess.port === port) return { systemFile: SYSTEM_FILE, loaded, port, guess };
+  write({ ...guess, port }, host);
+  return { systemFile: SYSTEM_FILE, loaded: await load(), port, guess };
+}
+
+function announced(setup: ServiceSetup, { progress }: SetupHost): ServiceSetup {
+  progress.notes([`The service starts in the simulation, and listens on port ${setup.port}.`]);
+  return setup;
+}
+
+function described(guess: Guess, wasObserved: boolean): readonly string[] {
+  const { start, envFiles, env, servers, schema, migrate, missing, workflow } = guess;
+  const rows = [
+    ['start', `${start ?? ''}${wasObserved ? '' : ' (a guess: it was not seen to start for real)'}`],
+    ['servers', servers.map((role) => SERVER_NAMES[role]).join(', ')],
+    ['tables', [...schema, migrate ?? []].flat().join(', ')],
+    ['CI job', workflow ?? ''],
+    ['env files', envFiles.join(', ')],
+    ['overrides', Object.keys(env).join(', ')],
+    ...missing.map((sentence) => ['missing', sentence]),
+  ];
+  return [
+    `Wrote ${SYSTEM_FILE} with these settings:`,
+    ...rows.filter(([, value]) => value !== '').map(([name = '', value]) => `  ${name.padEnd(9)}  ${value}`),
+  ];
+}

@@ -1,0 +1,172 @@
+import { hasMember } from '../../../core/raft/index.ts';
+import type { MachineTypes, RaftState } from '../../../core/raft/index.ts';
+import type { NodeIndex } from '../../../sim/index.ts';
+import { nodeNumber } from '../identity/node-number.ts';
+import type { Generation } from '../recovery/generation.ts';
+import { Acknowledgements } from './acknowledgements.ts';
+import { admit, servingRank } from './admit.ts';
+import type { Verdict } from './admit.ts';
+import { clusterIds, clusterText } from './cluster-identity.ts';
+import type { Membership } from './cluster-identity.ts';
+import { greetingFor } from './greeting.ts';
+import type { Greeting, StoredStanding } from './greeting.ts';
+import { refusalText } from './refusal-text.ts';
+import { checkNoSecondCluster, markSecondCluster, secondClusterText } from './second-cluster.ts';
+import type { FounderFolder } from './second-cluster.ts';
+
+/** How long a blank node keeps to a cluster from which it no longer hears, in milliseconds. It covers a reconnection. */
+const JOINING_MS = 6_000;
+
+/** The process that admission halts. */
+interface Haltable {
+  readonly isIdle: boolean;
+  halt(reason: string): void;
+}
+
+/** The open data directory, as far as admission uses it. */
+interface AdmissionFolder extends StoredStanding {
+  readonly path: string;
+  adopt(generation: Generation | null): void;
+  onReplaced(successor: Generation, process: Haltable): void;
+  onLostEntries(process: Haltable): void;
+}
+
+/** The controller or member for which an {@link Admission} decides. */
+export interface AdmittingNode extends Pick<FounderFolder, 'howToJoin'> {
+  /** Returns its open data directory, or null before it has started. */
+  folder(): AdmissionFolder | null;
+  /** Returns its current membership, or undefined before it has started. */
+  membership(): Membership | undefined;
+  process(): Haltable;
+  /** Sends its greeting to all peers again, and has each of theirs reviewed. */
+  greetAgain(): void;
+  /** Closes all connections to peers, and drops whatever it has begun to fetch from them. */
+  disconnect(): void;
+  /** Whether it joins only a cluster that has reserved it, so that it can listen to several. Default: false. */
+  readonly joinsByReservation?: boolean;
+  /** Reports a peer to a node that is a member of no cluster, and whether the peer's cluster has ever had its name. */
+  onBlankContact?(peer: NodeIndex, knowsMember: boolean): void;
+  log(level: 'INFO' | 'WARNING', line: string): void;
+}
+
+/** Greets the peers of a running node, and carries out what {@link admit} decides about theirs. */
+export class Admission {
+  /** Resolves when the marker of a second cluster, if there is one, has been written. */
+  marked: Promise<void> = Promise.resolve();
+  private readonly node: AdmittingNode;
+  private readonly acknowledgements = new Acknowledgements();
+  /** The Raft state of the last call of `onState`. */
+  private last: RaftState<MachineTypes> | undefined;
+  private joining: { readonly greeting: Greeting; readonly heardAt: number } | null = null;
+  /** The warnings that have been logged, so that none repeats. */
+  private readonly warnings = new Set<string>();
+  private hasLoggedCluster = false;
+  private hasHalted = false;
+
+  constructor(node: AdmittingNode) {
+    this.node = node;
+  }
+
+  /** @throws {StartError} if this incarnation has been stopped for its second cluster */
+  checkStart(path: string, incarnation: number | undefined): void {
+    checkNoSecondCluster({ path, howToJoin: this.node.howToJoin }, incarnation);
+  }
+
+  /** Call it with each durable state. It runs for every batch of steps, so it returns early if it can. */
+  onState(raft: RaftState<MachineTypes>): void {
+    const { last } = this;
+    this.last = raft;
+    if (last?.leader === raft.leader && last.configuration === raft.configuration) return;
+    // A leader forgets its followers' progress when it steps down.
+    if (last !== undefined) this.acknowledgements.observe(last);
+    if (!this.hasLoggedCluster && raft.configuration.members.length > 0) {
+      this.hasLoggedCluster = true;
+      this.node.log('INFO', `the id of this cluster is ${clusterText(this.clusterIds())}`);
+    }
+    this.node.greetAgain();
+  }
+
+  /** Returns the id of this node's cluster, or several numbers of which one is that id. */
+  clusterIds(): readonly number[] {
+    const membership = this.node.membership();
+    return membership === undefined ? [] : clusterIds(membership.raft.configuration, membership);
+  }
+
+  /** Returns whether this node's latest configuration has this incarnation of a peer. */
+  isMember(peer: NodeIndex, incarnation: number): boolean {
+    const raft = this.node.membership()?.raft;
+    return raft !== undefined && hasMember(raft.configuration, peer, incarnation);
+  }
+
+  /** Returns this node's greeting for a peer, or null before it has started. */
+  greetingFor(peer: NodeIndex): Greeting | null {
+    const [folder, membership] = [this.node.folder(), this.node.membership()];
+    if (folder === null || membership === undefined) return null;
+    this.acknowledgements.observe(membership.raft);
+    return greetingFor(peer, membership, folder, this.acknowledgements.of(membership.raft.configuration));
+  }
+
+  /** Decides about the peer with this name, and acts on the verdict. Returns the verdict's kind. */
+  review(name: string, peer: Greeting): Verdict['kind'] {
+    const node = nodeNumber(name);
+    const own = this.greetingFor(node);
+    const durable = this.node.membership()?.raft.durable;
+    if (this.hasHalted || own === null || durable === undefined) return 'halt';
+    if (performance.now() - (this.joining?.heardAt ?? 0) > JOINING_MS) this.joining = null;
+    const { joinsByReservation } = this.node;
+    const verdict = admit(own, peer, {
+      durable,
+      joining: this.joining?.greeting ?? null,
+      joinsByReservation,
+    });
+    switch (verdict.kind) {
+      case 'admit':
+        this.acknowledgements.merge(peer.standing?.acknowledged ?? []);
+        if (own.isBlank && servingRank(peer) >= servingRank(this.joining?.greeting ?? peer))
+          this.keepTo(peer);
+        break;
+      case 'follow':
+        this.follow(peer);
+        break;
+      case 'refuse':
+        this.warn(refusalText(verdict.reason, name, own, peer));
+        break;
+      case 'halt':
+        this.halt(verdict, name, durable.incarnation);
+    }
+    if (!own.cluster) this.node.onBlankContact?.(node, (peer.cluster?.knowsReceiverAs.length ?? 0) > 0);
+    return verdict.kind;
+  }
+
+  private keepTo(greeting: Greeting): void {
+    if (greeting.cluster) this.joining = { greeting, heardAt: performance.now() };
+  }
+
+  private follow(peer: Greeting): void {
+    // Messages of the previous generation may still wait for the process. The next review tries again.
+    if (!this.node.process().isIdle) return;
+    this.keepTo(peer);
+    this.node.folder()?.adopt(peer.generation);
+    this.node.disconnect();
+  }
+
+  private halt(verdict: Extract<Verdict, { kind: 'halt' }>, peer: string, incarnation: number): void {
+    const [folder, process] = [this.node.folder(), this.node.process()];
+    if (folder === null) return;
+    this.hasHalted = true;
+    if (verdict.reason === 'replaced') folder.onReplaced(verdict.by, process);
+    else if (verdict.reason === 'lost-entries') folder.onLostEntries(process);
+    else {
+      const founder = { path: folder.path, howToJoin: this.node.howToJoin };
+      const reason = secondClusterText(founder, `the older cluster of ${peer}`);
+      this.marked = markSecondCluster(founder, incarnation, reason);
+      process.halt(reason);
+    }
+  }
+
+  private warn(line: string | null): void {
+    if (line === null || this.warnings.has(line)) return;
+    this.warnings.add(line);
+    this.node.log('WARNING', line);
+  }
+}

@@ -1,0 +1,78 @@
+import { expect, onTestFinished, vi } from 'vitest';
+import type { MockInstance } from 'vitest';
+import type { MachineTypes } from '../../../../core/raft/index.ts';
+import type { RaftMember } from '../../member/raft-member.ts';
+import { LocalMembers, eventually } from '../../member/testing/local-members.ts';
+import { listMachine } from './list-machine.ts';
+
+/** The types that the plain and the streaming list of words share. */
+interface Words extends MachineTypes {
+  readonly Command: string;
+}
+
+/** Version 1 of the service refuses the words that begin with `new`, and both versions those that begin with `bad`. */
+function validate(version: number, word: string): void {
+  if (word.startsWith('bad') || (version < 2 && word.startsWith('new'))) throw new Error(`unknown ${word}`);
+}
+
+export type Kind = 'plain' | 'streaming';
+
+type Name = 'a' | 'b' | 'c';
+
+/** A running cluster of that service, and the steps of its tests. */
+export interface VersionedCluster {
+  readonly local: LocalMembers;
+  readonly members: Readonly<Record<Name, RaftMember<Words>>>;
+  readonly warnings: MockInstance;
+  /** Restarts a member with a version. */
+  readonly run: (name: Name, version: number) => Promise<void>;
+  readonly write: (words: readonly string[], via?: Name) => Promise<void>;
+  /** Returns the words in a member's own state. */
+  readonly wordsAt: (name: Name) => Promise<unknown>;
+  /** Waits until a member is suspended. */
+  readonly suspensionOf: (name: Name) => Promise<unknown>;
+}
+
+/** Starts the members a, b and c with the given versions of the service, and makes a the leader. */
+export async function versionedCluster(
+  kind: Kind,
+  isDeclared: boolean,
+  ...versions: number[]
+): Promise<VersionedCluster> {
+  const warnings = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => warnings.mockRestore());
+  const names = (['a', 'b', 'c'] as const).slice(0, versions.length);
+  const local = await LocalMembers.named(...names);
+  const members = {} as Record<Name, RaftMember<Words>>;
+  async function run(name: Name, version: number) {
+    if (name in members) await members[name].stop();
+    const { raft, machine: plain } = local.settings(name);
+    const settings = {
+      raft: { ...raft, snapshotThreshold: 10, trailingLogs: 5 },
+      ...(isDeclared && { machineVersion: version }),
+    };
+    const list = listMachine();
+    const checked =
+      <State, Result>(machine: { apply(state: State, word: string): Result }) =>
+      (state: State, word: string): Result => {
+        validate(version, word);
+        return machine.apply(state, word);
+      };
+    members[name] = await (kind === 'plain'
+      ? local.start(name, { ...settings, machine: { ...plain, apply: checked(plain) } })
+      : local.startStreaming(name, { ...list, apply: checked(list) }, settings));
+  }
+  const lead = (name: Name) => eventually(() => members[name].transferLeadership(name));
+  const write = async (words: readonly string[], via: Name = 'a') => {
+    for (const word of words) await members[via].propose(word);
+  };
+  async function wordsAt(name: Name) {
+    await lead(name);
+    return members[name].read('all');
+  }
+  const suspensionOf = (name: Name) =>
+    eventually(() => expect(members[name].metrics().suspension).toContain('unknown new'));
+  await Promise.all(names.map((name, at) => run(name, versions[at] ?? 1)));
+  await lead('a');
+  return { local, members, warnings, run, write, wordsAt, suspensionOf };
+}

@@ -1,0 +1,495 @@
+import { randomInt } from 'node:crypto';
+import { resolve } from 'node:path';
+import { isLeader } from '../../../core/raft/index.ts';
+import type { MachineTypes, RaftState } from '../../../core/raft/index.ts';
+import { SECOND } from '../../../sim/index.ts';
+import type { NodeIndex } from '../../../sim/index.ts';
+import { Admission } from '../admission/admission.ts';
+import { DiskHealth } from '../health/disk-health.ts';
+import type { LoadedIdentity } from '../identity/identity-files.ts';
+import { nodeNumber } from '../identity/node-number.ts';
+import { IdentityWatcher } from '../identity/identity-watcher.ts';
+import { FetchChannel } from '../machines/fetch-channel.ts';
+import type { FetchMessage } from '../machines/fetch-channel.ts';
+import type { HostPort, MachineHost } from '../machines/machine-host.ts';
+import type { Batched } from '../machines/batch-machine.ts';
+import { OutcomeCheck } from '../machines/outcomes/outcome-check.ts';
+import { PlainHost } from '../machines/plain-host.ts';
+import { StreamingHost } from '../machines/streaming/streaming-host.ts';
+import type { StreamingMachineTypes } from '../machines/streaming/streaming-machine.ts';
+import { statusOf } from '../metrics/controller-monitor.ts';
+import { memberAddresses } from '../peers/needed-peers.ts';
+import { PeerNetwork } from '../peers/peer-network.ts';
+import { ProcessRuntime } from '../process/process-runtime.ts';
+import { backupOf } from '../recovery/backup-file.ts';
+import { RELEASE } from '../release.ts';
+import { INCARNATIONS, StateFolder } from '../storage/state-folder.ts';
+import { toWireValue } from './wire-value.ts';
+import { BootstrapLog } from './bootstrap-log.ts';
+import { cannotStart } from './check-settings.ts';
+import type { CheckedSettings } from './check-settings.ts';
+import { LeaderRequests } from './leader-requests.ts';
+import type { ClientMessage } from './leader-requests.ts';
+import { LogLimit } from './log-limit.ts';
+import { deploymentOf, initialVoters, removalText } from './member-deployment.ts';
+import { MemberNames } from './member-names.ts';
+import { changeMember, transferLeadership } from './member-operations.ts';
+import type { OperationPort } from './member-operations.ts';
+import { MemberProcess, waitsFor } from './member-process.ts';
+import { memberState } from './member-state.ts';
+import type { MemberDurable, MemberTypes } from './member-types.ts';
+import { PacedAppends } from './paced-appends.ts';
+import { promotionWarning } from './promotion-warning.ts';
+import { noLeaderError } from './proposals.ts';
+import { quorumGrace } from './quorum-grace.ts';
+import { RaftError } from './raft-error.ts';
+import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member.ts';
+import { RequestQueues } from './request-queues.ts';
+import { watch } from './watch.ts';
+import { writeBackup } from './write-backup.ts';
+
+/** How long a stopping member waits for its leadership transfer and pending requests, in milliseconds. */
+const HANDOVER_MS = 3_000;
+
+/** Any message that members send each other. */
+type Message<M extends MachineTypes> =
+  | MemberTypes<Batched<M>>['Message']
+  | ClientMessage<Batched<M>>
+  | FetchMessage;
+
+/** A Raft member on this machine. It runs the member process with a real clock, disk and sockets. */
+export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
+  readonly name: string;
+  readonly stopped: Promise<void>;
+  leader: string | null = null;
+  private readonly settings: AnyMemberSettings<M>;
+  private readonly checked: CheckedSettings;
+  private readonly identity: LoadedIdentity;
+  private readonly names: MemberNames;
+  private readonly bootstrapLog: BootstrapLog;
+  private readonly health: DiskHealth<Batched<M>>;
+  private readonly network: PeerNetwork;
+  private readonly admission: Admission;
+  private readonly appends: PacedAppends<Batched<M>>;
+  private readonly host: MachineHost<M>;
+  private readonly outcomes: OutcomeCheck;
+  private readonly fetches: FetchChannel;
+  private readonly certificates: IdentityWatcher;
+  private readonly runtime: ProcessRuntime<MemberTypes<Batched<M>>>;
+  private readonly requests: LeaderRequests<Batched<M>>;
+  private readonly queues: RequestQueues<M>;
+  private readonly timeout: number;
+  private readonly counts = { saves: 0, saveSeconds: 0, refusedConnections: 0 };
+  /** The open data directory, or null until the member has started. */
+  private folder: StateFolder<MemberDurable<Batched<M>>> | null = null;
+  /** The latest save, for which `release` waits before it closes the files. */
+  private saving: Promise<void> = Promise.resolve();
+  /** The one call of `release`, which a stop, a halt and a failed start share. It is null before that. */
+  private closing: Promise<void> | null = null;
+  /** The graceful stop, or null. It sets `end`, hands over leadership, awaits requests, and then closes. */
+  private stopping: Promise<void> | null = null;
+  /**
+   * The error with which new requests are rejected once the member has stopped or halted. It is null while
+   * the member runs.
+   */
+  private end: RaftError | null = null;
+  /** Settles `stopped`. Whichever of `stopGracefully` and `halt` sets `end` calls it, after closing. */
+  private settle: { resolve(): void; reject(error: RaftError): void } = { resolve() {}, reject() {} };
+
+  private readonly warnOfPromoted: () => void;
+
+  constructor(settings: AnyMemberSettings<M>, checked: CheckedSettings, identity: LoadedIdentity) {
+    this.settings = settings;
+    this.checked = checked;
+    this.identity = identity;
+    this.name = identity.id;
+    this.stopped = new Promise((done, reject) => {
+      this.settle = { resolve: done, reject };
+    });
+    const { log = () => {} } = settings;
+    const { addresses, options, timeout } = checked;
+    this.timeout = timeout;
+    this.warnOfPromoted = promotionWarning(settings.learners ?? [], () => this.voters);
+    this.names = new MemberNames(addresses.keys(), (node) => this.folder?.addresses.get(node)?.id);
+    this.admission = new Admission({
+      howToJoin: 'with the option join: true',
+      folder: () => this.folder,
+      membership: () => {
+        const { state } = this.runtime;
+        return state && { raft: state.raft, bootstrap: state.bootstrap.durable, joined: 0 };
+      },
+      process: () => this.runtime,
+      greetAgain: () => this.network.greetAgain(),
+      disconnect: () => {
+        this.host.abandon();
+        this.network.disconnect();
+      },
+      onBlankContact: (node, knowsMember) => this.runtime.submit({ kind: 'contact', node, knowsMember }),
+      log: (level, line) => {
+        log(line);
+        // A second cluster halts nobody, and a member need not have a log.
+        if (level === 'WARNING') process.emitWarning(`startMember: ${line}`);
+      },
+    });
+    this.network = new PeerNetwork(identity, addresses.get(identity.id) ?? '', this.admission, {
+      refused: () => {
+        this.counts.refusedConnections += 1;
+      },
+      connected: ({ node, id }) => {
+        this.names.add(id);
+        this.fetches.abandon(node);
+      },
+      message: (from, message) => {
+        this.receive(from, message as Message<M>);
+      },
+      notice: (from, notice) => {
+        this.outcomes.onNotice(from, notice);
+        this.health.onNotice(from, notice);
+      },
+      log: (line) => log(line),
+    });
+    this.health = new DiskHealth({
+      raft: () => this.runtime.state?.raft,
+      notify: this.network.notify.bind(this.network),
+      notifyDuplicates: this.network.notifyDuplicates.bind(this.network),
+      transferLeadership: (target) => {
+        this.runtime.submit({ kind: 'transfer', tag: 0, target });
+      },
+      onLostEntries: () => this.folder?.onLostEntries(this.runtime),
+      nameOf: (node) => this.names.of(node),
+      log: (_level, line) => {
+        log(line);
+      },
+    });
+    this.appends = new PacedAppends(this.network);
+    this.fetches = new FetchChannel(
+      (to, message) => {
+        this.network.send(to, message);
+      },
+      (from, request) => this.host.serve(from, request),
+    );
+    const { machine, machineVersion: version = 0 } = settings;
+    this.outcomes = new OutcomeCheck({
+      version,
+      raft: () => this.raft,
+      keyAfter: (index, state) => this.host.keyAfter(index, state),
+      network: this.network,
+      submit: (request) => this.runtime.submit(request),
+      nameOf: (node) => this.names.of(node),
+      log,
+    });
+    const port = this.hostPort(log);
+    this.host =
+      'initial' in machine
+        ? new PlainHost(machine, port)
+        : new StreamingHost(machine, port as HostPort<M & StreamingMachineTypes>);
+    this.certificates = new IdentityWatcher(settings.identity, identity, {
+      onRenewed: (renewed, isTrustReduced) => {
+        this.network.renew(renewed, isTrustReduced);
+      },
+      log: (_level, line) => {
+        log(line);
+      },
+    });
+    const deployment = deploymentOf(settings, identity.trustDomain);
+    this.bootstrapLog = new BootstrapLog({
+      name: this.name,
+      voters: initialVoters(settings),
+      waitsFor: () => waitsFor(this.runtime.state),
+      connected: () => this.network.peers().map(({ id }) => id),
+      log,
+    });
+    this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
+      clock: () => this.folder?.clock.now() ?? 0,
+      save: (image) => this.save(image),
+      send: (to, message) => {
+        if (message.kind === 'append') this.appends.send(to, message);
+        else if (message.kind === 'snapshot') this.host.offer(to, message);
+        else this.network.send(to, message);
+      },
+      note: (observation) => {
+        this.observe(observation);
+      },
+      halted: (reason) => {
+        this.halt(reason);
+      },
+    });
+    this.requests = new LeaderRequests({
+      self: nodeNumber(this.name),
+      version,
+      isSuspended: () => this.outcomes.suspension !== null,
+      leader: () => this.runtime.state?.raft.leader ?? -1,
+      request: (body, resolveResponse) => this.runtime.request(body, resolveResponse),
+      forget: (request) => {
+        this.runtime.forget(request);
+      },
+      send: (to, message) => {
+        this.network.send(to, message);
+      },
+    });
+    this.queues = new RequestQueues(this.requests, timeout);
+  }
+
+  get voters(): readonly string[] {
+    return this.names.inConfiguration(this.runtime.state?.raft, true);
+  }
+
+  get learners(): readonly string[] {
+    return this.names.inConfiguration(this.runtime.state?.raft, false);
+  }
+
+  metrics(): MemberMetrics {
+    return {
+      ...statusOf(this.raft, this.network.heard(), this.certificates.secondsLeft),
+      ...this.counts,
+      suspension: this.outcomes.suspension,
+      release: RELEASE,
+    };
+  }
+
+  async start(): Promise<void> {
+    try {
+      // Listening comes first, so that a second member with the same settings fails before it touches the
+      // state.
+      await this.network.listen(this.checked.listen);
+      this.folder = await this.openFolder();
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
+    const { image } = this.folder.state;
+    if (image?.raft.removed === true) {
+      await this.close();
+      throw cannotStart(removalText(this.name, this.settings.folder));
+    }
+    const disk =
+      image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
+    this.runtime.start(nodeNumber(this.name), disk, randomInt(1, INCARNATIONS));
+    this.bootstrapLog.start();
+    this.outcomes.start();
+    const limit = new LogLimit(this.host.logBytes);
+    this.runtime.observe((state) => {
+      if (state === null) return;
+      this.outcomes.onDurable(state.raft);
+      this.admission.onState(state.raft);
+      const base = limit.exceeded(state.raft);
+      if (base !== null) this.runtime.submit({ kind: 'compact', base });
+    });
+    this.folder.watch(this.runtime, this.host.checkFiles.bind(this.host));
+    const { addresses } = this.folder;
+    this.network.stayConnected(addresses, () =>
+      memberAddresses(this.raft, this.checked.addresses, addresses),
+    );
+    this.certificates.start();
+  }
+
+  private async openFolder(): Promise<StateFolder<MemberDurable<Batched<M>>>> {
+    const path = resolve(this.settings.folder);
+    const folder = await StateFolder.open(path, this.identity.uri, memberState<Batched<M>>(), (line) =>
+      this.settings.log?.(line),
+    );
+    const { image } = folder.state;
+    try {
+      this.admission.checkStart(folder.path, image?.raft.incarnation);
+      await this.outcomes.open(folder.path, image?.raft.incarnation);
+      await this.host.open(folder.path, image === null ? null : { state: image.raft.snapshot.machine });
+    } catch (error) {
+      await folder.close();
+      throw error;
+    }
+    return folder;
+  }
+
+  private async save(image: MemberDurable<Batched<M>>): Promise<void> {
+    this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.save(image));
+    const seconds = await this.health.timeSave(() => this.saving);
+    this.counts.saves += 1;
+    this.counts.saveSeconds += seconds;
+    const { options } = this.checked;
+    const timeout = options.leaderLeaseTimeout + quorumGrace(options, seconds * SECOND);
+    if (timeout !== this.raft.fixed.options.leaderLeaseTimeout)
+      this.runtime.submit({ kind: 'quorum-timeout', timeout });
+  }
+
+  private hostPort(log: (line: string) => void): HostPort<M> {
+    return {
+      raft: () => this.raft,
+      fetch: this.fetches.fetch,
+      outcomes: this.outcomes,
+      send: (to, offer) => {
+        this.network.send(to, offer);
+      },
+      fetches: (peer) => this.network.fetches(peer),
+      receive: (from, offer) => {
+        this.runtime.receive(from, offer);
+      },
+      isIdle: () => this.runtime.isIdle,
+      log,
+      halt: (reason) => {
+        this.runtime.halt(reason);
+      },
+    };
+  }
+
+  async propose(command: M['Command']): Promise<M['Result']> {
+    if (this.end !== null) throw this.end;
+    return this.queues.commands.add(...toWireValue(command, 'command', this.settings));
+  }
+
+  async read(query: M['Query']): Promise<M['Answer']> {
+    if (this.end !== null) throw this.end;
+    return this.queues.queries.add(...toWireValue(query, 'query', this.settings));
+  }
+
+  watch(query: M['Query'], onChange: (response: M['Answer']) => void): () => void {
+    if (this.end !== null) throw this.end;
+    const [own] = toWireValue(query, 'query', this.settings);
+    const { log = () => {} } = this.settings;
+    return watch<M>(
+      {
+        readIndex: (isOver) => this.queues.awaitReadIndex(() => this.end !== null || isOver()),
+        observe: (observer) =>
+          this.runtime.observe((state) => {
+            observer(state?.raft.replica ?? null);
+          }),
+        query: (state) => this.host.query(state, own),
+        log,
+      },
+      onChange,
+    );
+  }
+
+  async remove(name: string): Promise<void> {
+    await changeMember(this.beginOperation(), 'remove', name);
+  }
+
+  async promote(name: string): Promise<void> {
+    await changeMember(this.beginOperation(), 'promote', name);
+    this.warnOfPromoted();
+  }
+
+  async demote(name: string): Promise<void> {
+    await changeMember(this.beginOperation(), 'demote', name);
+  }
+
+  async transferLeadership(name?: string): Promise<void> {
+    await transferLeadership(this.beginOperation(), name);
+  }
+
+  /** Starts the timeout of an operator's request, and returns the services that the request uses. */
+  private beginOperation(): OperationPort<Batched<M>> {
+    if (this.end !== null) throw this.end;
+    const late = performance.now() + this.timeout;
+    return {
+      requests: this.requests,
+      isLate: () => this.end !== null || performance.now() > late,
+      raft: () => this.raft,
+      voters: () => this.voters,
+      confirmLeader: () => this.queues.readIndex(),
+      when: (holds) => this.runtime.when(({ raft }) => holds(raft), this.timeout),
+    };
+  }
+
+  async backup(file: string): Promise<void> {
+    if (this.end !== null) throw this.end;
+    const index = await this.queues.readIndex();
+    const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
+    if (state === null) throw noLeaderError();
+    const generation = this.folder?.generation ?? null;
+    const failures = this.outcomes.failuresIn(state.raft);
+    const head = backupOf(state.raft, this.identity, generation, this.admission.clusterIds(), failures);
+    await writeBackup(file, this.host.backup(head, state.raft.durable.snapshot.machine), () => this.end);
+  }
+
+  stop(): Promise<void> {
+    this.stopping ??= this.stopGracefully();
+    return this.stopping;
+  }
+
+  private async stopGracefully(): Promise<void> {
+    if (this.end !== null) return this.close();
+    this.end = new RaftError('STOPPED', `${this.name} has been stopped`);
+    const late = new Promise((over) => setTimeout(over, HANDOVER_MS).unref());
+    await Promise.race([this.handOver(), late]);
+    await Promise.race([this.queues.idle(), late]);
+    await this.close();
+    this.settle.resolve();
+  }
+
+  /** Transfers leadership if this member is the leader, so that no client has to wait for an election. */
+  private async handOver(): Promise<void> {
+    const raft = this.runtime.state?.raft;
+    if (raft === undefined || !isLeader(raft)) return;
+    await new Promise((resolveResponse) => {
+      this.runtime.request({ kind: 'transfer', tag: 0, target: null }, resolveResponse);
+    });
+  }
+
+  private close(): Promise<void> {
+    this.closing ??= this.release();
+    return this.closing;
+  }
+
+  private async release(): Promise<void> {
+    this.runtime.stop();
+    this.host.abandon();
+    this.fetches.abandon();
+    this.certificates.stop();
+    this.bootstrapLog.stop();
+    this.queues.close();
+    await this.admission.marked;
+    await this.network.close();
+    await this.saving.catch(() => undefined);
+    await this.host.close();
+    await this.outcomes.close();
+    await this.folder?.close();
+  }
+
+  private get raft(): RaftState<Batched<M>> {
+    const { state } = this.runtime;
+    if (state === undefined) throw new Error('a member is used only after its start');
+    return state.raft;
+  }
+
+  private receive(from: NodeIndex, message: Message<M>): void {
+    if (message.kind === 'append-response') {
+      this.appends.onResponse(from, message);
+      this.health.onAppendResponse(from, message);
+    }
+    // The sender retries, as after a loss in the network.
+    if (message.kind === 'ask' && this.runtime.isFull) return;
+    if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
+    else if (message.kind === 'fetch' || message.kind === 'fetched') this.fetches.receive(from, message);
+    else if (message.kind === 'snapshot') this.host.onOffer(from, message);
+    else this.runtime.receive(from, message);
+  }
+
+  private observe(observation: MemberTypes<M>['Note']): void {
+    if (observation.kind === 'removed') {
+      this.halt(removalText(this.name, this.settings.folder));
+      return;
+    }
+    if (observation.kind === 'founding-mismatch') {
+      const { from, expect } = observation;
+      this.bootstrapLog.onMismatch(this.names.of(from), expect);
+    }
+    const leader = this.names.find(this.runtime.state?.raft.leader ?? -1);
+    if (leader === this.leader) return;
+    this.leader = leader;
+    this.requests.leaderChanged();
+    this.warnOfPromoted();
+    this.settings.onLeader?.(leader);
+  }
+
+  private halt(reason: string): void {
+    if (this.end !== null) return;
+    const error = new RaftError('HALTED', reason);
+    this.end = error;
+    // `stopped` rejects only after the files are closed, because the program may then exit or reuse the
+    // folder.
+    const reject = (): void => {
+      this.settle.reject(error);
+    };
+    this.close().then(reject, reject);
+  }
+}

@@ -1,0 +1,487 @@
+import { SECOND } from '../../../../sim/index.ts';
+import type { Micros, NodeIndex } from '../../../../sim/index.ts';
+import type { Kernel } from '../../runtime/kernel.ts';
+import { recordSender } from '../../runtime/labels/sending-lines.ts';
+import type { Timer } from '../../runtime/timer-queue.ts';
+import { dropPacketsOf } from './blackhole.ts';
+import { Connection } from './connection.ts';
+import type { ConnectionUser } from './transport.ts';
+import type { ConnectionHost } from './connection-host.ts';
+import { forwardedFrom } from './local-ports.ts';
+import type { Datagram, Segment, Side } from './segment.ts';
+
+/** Latency of the loopback interface. */
+const LOOPBACK_MICROS = 20;
+/**
+ * How long Linux keeps sending to a neighbour that has gone quiet before it asks for its address again: on average,
+ * `base_reachable_time` plus `delay_first_probe_time` of arp(7).
+ */
+const ARP_CACHE_MICROS = 35 * SECOND;
+
+/** Node's default for the `backlog` of `listen`. */
+const DEFAULT_BACKLOG = 511;
+
+const MIN_EPHEMERAL_PORT = 32_768;
+const MAX_EPHEMERAL_PORT = 60_999;
+
+/** The network ports and TCP connections of one program. */
+export class Ports implements ConnectionHost {
+  private readonly kernel: Kernel;
+  private readonly listeners = new Map<number | string, (connection: Connection) => void>();
+  /**
+   * The same connections as in `byId`. Only broken ones are removed: one that has closed normally stays, so
+   * that it can repeat its last acknowledgement.
+   */
+  private readonly connections = new Set<Connection>();
+  /** The connections by side and id. An id includes the client's incarnation, and so is unique. */
+  private readonly byId = { client: new Map<string, Connection>(), server: new Map<string, Connection>() };
+  /** Ids of broken server-side connections: a delayed SYN must not reopen them. */
+  private readonly brokenIds = new Set<string>();
+  /** The connections that have something to send at the end of the step. */
+  private readonly unsettled: Connection[] = [];
+  /** The ports that are shared with other programs of the node, which receive connections round-robin. */
+  private readonly shared = new Set<number | string>();
+  /**
+   * This program's rank in that round-robin: the lowest gets the next connection, and becomes the highest.
+   */
+  private turn = 0;
+  /** The ports that do not keep the program alive (`unref`). `openPorts` needs each to be in `listeners`. */
+  private readonly unrefPorts = new Set<number | string>();
+  /**
+   * The connection that was last found to keep the program alive. It is checked first, because searching all
+   * connections is slow.
+   */
+  private cachedKeepAlive: Connection | undefined;
+  /** The UDP receivers, by port. */
+  private readonly datagrams = new Map<number, (from: NodeIndex, message: Datagram) => void>();
+  /** The number of `connect` calls so far, from which a connection's id and ephemeral port are derived. */
+  private opened = 0;
+  /** Whether a new connection waits in a queue, until the program takes it and calls {@link markAccepted}. */
+  queuesConnections = false;
+  /** Whether the program has ever listened, accepted a connection, and connected to another machine. */
+  private readonly history = { hasListened: false, hasAccepted: false, hasLeftMachine: false };
+  /** The nodes to which the program has tried to connect. */
+  private readonly called = new Set<NodeIndex>();
+  /** Whether the next connection that sends data to another machine goes silent. */
+  private silencesNext = false;
+  /** The accept queue length of each port that does not use the default. */
+  private readonly backlogs = new Map<number | string, number>();
+  /**
+   * For each port, the number of connection requests that arrived at the instant `at`, before the program
+   * could accept any of them.
+   */
+  private queue = { at: -1, lengths: new Map<number | string, number>() };
+  /**
+   * The `Ports` of the main program and all its children, even exited ones. They all share this one array.
+   */
+  private family: Ports[] = [this];
+
+  constructor(kernel: Kernel) {
+    this.kernel = kernel;
+  }
+
+  get now(): Micros {
+    return this.kernel.now;
+  }
+
+  get ackDelay(): Micros | undefined {
+    return this.kernel.out.profile?.ackDelay;
+  }
+
+  after(delay: Micros, callback: () => void): Timer {
+    return this.kernel.after(delay, callback);
+  }
+
+  isOwn(node: NodeIndex): boolean {
+    return node === this.kernel.self;
+  }
+
+  isUnresolved(node: NodeIndex): boolean {
+    const isCached = this.now - (this.kernel.host.lastHeardAt[node] ?? -Infinity) < ARP_CACHE_MICROS;
+    return !isCached && this.kernel.out.peer?.(node).isPoweredOff === true;
+  }
+
+  /**
+   * Whether any of the node's programs has listened, accepted a connection or connected since the node's main
+   * program started.
+   */
+  get activity(): {
+    readonly hasListened: boolean;
+    readonly hasAccepted: boolean;
+    readonly hasConnected: boolean;
+    readonly hasLeftMachine: boolean;
+  } {
+    const { family } = this;
+    return {
+      hasListened: family.some(({ history }) => history.hasListened),
+      hasAccepted: family.some(({ history }) => history.hasAccepted),
+      hasConnected: family.some(({ opened }) => opened > 0),
+      hasLeftMachine: family.some(({ history }) => history.hasLeftMachine),
+    };
+  }
+
+  /** The other nodes to which any program of the node has tried to connect. */
+  get dependencies(): readonly NodeIndex[] {
+    return this.family.flatMap(({ called }) => [...called]).filter((peer) => peer !== this.kernel.self);
+  }
+
+  /** The established connections of all programs of the node. */
+  get established(): readonly Connection[] {
+    return this.family.flatMap(({ connections }) => [...connections].filter(({ isOpen }) => isOpen));
+  }
+
+  /** Whether an established connection of the node waits for a retransmission, which can take two minutes after a long outage. */
+  get isBackingOff(): boolean {
+    return this.established.some(({ isBackingOff }) => isBackingOff);
+  }
+
+  /** Whether a connection of the program is being opened, or has unacknowledged data. */
+  get isSending(): boolean {
+    return [...this.connections].some(({ isSending }) => isSending);
+  }
+
+  /** The nodes to which a connection only waits for its next retransmission. None can revive a silent connection. */
+  get peersInBackoff(): readonly NodeIndex[] {
+    const { silentConnections } = this.kernel.host;
+    const peers: NodeIndex[] = [];
+    for (const { connections } of this.family)
+      for (const { id, peer, awaitsRetransmission } of connections)
+        if (awaitsRetransmission && !silentConnections.has(id)) peers.push(peer);
+    return peers;
+  }
+
+  /** Resets one of the program's connections to other machines, if it has any. */
+  resetOne(): void {
+    const open = [...this.connections].filter(({ isOpen, isLocal }) => isOpen && !isLocal);
+    if (open.length > 0) this.kernel.random.pick(open).abort();
+  }
+
+  /**
+   * Silences one of the node's connections to other machines, preferably one that it has opened. If it has none, the next
+   * one that sends data goes silent.
+   */
+  silenceOne(): void {
+    const { host, random } = this.kernel;
+    const open = this.established.filter(
+      ({ id, peer }) => !host.has(peer) && !host.silentConnections.has(id),
+    );
+    const opened = open.filter(({ side }) => side === 'client');
+    if (open.length > 0) dropPacketsOf(random.pick(opened.length > 0 ? opened : open), this.kernel);
+    else for (const each of this.family) each.silencesNext = true;
+  }
+
+  /** Whether the network drops a segment, because its connection is silent. */
+  private isDropped(node: NodeIndex, segment: Segment): boolean {
+    const { host } = this.kernel;
+    if (host.silentConnections.size > 0 && host.silentConnections.has(segment.connection)) return true;
+    if (!this.silencesNext || segment.kind !== 'data' || host.has(node)) return false;
+    const connection = this.endsOn(segment.to === 'client' ? 'server' : 'client').get(segment.connection);
+    if (connection === undefined) return false;
+    for (const each of this.family) each.silencesNext = false;
+    dropPacketsOf(connection, this.kernel);
+    return true;
+  }
+
+  /** Sets the `backlog` of a port; 0 is the default. */
+  setBacklog(port: number | string, backlog: number): void {
+    if (backlog > 0) this.backlogs.set(port, backlog);
+    else this.backlogs.delete(port);
+  }
+
+  random(upperBound: number): number {
+    return this.kernel.random.int(0, upperBound);
+  }
+
+  send(node: NodeIndex, segment: Segment): void {
+    const { kernel, family } = this;
+    if (this.isDropped(node, segment)) return;
+    kernel.tap?.sent(segment);
+    if (segment.kind === 'data' && kernel.out.isTraced === true) recordSender(segment);
+    const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
+    const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp');
+    if (to !== kernel.self) {
+      kernel.send(to, segment);
+      return;
+    }
+    const target = family.length === 1 ? this : (this.receiverOf(segment) ?? this);
+    target.kernel.after(LOOPBACK_MICROS, () => target.handleSegment(to, segment));
+  }
+
+  /**
+   * Registers this instance with the `Ports` of the node's other programs, so that they share the node's port
+   * space.
+   */
+  join(others: Ports): void {
+    this.family = others.family;
+    this.family.push(this);
+  }
+
+  /**
+   * The program that a segment is for. For a new SYN to a shared port, each call advances the round-robin.
+   */
+  receiverOf(segment: Segment): Ports | undefined {
+    const found = this.family.filter((each) => each.expects(segment));
+    if (segment.kind !== 'syn' || found.length < 2) return found[0];
+    const existing = found.find(({ byId }) => byId.server.has(segment.connection));
+    if (existing !== undefined) return existing;
+    const next = found.reduce((first, each) => (each.turn < first.turn ? each : first));
+    next.turn = 1 + Math.max(...found.map(({ turn }) => turn));
+    return next;
+  }
+
+  private expects(segment: Segment): boolean {
+    if (segment.kind === 'datagram') return this.datagrams.has(segment.port);
+    return segment.kind === 'syn'
+      ? this.listeners.has(segment.port)
+      : this.endsOn(segment.to).has(segment.connection);
+  }
+
+  settleLater(connection: Connection): void {
+    if (!this.unsettled.includes(connection)) this.unsettled.push(connection);
+  }
+
+  forget(connection: Connection): void {
+    this.connections.delete(connection);
+    this.endsOn(connection.side).delete(connection.id);
+    if (connection.side === 'server') this.brokenIds.add(connection.id);
+  }
+
+  private endsOn(side: Side): Map<string, Connection> {
+    return side === 'client' ? this.byId.client : this.byId.server;
+  }
+
+  private add(connection: Connection): void {
+    this.connections.add(connection);
+    this.endsOn(connection.side).set(connection.id, connection);
+  }
+
+  /**
+   * Listens on a port: 0 picks a free one, and a string is the path of a Unix domain socket. Returns the
+   * port, or null if it is in use. If `isShared` is set, other programs that also set it may listen on the
+   * same port.
+   */
+  listen(
+    port: number | string,
+    accept: (connection: Connection) => void,
+    isShared = false,
+  ): number | string | null {
+    let chosen = port;
+    while (chosen === 0 || (port === 0 && this.isTaken(chosen)))
+      chosen = this.kernel.random.int(MIN_EPHEMERAL_PORT, MAX_EPHEMERAL_PORT);
+    const isOthers = isShared && !this.listeners.has(chosen);
+    if (this.family.some((each) => each.listeners.has(chosen) && !(isOthers && each.shared.has(chosen))))
+      return null;
+    if ((this.kernel.host.listenerOn(chosen, 'tcp') ?? this.kernel.self) !== this.kernel.self) return null;
+    if (isShared) this.shared.add(chosen);
+    this.listeners.set(chosen, accept);
+    this.history.hasListened = true;
+    this.kernel.host.servers.add(this.kernel.self);
+    return chosen;
+  }
+
+  /** The TCP port on which the program has been listening longest, or null if there is none. */
+  get first(): number | null {
+    for (const port of this.listeners.keys()) if (typeof port === 'number') return port;
+    return null;
+  }
+
+  /** Binds a UDP port; 0 picks a free one. Returns the port; null if it is taken. */
+  listenForDatagrams(port: number, receive: (from: NodeIndex, message: Datagram) => void): number | null {
+    const isTaken = (each: number): boolean => this.isTaken(each, 'udp');
+    let chosen = port;
+    while (chosen === 0 || (port === 0 && isTaken(chosen)))
+      chosen = this.kernel.random.int(MIN_EPHEMERAL_PORT, MAX_EPHEMERAL_PORT);
+    if (isTaken(chosen)) return null;
+    this.datagrams.set(chosen, receive);
+    return chosen;
+  }
+
+  stopDatagrams(port: number): void {
+    this.datagrams.delete(port);
+  }
+
+  /** Returns whether any program on this machine listens on a port. */
+  isTaken(port: number | string, protocol: 'tcp' | 'udp' = 'tcp'): boolean {
+    return this.listensOn(port, protocol) || this.kernel.host.listenerOn(port, protocol) !== undefined;
+  }
+
+  /** Returns whether a program of this node listens on a port. */
+  listensOn(port: number | string, protocol: 'tcp' | 'udp'): boolean {
+    return this.family.some(({ listeners, datagrams }) =>
+      protocol === 'tcp' ? listeners.has(port) : datagrams.has(Number(port)),
+    );
+  }
+
+  /**
+   * Returns the node that receives traffic for a port on `node`'s machine: `node` itself, unless another node
+   * on the same machine listens on that port.
+   */
+  private listenerAt(node: NodeIndex, port: number | string, protocol: 'tcp' | 'udp'): NodeIndex {
+    return this.kernel.host.all.get(node)?.listenerOn(port, protocol) ?? node;
+  }
+
+  /** Number of listening ports that keep the program alive. */
+  get openPorts(): number {
+    return this.listeners.size - this.unrefPorts.size;
+  }
+
+  /** Number of connections that keep the program alive. */
+  get openConnections(): number {
+    return [...this.connections].filter(({ keepsProgramAlive: isReferenced }) => isReferenced).length;
+  }
+
+  /** Whether a listening port or a connection keeps the program alive. */
+  get keepsProgramAlive(): boolean {
+    if (this.hasCachedKeepAlive) return true;
+    this.cachedKeepAlive = undefined;
+    for (const connection of this.connections)
+      if (connection.keepsProgramAlive) this.cachedKeepAlive = connection;
+    return this.cachedKeepAlive !== undefined;
+  }
+
+  /**
+   * Returns whether a listening port, or the connection that last kept the program alive, still does so. It
+   * does not search the other connections, so false is inconclusive.
+   */
+  get hasCachedKeepAlive(): boolean {
+    return this.openPorts > 0 || this.cachedKeepAlive?.keepsProgramAlive === true;
+  }
+
+  stopListening(port: number | string): void {
+    this.listeners.delete(port);
+    this.shared.delete(port);
+    this.unrefPorts.delete(port);
+  }
+
+  /** Sets whether a listening port keeps the program alive. */
+  setPortRef(port: number | string, isReferenced: boolean): void {
+    if (isReferenced) this.unrefPorts.delete(port);
+    else this.unrefPorts.add(port);
+  }
+
+  /**
+   * Opens a connection to a node. `own` is the client's local port; by default it is the next ephemeral one.
+   */
+  connect(target: NodeIndex, named: number | string, own?: number): Connection {
+    const isUnused = this.kernel.host.has(target) && !this.isTaken(named);
+    const [node, port] = (isUnused ? forwardedFrom(this.kernel.out, named) : null) ?? [target, named];
+    const peer = this.listenerAt(node, port, 'tcp');
+    const { incarnation } = this.kernel;
+    this.opened += 1;
+    this.called.add(peer);
+    this.history.hasLeftMachine ||= !this.kernel.host.has(peer);
+    const id = `${incarnation}-${this.opened}`;
+    const sender =
+      own ??
+      MIN_EPHEMERAL_PORT + ((incarnation + this.opened) % (MAX_EPHEMERAL_PORT - MIN_EPHEMERAL_PORT + 1));
+    const connection = new Connection(this, { id, side: 'client', peer, port, sender });
+    this.add(connection);
+    connection.open();
+    return connection;
+  }
+
+  /** Handles a segment. Returns whether the program's code may have run: most ACKs concern only the kernel. */
+  handleSegment(from: NodeIndex, segment: Segment): boolean {
+    this.kernel.tap?.received(segment);
+    this.kernel.host.lastHeardAt[from] = this.now;
+    if (segment.kind === 'datagram') {
+      const receiver = this.datagrams.get(segment.port);
+      receiver?.(from, segment);
+      return receiver !== undefined;
+    }
+    if (segment.kind === 'syn') {
+      this.accept(from, segment);
+      return false;
+    }
+    const { connection: id, to } = segment;
+    const connection = this.endsOn(to).get(id);
+    if (connection !== undefined) return connection.handleSegment(segment);
+    if (segment.kind !== 'rst') this.sendReset(from, id, to === 'client' ? 'server' : 'client');
+    return false;
+  }
+
+  /** Ends the step: the connections send what is pending. */
+  settle(): void {
+    if (this.unsettled.length === 0) return;
+    for (const connection of this.unsettled) connection.settle();
+    this.unsettled.length = 0;
+  }
+
+  /**
+   * Closes an exited program's ports and connections. These set new timers, so the old ones must go first.
+   */
+  closeAll(): void {
+    this.listeners.clear();
+    this.datagrams.clear();
+    this.unrefPorts.clear();
+    for (const connection of [...this.connections]) connection.orphan(this);
+  }
+
+  /** Releases everything after the run. */
+  dispose(): void {
+    for (const each of [this.connections, this.byId.client, this.byId.server, this.listeners]) each.clear();
+    this.cachedKeepAlive = undefined;
+  }
+
+  /** Records that the program has got a connection from a listener. */
+  markAccepted(): void {
+    this.history.hasAccepted = true;
+  }
+
+  /** Takes over the closing connections of the previous start of the program. */
+  inherit({ connections, brokenIds }: Ports): void {
+    for (const connection of connections) {
+      this.add(connection);
+      connection.orphan(this);
+    }
+    for (const id of brokenIds) this.brokenIds.add(id);
+  }
+
+  private accept(from: NodeIndex, { connection: id, port, sender }: Segment & { kind: 'syn' }): void {
+    if (this.brokenIds.has(id)) return;
+    const listener = this.listeners.get(port);
+    if (listener === undefined) {
+      this.sendReset(from, id, 'client');
+      return;
+    }
+    // A duplicate SYN means that the SYN-ACK was lost.
+    const opened = this.byId.server.get(id);
+    if (opened !== undefined) opened.discardHandshakeRtt();
+    else if (this.overflows(port)) return;
+    else {
+      if (!this.queuesConnections) this.markAccepted();
+      const connection = new Connection(this, { id, side: 'server', peer: from, port, sender });
+      this.add(connection);
+      connection.use({ ...PLACEHOLDER_USER, connected: () => listener(connection) });
+      if (from !== this.kernel.self) connection.awaitHandshake();
+    }
+    this.send(from, { kind: 'syn-ack', connection: id, to: 'client' });
+    // On loopback the kernel completes the handshake at once, and the server is notified first.
+    if (from === this.kernel.self && opened === undefined) this.byId.server.get(id)?.establishLoopback();
+  }
+
+  /**
+   * Counts a connection request, and returns whether Linux would drop it. Requests that wait for a busy or paused program are all
+   * handled at one instant, and the accept queue has room for one more than its backlog.
+   */
+  private overflows(port: number | string): boolean {
+    if (this.queue.at !== this.now) this.queue = { at: this.now, lengths: new Map() };
+    const length = this.queue.lengths.get(port) ?? 0;
+    this.queue.lengths.set(port, length + 1);
+    return length > (this.backlogs.get(port) ?? DEFAULT_BACKLOG);
+  }
+
+  private sendReset(from: NodeIndex, id: string, to: 'client' | 'server'): void {
+    this.send(from, { kind: 'rst', connection: id, to });
+  }
+}
+
+/** The placeholder user of a connection until the handshake completes and the listener takes over. */
+const PLACEHOLDER_USER: ConnectionUser = {
+  connected() {},
+  received: () => false,
+  ended() {},
+  drained() {},
+  failed() {},
+  hasRef: () => true,
+};

@@ -1,0 +1,156 @@
+import { MILLISECOND, SECOND, formatDuration } from '../../../../sim/index.ts';
+import type { ObligationResult } from '../../../../sim/index.ts';
+import { warning } from '../../../../sim/checks/property/obligations.ts';
+import type { Audit } from '../../../../sim/runs/results/audit.ts';
+import type { AuditedRun } from '../../../../sim/system/audit/audited-run.ts';
+import type { HttpResponse } from '../../runtime/requests/request-types.ts';
+import { isFetch } from '../../runtime/requests/requests.ts';
+import { isServiceFault } from '../../services/service-faults.ts';
+import { formatOperation, kindOf, trackOperations } from '../ready-made/operations.ts';
+import type { Operation } from '../ready-made/operations.ts';
+import { ANSWERS_IN_THE_END, isServed } from '../responses.ts';
+
+/** The statuses with which a server denies access, and those that may also mean that it has lost its data. */
+const DENIALS = [401, 403];
+const NOT_FOUND = 404;
+const REJECTIONS = [...DENIALS, NOT_FOUND];
+
+/** A limiter throttles only some of the requests that expect it. */
+const TOO_MANY_REQUESTS = 429;
+
+/** The number of equal outcomes at the end of a run that make a change lasting. */
+const MIN_LASTING = 3;
+
+/** A response, and whether it came before the run's first fault. */
+interface Completed extends Operation {
+  readonly status: number | undefined;
+  readonly precedesFaults: boolean;
+}
+
+/** Compares the responses of a run with what the definition says about them: expected statuses, `isServed` and timeouts. */
+export function responseAudit(run: AuditedRun): Audit {
+  const completed: Completed[] = [];
+  let precedesFaults = true;
+  return {
+    watches: [
+      (view) => ({
+        ...trackOperations(view, (operation) => () => {
+          const { status } = Object(operation.response) as HttpResponse;
+          if (isServed(operation.response) !== null) completed.push({ ...operation, status, precedesFaults });
+        }),
+        onFault: () => void (precedesFaults = false),
+        onNote: (_node, note) => void (precedesFaults &&= !isServiceFault(note)),
+      }),
+    ],
+    results({ properties }) {
+      const awaitsRecovery = properties.some(({ id }) => id === ANSWERS_IN_THE_END);
+      return [
+        ...unexpectedSuccesses(completed, run),
+        ...(awaitsRecovery ? byKind(completed).flatMap((alike) => lastingChanges(alike, run)) : []),
+        ...quickErrors(completed, run),
+        ...implausibleTimeouts(run),
+      ];
+    },
+  };
+}
+
+function byKind(completed: readonly Completed[]): readonly (readonly Completed[])[] {
+  const groups = new Map<string, Completed[]>();
+  for (const each of completed) {
+    const kind = kindOf(each.request);
+    const group = groups.get(kind) ?? [];
+    groups.set(kind, group);
+    group.push(each);
+  }
+  return [...groups.values()];
+}
+
+function expectedStatusOf({ request }: Operation): number | undefined {
+  return isFetch(request) ? request.expectedStatus : undefined;
+}
+
+function urlOf({ request }: Operation): string | undefined {
+  return isFetch(request) ? request.url : undefined;
+}
+
+/** A request that is meant to be rejected has succeeded. That is a doubt if it is meant to be denied. */
+function unexpectedSuccesses(
+  completed: readonly Completed[],
+  { input }: AuditedRun,
+): readonly ObligationResult[] {
+  const found = completed.flatMap((each): [string, ObligationResult][] => {
+    const expected = expectedStatusOf(each);
+    if (expected === undefined || expected === TOO_MANY_REQUESTS || (each.status ?? Infinity) >= 300)
+      return [];
+    const id = `${kindOf(each.request)} (expecting ${expected})`;
+    const remedy = 'expectedStatus fails no run. To require a status, check the responses with always(…).';
+    const unmet = { id, isMet: false, remedy };
+    return DENIALS.includes(expected)
+      ? [[id, { ...unmet, reason: `because it got ${each.status} with seed ${input.seed}` }]]
+      : [[id, { ...unmet, reason: `got ${each.status}`, isWarning: true }]];
+  });
+  return [...new Map(found).values()];
+}
+
+/** `answersInTheEnd` accepts every status below 500, even one that has replaced a success for good after a fault. */
+function lastingChanges(
+  alike: readonly Completed[],
+  { definition, input }: AuditedRun,
+): readonly ObligationResult[] {
+  const plain = alike.filter(
+    (each) => expectedStatusOf(each) === undefined && isServed(each.response) === true,
+  );
+  const final = plain.slice(-MIN_LASTING);
+  const last = final.at(-1);
+  if (last === undefined || final.length < MIN_LASTING) return [];
+  const kind = kindOf(last.request);
+  const { isServed: isServedAsStated } = definition;
+  const isUnserved = ({ response }: Completed): boolean => isServedAsStated?.(response) === false;
+  if (final.every(isUnserved) && !plain.every(isUnserved)) {
+    const reason = `because its last responses with seed ${input.seed} are not served according to isServed: ${formatOperation(last)}`;
+    return [{ id: kind, isMet: false, reason, property: ANSWERS_IN_THE_END }];
+  }
+  return REJECTIONS.flatMap((status): ObligationResult[] => {
+    const id = `the status ${status} of ${kind}`;
+    // A workload that gets the status without any fault, in any run, causes it by itself.
+    if (plain.some((each) => each.precedesFaults && each.status === status))
+      return [{ id, isMet: true, reason: '' }];
+    // Requests of one kind can ask for different resources, of which some have never existed.
+    const before =
+      status === NOT_FOUND ? plain.filter((each) => final.map(urlOf).includes(urlOf(each))) : plain;
+    if (!final.every((each) => each.status === status) || before.every((each) => (each.status ?? 0) >= 400))
+      return [];
+    const reason = 'first came after a fault, and lasted to the end of the run';
+    const remedy = `answersInTheEnd counts it as served. If it is meant, give the request expectedStatus: ${status}.`;
+    return [{ id, isMet: false, reason, remedy, isWarning: true }];
+  });
+}
+
+/** An error meets an objective on latency as well as a success does. */
+function quickErrors(
+  completed: readonly Completed[],
+  { definition, input }: AuditedRun,
+): readonly ObligationResult[] {
+  const { served, p50, p95, p99 } = input.objectives ?? {};
+  if (served !== undefined || (p50 ?? p95 ?? p99) === undefined) return [];
+  const unserved = completed.filter(({ response }) => (definition.isServed ?? isServed)(response) === false);
+  if (2 * unserved.length <= completed.length) return [];
+  const reason = `was met mostly by requests that were not served: ${unserved.length} of ${completed.length}`;
+  return [warning('the objective on latency', reason, 'Set the objective served too.')];
+}
+
+/** From this number of milliseconds on, a timeout outlasts most runs, and is probably a multiple of `SECOND`. */
+const IMPLAUSIBLE_TIMEOUT = SECOND / 2;
+
+function implausibleTimeouts({ system }: AuditedRun): readonly ObligationResult[] {
+  const requests = Object.values(system.requests).flat().filter(isFetch);
+  return requests.flatMap((request) => {
+    const { timeout } = request;
+    if (typeof timeout !== 'number' || timeout < IMPLAUSIBLE_TIMEOUT || timeout % MILLISECOND !== 0)
+      return [];
+    const remedy = `A number counts milliseconds. Did you mean '${formatDuration(timeout)}'?`;
+    return [
+      warning(`the timeout of ${kindOf(request)}`, `is ${formatDuration(timeout * MILLISECOND)}`, remedy),
+    ];
+  });
+}

@@ -1,0 +1,55 @@
+import type { Finding, ProcessTypes, RunObserver } from '../../../sim/index.ts';
+import type { UnsimulatedNote } from '../go/linux/linux-process.ts';
+import { NODE_ONLY_HINT } from '../node/children/missing-commands.ts';
+import type { CommandNote } from '../node/children/missing-commands.ts';
+import type { AddonNote } from '../runtime/addons/load-addon.ts';
+import type { IgnoredNote } from '../node/unsupported/unsupported.ts';
+
+type RefusalNote = AddonNote | CommandNote | IgnoredNote | UnsimulatedNote;
+
+const KINDS: ReadonlySet<unknown> = new Set<RefusalNote['kind']>([
+  'addon-refused',
+  'api-ignored',
+  'command-missing',
+  'call-unsimulated',
+]);
+
+const UNSIMULATED_HINT =
+  'The call has failed, although it works on Linux, so the program may have run without a feature. docs/your-code/go.md lists what is simulated.';
+
+/**
+ * Reports the native addons, commands, Node APIs and system calls that programs tried to use but could not. A program may catch that
+ * error, and fail later for no visible reason.
+ */
+export function caughtRefusals(): RunObserver<ProcessTypes> {
+  const findings = new Map<string, Finding>();
+  return {
+    watches: [
+      (view) => ({
+        onNote(node, observed) {
+          const note = observed as RefusalNote | null | undefined;
+          if (note === null || note === undefined || !KINDS.has(note.kind)) return;
+          const name = view.name(node);
+          const [event, hint] = describe(note);
+          const text = `${name} ${event}`;
+          findings.set(text, { kind: note.kind, subjects: [name], text, remedy: hint });
+        },
+      }),
+    ],
+    findings: () => (findings.size === 0 ? {} : { findings: [...findings.values()] }),
+  };
+}
+
+/** What has happened, as a phrase that follows the node's name, and a hint. */
+function describe(note: RefusalNote): readonly [event: string, hint: string] {
+  switch (note.kind) {
+    case 'addon-refused':
+      return [`was refused the native addon ${note.addon}`, note.hint];
+    case 'api-ignored':
+      return [`used ${note.what}, which is not simulated`, note.hint];
+    case 'command-missing':
+      return [`did not find the command ${note.command}`, NODE_ONLY_HINT];
+    case 'call-unsimulated':
+      return [`used ${note.what}, which is not simulated`, UNSIMULATED_HINT];
+  }
+}

@@ -1,0 +1,32 @@
+import type { NodeIndex } from '../../../sim/index.ts';
+
+/** The groups of nodes that have exchanged messages, directly or through others. */
+export class Contacts {
+  /** For each node, another one of its group. The group's root has none. */
+  private readonly parents: NodeIndex[] = [];
+  /** For each node, those to which it has sent the first message between the two. */
+  private readonly callees: Set<NodeIndex>[] = [];
+
+  add(a: NodeIndex, b: NodeIndex): void {
+    if (this.callees[a]?.has(b) === true || this.callees[b]?.has(a) === true) return;
+    (this.callees[a] ??= new Set()).add(b);
+    const [first, second] = [this.rootOf(a), this.rootOf(b)];
+    if (first !== second) this.parents[first] = second;
+  }
+
+  areLinked(a: NodeIndex, b: NodeIndex): boolean {
+    return this.rootOf(a) === this.rootOf(b);
+  }
+
+  /** Returns a node and all that it calls, directly or through others. */
+  calledBy(node: NodeIndex): ReadonlySet<NodeIndex> {
+    const called = new Set([node]);
+    for (const each of called) for (const callee of this.callees[each] ?? []) called.add(callee);
+    return called;
+  }
+
+  private rootOf(node: NodeIndex): NodeIndex {
+    const parent = this.parents[node];
+    return parent === undefined ? node : this.rootOf(parent);
+  }
+}

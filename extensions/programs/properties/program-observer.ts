@@ -1,0 +1,41 @@
+import type { ProcessTypes, RunObserver } from '../../../sim/index.ts';
+import { backlogs } from './backlog.ts';
+import { caughtRefusals } from './caught-refusals.ts';
+import { programClues } from './clues.ts';
+import { neverListened } from './never-listened.ts';
+import { programAttempts } from './program-attempts.ts';
+import { programRecords } from './program-records.ts';
+import { serverErrors } from './server-errors.ts';
+import { silentConnections } from './silent-connections.ts';
+import { unansweredRequests } from './unanswered-requests.ts';
+import { uncheckedInvariants } from './unchecked-invariants.ts';
+import { recoveryFindings } from './recovery/recovery-findings.ts';
+import { repairingRestarts } from './recovery/repairing-restarts.ts';
+import { unendedOutage } from './recovery/unended-outage.ts';
+
+/** Combines the observers that collect warnings and statistics about programs for the report. */
+export function programObserver(): RunObserver<ProcessTypes> {
+  const observers = [
+    programRecords(),
+    programAttempts(),
+    repairingRestarts(),
+    recoveryFindings(),
+    unendedOutage(),
+    neverListened(),
+    caughtRefusals(),
+    uncheckedInvariants(),
+    silentConnections(),
+    serverErrors(),
+    unansweredRequests(),
+    backlogs(),
+  ];
+  return {
+    watches: [...observers.flatMap(({ watches }) => watches), programClues],
+    findings(result) {
+      const found = observers.map((each) => each.findings(result));
+      const findings = found.flatMap((each) => each.findings ?? []);
+      const [ends, tried, restarts] = found;
+      return { ...ends, ...tried, ...restarts, ...(findings.length > 0 && { findings }) };
+    },
+  };
+}

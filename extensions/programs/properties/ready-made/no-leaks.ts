@@ -1,0 +1,213 @@
+import { formatCount } from '../../../../sim/format/text/number-format.ts';
+import type {
+  ProcessTypes,
+  PropertyWithWorkload,
+  WorldView,
+  Micros,
+  ViolationDetail,
+} from '../../../../sim/index.ts';
+import { expectKnown } from '../../runtime/expect-known.ts';
+import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
+import { growingConnections } from '../connection-growth.ts';
+import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
+import type { OpenSession } from '../running-nodes.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
+import type { DeadlineOptions } from './timing.ts';
+import { RecoveryWait } from '../recovery/recovery-wait.ts';
+import type { Outstanding } from '../recovery/recovery-wait.ts';
+import { sessionsOf } from '../../databases/shared/client-sessions.ts';
+
+type View = WorldView<ProcessTypes>;
+
+/** A leak that was found. It remains one until it is released, even if later requests use its connection. */
+interface Leak extends Outstanding {
+  readonly lasts: () => boolean;
+}
+
+/** The name of the two properties together. */
+export const NO_LEAKS = 'no-leaks';
+
+const TRANSACTION = 'no-leaked-transaction';
+const CONNECTION = 'no-leaked-connection';
+
+/**
+ * Declares that, after the faults and a quiet period, no running client is idle in a database transaction,
+ * and every connection is back in its pool. A pool without waiting callers may keep one connection checked out, as a
+ * listener or an advisory lock needs. Supports the pools of pg, mysql2, knex and Sequelize, and of the ORMs that use them.
+ * Whatever has opened them, connections whose number grows from one quiet period to the next are a warning.
+ *
+ * ```ts
+ * properties: [noLeaks()],
+ * ```
+ *
+ * @throws {TypeError} if the options are invalid
+ */
+export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
+  expectKnown('noLeaks', options, [...DEADLINE_OPTIONS]);
+  const quiet = new QuietPeriod('noLeaks', options);
+  return {
+    name: NO_LEAKS,
+    properties: [
+      {
+        id: TRANSACTION,
+        sentence: 'Each transaction ends once the system is quiet.',
+        requirements: [],
+        kind: 'eventually',
+      },
+      {
+        id: CONNECTION,
+        sentence: 'Each connection returns to its pool once the system is quiet.',
+        requirements: [],
+        kind: 'eventually',
+      },
+    ],
+    recovery: quiet.recovery,
+    monitor(view, report, selected) {
+      const time = new QuietTimer(view, report, quiet);
+      const waits: RecoveryWait[] = [];
+      let checkAt = Infinity;
+      /** The connections that were closed but still checked out when the quiet period ended. */
+      let closedBefore: ReadonlySet<object> = new Set();
+
+      const check = (id: string, hasInspected: boolean, leaks: readonly Leak[]): void => {
+        if (hasInspected) report.exercise(id);
+        else report.nothingToCheck?.(id);
+        const outstanding = (): Leak | null => {
+          const leak = leaks.find(({ lasts }) => lasts());
+          // A server's idle timeout of some hours would clean up after the leak.
+          return leak === undefined ? null : { ...leak, forbidsJump: true };
+        };
+        const wait = new RecoveryWait(view, report, { id, quiet, outstanding });
+        waits.push(wait);
+        if (selected.has(id)) wait.begin();
+      };
+
+      return {
+        onRequest(_node, _id, _body, origin) {
+          if (origin < 0 && !time.isOver) time.restart();
+        },
+        onWake() {
+          for (const wait of waits) wait.onWake();
+          if (waits.length > 0 || !time.isOver) return;
+          const programs = runningPrograms(view);
+          const pools = programs.flatMap(poolsOf);
+          if (checkAt === Infinity) {
+            const connections = pools.flatMap(({ checkedOut }) => checkedOut);
+            closedBefore = new Set(connections.filter((each) => socketOf(each)?.destroyed === true));
+            checkAt = view.now + DEFAULT_TIMEOUT;
+            report.wakeAt(checkAt);
+          }
+          if (view.now < checkAt) return;
+          const idle = idleSessions(view, quiet.length);
+          const hasTransactions = programs.some(
+            (each) => sessionsOf(each)?.phases.has('transaction') === true,
+          );
+          check(TRANSACTION, hasTransactions, leakedTransactions(view, idle));
+          // Connections that grow in number are a warning, and earn no tick.
+          const hasSessions = programs.some((each) => (sessionsOf(each)?.phases.size ?? 0) > 0);
+          const isCounted = pools.length > 0 || (hasSessions && growingConnections(view).length === 0);
+          check(CONNECTION, isCounted, leakedConnections(view, unusedAmong(view, idle), closedBefore));
+        },
+        overtime: (end) => Math.max(end, ...waits.map((wait) => wait.overtime(end))),
+      };
+    },
+  };
+}
+
+/** Returns the leaks that show at this moment, without a quiet period or a wait, each with the id of its property. */
+export function evidentLeaks(view: View): readonly (readonly [id: string, leak: ViolationDetail])[] {
+  const { length, label } = new QuietPeriod('noLeaks');
+  const idle = idleSessions(view, length);
+  const describe = (id: string, leaks: readonly Leak[]) =>
+    leaks.filter(({ isOverdue }) => isOverdue).map((leak) => [id, leak.violation(label)] as const);
+  return [
+    ...describe(TRANSACTION, leakedTransactions(view, idle)),
+    ...describe(CONNECTION, leakedConnections(view, unusedAmong(view, idle), new Set())),
+  ];
+}
+
+function idleSessions(view: View, minAge: Micros): readonly OpenSession[] {
+  return openSessions(view).filter(
+    ({ session, age, isOrphaned }) => session.activity === 'idle' && age >= minAge && !isOrphaned,
+  );
+}
+
+function unusedAmong(view: View, idle: readonly OpenSession[]): readonly OpenSession[] {
+  return idle.filter((open) => !awaitsResponse(view, open) && !open.session.hasSessionState);
+}
+
+function leakedTransactions(view: View, idle: readonly OpenSession[]): readonly Leak[] {
+  return idle
+    .filter(({ session }) => session.isInTransaction)
+    .map((open): Leak => {
+      const { session, database } = open;
+      const seen = `a session of ${view.name(session.client)} is ${formatIdle(open)}`;
+      const evidence = [session.respondedIn];
+      return {
+        subject: session,
+        isOverdue: !awaitsResponse(view, open),
+        lasts: () => session.isInTransaction && openSessions(view).some((each) => each.session === session),
+        violation: (waited) => ({
+          node: session.client,
+          others: [database],
+          message: 'A transaction is neither committed nor rolled back.',
+          expected: `no open transaction after ${waited} without faults and requests`,
+          seen,
+          evidence,
+        }),
+      };
+    })
+    .sort((a, b) => Number(b.isOverdue) - Number(a.isOverdue));
+}
+
+function leakedConnections(
+  view: View,
+  idle: readonly OpenSession[],
+  closedBefore: ReadonlySet<object>,
+): readonly Leak[] {
+  return runningPrograms(view).flatMap((program) =>
+    poolsOf(program).flatMap(({ name, checkedOut, waiting }, position): Leak | [] => {
+      const node = program.kernel.self;
+      const sessionOf = (connection: object): OpenSession | undefined =>
+        idle.find(
+          ({ session }) => session.client === node && session.clientPort === socketOf(connection)?.localPort,
+        );
+      const closed = checkedOut.filter((each) => closedBefore.has(each));
+      const unused = checkedOut.filter((each) => sessionOf(each) !== undefined);
+      // A program may keep one connection for itself.
+      const allowed = waiting > 0 ? 0 : 1;
+      const [first] = unused.length > allowed ? unused.map(sessionOf) : [];
+      if (closed.length === 0 && first === undefined) return [];
+      const what =
+        first === undefined
+          ? `${formatCount(closed.length, 'closed connection')} checked out`
+          : `${formatCount(unused.length, 'connection')} checked out, one ${formatIdle(first)}`;
+      const stillOut = (connections: readonly object[]): number =>
+        connections.filter((each) => poolsOf(program)[position]?.checkedOut.includes(each)).length;
+      return {
+        subject: checkedOut,
+        isOverdue: true,
+        lasts: () => !program.hasTerminated && (stillOut(closed) > 0 || stillOut(unused) > allowed),
+        violation: (waited) => ({
+          node,
+          message: 'A connection is never released to its pool.',
+          expected: `all released after ${waited} without faults and requests`,
+          seen: `the ${name} pool of ${view.name(node)} has ${what}`,
+          ...(first !== undefined && { evidence: [first.session.respondedIn] }),
+          remedy: 'Release the connection on every path, also if BEGIN or ROLLBACK fails.',
+        }),
+      };
+    }),
+  );
+}
+
+/**
+ * Whether a session's client is still awaiting a response. TCP retransmits for minutes after a long partition, so a
+ * statement may still be in flight.
+ */
+function awaitsResponse(view: View, { session }: OpenSession): boolean {
+  const ends =
+    runningPrograms(view).find(({ kernel }) => kernel.self === session.client)?.kernel.ports.established ??
+    [];
+  return ends.some((end) => end.sender === session.clientPort && end.awaitsResponse);
+}

@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest';
+import { SECOND, always, createWorld, defineSystem } from '../../../sim/index.ts';
+import type { TimedFault } from '../../../sim/index.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { httpClient, program } from '../runtime/program.ts';
+import { runToEnd } from '../runtime/settle.ts';
+import { unansweredRequests } from './unanswered-requests.ts';
+
+it('requests without a response are reported, unless a fault may have affected them', async () => {
+  const system = defineSystem({
+    nodes: { server: program('../testing/failing-server.ts'), ann: httpClient() },
+    properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
+  });
+  await loadPrograms(system);
+  const remarkOf = async (faults: readonly TimedFault[], ...paths: readonly string[]): Promise<unknown> => {
+    const requests = paths.map((path, at) => ({
+      at: (at * 30 + 1) * SECOND,
+      node: 'ann',
+      body: { url: `http://server${path}` },
+    }));
+    const unanswered = unansweredRequests();
+    const spec = system.build({ ...system.generate(1), plan: { faults, requests } });
+    const world = createWorld({ ...spec, watch: unanswered.watches });
+    await runToEnd(world);
+    return unanswered.findings(world.result()).findings?.[0]?.text;
+  };
+  const cut = { at: 0, fault: { kind: 'isolate', node: 'server', clients: true, for: 20 * SECOND } } as const;
+  expect(await remarkOf([], '/200', '/200')).toBeUndefined();
+  expect(await remarkOf([cut], '/never', '/200', '/{id}')).toBeUndefined();
+  // The third request is sent after the faults have ended.
+  expect(await remarkOf([cut], '/200', '/200', '/never')).toBe(
+    '1 of 1 request got no response while no fault was active, most often GET http://server/never',
+  );
+  expect(await remarkOf([], '/200', '/never', '/never')).toBe(
+    '2 of 3 requests got no response while no fault was active, most often GET http://server/never',
+  );
+});

@@ -1,0 +1,75 @@
+import { symlinkSync, writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { Sandbox } from '../../../../cli/testing/sandbox.ts';
+import { createBackend } from '../../../../runner/create-backend.ts';
+
+const FILES = {
+  'schema.sql': 'create table lamps (stock int); insert into lamps values (1);',
+  'system.js': `import { defineSystem, httpClient, postgres, program } from 'lockstep';
+const invariants = { 'none is oversold': 'select stock from lamps where stock < 0' };
+export default defineSystem({
+  nodes: { db: postgres({ schema: './schema.sql', invariants }), api: program('./server.mjs'), ann: httpClient() },
+  faults: 'none',
+});`,
+  'server.mjs': `import { createServer } from 'node:http';
+import pg from 'pg';
+const pool = new pg.Pool({ connectionString: 'postgres://app@db/shop', max: Number(MAX) });
+createServer(async ({ url }, response) => {
+  if (url === '/blind') return pool.query('update lamps set stock = -1', () => response.end());
+  if (url !== '/buy') return response.end('a page that takes two lines of a report');
+  const db = await pool.connect();
+  const { rows } = await db.query('select stock from lamps');
+  if (rows[0].stock > 0) await db.query('update lamps set stock = stock - 1');
+  db.release();
+  response.end();
+}).listen(8080);`,
+};
+
+/** Returns the first screen of a run with these requests, each a path and a time in milliseconds. */
+async function screenOf(
+  connections: number,
+  requests: readonly (readonly [string, number])[],
+): Promise<string> {
+  const sandbox = new Sandbox();
+  onTestFinished(() => sandbox.remove());
+  const scenario = {
+    name: 'race',
+    summary: 'a race',
+    system: './system.js',
+    seed: 1,
+    duration: '3s',
+    recovery: '0s',
+    network: { latency: '1ms', order: 'fifo' },
+    requests: requests.map(([path, ms]) => ({
+      at: `${ms}ms`,
+      node: 'ann',
+      body: { url: `http://api:8080${path}` },
+    })),
+  };
+  for (const [name, text] of Object.entries({ ...FILES, 'race.yaml': JSON.stringify(scenario) }))
+    writeFileSync(join(sandbox.directory, name), text.replace('Number(MAX)', String(connections)));
+  symlinkSync(resolve('node_modules'), join(sandbox.directory, 'node_modules'));
+  expect(await sandbox.run(createBackend(sandbox.host()), '--scenario', './race.yaml', '--no-shrink')).toBe(
+    1,
+  );
+  return sandbox.stdout.replaceAll(/\s+/g, ' ');
+}
+
+it('shows both reads of a race with their line, rather than the requests before it', async () => {
+  const pages = [1, 2, 3, 4, 5, 6, 7].map((page) => [`/page/${page}`, 1000 + page] as const);
+
+  const screen = await screenOf(2, [...pages, ['/buy', 2000], ['/buy', 2000]]);
+
+  expect(screen.match(/receives select stock from lamps \(server\.mjs:8\)/g)).toHaveLength(2);
+  expect(screen).toContain('stock - 1 (server.mjs:9)');
+});
+
+it('does not attribute a statement that has waited for a connection to the line that releases it', async () => {
+  const screen = await screenOf(1, [
+    ['/buy', 2000],
+    ['/blind', 2002],
+  ]);
+
+  expect(screen).toContain('receives update lamps set stock = -1 from api');
+});

@@ -1,0 +1,47 @@
+import { createWorld } from '../../../sim/index.ts';
+import type { DefinedSystem } from '../../../sim/index.ts';
+import { loadPrograms } from './load-programs.ts';
+import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
+import { runToEnd } from './settle.ts';
+import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
+import { WHOLE_DEFINITION } from '../../../sim/checks/property/obligations.ts';
+import { auditOf, withAudit } from '../../../sim/runs/results/audit.ts';
+import { ASSERTIONS_HOLD } from '../properties/assertions.ts';
+import { programObserver } from '../properties/program-observer.ts';
+import { PROGRAMS_RESTART } from '../properties/programs-restart.ts';
+import { judged } from './judged-run.ts';
+import type { JudgedResult } from './judged-run.ts';
+
+/**
+ * Runs a system with one seed. Unlike the synchronous `run`, it supports programs, and says whether the result
+ * is complete.
+ *
+ * ```ts
+ * const { violation } = await runSystem(lockService, 42);
+ * ```
+ */
+export function runSystem(system: DefinedSystem, seed: number | string): Promise<JudgedResult> {
+  return withNeutralLocale(async () => {
+    await loadPrograms(system);
+    const input = system.generate(seed);
+    const { programs } = system;
+    const observer = programs === undefined ? undefined : programObserver();
+    const audit = system.audit?.(input, WHOLE_DEFINITION) ?? auditOf([]);
+    // Only state machines are checked for mutations, and not those of a built-in cluster.
+    const spec = withStoppableSteps(system.build(input, programs !== undefined || system.form !== undefined));
+    const watch = [...[spec.watch ?? []].flat(), ...(observer?.watches ?? []), ...(audit.watches ?? [])];
+    const world = createWorld({ ...spec, watch });
+    await runToEnd(world);
+    const result = world.result();
+    // Without a verdict of its own, this would look like any other pass.
+    if (result.neverStarted !== undefined)
+      console.warn(`runSystem: ${result.neverStarted} never started, so seed ${seed} has tested nothing`);
+    return judged(result, withAudit(observer?.findings(result) ?? {}, audit, result), requiredOf(system));
+  });
+}
+
+/** A system with a scenario format of its own has properties that no single seed reaches. */
+function requiredOf({ form, properties }: DefinedSystem): readonly string[] {
+  const ids = form === undefined ? properties.map(({ id }) => id) : [];
+  return ids.filter((id) => id !== ASSERTIONS_HOLD && id !== PROGRAMS_RESTART);
+}

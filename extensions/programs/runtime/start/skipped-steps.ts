@@ -1,0 +1,74 @@
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
+import type { ObligationResult } from '../../../../sim/index.ts';
+import { doubt, warning } from '../../../../sim/checks/property/obligations.ts';
+import { recordObligation } from '../../properties/audit/node-obligations.ts';
+import type { Code } from '../modules/code.ts';
+import { packageRootOf } from '../modules/project-layout.ts';
+
+/** The steps whose whole effect is the built files. */
+const BUILD_STEP = /\b(?:tsc|build|compile|clean|swc|babel|esbuild|tsup|rollup|webpack|rimraf|rm)\b/;
+
+/** The usual names of a folder with built files. */
+const OUTPUT_FOLDERS = ['dist', 'build', 'built', 'out'];
+
+const SOURCE_FILE = /(?<!\.(?:test|spec|d))\.[cm]?[jt]sx?$/;
+
+/** A checkout or an unpacked archive writes sources and built files within this time, in any order. */
+const TOLERANCE_MS = 2000;
+
+/**
+ * Returns the code of a program that reports what its start leaves out. Lockstep runs no build step, so that step has
+ * taken effect only if the built files are at least as new as their sources.
+ */
+export function withSkippedSteps(code: Code, entry: string, skipped: readonly string[] = []): Code {
+  const obligation = obligationOf(entry, skipped);
+  if (obligation === null) return code;
+  return {
+    ...code,
+    start() {
+      recordObligation(obligation);
+      return code.start();
+    },
+  };
+}
+
+/** Returns the function that describes, for a node's name, what is wrong with its start. Returns null if nothing is. */
+export function obligationOf(
+  entry: string,
+  skipped: readonly string[],
+): ((node: string) => ObligationResult) | null {
+  const root = packageRootOf(dirname(entry));
+  const built = relative(root, entry).replaceAll(sep, '/');
+  const [folder = '', ...rest] = built.split('/');
+  const isBuilt = OUTPUT_FOLDERS.includes(folder) || skipped.some((step) => BUILD_STEP.test(step));
+  const isChecked =
+    isBuilt && rest.length > 0 && folder !== 'src' && !entry.split(sep).includes('node_modules');
+  const source = isChecked ? newestSourceIn(join(root, 'src')) : null;
+  const steps = `'${skipped.join(' && ')}'`;
+  if (source !== null && source.time > (newestSourceIn(join(root, folder))?.time ?? 0) + TOLERANCE_MS) {
+    const cause = `${built} is older than ${relative(root, source.file).replaceAll(sep, '/')}`;
+    return (node) =>
+      skipped.length === 0
+        ? warning(`the program of ${node}`, `may be out of date: ${cause}`, 'Build the project first.')
+        : doubt(
+            `the build of ${node}`,
+            `because ${cause}`,
+            `Lockstep runs no build step: run ${steps} first.`,
+          );
+  }
+  const others = skipped.filter((step) => source === null || !BUILD_STEP.test(step));
+  if (others.length === 0) return null;
+  const remedy =
+    "Lockstep runs only the last command. Build first, and give migrations to the database's node.";
+  return (node) => warning(`the start of ${node}`, `skips '${others.join(' && ')}'`, remedy);
+}
+
+function newestSourceIn(folder: string): { readonly file: string; readonly time: number } | null {
+  if (!existsSync(folder) || !statSync(folder).isDirectory()) return null;
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => SOURCE_FILE.test(name))
+    .map((name) => join(folder, name))
+    .map((file) => ({ file, time: statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0 }));
+  return files.toSorted((a, b) => b.time - a.time)[0] ?? null;
+}

@@ -1,0 +1,40 @@
+import { thrownText } from '../../../sim/primitives/values/thrown-text.ts';
+
+/** The uncaught errors that a program may end with: parts of their texts, or patterns. */
+export type ToleratedErrors = readonly (string | RegExp)[];
+
+/** The max depth to which the causes of an error are searched. They may form a cycle. */
+const MAX_CAUSES = 5;
+
+/** Validates the option `tolerate` of the named function. @throws {TypeError} if it is invalid */
+export function checkTolerated(caller: string, tolerate: unknown): void {
+  const isPattern = (each: unknown): boolean =>
+    each instanceof RegExp || (typeof each === 'string' && each !== '');
+  if (tolerate !== undefined && !(Array.isArray(tolerate) && tolerate.every(isPattern)))
+    throw new TypeError(
+      `${caller}: tolerate must be a list of texts or regular expressions, such as ['ECONNREFUSED']`,
+    );
+}
+
+/** Whether a pattern matches the name and message or the code of an error, or of one of its causes. */
+export function isTolerated(error: unknown, patterns: ToleratedErrors): boolean {
+  return textsOf(error, MAX_CAUSES).some((text) =>
+    // Unlike `test`, `search` does not depend on a pattern's `lastIndex`.
+    patterns.some((pattern) =>
+      typeof pattern === 'string' ? text.includes(pattern) : text.search(pattern) >= 0,
+    ),
+  );
+}
+
+function textsOf(error: unknown, depth: number): readonly string[] {
+  const { code, cause, errors } = Object(error) as { code?: unknown; cause?: unknown; errors?: unknown };
+  const causes =
+    depth === 0
+      ? []
+      : [cause, Array.isArray(errors) ? errors : []].flat().filter((each) => each !== undefined);
+  return [
+    thrownText(error),
+    ...(typeof code === 'string' ? [code] : []),
+    ...causes.flatMap((each) => textsOf(each, depth - 1)),
+  ];
+}

@@ -1,4 +1,0 @@
-import { clusterSystem } from './cluster-system.ts';
-
-/** Run it with `npm run sim -- --system live/simulated/testing/controllers.ts --seeds 1..20`. */
-export default clusterSystem('controller');

@@ -1,4 +1,0 @@
-import { operatorSystem } from './operators/operator-system.ts';
-
-/** Run it with `npm run sim -- --system live/simulated/testing/operated-controllers.ts --seeds 1..20`. */
-export default operatorSystem('controller');

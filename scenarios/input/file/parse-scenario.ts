@@ -1,0 +1,24 @@
+import { rejectMemberLists } from '../configuration/member-lists.ts';
+import { checkScenario } from './check-scenario.ts';
+import type { Problem } from '../../../sim/format/yaml/problem.ts';
+import type { Scenario } from './scenario.ts';
+import { SCENARIO_DOCUMENT, scenarioSchema } from './scenario-schema.ts';
+import { readScenario } from '../../../sim/format/scenario/scenario-keys.ts';
+import type { Vocabulary } from './check-scenario.ts';
+
+/** A parsed scenario, or all problems of its file. */
+export type ParsedScenario =
+  | { readonly ok: true; readonly scenario: Scenario }
+  | { readonly ok: false; readonly problems: readonly Problem[] };
+
+/**
+ * Parses a scenario file, and reports all its problems in file order. The function is pure: `file` is only
+ * the name for messages.
+ */
+export function parseScenario(file: string, content: string, vocabulary: Vocabulary): ParsedScenario {
+  const read = readScenario(file, content, SCENARIO_DOCUMENT, scenarioSchema, (scenario, source, top) => {
+    rejectMemberLists(source.root, top);
+    checkScenario(scenario, source, top, vocabulary);
+  });
+  return 'problems' in read ? { ok: false, problems: read.problems } : { ok: true, scenario: read };
+}

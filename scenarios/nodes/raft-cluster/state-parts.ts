@@ -1,0 +1,171 @@
+import type { ControllerState } from '../../../core/controller/index.ts';
+import type { StateParts } from '../../../sim/index.ts';
+import type { ClusterTypes } from './types.ts';
+
+type State = ClusterTypes['State'];
+type Raft = ControllerState['raft'];
+type Progress = Extract<Raft['role'], { kind: 'leader' }>['progress'];
+
+/**
+ * The bit of the state part `raft` in a mask of changed parts (see {@link stateParts}). Every kind of node
+ * has this part, even one that is not a member.
+ */
+const RAFT = 1 << 0;
+const STATUS = 1 << 1;
+const MEMBERSHIP = 1 << 2;
+const DECISIONS = 1 << 3;
+const DISCOVERY = 1 << 4;
+const CLUSTER = 1 << 5;
+const SAVED = 1 << 6;
+const VIEW = 1 << 7;
+const PEERS = 1 << 8;
+const GOSSIP = 1 << 9;
+const CONTACT = 1 << 10;
+const PROGRESS = 1 << 11;
+const REPORTED = 1 << 12;
+
+/**
+ * The state parts that the cluster's monitors can subscribe to.
+ *
+ * - `raft`: all Raft state except what heartbeats change.
+ * - `contact`: the time at which a quorum last responded to the leader.
+ * - `progress`: the heartbeat round, and the leader's knowledge of its peers' logs.
+ * - `decisions`: a leader's commits, role changes, and the bootstrap state.
+ * - `saved`: a controller's durable state apart from Raft's image.
+ * - `peers`: which peers are online, and which are preferred leaders.
+ * - `rumours`: the gossip entries about other nodes.
+ * - `reported`: what a controller's list and health checks depend on, apart from the renewal of a lease.
+ *
+ * The last contact between a follower and its leader is in no part; properties read it on demand.
+ */
+export const stateParts: StateParts<ClusterTypes> = {
+  names: [
+    'raft',
+    'status',
+    'membership',
+    'decisions',
+    'discovery',
+    'cluster',
+    'saved',
+    'view',
+    'peers',
+    'rumours',
+    'contact',
+    'progress',
+    'reported',
+  ],
+  changed,
+};
+
+function changed(before: State, after: State): number {
+  if (before === after) return 0;
+  if ('raft' in before && 'raft' in after) return changedInController(before, after);
+  return 'durable' in before && 'durable' in after ? changedInRaft(before, after) : RAFT;
+}
+
+function changedInController(before: ControllerState, after: ControllerState): number {
+  let parts = 0;
+  if (before.status !== after.status) {
+    parts |= STATUS;
+    if (havePeersChanged(before.status.peers, after.status.peers)) parts |= PEERS;
+  }
+  const was = before.membership;
+  const is = after.membership;
+  if (was !== is) {
+    parts |= MEMBERSHIP;
+    if (was.discovery !== is.discovery) parts |= DISCOVERY;
+    if (was.bootstrap !== is.bootstrap) parts |= DECISIONS;
+    if (was.gossip.entries !== is.gossip.entries) parts |= GOSSIP;
+  }
+  if (before.raft !== after.raft) {
+    parts |= changedInRaft(before.raft, after.raft);
+    const { role, commit } = after.raft;
+    if (role.kind !== before.raft.role.kind || (role.kind === 'leader' && commit !== before.raft.commit)) {
+      parts |= DECISIONS;
+    }
+  }
+  if (before.cluster !== after.cluster) parts |= CLUSTER;
+  if (before.saved !== after.saved || before.settled !== after.settled) parts |= SAVED;
+  if (before.view !== after.view) parts |= VIEW;
+  return (parts & (PEERS | CLUSTER)) !== 0 || hasLeaderOrMembersChanged(before, after)
+    ? parts | REPORTED
+    : parts;
+}
+
+function hasLeaderOrMembersChanged({ raft, status, view }: ControllerState, after: ControllerState): boolean {
+  return (
+    status.leaderReport !== after.status.leaderReport ||
+    status.view !== after.status.view ||
+    view?.index !== after.view?.index ||
+    (raft !== after.raft &&
+      (raft.leader !== after.raft.leader ||
+        raft.configuration !== after.raft.configuration ||
+        raft.durable.removed !== after.raft.durable.removed))
+  );
+}
+
+function changedInRaft(before: Raft, after: Raft): number {
+  const isSame =
+    before.durable === after.durable &&
+    before.commit === after.commit &&
+    before.replica === after.replica &&
+    before.configuration === after.configuration &&
+    before.leader === after.leader;
+  const parts = isSame ? 0 : RAFT;
+  return before.role === after.role ? parts : parts | changedInRole(before.role, after.role);
+}
+
+function changedInRole(was: Raft['role'], is: Raft['role']): number {
+  if (was.kind !== 'leader' || is.kind !== 'leader') return RAFT | CONTACT | PROGRESS;
+  const isSame =
+    was.proposals === is.proposals &&
+    was.reads === is.reads &&
+    was.transfer === is.transfer &&
+    was.leaseForfeited === is.leaseForfeited;
+  let parts = isSame ? 0 : RAFT;
+  if (was.quorumSentAt !== is.quorumSentAt) parts |= CONTACT;
+  if (was.round !== is.round || haveProgressed(was.progress, is.progress)) parts |= PROGRESS;
+  return parts;
+}
+
+/**
+ * Whether a leader's knowledge of a peer's log or membership has changed. Most responses only confirm that
+ * the peer is alive.
+ */
+function haveProgressed(was: Progress, is: Progress): boolean {
+  if (was === is) return false;
+  if (was.length !== is.length) return true;
+  for (let id = 0; id < is.length; id += 1) {
+    const before = was[id];
+    const after = is[id];
+    if (before === after) continue;
+    if (
+      before === undefined ||
+      after === undefined ||
+      before.match !== after.match ||
+      before.next !== after.next ||
+      before.inflight !== after.inflight ||
+      before.mode !== after.mode ||
+      before.incarnation !== after.incarnation ||
+      before.membershipChange !== after.membershipChange
+    ) {
+      return true;
+    }
+  }
+  return false;
+}
+
+type Peers = ControllerState['status']['peers'];
+
+/** Whether a peer was added or removed, or its status or preference changed: most heartbeats change neither. */
+export function havePeersChanged(was: Peers, is: Peers): boolean {
+  if (was === is) return false;
+  if (was.length !== is.length) return true;
+  for (let id = 0; id < is.length; id += 1) {
+    const before = was[id];
+    const after = is[id];
+    if (before !== after && (before?.online !== after?.online || before?.isPreferred !== after?.isPreferred))
+      return true;
+  }
+  return false;
+}

@@ -1,0 +1,47 @@
+import type {
+  ControllerConfiguration,
+  NodeConfiguration,
+} from '../../input/configuration/configuration-schema.ts';
+import type { GeneratedRun } from '../generate/generated-run.ts';
+import { memberName } from '../../nodes/raft-cluster/system.ts';
+import type { Use } from '../../input/settings/setting.ts';
+import { SETTINGS } from '../../input/settings/table.ts';
+import { defaultOf, settingValues, valueIn, withStated } from '../../input/settings/values.ts';
+import { omitUndefined, optionalRange } from './settings.ts';
+
+/**
+ * Returns the settings that a run was generated with. It omits those that equal their defaults, both in a shrunk
+ * scenario and in any other.
+ */
+export function frozenConfiguration(run: GeneratedRun): ControllerConfiguration | undefined {
+  const uses: readonly Use[] = run.controller === undefined ? ['plain', 'scenario'] : ['scenario'];
+  const values = settingValues(uses, (setting) => valueIn(run, setting));
+  let frozen: ControllerConfiguration | undefined;
+  for (const setting of SETTINGS) {
+    const value = valueIn(run, setting);
+    const defaults = [defaultOf(setting, uses, values), defaultOf(setting, ['shrunk', ...uses], values)];
+    if (value !== undefined && defaults.some((each) => each !== value))
+      frozen = withStated(frozen ?? {}, setting, value);
+  }
+  return frozen;
+}
+
+/** Returns the per-node settings that a run was generated with. */
+export function frozenPerNode({
+  perNode,
+}: GeneratedRun): Readonly<Record<string, NodeConfiguration>> | undefined {
+  if (perNode === undefined) return undefined;
+  return Object.fromEntries(
+    perNode.map(({ node, options, preferredLeader }) => {
+      const { snapshotThreshold, trailingLogs, maxInflight, maxPending } = options;
+      const raft = omitUndefined<NonNullable<NodeConfiguration['raft']>>({
+        preferredLeader,
+        snapshotThreshold: optionalRange(snapshotThreshold),
+        trailingLogs: optionalRange(trailingLogs),
+        maxInflight: optionalRange(maxInflight),
+        maxPending: optionalRange(maxPending),
+      });
+      return [memberName(node), { raft }];
+    }),
+  );
+}

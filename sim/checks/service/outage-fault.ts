@@ -1,0 +1,71 @@
+import { moment } from '../../primitives/clock/duration.ts';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import type { Micros } from '../../primitives/clock/micros.ts';
+import { SLOW_RECOVERY } from '../../runs/results/finding.ts';
+import type { Finding } from '../../runs/results/finding.ts';
+import type { Outage, OutageFault } from '../../runs/results/outage.ts';
+import type { Span } from './client-waits.ts';
+import type { FaultPeriod } from './fault-periods.ts';
+
+/**
+ * A request that is sent up to this long before a fault can be delayed by it, so an outage can begin before
+ * its fault.
+ */
+const LEAD = SECOND;
+
+/** An outage that outlasts its fault by this much gets a warning: the system recovers slowly, or not at all. */
+const MIN_SLOW_RECOVERY = 10 * SECOND;
+
+/**
+ * Returns the fault that precedes an outage, or undefined if none began before the outage ended. If the
+ * outage had periods without an active fault, it is the fault that ended before the longest such period.
+ * Otherwise it is the one that began closest to the outage.
+ */
+export function faultBefore(outage: Span, periods: readonly FaultPeriod[]): OutageFault | undefined {
+  const begun = periods.filter(({ from }) => from < outage.until);
+  let outlasted: OutageFault | undefined;
+  let lastToEnd: FaultPeriod | undefined;
+  for (const next of [...begun, undefined]) {
+    if (lastToEnd !== undefined) {
+      const outlastedBy = (next?.from ?? outage.until) - Math.max(lastToEnd.until, outage.from);
+      const isLead = next !== undefined && lastToEnd.until <= outage.from && outlastedBy < LEAD;
+      if (!isLead && outlastedBy > (outlasted?.outlastedBy ?? 0))
+        outlasted = { name: lastToEnd.name, at: lastToEnd.from, outlastedBy };
+    }
+    if (next !== undefined && next.until >= (lastToEnd?.until ?? 0)) lastToEnd = next;
+  }
+  if (outlasted !== undefined) return outlasted;
+  const distance = ({ from }: FaultPeriod): Micros => Math.abs(from - outage.from);
+  const [closest] = begun
+    .filter(({ until }) => until > outage.from)
+    .sort((a, b) => distance(a) - distance(b));
+  return closest && { name: closest.name, at: closest.from, outlastedBy: 0 };
+}
+
+/** Formats a time of the run in whole seconds: `0:05`. */
+export function formatSecond(at: Micros): string {
+  return moment(at).replace(/\..*/, '');
+}
+
+/** Formats a fault with its time: `crash stock at 0:05`. */
+export function formatOutageFault({ name, at }: Pick<OutageFault, 'name' | 'at'>): string {
+  return `${name} at ${formatSecond(at)}`;
+}
+
+/**
+ * Returns a warning if any outage continued long after all faults had ended. The warning describes the worst one. It names
+ * no fault, because the latest need not be the cause.
+ */
+export function slowRecoveries(outages: readonly Outage[]): readonly Finding[] {
+  // Noticing a silent connection takes a heartbeat's timeout by design. That fault has its own warning.
+  const slow = outages.flatMap(({ from, fault }) =>
+    fault !== undefined && fault.outlastedBy >= MIN_SLOW_RECOVERY && !fault.name.startsWith('blackhole ')
+      ? [{ from, outlastedBy: fault.outlastedBy }]
+      : [],
+  );
+  const [worst] = slow.sort((a, b) => b.outlastedBy - a.outlastedBy);
+  if (worst === undefined) return [];
+  const seconds = Math.floor(worst.outlastedBy / SECOND);
+  const text = `an outage that began at ${formatSecond(worst.from)} went on for ${seconds} s while no fault was active`;
+  return [{ kind: SLOW_RECOVERY, subjects: [], text, times: slow.length }];
+}

@@ -1,0 +1,62 @@
+import type { Micros } from '../../primitives/clock/micros.ts';
+import type { SessionPhase } from '../../primitives/plan/fault-plan.ts';
+
+/**
+ * The observed behaviour of a system's ordinary programs, which the generator uses to aim and time faults.
+ */
+export interface ProgramProfile {
+  /** The delays of the programs' timers, in microseconds: timeouts, leases and retry delays. */
+  readonly delays: readonly Micros[];
+  /** The nodes whose programs sync files to disk. */
+  readonly syncing: readonly string[];
+  /**
+   * The nodes that send no messages, so a fault that waits for their next send would never be injected.
+   * Default: none.
+   */
+  readonly silent?: readonly string[];
+  /** The functions that a plan can call, for each node whose functions are known. Default: none are known. */
+  readonly functions?: ReadonlyMap<string, readonly string[]>;
+  /** The nodes whose programs change files. Default: none. */
+  readonly changing?: readonly string[];
+  /** The nodes whose programs open TCP connections to other machines. Default: none. */
+  readonly connecting?: readonly string[];
+  /** The nodes to which the user's programs on other nodes open TCP connections. Default: none. */
+  readonly dependencies?: readonly string[];
+  /** The nodes whose programs listen on a TCP port. Default: unknown. */
+  readonly listening?: readonly string[];
+  /** For each node that can pause within a step, the most times that one step has read the clock again. Default: none. */
+  readonly clockRereads?: ReadonlyMap<string, number>;
+  /**
+   * The kinds of request, such as `page()`, that succeed without faults, and then never wait for another request. Absent if no
+   * property needs them.
+   */
+  readonly promptKinds?: readonly string[];
+}
+
+/** Measurements from a fault-free run of a service, which is a system with a database or an HTTP client. */
+export interface Calibration {
+  /** The time at which requests and faults start, in microseconds. The service is ready by then. */
+  readonly start: Micros;
+  /** The time for which one request keeps the service from serving others, in microseconds. */
+  readonly serviceTime: Micros;
+  /** False if a program fails at every start. Injected faults would only obscure that failure. */
+  readonly starts: boolean;
+  /** The phases that each database's sessions reached, keyed by the database's name. */
+  readonly phases: ReadonlyMap<string, readonly SessionPhase[]>;
+  readonly habits: ProgramProfile;
+  /** The gaps between writes to databases, the rarest first. Default: none. */
+  readonly writeGaps?: readonly WriteGap[];
+}
+
+/** The time between a program's write to a database and a different one that soon follows. */
+export interface WriteGap {
+  readonly node: string;
+  /** The pattern of the first write. */
+  readonly statement: string;
+  /** When the gap first occurred. */
+  readonly at: Micros;
+  readonly times: number;
+}
+
+/** @deprecated Use `ProgramProfile`, which is the same. */
+export type ProgramHabits = ProgramProfile;
