@@ -9,7 +9,7 @@ const ALLOWED_IMPORTS = {
   core: { modules: [], packages: [], node: false },
   sim: { modules: [], packages: ['seedrandom'], node: false },
   'sim/format': { modules: ['sim'], packages: ['yaml'], node: false },
-  programs: {
+  'extensions/programs': {
     modules: ['sim', 'sim/format', 'reports'],
     packages: [
       'acorn',
@@ -27,40 +27,62 @@ const ALLOWED_IMPORTS = {
   },
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
   reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
-  live: { modules: ['core', 'sim', 'sim/format'], packages: ['prom-client'], node: true },
-  check: {
-    modules: ['sim', 'sim/format', 'programs', 'reports', 'experiments', 'runner'],
+  'extensions/live': { modules: ['core', 'sim', 'sim/format'], packages: ['prom-client'], node: true },
+  'extensions/check': {
+    modules: [
+      'sim',
+      'sim/format',
+      'extensions/programs',
+      'reports',
+      'extensions/check/experiments',
+      'runner',
+    ],
     packages: ['esbuild', 'yaml'],
     node: true,
   },
-  experiments: {
-    modules: ['sim', 'sim/format', 'programs'],
+  'extensions/check/experiments': {
+    modules: ['sim', 'sim/format', 'extensions/programs'],
     packages: ['bson'],
     node: true,
   },
   exports: {
-    modules: ['core', 'sim', 'scenarios', 'programs', 'experiments', 'live'],
+    modules: [
+      'core',
+      'sim',
+      'scenarios',
+      'extensions/programs',
+      'extensions/check/experiments',
+      'extensions/live',
+    ],
     packages: [],
     node: true,
   },
   runner: {
     // The runner imports `exports` to provide this same code to a user's system as `lockstep`.
-    modules: ['sim', 'sim/format', 'programs', 'reports', 'exports'],
+    modules: ['sim', 'sim/format', 'extensions/programs', 'reports', 'exports'],
     packages: ['bullmq', 'esbuild', 'magic-string', 'oxc-parser', 'piscina', 'yaml'],
     node: true,
   },
   cli: {
-    modules: ['sim', 'sim/format', 'programs', 'reports', 'live', 'runner', 'check'],
+    modules: [
+      'sim',
+      'sim/format',
+      'extensions/programs',
+      'reports',
+      'extensions/live',
+      'runner',
+      'extensions/check',
+    ],
     packages: ['cli-progress', 'commander', 'edn-data', 'esbuild'],
     node: true,
   },
   'dev/bench': {
-    modules: ['core', 'sim', 'sim/format', 'scenarios', 'exports', 'live'],
+    modules: ['core', 'sim', 'sim/format', 'scenarios', 'exports', 'extensions/live'],
     packages: ['commander', 'playwright-core', 'seedrandom'],
     node: true,
   },
   gates: {
-    modules: ['sim', 'sim/format', 'programs', 'reports', 'runner'],
+    modules: ['sim', 'sim/format', 'extensions/programs', 'reports', 'runner'],
     packages: ['fast-check', 'pure-rand', 'vitest'],
     node: true,
   },
@@ -135,13 +157,14 @@ const LAYERS_ABOVE = {
 
 /** The subfolders of `sim/`, from the lowest to the highest. Each imports only from those before it. */
 const SIM_LAYERS = [
-  ...['errors', 'clock', 'random', 'slices', 'values', 'plan', 'process'],
+  ...['values', 'clock', 'random', 'plan', 'process'].map((folder) => `primitives/${folder}`),
   ...['faults/descriptor', 'faults/kinds', 'faults'],
-  ...['linearizability/spec', 'linearizability/models', 'linearizability/search', 'linearizability'],
-  ...['property', 'world/spec', 'world/state', 'world/network', 'world/nodes', 'world/limits'],
-  ...['world/faults', 'world/events', 'world', 'fidelity', 'trace', 'branch', 'witness', 'acceptance'],
-  ...['results', 'released', 'service', 'input', 'invariants', 'shrink', 'search', 'explain', 'consensus'],
-  ...['system/definition', 'system/audit', 'system/generate', 'system'],
+  ...['spec', 'models', 'search'].map((folder) => `checks/linearizability/${folder}`),
+  ...['checks/linearizability', 'checks/property'],
+  ...['spec', 'state', 'network', 'nodes', 'limits', 'faults', 'events'].map((folder) => `world/${folder}`),
+  ...['world', 'checks/fidelity', 'runs/trace', 'debugging/branch', 'debugging/witness', 'checks/acceptance'],
+  ...['runs/results', 'checks/service', 'runs/input', 'checks/invariants', 'debugging/shrink', 'search'],
+  ...['debugging/explain', 'consensus', 'system/definition', 'system/audit', 'system/generate', 'system'],
 ].map((folder) => `sim/${folder}`);
 
 /** The files in which every run must be determined by its seed alone. */
@@ -283,7 +306,7 @@ export default defineConfig({
       rules: moduleRules({ ...ALLOWED_IMPORTS.runner, modules: ['scenarios', 'exports'] }),
     },
     {
-      files: ['sim', 'reports', 'runner', 'experiments', 'check', 'cli', 'gates'].flatMap((module) =>
+      files: ['sim', 'reports', 'runner', 'extensions/check', 'cli', 'gates'].flatMap((module) =>
         TESTS.map((tests) => `${module}/${tests}`),
       ),
       rules: { 'no-restricted-imports': ['error', { patterns: [SYSTEM_IN_TESTS] }] },
@@ -299,15 +322,22 @@ export default defineConfig({
     },
     // Forbid type-only cycles too. A type that two files share belongs in a file that both import.
     {
-      files: ['cli', 'runner', 'check', 'core', 'gates', 'live', 'reports', 'scenarios'].map(
-        (folder) => `${folder}/**/*.ts`,
-      ),
+      files: [
+        'cli',
+        'runner',
+        'extensions/check',
+        'core',
+        'gates',
+        'extensions/live',
+        'reports',
+        'scenarios',
+      ].map((folder) => `${folder}/**/*.ts`),
       excludeFiles: TESTS,
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     {
       files: ['extensions/check/**/*.ts'],
-      excludeFiles: TESTS,
+      excludeFiles: [...TESTS, 'extensions/check/experiments/**'],
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_CHECK] }] },
     },
     {
@@ -349,9 +379,7 @@ export default defineConfig({
       rules: determinismRules([...SYNTAX, ...NO_CONTROLLER]),
     },
     {
-      files: ['reports', 'runner', 'experiments', 'check', 'cli', 'gates'].map(
-        (module) => `${module}/**/*.ts`,
-      ),
+      files: ['reports', 'runner', 'extensions/check', 'cli', 'gates'].map((module) => `${module}/**/*.ts`),
       // The viewer has colours for the role names that most protocols use.
       excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'reports/page/viewer/colours.ts'],
       rules: { 'eslint-js/no-restricted-syntax': ['error', ...SYNTAX, ...NO_SYSTEM] },

@@ -214,7 +214,7 @@ describe('the launcher', () => {
     repository.write('core/other.test.ts', 'export {};\n');
     expect((await sim()).stdout).toBe(first);
     const digests = new Set([first]);
-    for (const folder of ['core', 'sim', 'sim/format', 'programs', 'scenarios']) {
+    for (const folder of ['core', 'sim', 'sim/format', 'extensions/programs', 'scenarios']) {
       repository.write(`${folder}/other.ts`, 'export {};\n');
       const { stdout } = await sim();
       expect(digests, folder).not.toContain(stdout);

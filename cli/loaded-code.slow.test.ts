@@ -21,9 +21,9 @@ syncBuiltinESMExports();`;
 
 /** The parts that only some commands need. The bundle of a checkout contains their packages too. */
 const PARTS = {
-  check: /^(?:check|experiments)\//,
-  live: /^live\/|node_modules\/prom-client\//,
-  servers: /^programs\/databases\/|node_modules\/shell-quote\//,
+  check: /^extensions\/check\//,
+  live: /^extensions\/live\/|node_modules\/prom-client\//,
+  servers: /^extensions\/programs\/databases\/|node_modules\/shell-quote\//,
   histories: /^cli\/commands\/history\/|node_modules\/edn-data\//,
 };
 

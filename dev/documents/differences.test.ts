@@ -20,7 +20,7 @@ Lockstep's [controllers](controllers.md) are a model of the part of OpenZiti's c
 - Connections between controllers, TLS and certificates. The model's messages need no connection.
 - Backups, restores, the recovery from a lost quorum, and clusters of mixed versions.
 
-Lockstep's [real controller](live.md) has connections, backups and recoveries of its own design, and [is simulated with them](../extensions/live/simulated/README.md).
+Lockstep's [real controller](../real-machines/live.md) has connections, backups and recoveries of its own design, and [is simulated with them](../../extensions/live/simulated/README.md).
 
 ## What differs
 

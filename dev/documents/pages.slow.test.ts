@@ -129,7 +129,7 @@ describe('the README and the manual', () => {
     const paths = [...PAGES.values()].flatMap((page) =>
       [
         ...page.matchAll(
-          /`((?:core|sim|scenarios|reports|programs|live|runner|experiments|check|exports|cli|gates|dev|docs|examples|\.ci)\/[\w./-]*)`/g,
+          /`((?:core|sim|scenarios|reports|programs|live|runner|experiments|extensions|check|exports|cli|gates|dev|docs|examples|\.ci)\/[\w./-]*)`/g,
         ),
       ].map(([, path = '']) => path),
     );

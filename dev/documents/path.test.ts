@@ -86,7 +86,7 @@ describe('the documented path of an HTTP request to PostgreSQL', () => {
     expect(rows.length).toBeGreaterThan(10);
     const missing = rows.filter(([, file = '', name = '']) => {
       const definition = new RegExp(`^\\s*(\\w+ )*${name}\\(.*[({]$`, 'm');
-      return !definition.test(readFileSync(join(ROOT, 'programs', file), 'utf8'));
+      return !definition.test(readFileSync(join(ROOT, 'extensions/programs', file), 'utf8'));
     });
     expect(missing.map(([row]) => row)).toEqual([]);
   });

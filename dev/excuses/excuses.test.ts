@@ -19,7 +19,7 @@ const files = [...SOURCE_FOLDERS, 'examples']
   .filter(({ text }) => /Excuse\(|isDefined|undecided|excuses/.test(text));
 const tests = files.filter(({ path }) => /(?<!\.long)\.test\.ts$/.test(path));
 const sources = files.filter(
-  ({ path }) => !/\.test\.ts$|\/testing\/|^sim\/property\/(?:excuse|property)\.ts$/.test(path),
+  ({ path }) => !/\.test\.ts$|\/testing\/|^sim\/checks\/property\/(?:excuse|property)\.ts$/.test(path),
 );
 
 const declared = sources.flatMap(({ path, text }) =>

@@ -10,8 +10,15 @@ import { pathInRepository } from './path-in-repository.js';
  * @typedef {{ modules: string[], packages: string[], node: boolean }} AllowedImports
  */
 
-/** Subfolders with import rules of their own. */
-const NESTED_MODULES = ['sim/format', 'dev/bench'];
+/** Subfolders with import rules of their own. An inner one stands before the folder that contains it. */
+const NESTED_MODULES = [
+  'sim/format',
+  'dev/bench',
+  'extensions/programs',
+  'extensions/check/experiments',
+  'extensions/check',
+  'extensions/live',
+];
 
 /** @type {Rule} */
 export const allowedImports = {

@@ -58,8 +58,8 @@ describe('the compiler', () => {
     ['core', 'extensions/live/index.ts'],
     ['sim', 'extensions/live/index.ts'],
     ['scenarios', 'extensions/live/index.ts'],
-    ['live', 'scenarios/planted-target.ts'],
-    ['live', 'cli/main.ts'],
+    ['extensions/live', 'scenarios/planted-target.ts'],
+    ['extensions/live', 'cli/main.ts'],
   ])('hides from %s the declarations of %s', (module, target) => {
     const errors = compilerErrors(
       `${module}/planted.ts`,
@@ -77,8 +77,8 @@ describe('the compiler', () => {
     ['dev/bench', 'sim/index.ts'],
     ['gates', 'sim/index.ts'],
     ['gates', 'reports/index.ts'],
-    ['live', 'core/process/process.ts'],
-    ['live', 'sim/index.ts'],
+    ['extensions/live', 'core/process/process.ts'],
+    ['extensions/live', 'sim/index.ts'],
   ])('lets %s see %s', (module, target) => {
     const code = `import * as it from './${relative(module, target)}';\nexport const x: unknown = it;`;
     expect(compilerErrors(`${module}/planted.ts`, code)).toEqual([]);

@@ -41,7 +41,10 @@ export const linuxMachine = {
 
     return {
       ImportDeclaration({ source, specifiers }) {
-        if (source.value === 'node:path' && /^programs\/(?:os|node)\//.test(pathInRepository(context)))
+        if (
+          source.value === 'node:path' &&
+          /^extensions\/programs\/(?:os|node)\//.test(pathInRepository(context))
+        )
           for (const { local } of specifiers.filter((each) => each.local.name !== 'posix'))
             context.report({ node: local, messageId: 'path' });
         for (const specifier of specifiers) {

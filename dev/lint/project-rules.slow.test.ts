@@ -92,9 +92,9 @@ describe.concurrent('imports between modules', () => {
   });
 
   test.each([
-    ['check/record/planted.ts', '../../extensions/programs/api/sandbox.ts', []],
-    ['check/planted.ts', '../programs/runtime/program.ts', ['no-restricted-imports']],
-    ['check/agent/planted.ts', '../../extensions/programs/api/redis.ts', ['no-restricted-imports']],
+    ['extensions/check/record/planted.ts', '../../programs/api/sandbox.ts', []],
+    ['extensions/check/planted.ts', '../programs/runtime/program.ts', ['no-restricted-imports']],
+    ['extensions/check/agent/planted.ts', '../../programs/api/redis.ts', ['no-restricted-imports']],
   ])('an import in %s of %s breaks %j', async (file, source, rules) => {
     expect(await brokenRules(file, `import { x } from '${source}';\nx();`)).toEqual(rules);
   });
@@ -327,18 +327,23 @@ describe.concurrent('imports form no cycle', () => {
     return first;
   }
 
-  test.each(['core', 'sim', 'programs', 'gates', 'dev/bench'])('at run time in %s', async (folder) => {
-    expect(await brokenByCycle(folder, 'value')).toEqual(['import/no-cycle']);
-  });
+  test.each(['core', 'sim', 'extensions/programs', 'gates', 'dev/bench'])(
+    'at run time in %s',
+    async (folder) => {
+      expect(await brokenByCycle(folder, 'value')).toEqual(['import/no-cycle']);
+    },
+  );
 
   test('of types in core, although type cycles are allowed in programs', async () => {
-    const broken = await Promise.all(['core', 'programs'].map((folder) => brokenByCycle(folder, 'type')));
+    const broken = await Promise.all(
+      ['core', 'extensions/programs'].map((folder) => brokenByCycle(folder, 'type')),
+    );
     expect(broken).toEqual([['import/no-cycle'], []]);
   });
 
   test.each([
-    ['programs/os/tcp/planted.ts', '../../node/net/socket.ts'],
-    ['programs/node/net/planted.ts', '../../properties/clues.ts'],
+    ['extensions/programs/os/tcp/planted.ts', '../../node/net/socket.ts'],
+    ['extensions/programs/node/net/planted.ts', '../../properties/clues.ts'],
   ])('between the layers of programs: %s may not import %s', async (file, source) => {
     expect(await brokenRules(file, `export { x } from '${source}';`)).toEqual(['no-restricted-imports']);
   });
@@ -354,7 +359,9 @@ describe.concurrent('the simulated machine', () => {
   ];
 
   test.each(USES)('may not take from the host: %s', async (code) => {
-    expect(await brokenRules('programs/node/planted.ts', code)).toEqual(['lockstep/linux-machine']);
+    expect(await brokenRules('extensions/programs/node/planted.ts', code)).toEqual([
+      'lockstep/linux-machine',
+    ]);
   });
 
   test.each(USES)('leaves the host to the runner: %s', async (code) => {

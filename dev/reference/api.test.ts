@@ -4,7 +4,7 @@ import { commentOf } from './testing/declarations.ts';
 
 describe.each(ENTRY_POINTS)('$specifier', (entry) => {
   it('has an up-to-date reference page; --update regenerates it', async () => {
-    await expect(apiReference(entry)).toMatchFileSnapshot(`../../docs/${entry.page}`);
+    await expect(apiReference(entry)).toMatchFileSnapshot(`../../docs/reference/${entry.page}`);
   });
 
   it('has a doc comment for every export', () => {

@@ -11,7 +11,12 @@ export const readme = readFileSync(join(ROOT, 'README.md'), 'utf8');
 
 /** The text of each manual page and of CONTRIBUTING.md, by path. */
 export const manual: ReadonlyMap<string, string> = new Map(
-  [...readdirSync(join(ROOT, 'docs')).map((file) => `docs/${file}`), 'CONTRIBUTING.md']
+  [
+    ...readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8' }).map(
+      (file) => `docs/${file.replaceAll('\\', '/')}`,
+    ),
+    'CONTRIBUTING.md',
+  ]
     .filter((path) => path.endsWith('.md'))
     .map((path) => [path, readFileSync(join(ROOT, path), 'utf8')]),
 );
@@ -58,7 +63,10 @@ export function timeless(text: string): string[] {
     );
 }
 
-/** The top folders with the product's source. Each is a project of the compiler. */
-export const SOURCE_FOLDERS = readdirSync(ROOT).filter(
+/** The folders of the centre and of the extensions. Each is a project of the compiler. */
+export const SOURCE_FOLDERS = [
+  ...readdirSync(ROOT),
+  ...readdirSync(join(ROOT, 'extensions')).map((name) => `extensions/${name}`),
+].filter(
   (name) => !name.startsWith('.') && name !== 'examples' && existsSync(join(ROOT, name, 'tsconfig.json')),
 );

@@ -4,7 +4,7 @@ import { commentOf, declarationsOf, membersOf, nameOf, sourceOf, undelimited } f
 import type { Member } from './declarations.ts';
 import { GENERATED } from './generated.ts';
 
-/** An import path of the package, with its source and its page in `docs/`. */
+/** An import path of the package, with its source and its page in `docs/reference/`. */
 export interface EntryPoint {
   readonly specifier: string;
   readonly source: string;
@@ -206,7 +206,7 @@ function prose(comment: string, link: Linker): string {
             .replace(/\n*^@throws \{(\w+)\}(.*)/gm, '\n\nThrows {@link $1}$2.')
             .replace(/^@param (\w+)(.*)/gm, '`$1`:$2.')
             .replace(/\{@link ([\w.]+)\}/g, (_, name: string) => link(name))
-            .replace(/`?\bdocs\/([\w-]+\.md)`?/g, '[$1]($1)'),
+            .replace(/`?\bdocs\/((?:[\w-]+\/)?([\w-]+\.md))`?/g, '[$2](../$1)'),
     )
     .join('')
     .trim();

@@ -8,13 +8,13 @@ const PRINT = '#!/bin/sh\necho "$@" $URL $PGPORT';
 const files = {
   ...Object.fromEntries(
     ['psql', 'mysql', 'dbmate', 'bun', 'pg_ctl', 'seed', 'migrate'].map((name) => [
-      `extensions/programs/${name}`,
+      `programs/${name}`,
       PRINT,
     ]),
   ),
   ...Object.fromEntries(
     ['schema-engine', 'my-schema-engine'].map((name) => [
-      `extensions/programs/${name}`,
+      `programs/${name}`,
       '#!/bin/sh\nread line; echo $line',
     ]),
   ),
@@ -67,7 +67,7 @@ describe('with copies', () => {
     ['psql service=shop', 'use -h and -p'],
     [`psql -h db.invalid -p7 -X ${URL}?host=a`, 'use -h and -p'],
   ])('%s is refused', async (line, reason) => {
-    expect(await outputOf(tests, 'execFileSync', `extensions/programs/${line}`, { URL })).toMatch(/^thrown/);
+    expect(await outputOf(tests, 'execFileSync', `programs/${line}`, { URL })).toMatch(/^thrown/);
     expect(tests.refusal).toContain(reason);
   });
 
@@ -114,6 +114,6 @@ describe('with disposable databases', () => {
   const tests = new AgentProcess({ files, isDisposable: true });
 
   it.each(['seed', 'bun', 'mysql'])('%s reaches its server directly', async (program) => {
-    expect(await outputOf(tests, 'execFileSync', `extensions/programs/${program}`, { URL })).toBe(URL);
+    expect(await outputOf(tests, 'execFileSync', `programs/${program}`, { URL })).toBe(URL);
   });
 });

@@ -8,7 +8,7 @@ import { CHAOS_KINDS, PARTITION_SHAPES } from './scenario-keywords.ts';
 import type { JsonSchema, Plain } from '../../../sim/format/yaml/schema.ts';
 
 const page = (name: string): string =>
-  readFileSync(new URL(`../../../docs/${name}.md`, import.meta.url), 'utf8');
+  readFileSync(new URL(`../../../docs/reference/${name}.md`, import.meta.url), 'utf8');
 const GUIDE = page('scenario-format');
 const REFERENCE = page('scenario-reference') + page('configuration-reference');
 

@@ -64,7 +64,7 @@ export function scenarioReference(schema: JsonSchema): string {
   return [
     generatedBy('scenarios/schema'),
     '# Reference of scenario files',
-    'Every key of a [scenario file](scenario-format.md), which explains how values are written. The page is generated from the [schema](../scenarios/schema/scenario.schema.json) that editors use. A `?` marks a key that may be left out.',
+    'Every key of a [scenario file](scenario-format.md), which explains how values are written. The page is generated from the [schema](../../scenarios/schema/scenario.schema.json) that editors use. A `?` marks a key that may be left out.',
     '## The file',
     table(
       ['key', 'takes', 'meaning', 'default'],
@@ -107,7 +107,7 @@ export function configurationReference(schema: JsonSchema): string {
   return [
     generatedBy('scenarios/input/configuration/reference'),
     "# Reference of controllers' files",
-    "Every key of a [controller's configuration](configuration.md). The section `raft` can also be called `cluster`. The defaults and effects are those of a simulation; [real controllers](live.md) also use their addresses, certificates and data directory. OpenZiti ignores [some of these keys](openziti.md).",
+    "Every key of a [controller's configuration](../cluster/configuration.md). The section `raft` can also be called `cluster`. The defaults and effects are those of a simulation; [real controllers](../real-machines/live.md) also use their addresses, certificates and data directory. OpenZiti ignores [some of these keys](../cluster/openziti.md).",
     ...keys.flatMap(([key, { properties }]) =>
       properties === undefined ? [] : [`## ${key}`, table(head, rowsOf('', properties))],
     ),
