@@ -1,9 +1,10 @@
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import { nodesOfFault } from '../../sim/index.ts';
-import type { TraceEvent, Violation } from '../../sim/index.ts';
+import type { Clue, TraceEvent, Violation } from '../../sim/index.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { chainSteps } from './chain-steps.ts';
 import type { ChainStep, NodeFieldList } from './chain-steps.ts';
+import { lossesIn } from './described-event.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { fitsIntoSteps, repeatedFaults, withPlan } from './plan-steps.ts';
 import { RunSteps } from './run-steps.ts';
@@ -12,6 +13,7 @@ import type { Selection } from './step-selection.ts';
 import { statesAtViolation, subsystemSteps } from './subsystem-chain.ts';
 import type { SubsystemStates } from './subsystem-history.ts';
 import { effectsOf, isFromPlan, nodeOf, senderOf } from './trace-fields.ts';
+import type { Effect } from './trace-fields.ts';
 
 /** A randomly lost message without whose loss the violation does not occur. */
 export interface NeededLoss {
@@ -34,6 +36,8 @@ export interface ViolationAnalysis {
   readonly next?: TraceEvent | null;
   /** The subsystem that the violated property reads, with its state over the run. */
   readonly states?: SubsystemStates | null;
+  /** The facts that the system has recorded about the violation. */
+  readonly facts?: readonly Clue[];
   /** The values that a violated invariant has read. */
   readonly values?: readonly NodeFieldList[];
   /** Describes how an event changed its node's state, or returns null if there is no visible change. */
@@ -56,12 +60,14 @@ const UNRELATED_RANK = 10;
 
 /** Returns the steps that explain a violation, oldest first. The last one has the values that the property read. */
 export function causalChain(
-  { events, planned }: FailedRun,
+  { events: all, planned }: FailedRun,
   violation: Violation,
   known: ViolationAnalysis,
   vocabulary: Vocabulary,
 ): readonly ChainStep[] {
   const { isShrunk = false, witnesses = [], needed = null, states = null, changeOf = () => null } = known;
+  const { facts = [] } = known;
+  const events = facts.length === 0 ? all : withoutActions(all, vocabulary);
   const deadline = events.findLast(({ e }) => e === 'deadline');
   const isOverdue = deadline !== undefined || violation.atMicros > (events.at(-1)?.t ?? 0);
   const run = new RunSteps(events);
@@ -105,8 +111,19 @@ export function causalChain(
     ...(fields === null ? late.map((step) => ({ ...step, words: `later: ${step.words}` })) : []),
   ];
   const values = fields === null ? (known.values ?? []) : statesAtViolation(violation, selection, fields);
-  return chain.map((step, at) =>
-    at === chain.length - 1 && values.length > 0 ? { ...step, states: values } : step,
+  const below = { ...(values.length > 0 && { states: values }), ...(facts.length > 0 && { facts }) };
+  return chain.map((step, at) => (at === chain.length - 1 ? { ...step, ...below } : step));
+}
+
+/** Omits the use of files and databases by the nodes that have lost no data. */
+function withoutActions(events: readonly TraceEvent[], vocabulary: Vocabulary): readonly TraceEvent[] {
+  const losers = new Set(events.filter((event) => lossesIn([event], vocabulary).length > 0).map(nodeOf));
+  const isAction = (effect: Effect): boolean =>
+    'did' in effect || ('note' in effect && vocabulary.isStorage?.(effect['note']) === true);
+  return events.map((event) =>
+    losers.has(nodeOf(event)) || !effectsOf(event).some(isAction)
+      ? event
+      : { ...event, effects: effectsOf(event).filter((effect) => !isAction(effect)) },
   );
 }
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Micros, StateFields, TraceEvent } from '../../sim/index.ts';
+import type { Clue, Micros, StateFields, TraceEvent } from '../../sim/index.ts';
 import { durationOfMicros } from '../../sim/format/text/number-format.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import type { CodeLine } from './code-line.ts';
@@ -20,6 +20,8 @@ export interface ChainStep {
   readonly words: string;
   /** Set if the step stands for items of the plan: what they are, without their outcome. No report omits it. */
   readonly planned?: string;
+  /** Set if it stands for faults of the plan. */
+  readonly isFault?: true;
   /** Set if it stands for several items. */
   readonly isGroup?: true;
   /** The step's position in the order of importance, from 0. A shortened chain omits the highest first. Default: 0. */
@@ -32,6 +34,8 @@ export interface ChainStep {
   readonly changes?: readonly FieldChange[];
   /** The state that the violated property reads, for each node involved. Only the last step has it. */
   readonly states?: readonly NodeFieldList[];
+  /** The facts that a summary shows before the chain, such as votes and a history. Only the last step has them. */
+  readonly facts?: readonly Clue[];
   /** The source lines behind the whole chain, the most relevant first. Only the last step has them. */
   readonly code?: readonly CodeLine[];
   /** Where the wait got stuck, if the violation is something that never happened. They replace `code`. */

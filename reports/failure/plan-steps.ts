@@ -90,7 +90,8 @@ export function withPlan(
     const words = [fired?.words ?? base.words, outcome ?? []].flat().join('; ');
     const nodes = fault === undefined ? [node ?? []].flat() : nodesOfFault(fault);
     const kind = fault === undefined ? 'request' : faultKey(fault);
-    return { step: { ...base, ...fired, words, planned: label }, label, outcome, kind, nodes, own };
+    const step = { ...base, ...fired, words, planned: label, ...(fault && ({ isFault: true } as const)) };
+    return { step, label, outcome, kind, nodes, own };
   });
   const single = items.filter(({ own }) => own && (own.node !== null || own.isEvidence)).slice(-UNGROUPED);
   const groups = grouped(
@@ -154,7 +155,7 @@ function grouped(items: readonly Item[], max: number): readonly Group[] {
 function stepOfGroup(group: Group): ChainStep {
   const [first] = group;
   if (group.length === 1) return first.step;
-  const { n, at, node } = first.step;
+  const { n, at, node, isFault } = first.step;
   const isEqual = group.every(({ step, label }) => label === first.label && step.node === node);
   const nodes = [...new Set(group.flatMap((item) => item.nodes))].join(', ');
   const planned = `${group.length} × ${isEqual ? first.label : `${first.kind}${nodes && ` at ${nodes}`}`}`;
@@ -173,5 +174,6 @@ function stepOfGroup(group: Group): ChainStep {
     words,
     planned,
     isGroup: true,
+    ...(isFault && { isFault }),
   };
 }

@@ -9,6 +9,7 @@ import { acceptEntry } from '../text/accepted-texts.ts';
 import { formatSkipped } from '../text/skipped.ts';
 import { attentionReport } from './attention-report.ts';
 import { chainLines } from './chain-lines.ts';
+import { withFacts } from './first-screen.ts';
 import { stackLines } from './code-lines.ts';
 import type { Cell } from './columns.ts';
 import { columns, facts } from './columns.ts';
@@ -27,7 +28,7 @@ export function failureReport(report: RunReport, context: FailureContext, paint:
   const { chain } = context;
   return [
     `${paint.bold(paint.red('VIOLATED'))}  ${paint.bold(violation.property)}`,
-    ...violationDetails(report, violation, paint),
+    ...violationDetails(report, withFacts(violation, chain), paint),
     ...(chain.length === 0 ? [] : ['', paint.bold('Causal chain'), ...chainLines(chain, paint)]),
     ...detailSections(report, context, paint),
   ];

@@ -82,3 +82,29 @@ it("leaves a crash's whole stack to the full report", () => {
     'logger',
   );
 });
+
+it('shows the facts of a cluster before the last step, within one screen', () => {
+  const lines = (label: string, length: number): { label: string; lines: string[] } => ({
+    label,
+    lines: Array.from({ length }, (_, at) => `${label} ${at + 1}.`),
+  });
+  fc.assert(
+    fc.property(
+      chains,
+      fc.integer({ min: 1, max: 60 }),
+      fc.integer({ min: 1, max: 9 }),
+      (steps, past, members) => {
+        const facts = [lines('votes', 3), lines('history', past), lines('members', members)];
+        const chain = [...steps, { n: 99, at: 99, node: 'ctrl1', words: 'wins', facts }];
+
+        const screen = firstScreen({ head: HEAD, violation: sampleViolation, chain, foot: FOOT }, plainPaint);
+
+        expect(screen.length).toBeLessThanOrEqual(SCREEN_LINES);
+        expect(textOf(screen)).toMatch(
+          new RegExp(`votes 3\\. .*history ${past}\\. members members 1\\. .* wins`),
+        );
+      },
+    ),
+    { seed: 1, numRuns: 30 },
+  );
+});

@@ -1,5 +1,5 @@
 import type { Clue, Violation } from '../../sim/index.ts';
-import { HISTORY_CLUE, STATES_CLUE } from '../../sim/primitives/process/clue.ts';
+import { CONFLICT_CLUE, HISTORY_CLUE, STATES_CLUE, VOTES_CLUE } from '../../sim/primitives/process/clue.ts';
 import { STACK_CLUE } from '../../sim/primitives/process/located-error.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import { formatVersions } from '../text/versions.ts';
@@ -25,8 +25,15 @@ const CLUE_ENTRIES = 4;
 /** Clues are shortened if they leave fewer lines than this for the chain. */
 const MIN_CHAIN_LINES = 10;
 
-/** The number of latest entries of a history that stay even if the screen overflows. */
-const MIN_HISTORY_ENTRIES = 6;
+/** A history is shortened if it leaves fewer lines than this for the chain and its source lines. */
+const MIN_LINES_AFTER_FACTS = 15;
+
+/** The numbers of a history's latest entries, and of lines about members, that stay even if the screen overflows. */
+const MIN_HISTORY_ENTRIES = 5;
+const MIN_MEMBERS = 2;
+
+/** The clues whose entries are all shown, in full. */
+const WHOLE_CLUES = [CONFLICT_CLUE, VOTES_CLUE, HISTORY_CLUE, STATES_CLUE];
 
 /** A violation, with the details that a summary shows about it. */
 interface ReportedViolation {
@@ -55,12 +62,21 @@ export function firstScreen(
   const roomAfter = (facts: readonly string[]): number =>
     SCREEN_LINES - Math.min(linesAbove, MAX_LINES_ABOVE) - head.length - facts.length - foot.length - 1;
   const brief = { ...reported, sentence: undefined };
-  if (reported.violation.clues?.some(({ label }) => label === HISTORY_CLUE) === true)
-    return [
-      ...head,
-      ...linesWithHistory(reported.violation, paint, (lines) => roomAfter(lines) >= -1),
-      ...foot,
-    ];
+  const violation = withFacts(reported.violation, chain);
+  if (hasHistory(violation)) {
+    // The facts have the faults and the members' states. The chain keeps only the values that an invariant has read.
+    const steps = (violation === reported.violation ? [] : chain)
+      .filter(({ isFault }) => isFault !== true)
+      .map(({ states, planned: _, ...step }) => ({
+        rank: chain.length,
+        ...step,
+        ...(step.changes === undefined && { states }),
+      }));
+    const wanted = steps.length === 0 ? -1 : Math.min(chainLines(steps, paint).length, MIN_LINES_AFTER_FACTS);
+    const lines = linesWithHistory(violation, paint, (some) => roomAfter(some) >= wanted);
+    const below = steps.length === 0 ? [] : [...chainLines(steps, paint, roomAfter(lines)), ''];
+    return [...head, ...lines, ...below, ...foot];
+  }
   let facts = violationLines(reported, paint);
   const needed = chainLines(chain, paint).length;
   if (roomAfter(facts) < needed) facts = violationLines(brief, paint);
@@ -69,26 +85,36 @@ export function firstScreen(
   return [...head, ...facts, ...steps, ...foot];
 }
 
-/** Formats a violation that has a history. The other clues give way first, and then the oldest lines of the history. */
+function hasHistory({ clues = [] }: Violation): boolean {
+  return clues.some(({ label }) => label === HISTORY_CLUE);
+}
+
+/** Adds the facts that have been recorded with its chain to the clues of a violation. */
+export function withFacts(violation: Violation, chain: readonly ChainStep[]): Violation {
+  const facts = chain.at(-1)?.facts;
+  return facts === undefined ? violation : { ...violation, clues: [...(violation.clues ?? []), ...facts] };
+}
+
+/** Formats a violation that has a history. Its oldest lines and the other clues give way first, and then the last members. */
 function linesWithHistory(
   violation: Violation,
   paint: Paint,
   fits: (lines: readonly string[]) => boolean,
 ): string[] {
-  const withLatest = (count: number, clueEntries: number): string[] => {
-    const clues = (violation.clues ?? []).map(({ label, lines }) => ({
-      label,
-      lines:
-        label === HISTORY_CLUE && lines.length > count + 1
-          ? ['… earlier lines are in the report', ...lines.slice(-count)]
-          : lines,
-    }));
-    return violationLines({ violation: { ...violation, clues } }, paint, clueEntries);
+  const shortened = (latest: number, members: number): string[] => {
+    const clues = (violation.clues ?? []).map(({ label, lines }) => {
+      if (label === HISTORY_CLUE && lines.length > latest + 1)
+        return { label, lines: ['… earlier lines are in the report', ...lines.slice(-latest)] };
+      if (label === STATES_CLUE && lines.length > members + 1)
+        return { label, lines: [...lines.slice(0, members), '… the others are in the report'] };
+      return { label, lines };
+    });
+    return violationLines({ violation: { ...violation, clues } }, paint, latest > MIN_CHAIN_LINES ? 2 : 1);
   };
-  let lines = withLatest(SCREEN_LINES, 2);
-  for (let count = SCREEN_LINES; count >= MIN_HISTORY_ENTRIES && !fits(lines); count -= 1)
-    lines = withLatest(count, count > MIN_CHAIN_LINES ? 2 : 1);
-  return lines;
+  let [latest, members] = [SCREEN_LINES, SCREEN_LINES];
+  while (latest > MIN_HISTORY_ENTRIES && !fits(shortened(latest, members))) latest -= 1;
+  while (members > MIN_MEMBERS && !fits(shortened(latest, members))) members -= 1;
+  return shortened(latest, members);
 }
 
 /** Formats a violation's whole message, its expected and actual values and its clues, ending with an empty line. */
@@ -103,11 +129,13 @@ export function violationLines(
   const text = (value: string | null | undefined, lines = TEXT_LINES): string[] =>
     value === null || value === undefined ? [] : wrapToLines(lines, value, SUMMARY_WIDTH);
   const clueLines = ({ label, lines }: Clue): string[] =>
-    label === HISTORY_CLUE || label === STATES_CLUE
+    WHOLE_CLUES.includes(label)
       ? lines.flatMap((line) =>
           wrapped(line, SUMMARY_WIDTH - 2).map((part, at) => (at === 0 ? part : `  ${part}`)),
         )
       : lines.slice(0, clueEntries).flatMap((line) => text(line));
+  // Without a history, the chain has room for the conflicting operations.
+  const { clues = [] } = violation;
   const rows = summaryFacts(
     [
       ['found', message === seen ? [] : whole],
@@ -116,8 +144,8 @@ export function violationLines(
       ['property', text(sentence === expected ? null : sentence)],
       ['versions', text(formatVersions(violation))],
       ['waits for', text(waitingFor)],
-      ...(violation.clues ?? [])
-        .filter(({ label }) => label !== STACK_CLUE)
+      ...clues
+        .filter(({ label }) => label !== STACK_CLUE && (label !== CONFLICT_CLUE || hasHistory(violation)))
         .map((clue) => [clue.label, clueLines(clue)] as const),
       ['hint', text(violation.remedy, HINT_LINES)],
     ],

@@ -19,6 +19,8 @@ export interface Vocabulary {
   readonly isAnswer?: (payload: unknown) => boolean;
   /** Formats a note. The text follows the node's name: `becomes leader of term 7`. */
   note(note: unknown): string;
+  /** See {@link ReportFormatters.isStorage}. */
+  readonly isStorage?: (note: unknown) => boolean;
   /** See {@link ReportFormatters.logLine}. */
   readonly logLine?: (note: unknown) => string | undefined;
   /** See {@link ReportFormatters.story}. */
@@ -50,6 +52,7 @@ export function vocabularyOf(formatters: ReportFormatters = {}): Vocabulary {
     request: (body) => formatters.request?.(body),
     isFault: (note) => formatters.isFault?.(note) === true,
     isLoss: (note) => formatters.isLoss?.(note) === true,
+    isStorage: (note) => formatters.isStorage?.(note) === true,
     isNoticedLate: (violation) => formatters.isNoticedLate?.(violation) === true,
     isRoutine: (payload) => formatters.isRoutine?.(payload) === true,
     isAnswer: (payload) => formatters.isAnswer?.(payload) === true,

@@ -17,6 +17,7 @@ import type {
   TracedAction,
   Watch,
 } from '../../sim/index.ts';
+import type { FactRecorder } from '../../sim/checks/property/report-formatters.ts';
 import type { PreparedRun } from '../backend/simulation-backend.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
@@ -70,6 +71,8 @@ export function preparedRun<T extends ProcessTypes>(
         const states = subsystem === undefined ? null : new SubsystemHistory<T>(subsystem);
         const recorder = records ? new RunRecorder<T>(formatters, vocabularyOf(formatters), states) : null;
         const watches = [reported, states, recorder].flatMap((observer) => observer?.watch ?? []);
+        let facts: FactRecorder | undefined;
+        watches.push((view) => (facts = formatters?.facts?.(view)) ?? {});
         let last: TraceEvent | null = null;
         const stacks = new Map<number, readonly string[]>();
         const emit = (event: TraceEvent): void => {
@@ -95,6 +98,7 @@ export function preparedRun<T extends ProcessTypes>(
             violation === null
               ? {}
               : {
+                  facts: facts?.factsOf(violation) ?? [],
                   values:
                     states?.subsystem.state === undefined
                       ? valuesRead(run.spec().families, violation, world.view)

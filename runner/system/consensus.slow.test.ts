@@ -70,6 +70,19 @@ it("finds a deposed leader's local read, and shrinks it to a scenario that fails
   expect(sandbox.stdout).toContain('get("key1001") returns "value1"');
 });
 
+it('begins the screen of a stale read with the operations and the leaders, and omits the use of files', async () => {
+  expect(await run('--scenario', './stale.yaml', '--no-shrink')).toBe(1);
+
+  const screen = sandbox.stdout.slice(sandbox.stdout.lastIndexOf('VIOLATED')).trimEnd();
+  const labels = Array.from(screen.matchAll(/^ {2}([a-z]+) {2,}/gm), ([, label]) => label);
+  expect(labels.slice(3, 8)).toEqual(['conflict', 'votes', 'commit', 'history', 'members']);
+  expect(screen).toMatch(
+    /"value1"\) returns \d+\n.+"value2"\) returns \d+\n.+get\("key1001"\) returns "value1"/,
+  );
+  expect(screen).not.toMatch(/next\.json|syncs|syncing/);
+  expect(screen.split('\n').length).toBeLessThanOrEqual(40);
+});
+
 it.each([
   ['--seed', '1'],
   ['--seeds', '1..2'],

@@ -2,9 +2,11 @@ import type { SystemInput } from '../runs/input/system-input.ts';
 import type { PropertyWithWorkload } from '../runs/input/workload.ts';
 import { isInvariant } from '../checks/invariants/always.ts';
 import type { NodeRef } from '../primitives/plan/fault-plan.ts';
+import { CONFLICT_CLUE, HISTORY_CLUE } from '../primitives/process/clue.ts';
 import type { ProcessTypes } from '../primitives/process/process.ts';
 import type { PropertyFamily } from '../checks/property/property.ts';
 import type { ReportFormatters } from '../checks/property/report-formatters.ts';
+import type { Violation } from '../checks/property/violation.ts';
 import type { Audit } from '../runs/results/audit.ts';
 import type { WorldView } from '../checks/property/world-view.ts';
 import { isSettling } from '../world/spec/settling-process.ts';
@@ -34,6 +36,7 @@ import { liveness } from './properties/liveness.ts';
 import { logLemmas } from './properties/log-lemmas.ts';
 import { equalEntries, singleLeader } from './properties/safety.ts';
 import { voteLemmas } from './properties/vote-lemmas.ts';
+import { ClusterFacts } from './story/cluster-facts.ts';
 import { roleChangeOf, roleNarrator } from './story/role-story.ts';
 
 /** The parts of a system beside its declaration. `properties` are its own. */
@@ -91,6 +94,7 @@ export class DeclaredCluster {
   get formatters(): ReportFormatters {
     return {
       story: roleNarrator,
+      facts: (view) => new ClusterFacts(this.clusterOf(view), (violation) => this.isConflict(violation)),
       state: (state) => {
         const member = this.reader.ofAnyState(state);
         if (member === null) return undefined;
@@ -190,6 +194,15 @@ export class DeclaredCluster {
       { declared: reader.declared, members, writes, requests: surroundings.requests },
       latitude,
     );
+  }
+
+  /** Whether a violation is one of safety, of the cluster or of its clients, and has no history yet. */
+  private isConflict({ property, clues = [] }: Violation): boolean {
+    const labels = clues.map(({ label }) => label);
+    const isSafety = [...this.families, ...this.surroundings.properties]
+      .flatMap(({ properties }) => properties)
+      .some(({ id, kind }) => id === property && kind === 'always');
+    return (isSafety || labels.includes(CONFLICT_CLUE)) && !labels.includes(HISTORY_CLUE);
   }
 
   private readonly clusterOf = (view: WorldView<ProcessTypes>): ObservedCluster => {

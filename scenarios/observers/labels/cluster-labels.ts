@@ -10,6 +10,7 @@ import { NodeNames } from './field-format.ts';
 import { MessageFormatter } from './message-labels.ts';
 import { operatorResponses } from './operator-responses.ts';
 import { ClusterNarrator } from './story/cluster-narrator.ts';
+import { raftFacts } from './story/raft-facts.ts';
 import { PACE_PROPERTIES } from '../../properties/guarantees/pace/properties.ts';
 import { subsystemOf } from './subsystems/subsystem-of.ts';
 
@@ -26,6 +27,7 @@ export function clusterFormatters(names: readonly string[]): ReportFormatters {
     action: (did: BalancerAction) =>
       did.kind === 'server-marked' ? `marks ${nodes.of(did.node)} ${did.isUp ? 'up' : 'down'}` : undefined,
     story: () => new ClusterNarrator(nodes),
+    facts: (view) => raftFacts(view, names),
     mark: markOf,
     state: (state: ClusterTypes['State']) => formatState(state, names),
     isNoticedLate: ({ property }) => PACE_PROPERTIES.some(({ id }) => id === property),

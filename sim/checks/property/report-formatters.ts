@@ -1,6 +1,10 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
+import type { Clue } from '../../primitives/process/clue.ts';
+import type { ProcessTypes } from '../../primitives/process/process.ts';
+import type { Monitor } from './property.ts';
 import type { Subsystem } from './subsystem.ts';
 import type { Violation } from './violation.ts';
+import type { WorldView } from './world-view.ts';
 
 /**
  * Formatters for a system's messages, notes and states in reports. All are optional; the default is the raw data.
@@ -37,10 +41,14 @@ export interface ReportFormatters {
   logLine?(note: unknown): string | undefined;
   /** Creates the narrator of one run's story. Default: none, so that the story has only faults and restarts. */
   story?(): Narrator;
+  /** Creates the observer of a run that is reported. A failure's summary begins with its facts. Default: none. */
+  facts?(view: WorldView<ProcessTypes>): FactRecorder;
   /** Whether a note records a fault that the process injected itself. Reports show it as a fault. Default: false. */
   isFault?(note: unknown): boolean;
   /** Whether a note records that data was lost. No description of its step omits it. Default: false. */
   isLoss?(note: unknown): boolean;
+  /** Whether a note records the use of a disk. Reports treat it like an {@link ReportFormatters.action}. Default: false. */
+  isStorage?(note: unknown): boolean;
   /** Whether a violation is noticed only after the step of its `evidence`, at which the chain then ends. Default: false. */
   isNoticedLate?(violation: Violation): boolean;
   /** The mark that a note gets on the HTML timeline. `offline` and `online` are about a peer. Default: none. */
@@ -73,6 +81,12 @@ export interface ReportFormatters {
     lastStep?: { readonly before: unknown; readonly after: unknown },
     read?: { readonly state: unknown; readonly paths: readonly (readonly string[])[] },
   ): Subsystem | undefined;
+}
+
+/** Observes one run, for the report of its violation. */
+export interface FactRecorder extends Monitor<ProcessTypes> {
+  /** Returns the facts that explain the violation which has ended the run. They replace the nodes' local actions and states. */
+  factsOf(violation: Violation): readonly Clue[];
 }
 
 /** Writes a system's part of the story of one run. It gets the run's events in order, so it can refer to earlier ones. */

@@ -6,7 +6,7 @@ import { hasQuorum } from '../members/configuration.ts';
 import type { Membership } from '../members/membership.ts';
 import type { ClusterOf, ObservedCluster } from '../members/observed-cluster.ts';
 import { lemma } from './lemma.ts';
-import { entryAt, formatEntry, formatLogEnd, isBehind, lacks } from './logs.ts';
+import { entryAt, formatEntry, formatLogEnd, isBehind, isMissing } from './logs.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { LogEntry, Member, MemberReader } from '../members/member-reader.ts';
 import { memberWatch, memberWithLostDisk } from '../members/member-watch.ts';
@@ -148,9 +148,4 @@ class LogMonitor implements Monitor<ProcessTypes> {
       });
     }
   }
-}
-
-/** Whether a member has an entry neither in its log nor in its snapshot. */
-function isMissing(member: Member, entry: LogEntry): boolean {
-  return appliedIndexOf(member) < entry.index && lacks(member.log, entry);
 }

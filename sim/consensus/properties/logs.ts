@@ -1,4 +1,5 @@
-import type { LogEntry } from '../members/member-reader.ts';
+import { appliedIndexOf } from '../members/member-reader.ts';
+import type { LogEntry, Member } from '../members/member-reader.ts';
 
 /** Returns the entry at an index, or undefined if it is compacted or beyond the end. */
 export function entryAt(log: readonly LogEntry[], index: bigint): LogEntry | undefined {
@@ -15,6 +16,11 @@ export function isBehind(last: LogEntry | null, other: LogEntry): boolean {
 export function lacks(log: readonly LogEntry[], { index, term }: LogEntry): boolean {
   const last = log.at(-1);
   return last !== undefined && (last.index < index || (entryAt(log, index)?.term ?? term) !== term);
+}
+
+/** Whether a member has an entry neither in its log nor in its snapshot. */
+export function isMissing(member: Member, entry: LogEntry): boolean {
+  return appliedIndexOf(member) < entry.index && lacks(member.log, entry);
 }
 
 /** Formats an entry: `index 7 of term 2`. */

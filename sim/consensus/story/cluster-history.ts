@@ -7,17 +7,19 @@ import { HISTORY_CLUE, STATES_CLUE } from '../../primitives/process/clue.ts';
 import type { Clue } from '../../primitives/process/clue.ts';
 import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.ts';
 import type { Monitor } from '../../checks/property/property.ts';
+import { groupBy } from '../../primitives/values/group-by.ts';
 import { formatConfiguration } from '../members/configuration.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { Member } from '../members/member-reader.ts';
 import { memberWatch } from '../members/member-watch.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { operationLabelOf } from '../plans/declared-requests.ts';
+import { formatEntry, lacks } from '../properties/logs.ts';
 import { formatResponse } from './format-response.ts';
 
 /** One line of the history. Its outcome, such as the end of a fault, becomes known later. */
 interface Entry {
-  readonly kind: 'fault' | 'operation' | 'election';
+  readonly kind: 'fault' | 'operation' | 'election' | 'change';
   readonly at: Micros;
   readonly text: string;
   outcome: string;
@@ -29,9 +31,12 @@ const MAX_IN_A_ROW = 4;
 /** The number of latest lines that a violation keeps. */
 const MAX_LINES = 60;
 
+/** What an armed fault has waited for. */
+const TRIGGERS = { save: ' in a save', saved: ' after a save', send: ' after a send', clock: '' } as const;
+
 const timeOf = (at: Micros): string => moment(at).slice(0, -4);
 
-/** Records the faults, operations and leaders of a run. If something never happens, they explain more than the last messages. */
+/** Records the faults, operations and leaders of a run, and what its members lose. They explain more than the last messages. */
 export class ClusterHistory implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
   private readonly cluster: ObservedCluster;
@@ -40,6 +45,8 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
   private readonly faults = new Map<Fault, Entry>();
   private readonly requests = new Map<number, Entry>();
   private readonly leaders = new Map<NodeIndex, Entry>();
+  /** The latest reading of each member, which a crash does not clear. */
+  private readonly readings = new Map<NodeIndex, Member>();
 
   constructor(cluster: ObservedCluster) {
     this.cluster = cluster;
@@ -54,7 +61,8 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
     if (fault.kind === 'heal') return;
     const groups = fault.kind === 'partition' ? fault.groups : [nodesOfFault(fault)];
     const nodes = groups.map((group) => group.join(fault.kind === 'partition' ? ', ' : ' → ')).join(' | ');
-    this.faults.set(fault, this.add('fault', `fault: ${faultKey(fault)} ${nodes}`));
+    const trigger = 'when' in fault && fault.when !== undefined ? TRIGGERS[fault.when.on] : '';
+    this.faults.set(fault, this.add('fault', `fault: ${faultKey(fault)} ${nodes}${trigger}`));
   }
 
   /** A crash has no end of its own. */
@@ -81,8 +89,8 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
     return this.entries.filter(({ kind, at }) => kind === 'election' && at >= since).length;
   }
 
-  /** Returns the history so far, and the state of each member. */
-  explain(): readonly Clue[] {
+  /** Returns the history so far, and the state of each member, beginning with the `first` ones. */
+  explain(first: readonly NodeIndex[] = []): readonly Clue[] {
     const rows: Entry[][] = [];
     for (const entry of this.entries) {
       const last = rows.at(-1)?.[0];
@@ -100,34 +108,77 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
         label: HISTORY_CLUE,
         lines: history.length > 0 ? history.slice(-MAX_LINES) : ['no fault, and no leader'],
       },
-      { label: STATES_CLUE, lines: this.cluster.reader.members.map((node) => this.describe(node)) },
+      {
+        label: STATES_CLUE,
+        lines: this.memberLines([...new Set([...first, ...this.cluster.reader.members])]),
+      },
     ];
   }
 
-  private describe(node: NodeIndex): string {
+  /** Members in the same state share a line, and a configuration stands only where it is not that of the line above. */
+  private memberLines(nodes: readonly NodeIndex[]): readonly string[] {
     const { cluster } = this;
     const { view, reader, membership, majority } = cluster;
-    const member = membership.lastSeen.get(node);
-    const isCutOff = !cluster.reaches(majority[0] ?? node, node);
-    const name = `${view.name(node)}${cluster.isRunning(node) ? (isCutOff ? ' (cut off)' : '') : ' (not running)'}`;
-    if (member === undefined) return `${name}: reports nothing`;
-    const last = member.log.at(-1);
-    const facts = [
-      `${member.role} in term ${member.term}`,
-      reader.declared.configuration && formatConfiguration(member.configuration, (each) => view.name(each)),
-      last && `log ends at ${last.index} of term ${last.term}`,
-      member.applied.length > 0 && `applied ${appliedIndexOf(member)}`,
-    ];
-    return `${name}: ${facts.filter(Boolean).join('; ')}`;
+    const rows = nodes.map((node) => {
+      const member = membership.lastSeen.get(node);
+      const isCutOff = !cluster.reaches(majority[0] ?? node, node);
+      const name = `${view.name(node)}${cluster.isRunning(node) ? (isCutOff ? ' (cut off)' : '') : ' (not running)'}`;
+      if (member === undefined) return { name, state: 'reports nothing', configuration: undefined };
+      const last = member.log.at(-1);
+      const facts = [
+        `${member.role} in term ${member.term}`,
+        last && `log to ${last.index} of term ${last.term}`,
+        member.applied.length > 0 && `applied ${appliedIndexOf(member)}`,
+      ];
+      const configuration =
+        reader.declared.configuration && formatConfiguration(member.configuration, (each) => view.name(each));
+      return { name, state: facts.filter(Boolean).join('; '), configuration };
+    });
+    const isFull = ({ configuration }: Member): boolean =>
+      configuration?.key === `${reader.members.join()}//`;
+    const hasChanged = ![...membership.lastSeen.values()].every(isFull);
+    return groupBy(rows, ({ state, configuration }) => `${state} ${configuration}`).map((group, at, all) => {
+      const [{ state, configuration }] = group;
+      const isNew =
+        hasChanged && configuration !== undefined && configuration !== all[at - 1]?.[0].configuration;
+      return `${group.map(({ name }) => name).join(', ')}: ${state}${isNew ? `; ${configuration}` : ''}`;
+    });
   }
 
   private onChange(node: NodeIndex, before: Member | null, after: Member | null): void {
+    const { view, reader } = this.cluster;
+    if (after !== null) this.noteLosses(node, after, before === null);
+    // Declared operations already tell the changes of the configuration.
+    const isChanged =
+      before?.role === 'leader' &&
+      after?.role === 'leader' &&
+      before.configuration?.key !== after.configuration?.key;
+    if (isChanged && reader.declared.operations === undefined)
+      this.add(
+        'change',
+        `${view.name(node)} changes to ${formatConfiguration(after.configuration, (each) => view.name(each))}`,
+      );
     if (before?.role === after?.role && before?.term === after?.term) return;
     this.close(this.leaders, node);
     if (after?.role === 'leader')
-      this.leaders.set(
-        node,
-        this.add('election', `${this.cluster.view.name(node)} leads term ${after.term}`),
+      this.leaders.set(node, this.add('election', `${view.name(node)} leads term ${after.term}`));
+  }
+
+  /** Records what a member no longer has. It may be right to lose it, if it was neither promised nor committed. */
+  private noteLosses(node: NodeIndex, member: Member, hasStarted: boolean): void {
+    const { view } = this.cluster;
+    const { term, vote, log } = this.readings.get(node) ?? member;
+    this.readings.set(node, member);
+    const last = log.at(-1);
+    const lost = [
+      member.term < term && `term ${term}`,
+      member.term === term && vote !== null && member.vote === null && `its vote for ${view.name(vote)}`,
+      last && lacks(member.log, last) && `entries up to ${formatEntry(last)}`,
+    ].filter(Boolean);
+    if (lost.length > 0)
+      this.add(
+        'change',
+        `${view.name(node)} ${hasStarted ? 'restarts without' : 'drops'} ${lost.join(' and ')}`,
       );
   }
 

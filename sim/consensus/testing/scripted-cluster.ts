@@ -1,6 +1,8 @@
 import { SECOND } from '../../primitives/clock/micros.ts';
 import type { TimedFault, TimedRequest } from '../../primitives/plan/fault-plan.ts';
+import type { Clue } from '../../primitives/process/clue.ts';
 import type { NamedProcess, ProcessTypes } from '../../primitives/process/process.ts';
+import type { FactRecorder } from '../../checks/property/report-formatters.ts';
 import { defineSystem } from '../../system/define-system.ts';
 import type { SystemParts } from '../../system/definition/system-definition.ts';
 import { run } from '../../world/run.ts';
@@ -55,12 +57,14 @@ export interface Circumstances extends Partial<Omit<SystemParts, 'faults' | 'req
   readonly only?: readonly string[];
   /** The steps of the acceptance phase. With them, the run has no generated operations. Default: those of the seed. */
   readonly steps?: readonly string[];
+  /** Gets the facts that a report would show of the run's violation. */
+  readonly onFacts?: (facts: readonly Clue[]) => void;
 }
 
 /** Runs the members `a`, `b`, `c` and so on for 20 s of faults and 10 s of recovery. */
 export function runCluster(
   timelines: readonly Timeline[],
-  { faults = [], requests = [], only, steps, ...parts }: Circumstances = {},
+  { faults = [], requests = [], only, steps, onFacts, ...parts }: Circumstances = {},
 ): RunResult {
   const system = defineSystem({
     nodes: Object.fromEntries(
@@ -76,5 +80,12 @@ export function runCluster(
     ...system.generate(1),
     ...(steps && { acceptanceSteps: steps, plan: { faults, requests } }),
   };
-  return run({ ...system.build(input, true), ...(only && { properties: only }) });
+  let recorder: FactRecorder | undefined;
+  const result = run({
+    ...system.build(input, true),
+    ...(only && { properties: only }),
+    ...(onFacts && { watch: (view) => (recorder = system.words?.facts?.(view)) ?? {} }),
+  });
+  if (result.violation !== null) onFacts?.(recorder?.factsOf(result.violation) ?? []);
+  return result;
 }

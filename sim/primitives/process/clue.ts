@@ -5,8 +5,14 @@ export interface Clue {
   readonly lines: readonly string[];
 }
 
-/** The label of a clue that tells the whole run, oldest line first. A summary shows it in place of the causal chain. */
+/** The label of a clue that tells the whole run, oldest line first. If a violation has it, a summary omits the causal chain. */
 export const HISTORY_CLUE = 'history';
 
-/** The label of a clue with one line for each node. A summary never shortens it. */
+/** The label of a clue with the operations whose results contradict each other, oldest first. */
+export const CONFLICT_CLUE = 'conflict';
+
+/** The label of a clue with the votes that have elected each leader. */
+export const VOTES_CLUE = 'votes';
+
+/** The label of a clue with the state of each node, the most relevant first. */
 export const STATES_CLUE = 'members';

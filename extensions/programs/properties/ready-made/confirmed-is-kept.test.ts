@@ -52,6 +52,16 @@ it.each(['fsync', 'fsync-done'])(
     expect(world.at(40).exchange(ANN, GET, { result: 'a' }).violation).toEqual({
       id: 'confirmed-is-kept',
       at: 40,
+      clues: [
+        {
+          label: 'conflict',
+          lines: [
+            '0:00.000–0:00.000 ann: set("k", "a") returns true',
+            '0:00.000–0:00.000 bob: set("k", "b-c--") returns true',
+            '0:40.000–0:40.000 ann: get("k") returns "a"',
+          ],
+        },
+      ],
       node: ANN,
       others: [BOB],
       message: 'An acknowledged write is lost.',

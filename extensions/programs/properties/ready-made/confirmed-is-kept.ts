@@ -6,6 +6,7 @@ import type { LossDescription, Moment } from './loss-window.ts';
 import {
   Interruptions,
   formatOperationRequest,
+  conflictClue,
   eventsOf,
   formatOperation,
   hangs,
@@ -184,6 +185,7 @@ export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWo
           message: isRead ? 'An acknowledged write is lost.' : 'An acknowledged write cannot be read.',
           expected: `${value}, since ${formatOperationRequest(lost.operation)} was acknowledged${when}`,
           seen: formatOperation(reading),
+          clues: [conflictClue(view, [found[0]?.operation ?? [], lost.operation, reading].flat())],
           subject: [write.fieldsOf(lost.operation.request)?.key ?? [], value].flat(),
           evidence: [
             ...eventsOf(...found.slice(0, 1).map(({ operation }) => operation), lost.operation, reading),

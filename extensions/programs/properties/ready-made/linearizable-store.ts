@@ -7,6 +7,7 @@ import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { responseKind } from '../responses.ts';
 import {
   Interruptions,
+  conflictClue,
   eventsOf,
   formatOperation,
   formatOperationRequest,
@@ -132,6 +133,10 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           ({ request, responseEvent }) =>
             responseEvent < reading.requestEvent && !values.includes(write.fieldsOf(request)?.value ?? ''),
         );
+        const source = [...operations.values()].filter(({ request }) => {
+          const fields = write.fieldsOf(request);
+          return (fields?.key ?? '') === key && values.includes(fields?.value ?? '');
+        });
         const earlier =
           last && (write.fieldsOf(last.request) === null ? formatOperation : formatOperationRequest)(last);
         return {
@@ -141,6 +146,7 @@ export function linearizableStore(options: LinearizableStoreOptions): PropertyWi
           expected:
             earlier === undefined ? 'a value that a single copy could have' : `nothing older than ${earlier}`,
           seen: formatOperation(reading),
+          clues: [conflictClue(view, [...source, last ?? others.slice(-2), reading].flat())],
           subject: [key, ...values, (last && write.fieldsOf(last.request)?.value) ?? []].flat(),
           evidence: [
             ...eventsOf(...others, reading),

@@ -1,4 +1,6 @@
-import type { Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../../sim/index.ts';
+import { moment } from '../../../../sim/index.ts';
+import type { Clue, Micros, Monitor, NodeIndex, ProcessTypes, WorldView } from '../../../../sim/index.ts';
+import { CONFLICT_CLUE } from '../../../../sim/primitives/process/clue.ts';
 import type { LostNote } from '../../os/disk/power-loss/lost-files.ts';
 import { isServed, responseKind } from '../responses.ts';
 import { runningPrograms } from '../running-nodes.ts';
@@ -21,6 +23,7 @@ export interface Operation {
   readonly requestEvent: number;
   /** The event number of the response, or Infinity while the request is pending. */
   responseEvent: number;
+  respondedAt?: Micros;
   response?: unknown;
 }
 
@@ -49,7 +52,7 @@ export function trackOperations(
       const found = origin < 0 ? open.get(`${node} ${id}`) : undefined;
       if (found === undefined) return;
       open.delete(`${node} ${id}`);
-      Object.assign(found.operation, { response, responseEvent: view.events });
+      Object.assign(found.operation, { response, responseEvent: view.events, respondedAt: view.now });
       found.answered?.();
     },
   };
@@ -153,6 +156,18 @@ export function formatOperation(operation: Operation): string {
   if (!hasResponse(operation)) return `${requestText} gets no response`;
   if (error !== undefined) return `${requestText} fails: ${shorten(error.split('\n', 1)[0] ?? '')}`;
   return `${requestText} ${status === undefined ? 'returns' : `gets ${status}`} ${shorten(contentOf(operation))}`;
+}
+
+/** Lists operations whose results contradict each other, each with its node and the times of its request and its response. */
+export function conflictClue(view: WorldView<ProcessTypes>, operations: readonly Operation[]): Clue {
+  const timeOf = (at: Micros): string => moment(at).slice(0, -3);
+  const lines = [...new Set(operations)]
+    .sort((a, b) => a.requestEvent - b.requestEvent)
+    .map((each) => {
+      const end = each.respondedAt === undefined ? '' : timeOf(each.respondedAt);
+      return `${timeOf(each.requestedAt)}–${end} ${view.name(each.node)}: ${formatOperation(each)}`;
+    });
+  return { label: CONFLICT_CLUE, lines };
 }
 
 /** Formats an operation's request: `get("key1")`. */

@@ -72,7 +72,8 @@ export const programLabels: ReportFormatters = {
   isAnswer: (payload: unknown) =>
     isSegment(payload) && payload.kind === 'data' && payload.data.startsWith('HTTP/1.'),
   isFault: isServiceFault,
-  isLoss: (note: LostNote | null) => note?.kind === 'lost',
+  isLoss: (note: { kind?: string } | null) => note?.kind === 'lost' || note?.kind === 'fsync-failed',
+  isStorage: (note: { kind?: string } | null) => note?.kind === 'fsync' || note?.kind === 'fsync-done',
   logLine: (note: LogNote | null) => (note?.kind === 'log' ? readableLine(note.text) : undefined),
   joined: mergeSegments,
   action: (action) =>

@@ -1,0 +1,81 @@
+import { expect, it } from 'vitest';
+import { SECOND } from '../../primitives/clock/micros.ts';
+import { logOf, runCluster } from '../testing/scripted-cluster.ts';
+import type { Circumstances, Timeline } from '../testing/scripted-cluster.ts';
+
+/** Returns the lines of the facts about a property's violation, by label. */
+function factsOf(
+  property: string,
+  timelines: readonly Timeline[],
+  circumstances: Circumstances = {},
+): Record<string, readonly string[]> {
+  let facts = {};
+  const { violation } = runCluster(timelines, {
+    ...circumstances,
+    only: [property],
+    onFacts: (clues) => (facts = Object.fromEntries(clues.map(({ label, lines }) => [label, lines]))),
+  });
+  expect(violation?.property).toBe(property);
+  return facts;
+}
+
+const campaigns = (name: string, term: number): Timeline[number] => ({ role: 'candidate', term, vote: name });
+
+it('shows two leaders with their votes, and the restart in which a voter has forgotten its first one', () => {
+  const facts = factsOf(
+    'one-leader-per-term',
+    [
+      { 1: campaigns('a', 2), 3: { role: 'leader' } },
+      { 0: { term: 2 }, 2: { vote: 'a' }, 7: { vote: 'c' } },
+      { 6: campaigns('c', 2), 9: { role: 'leader' } },
+    ],
+    { faults: [{ at: 4.5 * SECOND, fault: { kind: 'crash', node: 'b', for: SECOND / 2 } }] },
+  );
+
+  expect(facts).toEqual({
+    votes: ['a won term 2 with 2 of 3: a, b', 'c won term 2 with 2 of 3: b, c'],
+    history: [
+      '0:03.00 a leads term 2',
+      '0:04.50 fault: crash b, until 0:05.00',
+      '0:05.00 b restarts without its vote for a',
+      '0:09.00 c leads term 2',
+    ],
+    members: ['a, c: leader in term 2', 'b: follower in term 2'],
+  });
+});
+
+it('does not count a vote that is cast after the election', () => {
+  const { votes } = factsOf('one-leader-per-term', [
+    { 1: campaigns('a', 2), 2: { role: 'leader' } },
+    { 3: { term: 2, vote: 'a' } },
+    { 4: campaigns('c', 2), 5: { role: 'leader' } },
+  ]);
+
+  expect(votes).toEqual(['a won term 2 with 1 of 3: a', 'c won term 2 with 1 of 3: c']);
+});
+
+it('shows a lost entry with its copies, and the voter that should have refused the new leader', () => {
+  const { votes, commit } = factsOf('leader-completeness', [
+    { 0: { log: logOf(1, 1) }, 2: { applied: { index: 2, command: 'x' } } },
+    { 0: { log: logOf(1, 1) }, 4: { term: 2, vote: 'c' } },
+    { 0: { log: logOf(1) }, 3: campaigns('c', 2), 5: { role: 'leader' } },
+  ]);
+
+  expect({ votes, commit }).toEqual({
+    votes: ['c won term 2 with 2 of 3: b (whose log was ahead), c'],
+    commit: ['a applied index 2 of term 1 with copies at a, b'],
+  });
+});
+
+it('tells that a member has dropped the end of its log', () => {
+  const { history } = factsOf('leader-completeness', [
+    { 0: { log: logOf(1, 1) }, 2: { applied: { index: 2, command: 'x' } } },
+    { 0: { log: logOf(1, 1) }, 3: { log: logOf(1) }, 5: { role: 'leader', term: 2 } },
+  ]);
+
+  expect(history).toEqual(['0:03.00 b drops entries up to index 2 of term 1', '0:05.00 b leads term 2']);
+});
+
+it('adds nothing to a stall, which has its own history', () => {
+  expect(factsOf('leader-returns', [{}, {}, {}])).toEqual({});
+});
