@@ -226,7 +226,7 @@ const NAMES_SYSTEM = [
   ...[
     'cli/commands/check-config.ts',
     'cli/compare/*.ts',
-    'cli/commands/live/*.ts',
+    'extensions/live/commands/*.ts',
     'cli/arguments/subcommands.ts',
   ],
   ...['cli/arguments/examples.ts', 'cli/options/run-options.ts', 'cli/commands/replay/show-trace.ts'],

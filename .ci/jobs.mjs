@@ -110,7 +110,7 @@ const LONG_TESTS = {
   go: [
     'extensions/programs/go/',
     'cli/commands/replay/go-',
-    'cli/commands/go-test/',
+    'extensions/programs/commands/go-test/',
     'dev/released/go-test.',
     'scenarios/input/configuration/go-syntax.',
     'examples/hashicorp-raft/',
@@ -123,7 +123,7 @@ const LONG_TESTS = {
   differential: ['postgres', 'mariadb', 'redis'].map(
     (server) => `extensions/programs/databases/${server}/differential.`,
   ),
-  clusters: ['cli/commands/live/', 'examples/key-value/'],
+  clusters: ['extensions/live/commands/', 'examples/key-value/'],
 };
 
 /**

@@ -2,7 +2,7 @@ import { command } from '../cli/command.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { EXIT } from '../cli/exit-code.ts';
 import { processHost } from '../cli/process-host.ts';
-import { useNeutralLocale } from '../extensions/programs/node/globals/neutral-locale.ts';
+import { useNeutralLocale } from '../platform/locale/neutral-locale.ts';
 
 /*
  * Runs one campaign for each argument SCENARIO:SEEDS, all in this process, so that V8 optimises the simulator

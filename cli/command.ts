@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { withLoadStatus } from '../extensions/programs/runtime/load-status.ts';
+import { withLoadStatus } from '../platform/programs/load-status.ts';
 import { setOutputPaths } from '../extensions/programs/runtime/modules/lockstep-output.ts';
 import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import { MAX_YAML_BYTES } from '../runner/files/input-file.ts';

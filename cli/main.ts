@@ -1,5 +1,5 @@
 import { isMainThread, workerData } from 'node:worker_threads';
-import { useNeutralLocale } from '../extensions/programs/node/globals/neutral-locale.ts';
+import { useNeutralLocale } from '../platform/locale/neutral-locale.ts';
 import { CAMPAIGN_JOB } from '../runner/campaign/workers/campaign-threads.ts';
 import { COMPARISON_JOB } from '../runner/comparison/comparison-pool.ts';
 import { createBackend } from '../runner/create-backend.ts';
@@ -23,7 +23,8 @@ if (isMainThread) {
 /** Loads the jobs among which a worker thread finds the one with this name. */
 async function loadJobs(name: string): Promise<readonly ThreadJob<never, never, unknown>[]> {
   if (name === 'check') return [(await import('../extensions/check/search/check-threads.ts')).CHECK_JOB];
-  if (name === 'go test') return [(await import('../runner/go-test/test-job.ts')).GO_TEST_JOB];
+  if (name === 'go test')
+    return [(await import('../extensions/programs/commands/go-test/runner/test-job.ts')).GO_TEST_JOB];
   if (name === 'first statement')
     return [(await import('../runner/debug/first-statement.ts')).FIRST_STATEMENT_JOB];
   return [CAMPAIGN_JOB, COMPARISON_JOB, SHRINK_JOB, SEARCH_JOB];

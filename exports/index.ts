@@ -160,7 +160,7 @@ export type { FetchOptions, HttpAnswer, ScriptWorld } from '../extensions/progra
 
 // Programs.
 export { timeOfDay } from '../extensions/programs/runtime/time-of-day.ts';
-export type { ProgramProcess as ProgramNode } from '../extensions/programs/runtime/loadable-process.ts';
+export type { ProgramProcess as ProgramNode } from '../platform/programs/loadable-process.ts';
 export type { HttpClientOptions } from '../extensions/programs/runtime/program.ts';
 export type { ProgramOptions } from '../extensions/programs/runtime/program-options.ts';
 

@@ -1,5 +1,5 @@
 import type * as fc from 'fast-check';
-import { useNeutralLocale } from '../extensions/programs/node/globals/neutral-locale.ts';
+import { useNeutralLocale } from '../platform/locale/neutral-locale.ts';
 import type { DefinedSystem, ProcessTypes } from '../sim/index.ts';
 import { arbitraryGate } from './run/arbitrary-gate.ts';
 import type { Gate, GateSummary } from './run/gate-options.ts';

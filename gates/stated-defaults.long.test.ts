@@ -14,7 +14,7 @@ import {
   runSystem,
 } from '../exports/index.ts';
 import { loadPrograms } from '../extensions/programs/runtime/load-programs.ts';
-import { temporaryProject } from '../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../platform/testing/temporary-project.ts';
 import { BASIC, smallRaft } from '../sim/consensus/testing/small-raft.ts';
 import type { Process, ProcessTypes } from '../exports/index.ts';
 

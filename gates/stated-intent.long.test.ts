@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { Sandbox } from '../cli/testing/sandbox.ts';
 import { always, defineSystem, inTheEnd, runSystem, simulate } from '../exports/index.ts';
 import { programWith } from '../extensions/programs/testing/observed-run.ts';
-import { writeTree } from '../extensions/programs/testing/temporary-project.ts';
+import { writeTree } from '../platform/testing/temporary-project.ts';
 import { createBackend } from '../runner/create-backend.ts';
 import { KILL, PRELUDE, campaignIn, forgetful, server, testCases } from './testing/small-campaigns.ts';
 import type { Case } from './testing/small-campaigns.ts';

@@ -6,11 +6,11 @@ type Loaders = Readonly<Record<string, () => Promise<Subcommand>>>;
 const BY_TASK: Readonly<Record<string, Loaders>> = {
   'Set up and run tests:': {
     init: async () => (await import('../commands/init/write-starter-files.ts')).INIT,
-    check: async () => (await import('../commands/check-command.ts')).CHECK,
-    go: async () => (await import('../commands/go-test/go-test-command.ts')).GO_TEST,
+    check: async () => (await import('../../extensions/check/commands/check-command.ts')).CHECK,
+    go: async () => (await import('../../extensions/programs/commands/go-test/go-test-command.ts')).GO_TEST,
     list: async () => (await import('../commands/list.ts')).LIST,
     explore: async () => (await import('../commands/explore/explore-command.ts')).EXPLORE,
-    try: async () => (await import('../commands/try/try-package.ts')).TRY,
+    try: async () => (await import('../../extensions/programs/commands/try/try-package.ts')).TRY,
     'check-history': async () => (await import('../commands/history/check-history.ts')).CHECK_HISTORY,
     mutants: async () => (await import('../commands/mutants/find-mutants.ts')).MUTANTS,
     merge: async () => (await import('../commands/campaign/merge-command.ts')).MERGE,
@@ -24,10 +24,11 @@ const BY_TASK: Readonly<Record<string, Loaders>> = {
   },
   'Operate real controllers:': {
     'check-config': async () => (await import('../commands/check-config.ts')).CHECK_CONFIG,
-    cluster: async () => (await import('../commands/live/run-cluster.ts')).CLUSTER,
-    controller: async () => (await import('../commands/live/run-controller.ts')).CONTROLLER,
-    ctl: async () => (await import('../commands/live/controller-request.ts')).CTL,
-    'replay-recording': async () => (await import('../commands/live/replay-recordings.ts')).REPLAY_RECORDING,
+    cluster: async () => (await import('../../extensions/live/commands/run-cluster.ts')).CLUSTER,
+    controller: async () => (await import('../../extensions/live/commands/run-controller.ts')).CONTROLLER,
+    ctl: async () => (await import('../../extensions/live/commands/controller-request.ts')).CTL,
+    'replay-recording': async () =>
+      (await import('../../extensions/live/commands/replay-recordings.ts')).REPLAY_RECORDING,
   },
 };
 

@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
-import type { TestEvent } from '../../reports/go-test/test-events.ts';
-import type { TestResult } from '../../reports/go-test/test-results.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
+import type { TestEvent } from '../../extensions/programs/go/test-reports/test-events.ts';
+import type { TestResult } from '../../extensions/programs/go/test-reports/test-results.ts';
 import { KNOWN_FAILURES, MIN_PASSED } from './known-failures.ts';
 
 /** Runs a package's tests with a seed, and returns the names of those with each status. */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { checked } from '../../extensions/check/testing/projects.ts';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 import routes from './routes.json' with { type: 'json' };
 
 /** The wrong routes for which `check` reports no major finding. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { commitAll } from '../../extensions/check/in-place/testing/repository.ts';
 import { ShopServers } from '../../extensions/check/in-place/testing/shop-servers.ts';
-import { temporaryProject, writeTree } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject, writeTree } from '../../platform/testing/temporary-project.ts';
 import { KIND_COUNT, generatedChange } from './generated-changes.ts';
 import type { Files } from './generated-changes.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { createIdentities, restoreMember, startMember } from 'lockstep/raft';
 import type { RecoverySettings } from 'lockstep/raft';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { readLiveConfig } from '../../cli/commands/live/read-live-config.ts';
+import { readLiveConfig } from '../../extensions/live/commands/read-live-config.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 import type { Sandbox } from '../../cli/testing/sandbox.ts';
 import { RunningController, availablePorts, writeClusterFiles } from '../../extensions/live/index.ts';

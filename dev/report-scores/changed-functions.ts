@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import type { Node } from 'oxc-parser';
-import { LineIndex, childrenOf, isFunction, parseSource } from '../../runner/coverage/syntax-tree.ts';
+import { LineIndex, childrenOf, isFunction, parseSource } from '../../platform/source/syntax-tree.ts';
 
 /** Consecutive lines of a file, counted from 1. Both ends belong to it. */
 export interface LineRange {

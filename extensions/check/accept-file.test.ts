@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 import { addToAcceptFile, readAcceptFile } from './accept-file.ts';
 
 const IDS = ['race POST /orders (items)', "crash (Error: it's # 1)"];

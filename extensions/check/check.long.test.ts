@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { writeTree } from '../programs/testing/temporary-project.ts';
+import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { LaunchedCommand } from '../../runner/campaign/queue/testing/launched-command.ts';
 import { ROOT } from '../../dev/documents/testing/readme.ts';
 import {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 import { ROOT, timeless, transcript } from '../../dev/documents/testing/readme.ts';
 import { checked, lockstep, serviceProject } from './testing/projects.ts';
 

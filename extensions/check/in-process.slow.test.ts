@@ -4,7 +4,7 @@ import ts from 'typescript6';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
 import type { Survey } from './experiments/probes/survey.ts';
-import { writeTree } from '../programs/testing/temporary-project.ts';
+import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { plainPaint } from '../../reports/index.ts';
 import { NO_METER, NO_PROGRESS } from '../../runner/host/progress.ts';
 import type { WorkPlan } from '../../runner/host/progress.ts';

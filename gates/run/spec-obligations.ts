@@ -1,5 +1,5 @@
 import { obligationObserver } from '../../runner/run/obligation-observer.ts';
-import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
+import { PROGRAM_SUPPORT } from '../../extensions/programs/support/program-support.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { ObligationResult, ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
 import type { ObservedSpec } from '../../sim/runs/results/system-run.ts';

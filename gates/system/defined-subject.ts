@@ -5,7 +5,7 @@ import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
 import { decidingOutcome, mayOmitRestarts } from '../../runner/run/without-restarts.ts';
-import { causesOfDifference } from '../../runner/system/first-difference.ts';
+import { causesOfDifference } from '../../extensions/programs/support/first-difference.ts';
 import { faultOf, repeatLater } from '../../runner/system/repeat-later.ts';
 import { scenarioObligations } from '../../runner/system/scenario-obligations.ts';
 import { formOf, observerOf } from '../../runner/system/system-run.ts';

@@ -1,4 +1,4 @@
-import { withNeutralLocale } from '../../extensions/programs/node/globals/neutral-locale.ts';
+import { withNeutralLocale } from '../../platform/locale/neutral-locale.ts';
 import { resultOf, searchSummary, searchVerdict } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import { durationValue } from '../../runner/host/option-values.ts';

@@ -1,5 +1,5 @@
 import { CommandError } from '../../runner/host/command-error.ts';
-import { withNeutralLocale } from '../../extensions/programs/node/globals/neutral-locale.ts';
+import { withNeutralLocale } from '../../platform/locale/neutral-locale.ts';
 import { isDefinedSystem } from '../../sim/index.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import { Counterexample } from '../counterexample.ts';

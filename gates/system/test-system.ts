@@ -1,12 +1,12 @@
 import { basename } from 'node:path';
 import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
-import { withStoppableSteps } from '../../extensions/programs/runtime/watchdog/stoppable-steps.ts';
+import { withStoppableSteps } from '../../platform/watchdog/stoppable-steps.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { locateLoop } from '../../runner/run/endless-steps.ts';
 import { inSlices } from '../../runner/run/run-world.ts';
 import { withErrorLocations } from '../../runner/system/error-locations.ts';
-import { PROGRAM_SUPPORT } from '../../runner/system/program-support.ts';
+import { PROGRAM_SUPPORT } from '../../extensions/programs/support/program-support.ts';
 import { strictRun } from '../../runner/system/repeat-later.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec, SystemInput } from '../../sim/index.ts';

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-import { writeTree } from '../../extensions/programs/testing/temporary-project.ts';
+import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { createBackend } from '../../runner/create-backend.ts';
 
 /** The lines before the definition of each system. */

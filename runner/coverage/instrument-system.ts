@@ -7,7 +7,7 @@ import { relativePath } from '../../reports/paths.ts';
 import type { CodePoint } from '../../reports/index.ts';
 import { instrument } from './instrument.ts';
 import { PROBES } from './probes.ts';
-import { childrenOf, nameOf, parseSource } from './syntax-tree.ts';
+import { childrenOf, nameOf, parseSource } from '../../platform/source/syntax-tree.ts';
 
 /** The code whose coverage is measured. All paths are absolute. */
 export interface SystemSources {

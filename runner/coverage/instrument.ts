@@ -14,7 +14,13 @@ import type {
 import type { CodePoint, PointKind } from '../../reports/index.ts';
 import { PROBES } from './probes.ts';
 import type { Probes } from './probes.ts';
-import { LineIndex, childrenOf, functionNameOf, isFunction, parseSource } from './syntax-tree.ts';
+import {
+  LineIndex,
+  childrenOf,
+  functionNameOf,
+  isFunction,
+  parseSource,
+} from '../../platform/source/syntax-tree.ts';
 
 /** A file with probes. */
 export interface InstrumentedFile {

@@ -53,6 +53,6 @@ export async function probesOf(
   directory: string,
 ): Promise<Probes | null> {
   if (system.programs === undefined) return system.form?.extendsSystem === undefined ? own : BUILT_IN_PROBES;
-  const { measurePrograms } = await import('./measured-programs.ts');
+  const { measurePrograms } = await import('../../extensions/programs/support/measured-programs.ts');
   return measurePrograms(system, directory);
 }

@@ -1,5 +1,5 @@
 import type { CodePoint, ReachedPoints } from '../../reports/index.ts';
-import { withCleanup } from '../../extensions/programs/runtime/watchdog/stoppable.ts';
+import { withCleanup } from '../../platform/watchdog/stoppable.ts';
 
 /** The variable through which instrumented code calls its {@link Probes}. */
 export const PROBES = '__lockstepProbes';

@@ -1,7 +1,7 @@
 import { Session } from 'node:inspector';
 import type { Debugger } from 'node:inspector';
 import { compileFunction } from 'node:vm';
-import { suspendWatchdog } from '../../extensions/programs/runtime/watchdog/watchdog.ts';
+import { suspendWatchdog } from '../../platform/watchdog/watchdog.ts';
 import type { ProcessTypes, World } from '../../sim/index.ts';
 import type { TraceRequest } from '../backend/run-request.ts';
 import { PACKAGE_ROOT } from '../host/package-root.ts';

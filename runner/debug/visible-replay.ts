@@ -1,6 +1,6 @@
 import inspector from 'node:inspector';
-import { expectDebugger, isInspectorOpen } from '../../extensions/programs/runtime/debugger.ts';
-import { setWatchdog } from '../../extensions/programs/runtime/watchdog/watchdog.ts';
+import { expectDebugger, isInspectorOpen } from '../../platform/debugger.ts';
+import { setWatchdog } from '../../platform/watchdog/watchdog.ts';
 import { missing } from '../../sim/primitives/values/missing.ts';
 import { moment } from '../../sim/index.ts';
 import type { ProcessTypes, World } from '../../sim/index.ts';

@@ -1,7 +1,7 @@
 import { close as closeInspector } from 'node:inspector';
 import { isMainThread } from 'node:worker_threads';
-import { isInspectorOpen } from '../../extensions/programs/runtime/debugger.ts';
-import { stoppable } from '../../extensions/programs/runtime/watchdog/stoppable.ts';
+import { isInspectorOpen } from '../../platform/debugger.ts';
+import { stoppable } from '../../platform/watchdog/stoppable.ts';
 import { moment } from '../../sim/index.ts';
 import type { RunResult, RunningStep } from '../../sim/index.ts';
 import type { RunPosition } from '../host/slices.ts';

@@ -1,6 +1,6 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { reasonOf } from '../host/command-error.ts';
-import { utf8Of } from '../../extensions/programs/runtime/text-encoding.ts';
+import { utf8Of } from '../../platform/source/text-encoding.ts';
 import { receivedFrom } from './input-pipe.ts';
 
 const [LINE_FEED, CARRIAGE_RETURN] = [0x0a, 0x0d];

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
 import { relativePath } from '../../reports/paths.ts';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 import { formatLocation, parseStackLocations } from './stack-locations.ts';
 
 it("reads each form of V8's frames, and leaves out packages and Node itself", () => {

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
-import type { ProjectTree } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
+import type { ProjectTree } from '../../platform/testing/temporary-project.ts';
 import { testConventionOf } from './project-tests.ts';
 
 const JEST = { devDependencies: { jest: '*' } };

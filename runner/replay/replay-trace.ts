@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { expectDebugger } from '../../extensions/programs/runtime/debugger.ts';
+import { expectDebugger } from '../../platform/debugger.ts';
 import {
   COMMAND,
   FailureTimeline,

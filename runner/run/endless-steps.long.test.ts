@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 
 const LAUNCHER = join(import.meta.dirname, '../../cli/launch.mjs');
 

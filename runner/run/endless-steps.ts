@@ -1,8 +1,8 @@
-import { rest, tick } from '../../extensions/programs/runtime/watchdog/heartbeat.ts';
-import { stoppable } from '../../extensions/programs/runtime/watchdog/stoppable.ts';
-import type { Runaway } from '../../extensions/programs/runtime/watchdog/stoppable.ts';
-import { ENDLESS_LOOP, STEP_LIMIT_HINT } from '../../extensions/programs/runtime/watchdog/watchdog.ts';
-import { aroundSteps } from '../../extensions/programs/runtime/watchdog/stoppable-steps.ts';
+import { rest, tick } from '../../platform/watchdog/heartbeat.ts';
+import { stoppable } from '../../platform/watchdog/stoppable.ts';
+import type { Runaway } from '../../platform/watchdog/stoppable.ts';
+import { ENDLESS_LOOP, STEP_LIMIT_HINT } from '../../platform/watchdog/watchdog.ts';
+import { aroundSteps } from '../../platform/watchdog/stoppable-steps.ts';
 import { OUT_OF_MEMORY } from '../../sim/index.ts';
 import type { NodeSpec, ProcessTypes, Violation } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';

@@ -9,7 +9,7 @@ import {
   replayTrace,
   run,
 } from '../../sim/index.ts';
-import { causesOfDifference } from '../system/first-difference.ts';
+import { causesOfDifference } from '../../extensions/programs/support/first-difference.ts';
 import { inputOf } from '../system/scenario-input.ts';
 import { differenceOf, isSameRun } from './nondeterminism.ts';
 

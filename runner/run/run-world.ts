@@ -1,8 +1,8 @@
 import { RunDriver } from '../../extensions/programs/runtime/settle.ts';
 import type { UnsettledRun } from '../../extensions/programs/runtime/settle.ts';
-import { tick } from '../../extensions/programs/runtime/watchdog/heartbeat.ts';
-import { runawayError } from '../../extensions/programs/runtime/watchdog/stoppable-steps.ts';
-import { stoppable } from '../../extensions/programs/runtime/watchdog/stoppable.ts';
+import { tick } from '../../platform/watchdog/heartbeat.ts';
+import { runawayError } from '../../platform/watchdog/stoppable-steps.ts';
+import { stoppable } from '../../platform/watchdog/stoppable.ts';
 import { createWorld } from '../../sim/index.ts';
 import type {
   ProcessTypes,

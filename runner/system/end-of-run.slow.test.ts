@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-import { writeTree } from '../../extensions/programs/testing/temporary-project.ts';
+import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { campaignDocumentSchema, runDocumentSchema } from '../../reports/testing/document-schemas.ts';
 import { SECOND, always, defineSystem } from '../../sim/index.ts';
 import type { SystemInput } from '../../sim/index.ts';

@@ -1,5 +1,5 @@
 import type { ImpureCall } from '../../sim/index.ts';
-import { withCleanup } from '../../extensions/programs/runtime/watchdog/stoppable.ts';
+import { withCleanup } from '../../platform/watchdog/stoppable.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 

@@ -2,7 +2,7 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 import { differingInput } from '../backend/external-inputs.ts';
 import { InputRecorder } from './input-recorder.ts';
 import { variableOf } from './input-values.ts';

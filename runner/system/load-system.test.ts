@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ProgramError } from '../../extensions/programs/runtime/program-error.ts';
+import { ProgramError } from '../../platform/programs/program-error.ts';
 import { runSystem } from '../../extensions/programs/runtime/run-system.ts';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
 import { loadSystem } from './load-system.ts';
 import { mutantsOf, scenariosOf } from './own-files.ts';
 import { plainForm } from './plain-form.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { ConfigurationError } from '../../extensions/programs/runtime/program-error.ts';
+import { ConfigurationError } from '../../platform/programs/program-error.ts';
 import { ImpureProcessError } from '../../sim/index.ts';
 import { faultOf } from './repeat-later.ts';
 

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../extensions/programs/runtime/program-error.ts';
+import { ConfigurationError } from '../../platform/programs/program-error.ts';
 import { strictly } from '../../sim/index.ts';
 import type { ImpureCall, ProcessTypes, RunSpec, ImpureProcessError } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';

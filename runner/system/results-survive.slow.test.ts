@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { Sandbox } from '../../cli/testing/sandbox.ts';
-import { writeTree } from '../../extensions/programs/testing/temporary-project.ts';
+import { writeTree } from '../../platform/testing/temporary-project.ts';
 import { createBackend } from '../create-backend.ts';
 
 /** Runs the command on a system with one program. `parts` are more options of the system. */

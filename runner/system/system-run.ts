@@ -41,7 +41,7 @@ import { plainForm } from './plain-form.ts';
 import { repeatLater, strictRun } from './repeat-later.ts';
 import { attributeError, withUserErrors } from './user-errors.ts';
 import { locateLoop } from '../run/endless-steps.ts';
-import { withStoppableSteps } from '../../extensions/programs/runtime/watchdog/stoppable-steps.ts';
+import { withStoppableSteps } from '../../platform/watchdog/stoppable-steps.ts';
 import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
 import { broadEntries } from '../../reports/text/accepted-texts.ts';

@@ -1,5 +1,5 @@
-import { BoundaryError } from '../../extensions/programs/runtime/boundary-error.ts';
-import { ProgramError } from '../../extensions/programs/runtime/program-error.ts';
+import { BoundaryError } from '../../platform/programs/boundary-error.ts';
+import { ProgramError } from '../../platform/programs/program-error.ts';
 import { ImpureProcessError, SpecError, isFrozenWrite } from '../../sim/index.ts';
 import { CommandError, messageOf } from '../host/command-error.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
-import { withInheritedInspector } from '../../extensions/programs/runtime/debugger.ts';
+import { withInheritedInspector } from '../../platform/debugger.ts';
 import type { StartThreads } from '../host/host.ts';
 
 /** Starts worker threads with Piscina. `program` is the path of the module whose default export runs each task. */

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import { ON_LINUX } from '../../dev/vitest/host.ts';
-import { temporaryProject } from '../../extensions/programs/testing/temporary-project.ts';
-import type { ProjectTree } from '../../extensions/programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../platform/testing/temporary-project.ts';
+import type { ProjectTree } from '../../platform/testing/temporary-project.ts';
 import { installAndBuild } from './install.ts';
 
 const STUB = fileURLToPath(new URL('testing/package-manager.sh', import.meta.url));

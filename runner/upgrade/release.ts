@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, posix } from 'node:path';
 import { relativePath } from '../../reports/paths.ts';
-import type { EarlierRelease } from '../../extensions/programs/runtime/loadable-process.ts';
+import type { EarlierRelease } from '../../platform/programs/loadable-process.ts';
 import { missing } from '../../sim/primitives/values/missing.ts';
 import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';

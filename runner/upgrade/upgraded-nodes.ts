@@ -1,4 +1,4 @@
-import { isProgram } from '../../extensions/programs/runtime/loadable-process.ts';
+import { isProgram } from '../../platform/programs/loadable-process.ts';
 import type { DefinedSystem } from '../../sim/index.ts';
 import type { Release } from './release.ts';
 import { upgradeError } from './repository.ts';

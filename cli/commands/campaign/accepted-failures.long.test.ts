@@ -1,7 +1,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { writeTree } from '../../../extensions/programs/testing/temporary-project.ts';
+import { writeTree } from '../../../platform/testing/temporary-project.ts';
 import { campaignDocumentSchema, runDocumentSchema } from '../../../reports/testing/document-schemas.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { LOSES, THROWS, WAITS, moduleWith } from '../../../runner/testing/three-bugs.ts';

@@ -3,7 +3,7 @@ import { runInNewContext } from 'node:vm';
 import { transformSync } from 'esbuild';
 import { expect, it } from 'vitest';
 import { ON_LINUX } from '../../../dev/vitest/host.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { SourceLines } from './source-lines.ts';
 
 const SOURCE = '// A comment.\n\nasync function save() {\n\n  await query();\n}\n';

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it, onTestFinished } from 'vitest';
 import { openGateway } from '../../programs/api/sandbox.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { eventually } from '../in-place/testing/eventually.ts';
 import { RequestCollector } from '../record/request-collector.ts';
 import { bundleAgent } from './bundle-agent.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { findingOf } from '../search/testing/scripted-search.ts';
 import { Causes, causeId, widened } from './causes.ts';
 import { SourceFunctions } from './source-functions.ts';

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { childrenOf, nameOf, parseSource } from '../../../runner/coverage/syntax-tree.ts';
+import { childrenOf, nameOf, parseSource } from '../../../platform/source/syntax-tree.ts';
 
 /** A function with a name. The anonymous functions inside it count as its parts. */
 export interface SourceFunction {

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { writeTree } from '../../programs/testing/temporary-project.ts';
+import { writeTree } from '../../../platform/testing/temporary-project.ts';
 import { commitAll } from './testing/repository.ts';
 import { ShopServers, shopProject } from './testing/shop-servers.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { findExecutable } from '../../programs/databases/shared/server/launcher.ts';
 import { realProcess } from '../../programs/databases/shared/testing/real-process.ts';
-import { writeTree } from '../../programs/testing/temporary-project.ts';
+import { writeTree } from '../../../platform/testing/temporary-project.ts';
 import { freePort } from '../../../runner/campaign/queue/testing/ports.ts';
 import { lockstep } from '../testing/projects.ts';
 import { recordingServer } from './testing/recording-server.ts';

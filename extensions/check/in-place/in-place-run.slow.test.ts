@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { TestCommand } from './command/test-command.ts';
 import { InPlaceRun } from './in-place-run.ts';
 import { eventually } from './testing/eventually.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { clientFolder, installClients } from '../../programs/databases/shared/testing/install-clients.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { TestMariadb } from './testing/mariadb-server.ts';
 import { checkedInPlace, failedOutput } from './testing/shop-servers.ts';
 

@@ -8,7 +8,7 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { encodeCommand } from '../../programs/databases/mongodb/protocol.ts';
 import { clientFolder, installClients } from '../../programs/databases/shared/testing/install-clients.ts';
 import { realProcess } from '../../programs/databases/shared/testing/real-process.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { freePort } from '../../../runner/campaign/queue/testing/ports.ts';
 import { lockstep } from '../testing/projects.ts';
 import { describeAdapter } from './testing/adapter-conformance.ts';

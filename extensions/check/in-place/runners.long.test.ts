@@ -3,8 +3,8 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { clientFolder } from '../../programs/databases/shared/testing/install-clients.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
-import type { ProjectTree } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
+import type { ProjectTree } from '../../../platform/testing/temporary-project.ts';
 import { SHOP_FILES, SHOP_RACE, ShopServers, failedOutput, shopLineOf } from './testing/shop-servers.ts';
 
 // Jest cannot load a dependency of Fastify 5.

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { composeFiles, composeServices } from './compose-file.ts';
 import { portsOfServers } from './server-ports.ts';
 

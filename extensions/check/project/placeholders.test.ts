@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { generatedSecret, hidingPlaceholders, isExampleFile } from './placeholders.ts';
 
 it('tells templates from private env files', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { portsOfServers } from './server-ports.ts';
 
 it('adds the valid ports of env files, Compose files and variables to the usual ones', () => {

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { findTestJob } from './workflow-file.ts';
 
 const workflow = (run: string, rest = {}): object => ({ jobs: { test: { steps: [{ run }], ...rest } } });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { NO_PROGRESS } from '../../../runner/host/progress.ts';
 import { setUpService } from '../setup/set-up-service.ts';
 import { recordTests } from './record-tests.ts';

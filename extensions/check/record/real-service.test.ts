@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ON_LINUX } from '../../../dev/vitest/host.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { realStartOf, variablesOf } from './real-service.ts';
 
 const FILES = { 'package.json': {}, '.env': 'A=1\nB=1\nC=1', 'own/.env': 'A=0', 'own/b.env': 'B=2\nC=2' };

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import { NO_PROGRESS } from '../../../runner/host/progress.ts';
 import { loadChecked } from '../search/check-threads.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { ExperimentData } from '../experiments/proof.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { ProvenFinding } from '../check-report.ts';

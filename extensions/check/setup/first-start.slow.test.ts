@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
 import { NO_PROGRESS } from '../../../runner/host/progress.ts';
 import { SYSTEM_FILE, setUpService, suggestInPlace } from './set-up-service.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { guessTables } from './guess-scripts.ts';
 
 function tablesOf(scripts: Record<string, string>, files: Record<string, string> = {}, inCi: string[] = []) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { generatedSecret } from '../project/placeholders.ts';
 import { guessEnvFiles, guessOverrides, variablesInSources } from './guess-variables.ts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
-import type { ProjectTree } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
+import type { ProjectTree } from '../../../platform/testing/temporary-project.ts';
 import { LaunchedCommand } from '../../../runner/campaign/queue/testing/launched-command.ts';
 
 const pathOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url));

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
 import { authorizesAnonymousSessions } from '../../programs/node/tls/resumption-rules.ts';
-import { temporaryProject } from '../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { commandLine } from '../testing/long-command.ts';
 import { WATCHED_PROPERTIES } from './testing/documented/specifications.ts';
 import { KNOWN_BUGS } from './testing/known-bugs.ts';

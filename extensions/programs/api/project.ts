@@ -2,7 +2,7 @@
 
 export { parseEnvFile } from '../runtime/env-file.ts';
 export { ancestorsOf, packageRootOf } from '../runtime/modules/project-layout.ts';
-export { ProgramError } from '../runtime/program-error.ts';
+export { ProgramError } from '../../../platform/programs/program-error.ts';
 export { pathOf } from '../runtime/program-options.ts';
 export type { ProgramCall } from '../runtime/program.ts';
 export { NODE_OPTIONS_WITH_VALUE, parseOptions } from '../runtime/start/node-arguments.ts';

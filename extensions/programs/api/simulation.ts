@@ -1,11 +1,11 @@
 /* Loads and runs the programs of a system, and reads what they have done. */
 
-export { withNeutralLocale } from '../node/globals/neutral-locale.ts';
+export { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
 export { nodeFor } from '../os/tcp/missing-server.ts';
 export type { MissingHost } from '../os/tcp/missing-server.ts';
 export { shortenContent } from '../runtime/labels/short-text.ts';
 export { loadCode } from '../runtime/load-programs.ts';
-export { isProgram } from '../runtime/loadable-process.ts';
+export { isProgram } from '../../../platform/programs/loadable-process.ts';
 export { isFetch } from '../runtime/requests/requests.ts';
 export { runToEnd } from '../runtime/settle.ts';
 export type { EndNote } from '../runtime/termination.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { defineSystem } from '../../../sim/index.ts';
-import { ConfigurationError } from '../runtime/program-error.ts';
+import { ConfigurationError } from '../../../platform/programs/program-error.ts';
 import { program } from '../runtime/program.ts';
 import { runSystem } from '../runtime/run-system.ts';
 import { simulate } from '../script/simulate.ts';

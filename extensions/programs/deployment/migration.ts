@@ -4,7 +4,12 @@ import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
 import { schemaFiles } from '../databases/shared/schema/schema-files.ts';
 import type { SchemaFile } from '../databases/shared/schema/schema-files.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess, PatchedFiles } from '../runtime/loadable-process.ts';
+import type {
+  EarlierRelease,
+  FolderOf,
+  ProgramProcess,
+  PatchedFiles,
+} from '../../../platform/programs/loadable-process.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../runtime/program.ts';
 import { pathOf } from '../runtime/program-options.ts';

@@ -5,7 +5,7 @@ import { Server } from '../node/net/net.ts';
 import type { Socket } from '../node/net/socket.ts';
 import { simulate } from '../script/simulate.ts';
 import { inlineProgram } from '../testing/inline-program.ts';
-import { temporaryProject } from '../testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { migration } from './migration.ts';
 import { parseDatabaseUrl } from './sql-migrator.ts';
 

@@ -3,7 +3,7 @@ import { basename, dirname } from 'node:path';
 import type { Code } from '../runtime/modules/code.ts';
 import { program as current } from '../runtime/current.ts';
 import type { SchemaFile } from '../databases/shared/schema/schema-files.ts';
-import { isProgram } from '../runtime/loadable-process.ts';
+import { isProgram } from '../../../platform/programs/loadable-process.ts';
 import { log } from '../runtime/log.ts';
 import { connect } from '../node/net/net.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';

@@ -10,7 +10,7 @@ import { converges } from '../properties/ready-made/converges.ts';
 import { inTheEnd } from '../properties/recovery/in-the-end.ts';
 import { simulate } from '../script/simulate.ts';
 import { observedRun, programWith } from '../testing/observed-run.ts';
-import { temporaryProject, writeTree } from '../testing/temporary-project.ts';
+import { temporaryProject, writeTree } from '../../../platform/testing/temporary-project.ts';
 import { buildGoPackage } from './compile/build.ts';
 import { goProgram } from './go-program.ts';
 import type { GoProgramOptions } from './go-program.ts';

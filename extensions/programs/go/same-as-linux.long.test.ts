@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { simulate } from '../script/simulate.ts';
-import { temporaryProject } from '../testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { goProgram } from './go-program.ts';
 
 const FOLDER = join(import.meta.dirname, 'testing/operations');

@@ -9,10 +9,10 @@ import type {
   WorldView,
 } from '../../../sim/index.ts';
 import { ANSWERS_IN_THE_END } from '../properties/responses.ts';
-import { isProgram } from './loadable-process.ts';
+import { isProgram } from '../../../platform/programs/loadable-process.ts';
 import { PromptnessProbe } from './prompt-requests.ts';
 import { runWhile } from './settle.ts';
-import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
+import { withStoppableSteps } from '../../../platform/watchdog/stoppable-steps.ts';
 
 /** Duration of the fault-free observation run. */
 const OBSERVED_MICROS = 15 * SECOND;

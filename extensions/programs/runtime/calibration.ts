@@ -20,7 +20,7 @@ import { programOf } from './program-states.ts';
 import { formatTarget, isFetch } from './requests/requests.ts';
 import { runWhile } from './settle.ts';
 import { WriteGapRecorder } from './windows/write-gaps.ts';
-import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
+import { withStoppableSteps } from '../../../platform/watchdog/stoppable-steps.ts';
 
 /**
  * The maximum time that calibration waits for a service to start. Once one of the servers or programs that

@@ -1,8 +1,8 @@
 import { switchBuiltins } from './isolation/builtin-changes.ts';
-import { switchConstructors } from './patches/constructor-property.ts';
+import { switchConstructors } from '../../../platform/locale/constructor-property.ts';
 import { installStackTraces } from './patches/stack-traces.ts';
 import type { RunningProgram } from './running-program.ts';
-import { beat } from './watchdog/heartbeat.ts';
+import { beat } from '../../../platform/watchdog/heartbeat.ts';
 
 /** The error message for a call to a program that has exited. */
 export const PROGRAM_ENDED_MESSAGE = 'the program has ended';

@@ -1,6 +1,6 @@
 import { ImpureProcessError } from '../../../sim/index.ts';
 import { thrownText } from '../../../sim/primitives/values/thrown-text.ts';
-import { ConfigurationError } from './program-error.ts';
+import { ConfigurationError } from '../../../platform/programs/program-error.ts';
 
 /** V8 reserves gigabytes of address space for each memory, however small, so the program's demand is not the cause. */
 const NO_WASM_MEMORY = /^WebAssembly\b.*(?:could not allocate memory|Out of memory)/;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { SECOND, createWorld, defineSystem } from '../../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, World } from '../../../sim/index.ts';
-import { temporaryProject } from '../testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { loadPrograms } from './load-programs.ts';
 import { program } from './program.ts';
 import { runToEnd } from './settle.ts';

@@ -1,11 +1,16 @@
 import type { DefinedSystem, Process, ProcessTypes } from '../../../sim/index.ts';
 import { baselineProfileOf } from './baseline-profile.ts';
 import { calibrate } from './calibration.ts';
-import { setWatchdog } from './watchdog/watchdog.ts';
-import { isProgram } from './loadable-process.ts';
-import type { FolderOf, EarlierRelease, ProgramProcess, PatchedFiles } from './loadable-process.ts';
+import { setWatchdog } from '../../../platform/watchdog/watchdog.ts';
+import { isProgram } from '../../../platform/programs/loadable-process.ts';
+import type {
+  FolderOf,
+  EarlierRelease,
+  ProgramProcess,
+  PatchedFiles,
+} from '../../../platform/programs/loadable-process.ts';
 import { loadBeforeNextRun } from './pending-loads.ts';
-import { ProgramError } from './program-error.ts';
+import { ProgramError } from '../../../platform/programs/program-error.ts';
 
 /** Loads the code of a system's programs. Returns a digest of it all. */
 export async function loadCode(

@@ -1,7 +1,7 @@
 import { parseEnvFile } from './env-file.ts';
 import { isEnvFile } from './modules/project-files.ts';
 import type { ProjectFile, ProjectView } from './modules/project-files.ts';
-import type { ProgramInput, RecordedInputs } from './recorded-inputs.ts';
+import type { ProgramInput, RecordedInputs } from '../../../platform/programs/recorded-inputs.ts';
 import type { Invocation } from './simulated-process.ts';
 
 /** The max number of missing files that are recorded. A program can look for other names in each run. */

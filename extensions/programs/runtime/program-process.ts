@@ -21,7 +21,12 @@ import { registerStarted, setProgram } from './current.ts';
 import { withBlackhole, withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
 import { Kernel } from './kernel.ts';
 import { programLabels } from './labels/labels.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess, PatchedFiles } from './loadable-process.ts';
+import type {
+  EarlierRelease,
+  FolderOf,
+  ProgramProcess,
+  PatchedFiles,
+} from '../../../platform/programs/loadable-process.ts';
 import type { Code } from './modules/code.ts';
 import type { ProjectView } from './modules/project-files.ts';
 import { programOf, programsByState } from './program-states.ts';
@@ -34,7 +39,7 @@ import { FAULT_TIMERS, RESTART_CONTROLS } from './signals.ts';
 import type { Invocation } from './simulated-process.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
-import { checkHeap } from './watchdog/watchdog.ts';
+import { checkHeap } from '../../../platform/watchdog/watchdog.ts';
 import { withAbandonedRequests } from './windows/abandoned-requests.ts';
 import { handlerMicros, withAckDelay, withLatencies } from './windows/latencies.ts';
 import { withLongOutage } from './windows/long-outage.ts';

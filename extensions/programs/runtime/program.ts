@@ -1,7 +1,12 @@
 import { basename, dirname } from 'node:path';
 import { parseRealFrame } from './real-frame.ts';
 import type { Code } from './modules/code.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess, PatchedFiles } from './loadable-process.ts';
+import type {
+  EarlierRelease,
+  FolderOf,
+  ProgramProcess,
+  PatchedFiles,
+} from '../../../platform/programs/loadable-process.ts';
 import { validateMounts } from '../os/machines/mounts.ts';
 import { createProgramProcess } from './program-process.ts';
 import { programCode } from './start/program-code.ts';

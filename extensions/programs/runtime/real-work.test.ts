@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { hasPendingRealWork, onRealWorkDone, runRealWork } from './real-work.ts';
-import { beat, heartbeat } from './watchdog/heartbeat.ts';
+import { beat, heartbeat } from '../../../platform/watchdog/heartbeat.ts';
 
 it('suspends a step and its watchdog until the last of its real operations has ended', async () => {
   beat(true);

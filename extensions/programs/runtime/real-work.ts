@@ -1,4 +1,4 @@
-import { suspendHeartbeat } from './watchdog/heartbeat.ts';
+import { suspendHeartbeat } from '../../../platform/watchdog/heartbeat.ts';
 
 /**
  * Number of real operations, such as a database's, that the current step waits for. Virtual time stands still

@@ -1,9 +1,9 @@
 import { createWorld } from '../../../sim/index.ts';
 import type { DefinedSystem } from '../../../sim/index.ts';
 import { loadPrograms } from './load-programs.ts';
-import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
+import { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
 import { runToEnd } from './settle.ts';
-import { withStoppableSteps } from './watchdog/stoppable-steps.ts';
+import { withStoppableSteps } from '../../../platform/watchdog/stoppable-steps.ts';
 import { WHOLE_DEFINITION } from '../../../sim/checks/property/obligations.ts';
 import { auditOf, withAudit } from '../../../sim/runs/results/audit.ts';
 import { ASSERTIONS_HOLD } from '../properties/assertions.ts';

@@ -2,12 +2,12 @@ import type { RunningProgram } from './running-program.ts';
 import { restoreBuiltins } from './isolation/builtin-changes.ts';
 import { currentProgramOrNull, takeStarted, dispatchUncaught } from './current.ts';
 import { useVirtualReadlineClock } from './patches/readline-clock.ts';
-import { keepTicksFast } from './patches/fast-ticks.ts';
+import { keepTicksFast } from '../../../platform/programs/fast-ticks.ts';
 import { finishPendingLoads, hasPendingLoads } from './pending-loads.ts';
 import { hasPendingRealWork, onRealWorkDone } from './real-work.ts';
 import { redirectWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
-import { setWatchdog } from './watchdog/watchdog.ts';
+import { setWatchdog } from '../../../platform/watchdog/watchdog.ts';
 
 // This must run as early as possible: by the first run of a program it may be too late.
 keepTicksFast();

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { always, defineSystem } from '../../../sim/index.ts';
 import { program } from './program.ts';
 import { runProgram } from '../testing/run-program.ts';
-import { temporaryProject } from '../testing/temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 
 it('calls the handlers for uncaught errors, which may exit the program', async () => {
   const of = (way: string): ReturnType<typeof program> =>

@@ -8,7 +8,7 @@ import {
 } from '../../../sim/index.ts';
 import type { Fault, Micros, Version, VersionState, Duration } from '../../../sim/index.ts';
 import { isStepOf, program } from '../runtime/current.ts';
-import type { ProgramProcess } from '../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { fetch, timeoutSignal } from '../node/http/fetch.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 import type { Signal } from '../runtime/signals.ts';

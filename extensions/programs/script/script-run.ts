@@ -13,8 +13,8 @@ import type {
 } from '../../../sim/index.ts';
 import { databaseInvariants } from '../databases/shared/invariants.ts';
 import { loadCode } from '../runtime/load-programs.ts';
-import type { ProgramProcess } from '../runtime/loadable-process.ts';
-import { ProgramError } from '../runtime/program-error.ts';
+import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
+import { ProgramError } from '../../../platform/programs/program-error.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import type { UnsettledRun } from '../runtime/settle.ts';
 import { PendingCalls } from './pending-calls.ts';

@@ -1,5 +1,5 @@
 import type { Fault, Micros, Duration } from '../../../sim/index.ts';
-import type { ProgramProcess } from '../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import type { Signal } from '../runtime/signals.ts';
 
 /** An HTTP response: a subset of the `Response` of `fetch`. */

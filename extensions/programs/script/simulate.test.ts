@@ -2,12 +2,12 @@ import { readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { always } from '../../../sim/index.ts';
-import type { ProgramProcess } from '../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { program } from '../runtime/program.ts';
 import type { ScriptWorld } from './script-world.ts';
 import { simulate } from './simulate.ts';
 import { inlineProgram } from '../testing/inline-program.ts';
-import { ProgramError } from '../runtime/program-error.ts';
+import { ProgramError } from '../../../platform/programs/program-error.ts';
 
 const echo = (): ProgramProcess => program('../testing/echo-server.ts');
 const ADDRESS = 'http://server:8080/a';

@@ -7,7 +7,7 @@ import type {
   ObligationResult,
 } from '../../../sim/index.ts';
 import { isRunning } from '../runtime/current.ts';
-import { withNeutralLocale } from '../node/globals/neutral-locale.ts';
+import { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
 import { RunDriver } from '../runtime/settle.ts';
 import { buildFailureError } from './failure.ts';
 import type { ScriptFailure } from './failure.ts';

@@ -3,7 +3,7 @@ import { SECOND, always, createWorld, defineSystem } from '../../../sim/index.ts
 import { loadPrograms } from '../runtime/load-programs.ts';
 import type { ScriptWorld } from '../script/script-world.ts';
 import { runToEnd } from '../runtime/settle.ts';
-import type { ProgramProcess } from '../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { paymentService } from './payments/payment-service.ts';
 import { httpService } from './http-service.ts';
 import type { HttpServiceOptions } from './http-service.ts';

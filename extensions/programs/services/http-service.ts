@@ -2,7 +2,7 @@ import { streams, microsOfText } from '../../../sim/index.ts';
 import { Hosts } from '../os/tcp/service-hosts.ts';
 import type { Hosted } from '../os/tcp/service-hosts.ts';
 import { program as current } from '../runtime/current.ts';
-import type { FolderOf, ProgramProcess } from '../runtime/loadable-process.ts';
+import type { FolderOf, ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import type { Code } from '../runtime/modules/code.ts';
 import { pathOf } from '../runtime/program-options.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';

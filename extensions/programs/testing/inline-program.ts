@@ -1,5 +1,5 @@
 import { program } from '../runtime/current.ts';
-import type { ProgramProcess } from '../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
 import type { RunningProgram } from '../runtime/running-program.ts';
 

@@ -3,11 +3,11 @@ import { createWorld } from '../../../sim/index.ts';
 import type { DefinedSystem, FaultPlan, RunFindings, RunResult, RunSpan } from '../../../sim/index.ts';
 import { programObserver } from '../properties/program-observer.ts';
 import { loadPrograms } from '../runtime/load-programs.ts';
-import type { ProgramProcess } from '../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { program } from '../runtime/program.ts';
 import type { ProgramOptions } from '../runtime/program-options.ts';
 import { runToEnd } from '../runtime/settle.ts';
-import { temporaryProject } from './temporary-project.ts';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 
 /** Creates a program with this text as its ES module, in a folder that lasts for the current test. */
 export function programWith(text: string, options: ProgramOptions = {}): ProgramProcess {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { writeTree } from '../../../extensions/programs/testing/temporary-project.ts';
+import { writeTree } from '../../../platform/testing/temporary-project.ts';
 import type { CampaignRequest } from '../../backend/run-request.ts';
 import { parseShardNumber, seedsOf, shardValue } from '../../backend/shard.ts';
 import type { Host } from '../../host/host.ts';

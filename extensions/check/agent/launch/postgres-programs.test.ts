@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { formatAddress } from '../messages/messages.ts';
 import type { Target } from '../messages/messages.ts';
 import { redirectPostgresProgram } from './postgres-programs.ts';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { temporaryProject, writeTree } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject, writeTree } from '../../../../platform/testing/temporary-project.ts';
 import { plainPaint } from '../../../../reports/index.ts';
 import { checkResult } from '../../check-report.ts';
 import { checkSummary } from '../../report/check-summary.ts';

@@ -7,7 +7,7 @@ import type { AddressInfo, Server, Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach } from 'vitest';
-import { writeTree } from '../../../programs/testing/temporary-project.ts';
+import { writeTree } from '../../../../platform/testing/temporary-project.ts';
 import { writeAgentFiles } from '../command/agent-files.ts';
 import { sendCopy } from '../experiments/send-copy.ts';
 import { RemoteAgent } from '../hub/agents.ts';

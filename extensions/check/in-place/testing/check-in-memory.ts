@@ -1,5 +1,5 @@
 import { expect, vi } from 'vitest';
-import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import type { Host } from '../../../../runner/host/host.ts';
 import type { Interrupt } from '../../../../runner/host/interrupt.ts';
 import type { CheckReport } from '../../check-report.ts';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll } from 'vitest';
 import { findInstallation } from '../../../programs/databases/mariadb/installation.ts';
 import type { RealServer } from '../../../programs/databases/shared/testing/differential.ts';
 import { realProcess } from '../../../programs/databases/shared/testing/real-process.ts';
-import { writeTree } from '../../../programs/testing/temporary-project.ts';
+import { writeTree } from '../../../../platform/testing/temporary-project.ts';
 import { freePort } from '../../../../runner/campaign/queue/testing/ports.ts';
 
 const SET_UP = `flush privileges;

@@ -5,8 +5,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
 import { PostgresServer } from '../../../../runner/campaign/queue/testing/postgres-server.ts';
 import { PASSWORD, RedisServer } from '../../../../runner/campaign/queue/testing/redis-server.ts';
-import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
-import type { ProjectTree } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import type { ProjectTree } from '../../../../platform/testing/temporary-project.ts';
 import { checked } from '../../testing/projects.ts';
 import type { Checked } from '../../testing/projects.ts';
 

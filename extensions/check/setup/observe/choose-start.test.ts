@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../../programs/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { guessService } from '../guess-service.ts';
 import type { Guess } from '../guess.ts';
 import { startsToTry } from './choose-start.ts';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { readReferencedFiles, simulatedConfiguration } from './configuration.ts';
 
 const linesOf = (text: string) => simulatedConfiguration(text, 'haproxy.cfg').split('\n');

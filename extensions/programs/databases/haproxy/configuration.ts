@@ -1,6 +1,6 @@
 import { readFileSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, join, posix } from 'node:path';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 
 /**
  * Matches directives that configure the real machine and its processes. They do not affect routing, so they

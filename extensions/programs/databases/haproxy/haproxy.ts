@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
-import type { FolderOf, ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { FolderOf, ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../../runtime/program.ts';
 import { pathOf } from '../../runtime/program-options.ts';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../runtime/program-error.ts';
+import { ConfigurationError } from '../../../../platform/programs/program-error.ts';
 import type { AdminSession } from './admin-session.ts';
 import { ADMIN_USER } from './admin-session.ts';
 

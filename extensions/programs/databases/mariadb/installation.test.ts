@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { findInstallation } from './installation.ts';
 
 it.runIf(ON_LINUX)('finds the first server that has its system tables, on a supported platform', () => {

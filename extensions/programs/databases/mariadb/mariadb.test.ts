@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { mariadb } from './mariadb.ts';
 import { Template } from './template.ts';
 import { MockServer } from './testing/mock-server.ts';

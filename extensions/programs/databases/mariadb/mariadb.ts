@@ -4,7 +4,11 @@ import { Server as Listener } from '../../node/net/net.ts';
 import type { Disk } from '../../os/disk/disk.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { program as current } from '../../runtime/current.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/loadable-process.ts';
+import type {
+  EarlierRelease,
+  FolderOf,
+  ProgramProcess,
+} from '../../../../platform/programs/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { packageRootOf } from '../../runtime/modules/project-layout.ts';
 import { pathOf } from '../../runtime/program-options.ts';

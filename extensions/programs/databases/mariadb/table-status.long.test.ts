@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { mariadb } from './mariadb.ts';
 
 it('does not show the real times of the files of a table', async () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { ServerSupervisor } from '../shared/server-supervisor.ts';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
 import type { Migration } from '../shared/migration/migration.ts';

@@ -1,4 +1,4 @@
-import { ConfigurationError } from '../../runtime/program-error.ts';
+import { ConfigurationError } from '../../../../platform/programs/program-error.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { Row, UnavailableResult } from '../shared/invariants.ts';

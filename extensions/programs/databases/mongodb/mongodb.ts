@@ -1,7 +1,7 @@
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
-import { ConfigurationError } from '../../runtime/program-error.ts';
+import { ConfigurationError } from '../../../../platform/programs/program-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';

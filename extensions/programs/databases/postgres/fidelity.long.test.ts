@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { program } from '../../runtime/program.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';

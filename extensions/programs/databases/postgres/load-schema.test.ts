@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { loadSchema } from './load-schema.ts';
 
 /** Loads a file with a mock of psql, which records its input, and fails if it has a text for standard error. */

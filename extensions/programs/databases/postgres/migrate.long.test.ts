@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
 import { postgres } from './postgres.ts';

@@ -2,7 +2,7 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { SECOND } from '../../../../sim/index.ts';
 import { connect } from '../../node/net/net.ts';
 import { simulate } from '../../script/simulate.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { SchemaError } from './load-schema.ts';
 import { DatabaseMachine } from './machine.ts';
 import { postgres } from './postgres.ts';

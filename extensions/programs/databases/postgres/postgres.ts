@@ -2,9 +2,13 @@ import { createHash } from 'node:crypto';
 import type { Code } from '../../runtime/modules/code.ts';
 import { program as current } from '../../runtime/current.ts';
 import type { Disk } from '../../os/disk/disk.ts';
-import type { EarlierRelease, FolderOf, ProgramProcess } from '../../runtime/loadable-process.ts';
+import type {
+  EarlierRelease,
+  FolderOf,
+  ProgramProcess,
+} from '../../../../platform/programs/loadable-process.ts';
 import { Server as Listener } from '../../node/net/net.ts';
-import { ConfigurationError, ProgramError } from '../../runtime/program-error.ts';
+import { ConfigurationError, ProgramError } from '../../../../platform/programs/program-error.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../../runtime/program.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { Backend } from './backend.ts';
 import { Server, isReady } from './server.ts';
 

@@ -1,7 +1,7 @@
 import type { Socket } from '../../node/net/socket.ts';
 import { acceptPlainOrTls } from '../../node/tls/provided-server.ts';
 import { SYSTEM_KEEP_ALIVE } from '../../os/tcp/keep-alive.ts';
-import { isProgram } from '../../runtime/loadable-process.ts';
+import { isProgram } from '../../../../platform/programs/loadable-process.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { statementMicros } from '../../runtime/windows/latencies.ts';
 import { ClientSessions } from '../shared/client-sessions.ts';

@@ -1,4 +1,4 @@
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { InvariantResults, MAX_SHOWN_ROWS } from '../shared/invariants.ts';
 import type { InvariantNote, Row, UnavailableResult, WatchedQueries } from '../shared/invariants.ts';
 import type { Backend } from './backend.ts';

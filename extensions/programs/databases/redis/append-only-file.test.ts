@@ -4,7 +4,7 @@ import { fsConstants } from '../../os/linux/constants.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
 import { simulate } from '../../script/simulate.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { AppendOnlyFile } from './append-only-file.ts';
 
 it.each([

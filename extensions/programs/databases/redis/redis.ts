@@ -1,7 +1,7 @@
 import { START_OF_RUN } from '../../../../sim/format/text/run-times.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { program as current } from '../../runtime/current.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { Server as Listener } from '../../node/net/net.ts';
 import { onLocalhost } from '../../os/tcp/local-ports.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';

@@ -1,5 +1,5 @@
 import { log } from '../../runtime/log.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import type { Code } from '../../runtime/modules/code.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';

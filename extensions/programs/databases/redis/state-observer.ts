@@ -1,4 +1,4 @@
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { CommandTable } from './commands.ts';
 import type { Connection } from './event-loop.ts';
 import { ErrorReply, ValueReader, textIn } from './protocol.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { Deadline, expectInTime, lastLines, serverTimeout } from './deadline.ts';
 
 afterEach(() => void vi.unstubAllEnvs().useRealTimers());

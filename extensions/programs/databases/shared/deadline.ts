@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 
 /** The default of `LOCKSTEP_SERVER_TIMEOUT`. A healthy server stays far below it. */
 const DEFAULT_SECONDS = 120;

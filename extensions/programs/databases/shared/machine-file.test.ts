@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { MachineFile } from './machine-file.ts';
 
 /** The fields of a process in `clock/server-processes.c`. Four words of header come before the 4096 processes. */

@@ -4,7 +4,7 @@ import { chownSync, writeFileSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { join } from 'node:path';
 import { inflateRawSync } from 'node:zlib';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { Deadline, lastLines } from './deadline.ts';
 import type { MachineFile } from './machine-file.ts';
 import { createServerFolder } from './server-folder.ts';

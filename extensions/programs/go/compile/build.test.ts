@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { buildGoPackage } from './build.ts';
 import { withOriginalNames, withoutConstraints } from './linux-overlay.ts';
 import { patched } from './standard-library.ts';

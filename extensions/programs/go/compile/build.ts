@@ -10,8 +10,8 @@ import {
   statSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { reportLoadStatus } from '../../runtime/load-status.ts';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { reportLoadStatus } from '../../../../platform/programs/load-status.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { inCacheFolder } from './cache-folder.ts';
 import { SDK_OUTPUT, selectFiles } from './file-selection.ts';
 import type { Selection } from './file-selection.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { isAbsolute, join } from 'node:path';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 
 /**
  * Calls `write` with the folder in which Lockstep caches what belongs to Go, and creates that folder first.

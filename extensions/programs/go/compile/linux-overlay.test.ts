@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
 import { relativePath, withSlashes } from '../../../../reports/paths.ts';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
-import { temporaryProject, writeTree } from '../../testing/temporary-project.ts';
+import { temporaryProject, writeTree } from '../../../../platform/testing/temporary-project.ts';
 import { buildGoPackage } from './build.ts';
 import type { GoPackage } from './packages.ts';
 import { Toolchain } from './toolchain.ts';

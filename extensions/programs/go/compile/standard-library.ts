@@ -1,4 +1,4 @@
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { Target } from './packages.ts';
 import { append, prepend, rename } from './source-edits.ts';
 import type { Edit, Edits } from './source-edits.ts';

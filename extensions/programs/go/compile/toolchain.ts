@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { existsSync, symlinkSync } from 'node:fs';
 import { isAbsolute, join, relative } from 'node:path';
 import { createInterface } from 'node:readline';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { inCacheFolder } from './cache-folder.ts';
 import { splitTestFlags } from './go-flags.ts';
 import type { GoFlag } from './go-flags.ts';

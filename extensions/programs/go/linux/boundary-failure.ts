@@ -1,6 +1,6 @@
 import { ImpureProcessError } from '../../../../sim/index.ts';
 import { unsupported } from '../../node/unsupported/unsupported.ts';
-import { BoundaryError } from '../../runtime/boundary-error.ts';
+import { BoundaryError } from '../../../../platform/programs/boundary-error.ts';
 import { ExitError, currentProgramOrNull } from '../../runtime/current.ts';
 
 const RECURSION_HINT = 'Check that it ends, or use less deeply nested data.';

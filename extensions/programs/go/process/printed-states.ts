@@ -1,6 +1,6 @@
 import { stateJson } from '../../runtime/program-process.ts';
 import { programOf } from '../../runtime/program-states.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import type { GoOutput, Reported } from './output.ts';
 
 /** The output of each running Go program, by the object that the program exports. */

@@ -1,5 +1,5 @@
 import type { CodePoint } from '../../../../reports/index.ts';
-import type { CodeMeter } from '../../runtime/code-meter.ts';
+import type { CodeMeter } from '../../../../platform/programs/code-meter.ts';
 import type { ProbedFile } from '../compile/probes.ts';
 import type { GoMemory } from '../linux/memory.ts';
 

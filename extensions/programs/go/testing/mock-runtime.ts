@@ -1,5 +1,5 @@
 import { program } from '../../runtime/current.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { inlineProgram } from '../../testing/inline-program.ts';
 import { GoProcess } from '../process/go-process.ts';
 import type { GoInstance, Imports } from '../process/instances.ts';

@@ -1,4 +1,4 @@
-import type { TestFailureKind, TestOutcome } from '../../../../reports/go-test/test-results.ts';
+import type { TestFailureKind, TestOutcome } from '../test-reports/test-results.ts';
 import { placeOf } from '../process/goroutines.ts';
 import type { Goroutine } from '../process/goroutines.ts';
 import type { LateTimers } from './late-timers.ts';

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
-import type { TestRun } from '../../../../reports/go-test/test-results.ts';
+import type { TestRun } from '../test-reports/test-results.ts';
 import { ImpureProcessError, createWorld } from '../../../../sim/index.ts';
 import type { Micros, ProcessTypes, World } from '../../../../sim/index.ts';
-import { BoundaryError } from '../../runtime/boundary-error.ts';
+import { BoundaryError } from '../../../../platform/programs/boundary-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import type { UnsettledRun } from '../../runtime/settle.ts';
 import type { GoBuild } from '../compile/build.ts';

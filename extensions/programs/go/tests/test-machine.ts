@@ -3,7 +3,7 @@ import type { ProcessTypes, RunSpec } from '../../../../sim/index.ts';
 import { USER_ID } from '../../node/process/process-users.ts';
 import { digestOfSegment } from '../../os/tcp/digest.ts';
 import { assertionsHold } from '../../properties/assertions.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 
 const NAME = 'test';
 const HOME = '/home/node';

@@ -1,4 +1,4 @@
-import type { TestFailureKind, TestOutcome } from '../../../../reports/go-test/test-results.ts';
+import type { TestFailureKind, TestOutcome } from '../test-reports/test-results.ts';
 import { count, durationOfMicros, formatCount } from '../../../../sim/format/text/number-format.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import type { Micros, Violation } from '../../../../sim/index.ts';

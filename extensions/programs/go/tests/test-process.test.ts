@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { beat, heartbeat } from '../../runtime/watchdog/heartbeat.ts';
+import { beat, heartbeat } from '../../../../platform/watchdog/heartbeat.ts';
 import { TestProcess } from './test-process.ts';
 import { TEST_EVENTS } from './test-tracker.ts';
 

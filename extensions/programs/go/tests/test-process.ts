@@ -1,6 +1,6 @@
 import { SECOND } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
-import { beat } from '../../runtime/watchdog/heartbeat.ts';
+import { beat } from '../../../../platform/watchdog/heartbeat.ts';
 import { withOriginalNames } from '../compile/linux-overlay.ts';
 import type { GoProcess, ProcessOptions } from '../process/go-process.ts';
 import { parseGoroutines } from '../process/goroutines.ts';

@@ -4,7 +4,7 @@ import { programObserver } from '../../properties/program-observer.ts';
 import { loadCode } from '../../runtime/load-programs.ts';
 import { program } from '../../runtime/program.ts';
 import { runToEnd } from '../../runtime/settle.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { NODE_VERSION } from '../process/version.ts';
 import { IGNORED_OPTIONS } from './ignored-options.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 
 it.each([
   [

@@ -3,7 +3,7 @@ import { program } from '../../runtime/current.ts';
 import { allGlobalNames, globalsMentioned } from '../../runtime/modules/compile/global-names.ts';
 import { CONTEXT } from '../../runtime/modules/compile/transformed-module.ts';
 import { rewriteGeneratedCode } from '../../runtime/modules/rewrite-generated-code.ts';
-import { defineConstructor } from '../../runtime/patches/constructor-property.ts';
+import { defineConstructor } from '../../../../platform/locale/constructor-property.ts';
 
 /** The keyword of a generated function: `function`, `async function` … */
 type Kind = string;

@@ -1,7 +1,7 @@
 import real from 'node:vm';
 import type { Context, RunningCodeOptions } from 'node:vm';
 import { program } from '../../runtime/current.ts';
-import { runTimedScript } from '../../runtime/watchdog/script-timeouts.ts';
+import { runTimedScript } from '../../runtime/script-timeouts.ts';
 import { unsupportedFunction, unsupported } from '../unsupported/unsupported.ts';
 import { SimulatedFunction, simulatedEval } from './generated-code.ts';
 import { reportIgnoredOptions } from '../api/ignored-options.ts';

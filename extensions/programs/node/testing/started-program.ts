@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { loadProgramCode } from '../../runtime/modules/code.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { inProgram } from './in-program.ts';
 import { simulatedUnexported } from '../api/unexported-classes.ts';
 

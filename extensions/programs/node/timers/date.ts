@@ -15,7 +15,7 @@ import {
   setResourceBufferCount,
   setResourceBufferLimit,
 } from '../diagnostics/resource-timing.ts';
-import { createDateClass } from '../../os/locale/locale-date.ts';
+import { createDateClass } from '../../../../platform/locale/locale-date.ts';
 
 /** Each program's patches to `Date`, such as its own `now`. */
 const dateChanges = new WeakMap<object, object>();

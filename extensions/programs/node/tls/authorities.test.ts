@@ -1,7 +1,7 @@
 import tls from 'node:tls';
 import { expect, it } from 'vitest';
 import { certificateFiles } from '../../testing/certificates.ts';
-import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 
 const PROGRAM = `import tls from 'node:tls';
   console.log(...[undefined, 'extra', 'system'].map((type) => tls.getCACertificates(type).length));

@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import { ImpureProcessError } from '../../../../sim/index.ts';
 import type { FileStore } from '../disk/file-store.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { networkDiskOf } from './network-disk.ts';
 
 /** Shared-disk node names, by mount point. */

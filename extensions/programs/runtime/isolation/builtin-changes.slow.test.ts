@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
-import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { program } from '../program.ts';
 
 /** Each case changes a built-in object, and reports whether the change is visible. */

@@ -12,7 +12,7 @@ import { promisify } from 'node:util';
 import { describe, expect, it, vi } from 'vitest';
 import { always, createWorld, defineSystem } from '../../../../sim/index.ts';
 import { loadCode } from '../load-programs.ts';
-import { library } from '../modules/compile/libraries.ts';
+import { library } from '../../../../platform/source/libraries.ts';
 import { program } from '../program.ts';
 import { inStartedProgram } from '../../node/testing/started-program.ts';
 import { runToEnd } from '../settle.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { always, defineSystem } from '../../../../sim/index.ts';
-import { logsOf, temporaryProject, writeTree } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject, writeTree } from '../../../../platform/testing/temporary-project.ts';
 import { loadPrograms } from '../load-programs.ts';
 import { program } from '../program.ts';
 import { setOutputPaths } from './lockstep-output.ts';

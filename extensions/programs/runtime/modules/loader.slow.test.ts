@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
-import type { ProjectTree } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import type { ProjectTree } from '../../../../platform/testing/temporary-project.ts';
 import { NODE_VERSION } from '../../node/process/version.ts';
 
 const FAILURE = 'const failure = (error) => error.code ?? error.name;';

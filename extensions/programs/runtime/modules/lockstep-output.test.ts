@@ -1,7 +1,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { isLockstepOutput, setOutputPaths } from './lockstep-output.ts';
 
 it("recognizes the default, named and earlier output folders, and nothing of the user's", () => {

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import type { NapiResolveOptions, ResolveResult, ResolverFactory } from 'oxc-resolver';
 import { outsideProgram } from '../current.ts';
-import { library } from './compile/libraries.ts';
+import { library } from '../../../../platform/source/libraries.ts';
 import type { CompilerOptions } from './compile/transpile.ts';
 
 /** The condition that selects among the `exports` of a package. */

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { LocatedError, defineSystem } from '../../../../sim/index.ts';
 import { observedRun } from '../../testing/observed-run.ts';
 import { program } from '../program.ts';
-import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { formatOrigin, recordOrigin } from '../origins.ts';
 import { ProjectLayout } from './project-layout.ts';
 import { ProjectModules } from './project-modules.ts';

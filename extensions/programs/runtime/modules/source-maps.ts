@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { needsSourceMaps } from '../debugger.ts';
+import { needsSourceMaps } from '../../../../platform/debugger.ts';
 import type { ModuleText } from './compile/compile-module.ts';
 import { inlineSourceMap } from './compile/transpile.ts';
 

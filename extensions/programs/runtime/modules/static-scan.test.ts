@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../testing/temporary-project.ts';
-import type { ProjectTree } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import type { ProjectTree } from '../../../../platform/testing/temporary-project.ts';
 import { ProjectLayout } from './project-layout.ts';
 import { ProjectModules } from './project-modules.ts';
 import { scanProject } from './static-scan.ts';

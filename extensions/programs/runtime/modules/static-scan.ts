@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ProgramError } from '../program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { CompiledModule } from './compile/compile-module.ts';
 import { sha1 } from './compile/transform-cache.ts';
 import type { Dependency } from './compile/transformed-module.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { logsOf, temporaryProject } from '../../testing/temporary-project.ts';
+import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 
 const project = () =>
   temporaryProject({

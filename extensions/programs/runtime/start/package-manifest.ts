@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ancestorsOf } from '../modules/project-layout.ts';
-import { ProgramError } from '../program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 
 /** The fields of a `package.json` that Lockstep reads. */
 export interface Manifest {

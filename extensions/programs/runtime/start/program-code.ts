@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, posix, relative, resolve } from 'node:path';
 import { guardUnexported } from '../../node/api/guard-api.ts';
-import type { EarlierRelease, PatchedFiles } from '../loadable-process.ts';
+import type { EarlierRelease, PatchedFiles } from '../../../../platform/programs/loadable-process.ts';
 import { loadProgramCode, withNext } from '../modules/code.ts';
 import type { Code, CodeOptions } from '../modules/code.ts';
 import { packageRootOf } from '../modules/project-layout.ts';

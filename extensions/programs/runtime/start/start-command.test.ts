@@ -5,10 +5,10 @@ import fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { relativePath } from '../../../../reports/paths.ts';
 import { simulate } from '../../script/simulate.ts';
-import { ProgramError } from '../program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { program } from '../program.ts';
 import { resolveStart } from './start-command.ts';
-import { temporaryProject } from '../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { programCode } from './program-code.ts';
 
 const root = realpathSync(mkdtempSync(join(tmpdir(), 'lockstep-start-')));

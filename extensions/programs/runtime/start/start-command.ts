@@ -1,7 +1,7 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { packageRootOf } from '../modules/project-layout.ts';
-import { ProgramError } from '../program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import {
   NODE_OPTIONS_WITH_VALUE,
   ignoredFlagsIn,

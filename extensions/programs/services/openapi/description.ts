@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { unescape } from 'node:querystring';
 import { positionOfPath, readPlainData } from '../../../../sim/format/yaml/plain-data.ts';
-import { ProgramError } from '../../runtime/program-error.ts';
+import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { decodeText } from '../../runtime/text-file.ts';
 
 interface Source {

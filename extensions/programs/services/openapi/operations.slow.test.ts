@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { readPlainData } from '../../../../sim/format/yaml/plain-data.ts';
-import type { ProgramError } from '../../runtime/program-error.ts';
+import type { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { httpService } from '../http-service.ts';
 import { routeCaller } from '../testing/call-routes.ts';
 import { post, withService } from '../testing/with-service.ts';

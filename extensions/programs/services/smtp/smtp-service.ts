@@ -2,7 +2,7 @@ import { streams } from '../../../../sim/index.ts';
 import { Server as Listener } from '../../node/net/net.ts';
 import type { Socket } from '../../node/net/socket.ts';
 import { program as current } from '../../runtime/current.ts';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';

@@ -1,4 +1,4 @@
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { COMMON_OPTIONS, serviceNode } from '../http-service.ts';
 import type { CommonServiceOptions } from '../http-service.ts';

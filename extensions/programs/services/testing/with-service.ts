@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import type { ProgramProcess } from '../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
 import { program } from '../../runtime/program.ts';
 import type { ScriptWorld } from '../../script/script-world.ts';
 import { simulate } from '../../script/simulate.ts';

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { note } from 'lockstep/assert';
 import type { CommandHost } from '../../../../../cli/command-host.ts';
-import { runController } from '../../../../../cli/commands/live/run-controller.ts';
+import { runController } from '../../../commands/run-controller.ts';
 import type { ControllerState } from '../../../../../core/controller/index.ts';
 import type { ControllerTypes } from '../../../controller/controller-types.ts';
 import type { Caller } from '../../../identity/authenticator.ts';

@@ -1,5 +1,5 @@
 import type { CommandHost } from '../../../../../cli/command-host.ts';
-import { runController } from '../../../../../cli/commands/live/run-controller.ts';
+import { runController } from '../../../commands/run-controller.ts';
 import { supervise } from './supervisor.ts';
 
 /* This program is `lockstep controller --config ctrl.yml`, without the launcher and the parsing of arguments. */

@@ -1,7 +1,7 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { ProgramProcess } from '../../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../../platform/programs/loadable-process.ts';
 import { mongodb } from '../../mongodb/mongodb.ts';
 import { findServerFolder, serverUser } from '../../postgres/installation.ts';
 import { postgres } from '../../postgres/postgres.ts';

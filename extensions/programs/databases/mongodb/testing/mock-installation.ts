@@ -1,6 +1,6 @@
 import { chmodSync } from 'node:fs';
 import { onTestFinished, vi } from 'vitest';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 
 /** Puts scripts named `mongod` and `setarch` into `PATH` for the current test. They only exit with the given code. */
 export function mockInstallation(exitCode = 0): void {

@@ -1,5 +1,5 @@
-import type { ProgramProcess } from '../../../runtime/loadable-process.ts';
-import { ConfigurationError } from '../../../runtime/program-error.ts';
+import type { ProgramProcess } from '../../../../../platform/programs/loadable-process.ts';
+import { ConfigurationError } from '../../../../../platform/programs/program-error.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import type { WatchedQueries } from '../../shared/invariants.ts';
 import { addressOfNode } from '../../shared/server/server-nodes.ts';

@@ -5,7 +5,7 @@ import type { Socket } from '../../../node/net/socket.ts';
 import type { ScriptWorld } from '../../../script/script-world.ts';
 import { simulate } from '../../../script/simulate.ts';
 import { inlineProgram } from '../../../testing/inline-program.ts';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { RealTasks } from '../../shared/real-tasks.ts';
 import { REPLICATION_PORT, onPositions } from './cluster.ts';
 import { Standby } from './standby.ts';

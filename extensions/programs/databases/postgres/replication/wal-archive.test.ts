@@ -1,6 +1,6 @@
 import { linkSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { WalArchive } from './wal-archive.ts';
 
 const SEGMENT = 2 ** 20;

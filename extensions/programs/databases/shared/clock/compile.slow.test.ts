@@ -1,7 +1,7 @@
 import { chmodSync, readFileSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { PROCESSORS, compileLibrary, compilerFor, sourceDigest } from './compile.ts';
 import { EVENT_LOOP } from './event-loop.generated.ts';
 import { MACHINE_CLOCK } from './machine-clock.generated.ts';

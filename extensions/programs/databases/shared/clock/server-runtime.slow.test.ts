@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { SECOND } from '../../../../../sim/index.ts';
 import { keepEventLoopAlive } from '../../../runtime/real-work.ts';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { Launcher } from '../server/launcher.ts';
 
 /** A server that prints the result of each blocking call, with the seconds since its start. */

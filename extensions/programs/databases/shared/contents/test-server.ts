@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Admin } from '../../../runtime/admin.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import type { ServerSupervisor } from '../server-supervisor.ts';
 import type { DatabaseContents } from './contents.ts';
 

@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ON_LINUX } from '../../../../../dev/vitest/host.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { MongodbTestServer } from '../../mongodb/test-server.ts';
 import { RedisTestServer } from '../../redis/test-server.ts';
 import { socketPath } from '../testing/local-socket.ts';

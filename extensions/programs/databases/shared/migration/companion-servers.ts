@@ -1,7 +1,7 @@
 import { mkdtempSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { join } from 'node:path';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { discardMail } from '../../../services/smtp/mail-sink.ts';
 import { MongodbTestServer } from '../../mongodb/test-server.ts';
 import { RedisTestServer } from '../../redis/test-server.ts';

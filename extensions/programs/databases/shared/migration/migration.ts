@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { parseEnvFile } from '../../../runtime/env-file.ts';
-import type { EarlierRelease } from '../../../runtime/loadable-process.ts';
+import type { EarlierRelease } from '../../../../../platform/programs/loadable-process.ts';
 import { packageRootOf } from '../../../runtime/modules/project-layout.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { pathOf } from '../../../runtime/program-options.ts';
 import { expectKnown } from '../../../runtime/program.ts';
 import { isCommand } from '../../../runtime/start/program-code.ts';

@@ -5,7 +5,7 @@ import type { Socket } from 'node:net';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { ancestorsOf } from '../../../runtime/modules/project-layout.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { openCompanions } from './companion-servers.ts';
 import { openGateway } from './gateway.ts';
 import type { Migration } from './migration.ts';

@@ -5,7 +5,7 @@ import type { Duplex } from 'node:stream';
 import { inflateRawSync } from 'node:zlib';
 import { START_OF_RUN } from '../../../../../sim/format/text/run-times.ts';
 import { watchForIdleness } from './idle-processes.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { MIGRATION_PROCESS } from '../clock/migration-process.generated.ts';
 
 /**

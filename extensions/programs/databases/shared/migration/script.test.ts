@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import { runInNewContext } from 'node:vm';
 import { expect, it } from 'vitest';
 import { ON_LINUX } from '../../../../../dev/vitest/host.ts';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { connectTo } from '../testing/local-socket.ts';
 import { scriptLaunch } from './script.ts';
 

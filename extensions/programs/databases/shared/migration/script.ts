@@ -8,7 +8,7 @@ import { inlineSourceMap, stripTypes } from '../../../runtime/modules/compile/tr
 import { decoratorHelpers } from '../../../runtime/modules/legacy-decorators.ts';
 import { Resolver, TYPESCRIPT_FILE } from '../../../runtime/modules/resolver.ts';
 import { sourceMapOf } from '../../../runtime/modules/source-maps.ts';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import type { SandboxLaunch } from './sandbox.ts';
 
 /*

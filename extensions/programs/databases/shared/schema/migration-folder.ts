@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 
 /** A folder of migrations. */
 export interface MigrationFolder {

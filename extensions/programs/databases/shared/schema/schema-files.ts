@@ -1,7 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { decodeText } from '../../../runtime/text-file.ts';
 import { migrationsIn } from './tools.ts';
 

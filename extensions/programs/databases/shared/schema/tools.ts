@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { decodeText } from '../../../runtime/text-file.ts';
 import { flyway } from './flyway.ts';
 import { expectListed, readFolder, migrationError } from './migration-folder.ts';

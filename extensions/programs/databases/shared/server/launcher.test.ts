@@ -2,7 +2,7 @@ import { chmodSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
 import { ON_LINUX } from '../../../../../dev/vitest/host.ts';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { Launcher, findExecutable } from './launcher.ts';
 
 afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());

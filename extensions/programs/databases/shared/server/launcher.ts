@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { accessSync, chownSync, constants, cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { quote } from 'shell-quote';
-import { ProgramError } from '../../../runtime/program-error.ts';
+import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { MACHINE_CLOCK } from '../clock/machine-clock.generated.ts';
 import { SERVER_RUNTIME } from '../clock/server-runtime.generated.ts';
 import { ServerSupervisor } from '../server-supervisor.ts';

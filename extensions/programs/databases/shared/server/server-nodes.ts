@@ -1,6 +1,6 @@
 import type { Disk } from '../../../os/disk/disk.ts';
 import { program as current } from '../../../runtime/current.ts';
-import { ConfigurationError } from '../../../runtime/program-error.ts';
+import { ConfigurationError } from '../../../../../platform/programs/program-error.ts';
 import { runRealWork } from '../../../runtime/real-work.ts';
 import type { RunningProgram } from '../../../runtime/running-program.ts';
 import { toRunAbortError } from '../real-tasks.ts';

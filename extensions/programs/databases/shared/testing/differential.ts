@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { availablePorts } from '../../../../live/index.ts';
-import type { ProgramProcess } from '../../../runtime/loadable-process.ts';
+import type { ProgramProcess } from '../../../../../platform/programs/loadable-process.ts';
 import { program } from '../../../runtime/program.ts';
 import { simulate } from '../../../script/simulate.ts';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { library } from './libraries.ts';
+import { library } from '../../../../../platform/source/libraries.ts';
 import { SyntaxRewriter } from './syntax-rewriter.ts';
 import { TextEdits } from './text-edits.ts';
 import { CONTEXT } from './transformed-module.ts';

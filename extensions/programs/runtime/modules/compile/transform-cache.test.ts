@@ -1,7 +1,7 @@
 import { readdirSync, statSync, truncateSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { temporaryProject } from '../../../testing/temporary-project.ts';
+import { temporaryProject } from '../../../../../platform/testing/temporary-project.ts';
 import { TransformCache } from './transform-cache.ts';
 import type { TransformedModule } from './transformed-module.ts';
 

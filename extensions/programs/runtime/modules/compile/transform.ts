@@ -1,6 +1,6 @@
 import type { Options, Program } from 'acorn';
 import { globalsMentioned } from './global-names.ts';
-import { library } from './libraries.ts';
+import { library } from '../../../../../platform/source/libraries.ts';
 import { ModuleStatements } from './module-statements.ts';
 import { SyntaxRewriter } from './syntax-rewriter.ts';
 import { TextEdits } from './text-edits.ts';

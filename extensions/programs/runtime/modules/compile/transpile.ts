@@ -1,5 +1,5 @@
 import type { BuildFailure, Loader } from 'esbuild';
-import { library } from './libraries.ts';
+import { library } from '../../../../../platform/source/libraries.ts';
 import { inlineTypeAliases } from './type-aliases.ts';
 
 /** The `tsconfig.json` options that affect how a source file is compiled. */

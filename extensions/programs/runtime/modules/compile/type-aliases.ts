@@ -1,5 +1,5 @@
 import type { Expression, Program, TSType } from 'oxc-parser';
-import { library } from './libraries.ts';
+import { library } from '../../../../../platform/source/libraries.ts';
 
 /** For each kind of type that has its own design-time type, a short TypeScript type with the same metadata. */
 const KEYWORDS: Readonly<Partial<Record<TSType['type'], string>>> = {

@@ -3,7 +3,7 @@ import { Agent, request } from 'node:https';
 import { hostname } from 'node:os';
 import { buffer } from 'node:stream/consumers';
 import type { CommandHost } from '../../../../../../cli/command-host.ts';
-import { readLiveConfig } from '../../../../../../cli/commands/live/read-live-config.ts';
+import { readLiveConfig } from '../../../../commands/read-live-config.ts';
 import { RunningController, recoverController } from '../../../../index.ts';
 import type { LiveControllerConfig } from '../../../../index.ts';
 import { CERTIFICATES } from '../../certificates.generated.ts';

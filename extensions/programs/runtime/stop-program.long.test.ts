@@ -1,0 +1,129 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, it, onTestFinished } from 'vitest';
+import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
+
+const SYSTEM = `
+  import { defineSystem, httpClient, program } from 'lockstep';
+  export default defineSystem({
+    nodes: { app: program('./app.mjs'), ann: httpClient() },
+    requests: { ann: [{ url: 'http://app/' }] },
+    faults: [],
+    chaos: 5_000_000,
+  });`;
+
+/** Creates a project with a server whose request handler, on line 2, runs the given code. */
+function projectWith(handler: string, system = SYSTEM): string {
+  return temporaryProject({
+    'system.mjs': system,
+    'app.mjs': `const kept = [];\n(await import('node:http')).createServer(async (_, response) => { ${handler}; response.end(); }).listen(80);`,
+  });
+}
+
+function campaign(handler: string, jobs: number, stepLimit = '1', heapMb = 512) {
+  const cwd = projectWith(handler);
+  const options = [
+    '--system',
+    './system.mjs',
+    '--seeds',
+    '1..2',
+    '--no-shrink',
+    '--junit',
+    'junit.xml',
+    '--jobs',
+    String(jobs),
+  ];
+  const command = [`--max-old-space-size=${heapMb}`, resolve('cli/launch.mjs'), 'sim', ...options];
+  const env = { ...process.env, LOCKSTEP_STEP_LIMIT: stepLimit, NO_COLOR: '1' };
+  const { status, stdout, stderr } = spawnSync(process.execPath, command, {
+    cwd,
+    env,
+    encoding: 'utf8',
+    timeout: 120_000,
+    killSignal: 'SIGKILL',
+  });
+  // A campaign that takes long reports its progress.
+  const errors = stderr.replace(/^\d of 2 runs, .*\n/gm, '');
+  expect({ status, errors }).toEqual({ status: 1, errors: '' });
+  expect(stdout).toContain('no-crash in 2 runs');
+  expect(readFileSync(join(cwd, 'junit.xml'), 'utf8')).toContain('<failure');
+  return stdout;
+}
+
+it.each([
+  ['a loop that catches everything', 'for (;;) try { for (;;); } catch {}', 1],
+  ['a loop in a thread of the campaign', 'for (;;);', 2],
+])(
+  "the watchdog fails a run with %s, and reports the loop's source line",
+  { timeout: 130_000 },
+  (_, handler, jobs) => {
+    expect(campaign(handler, jobs)).toMatch(/blocks its event loop[^]*running +at app\.mjs:2:/);
+  },
+);
+
+it('fails the run of an endless promise chain', { timeout: 130_000 }, () => {
+  expect(campaign('for (;;) await null', 1)).toContain('blocks its event loop');
+});
+
+const ENDLESS_SCRIPT = "(await import('node:vm')).runInNewContext('for (;;);', {}, { timeout: 50 })";
+
+it('a vm script still times out while the watchdog is inspecting its step', { timeout: 130_000 }, () => {
+  const report = campaign(ENDLESS_SCRIPT, 1, '60');
+  expect(report).toContain('Script execution timed out after 50ms');
+});
+
+it(
+  'the watchdog fails a run with an endless loop around vm scripts that time out',
+  { timeout: 130_000 },
+  () => {
+    expect(campaign(`for (;;) try { ${ENDLESS_SCRIPT} } catch {}`, 1, '7')).toContain(
+      'blocks its event loop',
+    );
+  },
+);
+
+const LEAK = 'setInterval(() => kept.push(new Array(1e5).fill(1)), 1)';
+
+it.each([
+  ['in one step', 'for (;;) kept.push(new Array(1e4).fill(1))', 1, 512],
+  ['in one step in threads of the campaign', 'for (;;) kept.push(new Array(1e4).fill(1))', 2, 512],
+  ['with buffers in one step', 'for (;;) kept.push(Buffer.alloc(1e6, 1))', 1, 512],
+  ['over many steps', LEAK, 1, 512],
+  ['over many steps in a small heap', LEAK, 1, 256],
+  ['over many steps in threads of the campaign', LEAK, 2, 256],
+])('fails a run that exhausts memory %s', { timeout: 130_000 }, (_, handler, jobs, heapMb) => {
+  expect(campaign(handler, jobs, '60', heapMb)).toContain('exhausts the memory');
+});
+
+/** The user CPU time of a process. */
+function cpuSeconds(pid: number | undefined): number {
+  const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').replace(/^.*\) /, '');
+  return Number(fields.split(' ')[11]) / 100;
+}
+
+it.runIf(process.platform === 'linux')(
+  'ends the campaign on Ctrl-C during an endless loop',
+  { timeout: 130_000 },
+  async () => {
+    const options = ['--system', './system.mjs', '--seeds', '1..100000', '--no-shrink', '--jobs', '1'];
+    const command = spawn(process.execPath, [resolve('cli/launch.mjs'), 'sim', ...options], {
+      cwd: projectWith('for (;;);', `${SYSTEM} console.error('loaded');`),
+      env: { ...process.env, LOCKSTEP_STEP_LIMIT: '6', NO_COLOR: '1' },
+    });
+    onTestFinished(() => void command.kill('SIGKILL'));
+    const closed = once(command, 'close');
+    let output = '';
+    for (const stream of [command.stdout, command.stderr])
+      stream.setEncoding('utf8').on('data', (piece: string) => (output += piece));
+    await once(command.stderr, 'data');
+    // Measured in CPU time, so that the signal arrives inside the first loop on a busy machine, too.
+    const inLoop = cpuSeconds(command.pid) + 3;
+    while (cpuSeconds(command.pid) < inLoop) await sleep(100);
+    command.kill('SIGINT');
+    expect(await closed).toEqual([130, null]);
+    expect(output).toMatch(/^loaded\n[^]*interrupted/);
+  },
+);

@@ -1,0 +1,25 @@
+import type { CodePoint } from '../../reports/index.ts';
+import type { ColumnShifts } from '../../extensions/programs/runtime/modules/compile/transformed-module.ts';
+
+/** The text of a JavaScript or TypeScript file with probes. Every line stays where it is. */
+export interface InstrumentedText {
+  readonly code: string;
+  readonly shifts: ColumnShifts;
+}
+
+/** Measures which code of a system's programs its runs reach, for `--coverage`. */
+export interface CodeMeter {
+  /**
+   * Adds the points of a real file, unless it has been added before, and returns the index of the first. `pointsOf` gets
+   * the file's name in reports, and that index.
+   */
+  add(file: string, pointsOf: (name: string, first: number) => readonly CodePoint[]): number;
+  /** Adds a point for each function and `catch` block of a module. Returns null if it cannot be parsed, which the report says. */
+  instrument(file: string, text: string): InstrumentedText | null;
+  /** Records that a program has loaded an npm package. The report names it unless some program measures it. */
+  addPackage?(name: string, isMeasured: boolean): void;
+  readonly probes: {
+    /** Records that the current run has reached a point. */
+    hit(index: number): void;
+  };
+}
