@@ -10,7 +10,7 @@ const ALLOWED_IMPORTS = {
   sim: { modules: [], packages: ['seedrandom'], node: false },
   'sim/format': { modules: ['sim'], packages: ['yaml'], node: false },
   'extensions/programs': {
-    modules: ['sim', 'sim/format', 'reports'],
+    modules: ['sim', 'sim/format', 'reports', 'platform'],
     packages: [
       'acorn',
       'bson',
@@ -28,20 +28,37 @@ const ALLOWED_IMPORTS = {
   scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
   reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
   'extensions/live': { modules: ['core', 'sim', 'sim/format'], packages: ['prom-client'], node: true },
+  platform: {
+    modules: ['sim', 'reports'],
+    packages: ['acorn', 'esbuild', 'oxc-parser', 'oxc-resolver', 'oxc-transform'],
+    node: true,
+  },
+  'extensions/programs/commands': {
+    modules: ['sim', 'sim/format', 'reports', 'platform', 'runner', 'cli', 'extensions/programs'],
+    packages: ['esbuild'],
+    node: true,
+  },
+  'extensions/live/commands': {
+    modules: ['sim', 'sim/format', 'reports', 'platform', 'runner', 'cli', 'extensions/live'],
+    packages: [],
+    node: true,
+  },
   'extensions/check': {
     modules: [
       'sim',
       'sim/format',
-      'extensions/programs',
       'reports',
-      'extensions/check/experiments',
+      'platform',
       'runner',
+      'cli',
+      'extensions/programs',
+      'extensions/check/experiments',
     ],
     packages: ['esbuild', 'yaml'],
     node: true,
   },
   'extensions/check/experiments': {
-    modules: ['sim', 'sim/format', 'extensions/programs'],
+    modules: ['sim', 'sim/format', 'platform', 'extensions/programs'],
     packages: ['bson'],
     node: true,
   },
@@ -50,6 +67,7 @@ const ALLOWED_IMPORTS = {
       'core',
       'sim',
       'scenarios',
+      'platform',
       'extensions/programs',
       'extensions/check/experiments',
       'extensions/live',
@@ -59,20 +77,12 @@ const ALLOWED_IMPORTS = {
   },
   runner: {
     // The runner imports `exports` to provide this same code to a user's system as `lockstep`.
-    modules: ['sim', 'sim/format', 'extensions/programs', 'reports', 'exports'],
+    modules: ['sim', 'sim/format', 'reports', 'platform', 'exports'],
     packages: ['bullmq', 'esbuild', 'magic-string', 'oxc-parser', 'piscina', 'yaml'],
     node: true,
   },
   cli: {
-    modules: [
-      'sim',
-      'sim/format',
-      'extensions/programs',
-      'reports',
-      'extensions/live',
-      'runner',
-      'extensions/check',
-    ],
+    modules: ['sim', 'sim/format', 'reports', 'platform', 'runner'],
     packages: ['cli-progress', 'commander', 'edn-data', 'esbuild'],
     node: true,
   },
@@ -82,7 +92,7 @@ const ALLOWED_IMPORTS = {
     node: true,
   },
   gates: {
-    modules: ['sim', 'sim/format', 'extensions/programs', 'reports', 'runner'],
+    modules: ['sim', 'sim/format', 'reports', 'platform', 'runner', 'exports'],
     packages: ['fast-check', 'pure-rand', 'vitest'],
     node: true,
   },
@@ -94,6 +104,9 @@ const ALLOWED_IMPORTS = {
  * import a system.
  */
 const DEFAULT_SYSTEM = 'runner/built-in/default-system.ts';
+
+/** The only file of the centre, outside `exports`, that may import an extension. */
+const EXTENSION_LIST = 'cli/extension-list.ts';
 
 /**
  * The import restriction for tests: they must reach the default system as the CLI does, or through its
@@ -219,16 +232,12 @@ const NO_SYSTEM = [...NO_CONTROLLER, ...withoutVocabulary('voters?|leaders?', '[
 /** The files that are exempt from {@link NO_SYSTEM}. */
 const NAMES_SYSTEM = [
   DEFAULT_SYSTEM,
+  EXTENSION_LIST,
   'runner/replay/recorded-trace.ts',
   'gates/documented-properties.ts',
   'gates/documented-plans.ts',
   // These commands and options concern only the built-in system.
-  ...[
-    'cli/commands/check-config.ts',
-    'cli/compare/*.ts',
-    'extensions/live/commands/*.ts',
-    'cli/arguments/subcommands.ts',
-  ],
+  ...['cli/commands/check-config.ts', 'cli/compare/*.ts', 'cli/arguments/subcommands.ts'],
   ...['cli/arguments/examples.ts', 'cli/options/run-options.ts', 'cli/commands/replay/show-trace.ts'],
 ];
 
@@ -302,13 +311,28 @@ export default defineConfig({
       rules: moduleRules(allowed),
     })),
     {
+      files: [EXTENSION_LIST],
+      rules: moduleRules({
+        modules: ['extensions/programs/commands', 'extensions/check', 'extensions/live/commands'],
+        packages: [],
+        node: false,
+      }),
+    },
+    {
       files: [DEFAULT_SYSTEM],
       rules: moduleRules({ ...ALLOWED_IMPORTS.runner, modules: ['scenarios', 'exports'] }),
     },
     {
-      files: ['sim', 'reports', 'runner', 'extensions/check', 'cli', 'gates'].flatMap((module) =>
-        TESTS.map((tests) => `${module}/${tests}`),
-      ),
+      files: [
+        'sim',
+        'reports',
+        'runner',
+        'extensions/check',
+        'extensions/programs/commands',
+        'platform',
+        'cli',
+        'gates',
+      ].flatMap((module) => TESTS.map((tests) => `${module}/${tests}`)),
       rules: { 'no-restricted-imports': ['error', { patterns: [SYSTEM_IN_TESTS] }] },
     },
     {
@@ -332,7 +356,7 @@ export default defineConfig({
         'reports',
         'scenarios',
       ].map((folder) => `${folder}/**/*.ts`),
-      excludeFiles: TESTS,
+      excludeFiles: [...TESTS, 'extensions/check/experiments/**'],
       rules: { 'import/no-cycle': ['error', { ignoreTypes: false }] },
     },
     {
@@ -346,7 +370,7 @@ export default defineConfig({
       rules: { 'no-restricted-imports': ['error', { patterns: [PROGRAMS_IN_AGENT] }] },
     },
     {
-      files: ['runner', 'cli', 'gates'].map((folder) => `${folder}/**/*.ts`),
+      files: ['runner', 'cli', 'gates', 'extensions/*/commands'].map((folder) => `${folder}/**/*.ts`),
       excludeFiles: TESTS,
       rules: { 'no-restricted-imports': ['error', { paths: [RELATIVE_OF_HOST] }] },
     },
@@ -379,7 +403,15 @@ export default defineConfig({
       rules: determinismRules([...SYNTAX, ...NO_CONTROLLER]),
     },
     {
-      files: ['reports', 'runner', 'extensions/check', 'cli', 'gates'].map((module) => `${module}/**/*.ts`),
+      files: [
+        'reports',
+        'runner',
+        'extensions/check',
+        'extensions/programs/commands',
+        'platform',
+        'cli',
+        'gates',
+      ].map((module) => `${module}/**/*.ts`),
       // The viewer has colours for the role names that most protocols use.
       excludeFiles: [...TESTS, ...NAMES_SYSTEM, 'reports/page/viewer/colours.ts'],
       rules: { 'eslint-js/no-restricted-syntax': ['error', ...SYNTAX, ...NO_SYSTEM] },

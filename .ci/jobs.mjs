@@ -66,6 +66,8 @@ const SLOW_TESTS = {
     'dev/documents/',
     'dev/released/',
     'extensions/live/simulated/',
+    'extensions/live/commands/',
+    'extensions/programs/commands/',
   ],
 };
 
@@ -194,6 +196,12 @@ export const LONG = [
         longTestTask(`known bugs ${basename(file, '.long.test.ts')}`, [file]),
       ),
   },
+  single(
+    'centre',
+    "a copy without extensions/: the types, the README's hash and the quick tests",
+    'node .ci/centre.mjs',
+    150,
+  ),
   {
     name: 'correct-changes',
     covers: 'each known correct change of core passes 20 default seeds without the conformance rules',

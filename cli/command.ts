@@ -1,6 +1,5 @@
 import { resolve } from 'node:path';
 import { withLoadStatus } from '../platform/programs/load-status.ts';
-import { setOutputPaths } from '../extensions/programs/runtime/modules/lockstep-output.ts';
 import type { SimulationBackend } from '../runner/backend/simulation-backend.ts';
 import { MAX_YAML_BYTES } from '../runner/files/input-file.ts';
 import { receivePipes } from '../runner/files/input-pipe.ts';
@@ -13,18 +12,21 @@ import { loadSubcommands } from './arguments/subcommands.ts';
 import { buildAndRuntime } from '../runner/host/build-name.ts';
 import { Printer } from './output/printer.ts';
 import { terminalProgress } from './progress/terminal-progress.ts';
+import { setOutputPaths } from '../platform/programs/output-paths.ts';
+import type { Extension } from './extension.ts';
 
 /** Executes the request in the arguments, prints the result, and returns the exit code. Never throws. */
 export async function command(
   argv: readonly string[],
   host: CommandHost,
   backend: SimulationBackend,
+  extensions: readonly Extension[] = [],
 ): Promise<ExitCode> {
   // Until the options are parsed, only the presence of --json decides how an error is shown.
   let show = new Printer({ json: argv.includes('--json'), quiet: false }, host);
   try {
     const colours = !show.json && host.stdout.isTerminal && (host.environment['NO_COLOR'] ?? '') === '';
-    const subcommands = await loadSubcommands(argv);
+    const subcommands = await loadSubcommands(argv, extensions);
     const version = argv.includes('--verbose') ? buildAndRuntime(host) : host.version;
     const reading = readRequest(argv, { version, colours, subcommands });
     if (reading.kind !== 'request') {

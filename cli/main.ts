@@ -10,21 +10,21 @@ import type { ThreadData, ThreadJob } from '../runner/threads/thread-pool.ts';
 import { command } from './command.ts';
 import { endWithoutLeftovers } from './leftovers.ts';
 import { processHost } from './process-host.ts';
+import { EXTENSIONS } from './extension-list.ts';
 
 // A system and the texts of its properties must not depend on the machine's locale.
 useNeutralLocale();
 const host = processHost(import.meta.url);
 const backend = createBackend(host);
 if (isMainThread) {
-  process.exitCode = await command(process.argv.slice(2), host, backend);
+  process.exitCode = await command(process.argv.slice(2), host, backend, EXTENSIONS);
   endWithoutLeftovers();
 }
 
 /** Loads the jobs among which a worker thread finds the one with this name. */
 async function loadJobs(name: string): Promise<readonly ThreadJob<never, never, unknown>[]> {
-  if (name === 'check') return [(await import('../extensions/check/search/check-threads.ts')).CHECK_JOB];
-  if (name === 'go test')
-    return [(await import('../extensions/programs/commands/go-test/runner/test-job.ts')).GO_TEST_JOB];
+  const [load] = EXTENSIONS.flatMap(({ threadJobs }) => threadJobs?.[name] ?? []);
+  if (load !== undefined) return [await load()];
   if (name === 'first statement')
     return [(await import('../runner/debug/first-statement.ts')).FIRST_STATEMENT_JOB];
   return [CAMPAIGN_JOB, COMPARISON_JOB, SHRINK_JOB, SEARCH_JOB];

@@ -5,7 +5,7 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { COMMON_OPTIONS } from '../options/run-options.ts';
 import type { Subcommand } from '../subcommand.ts';
 import { EXAMPLES, MAIN_USES, MORE_HELP } from './examples.ts';
-import { SUBCOMMAND_NAMES, TASKS } from './subcommands.ts';
+import { TASKS } from './subcommands.ts';
 
 /** The words after `help` that select the options of runs and campaigns, which have no subcommand. */
 const RUN_TOPICS = ['run', 'campaign'];
@@ -76,7 +76,7 @@ function writeRunHelp(program: Command): void {
 function subcommandOf(program: Command, name: string): Command {
   const command = program.commands.find((each) => each.name() === name);
   if (command !== undefined) return command;
-  const topics = [...RUN_TOPICS, ...SUBCOMMAND_NAMES];
+  const topics = [...RUN_TOPICS, ...program.commands.map((each) => each.name())];
   const nearest = closestMatch(name, topics);
   const hint = nearest === null ? `one of ${topics.join(', ')}` : `a command: did you mean ${nearest}?`;
   throw new CommandError('usage', `help takes ${hint}`);

@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { SUBCOMMAND_NAMES } from './subcommands.ts';
 import { withoutPasswords } from '../../runner/backend/queue-address.ts';
 
 /** Makes a command reject an option that is given twice, because it is unclear which value was meant. */
@@ -32,17 +31,17 @@ export function rejectOtherOptions(command: string, program: Command, allowed: r
 }
 
 /** Returns the error for an unknown subcommand, with a suggestion. */
-export function unknownCommandError(given: string): CommandError {
+export function unknownCommandError(given: string, commands: readonly string[]): CommandError {
   const name = withoutPasswords(given);
   const option = /\.ya?ml$/i.test(name) ? '--scenario' : /\.[cm]?[jt]s$/i.test(name) ? '--system' : null;
   if (option !== null) {
     const hint = `a file needs its option: did you mean ${option} ${name}?`;
     return new CommandError('usage', `unknown command '${name}': ${hint}`);
   }
-  const nearest = closestMatch(name, SUBCOMMAND_NAMES);
+  const nearest = closestMatch(name, commands);
   const hint =
     nearest === null
-      ? `commands are ${SUBCOMMAND_NAMES.join(', ')}; without one, options such as --seed 42 describe a run`
+      ? `commands are ${commands.join(', ')}; without one, options such as --seed 42 describe a run`
       : `did you mean ${nearest}?`;
   return new CommandError('usage', `unknown command '${name}': ${hint}`);
 }

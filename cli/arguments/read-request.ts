@@ -17,7 +17,7 @@ import type { RawOptions } from '../options/raw-options.ts';
 import { repeatableOption, runOptions } from '../options/run-options.ts';
 import { runOrCampaign } from '../options/run-or-campaign.ts';
 import { comparisonOf } from '../options/comparison.ts';
-import { taskOf } from './subcommands.ts';
+import type { Subcommands } from './subcommands.ts';
 
 /**
  * The result of parsing the arguments: a request to execute, or the help or version text. `json` says whether
@@ -39,7 +39,7 @@ export interface ParserOptions {
   /** Whether help may be coloured. */
   readonly colours: boolean;
   /** The result of `loadSubcommands` for the arguments. */
-  readonly subcommands: readonly Subcommand[];
+  readonly subcommands: Subcommands;
 }
 
 /**
@@ -48,7 +48,7 @@ export interface ParserOptions {
  * @throws {CommandError} of kind `usage`, with one sentence, if they are invalid
  */
 export function readRequest(given: readonly string[], conditions: ParserOptions): ParsedArguments {
-  const argv = conditions.subcommands.find(({ name }) => name === given[0])?.rewrite?.(given) ?? given;
+  const argv = conditions.subcommands.loaded.find(({ name }) => name === given[0])?.rewrite?.(given) ?? given;
   let text = '';
   const found: { parsed?: ParsedRequest } = {};
   const program = commandLine(conditions, (parsed) => {
@@ -69,7 +69,7 @@ export function readRequest(given: readonly string[], conditions: ParserOptions)
   } catch (error) {
     if (!(error instanceof CommanderError)) throw error;
     if (error.exitCode !== 0)
-      throw new CommandError('usage', rewriteParserError(error.message, argv, conditions.subcommands));
+      throw new CommandError('usage', rewriteParserError(error.message, argv, conditions.subcommands.loaded));
     return {
       kind: error.code === 'commander.version' ? 'version' : 'help',
       text,
@@ -89,7 +89,7 @@ function commandLine(
     .usage('[options] | COMMAND [options]')
     .helpCommand(false)
     .argument('[word...]');
-  configureOverview(program, subcommands);
+  configureOverview(program, subcommands.loaded);
   for (const option of runOptions()) program.addOption(option);
   program
     .optionsGroup('Other options:')
@@ -104,7 +104,7 @@ function commandLine(
     const raw = program.opts<RawOptions>();
     // The word `campaign` is optional, because the options already imply it.
     const [first] = args[0] === 'campaign' ? args.slice(1) : args;
-    if (first !== undefined) throw unknownCommandError(first);
+    if (first !== undefined) throw unknownCommandError(first, [...subcommands.tasks.keys()]);
     if (raw.vary !== undefined) {
       take({ request: comparisonOf(raw), action: COMPARISON });
       return;
@@ -115,17 +115,19 @@ function commandLine(
     take({ request, action: request.command === 'run' ? RUN : CAMPAIGN });
   });
 
-  for (const subcommand of subcommands) addSubcommand(subcommand, program, take);
+  for (const subcommand of subcommands.loaded)
+    addSubcommand(subcommand, subcommands.tasks.get(subcommand.name) ?? 'Commands:', program, take);
   return program;
 }
 
 function addSubcommand(
   subcommand: Subcommand,
+  task: string,
   program: Command,
   take: (parsed: ParsedRequest) => void,
 ): void {
   const { name, about, positionals = [], options = [], repeatable = [], accepts } = subcommand;
-  const command = program.command(name).description(about).helpGroup(taskOf(name));
+  const command = program.command(name).description(about).helpGroup(task);
   for (const argument of positionals) command.argument(...argument);
   for (const option of options) command.option(...option);
   for (const option of repeatable) command.addOption(repeatableOption(...option));

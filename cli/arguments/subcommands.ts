@@ -1,16 +1,18 @@
+import type { Extension } from '../extension.ts';
 import type { Subcommand } from '../subcommand.ts';
+import { missing } from '../../sim/primitives/values/missing.ts';
 
-type Loaders = Readonly<Record<string, () => Promise<Subcommand>>>;
+type Loader = (extensions: readonly Extension[]) => Promise<Subcommand>;
 
-/** The function that loads each subcommand, by the task under which the help lists it, and by name. */
-const BY_TASK: Readonly<Record<string, Loaders>> = {
+/** The function that loads each of the centre's subcommands, by the task under which the help lists it, and by name. */
+const BY_TASK: Readonly<Record<string, Readonly<Record<string, Loader>>>> = {
   'Set up and run tests:': {
-    init: async () => (await import('../commands/init/write-starter-files.ts')).INIT,
-    check: async () => (await import('../../extensions/check/commands/check-command.ts')).CHECK,
-    go: async () => (await import('../../extensions/programs/commands/go-test/go-test-command.ts')).GO_TEST,
+    init: async (extensions) =>
+      (await import('../commands/init/write-starter-files.ts')).initCommand(
+        extensions.flatMap(({ setups = [] }) => setups),
+      ),
     list: async () => (await import('../commands/list.ts')).LIST,
     explore: async () => (await import('../commands/explore/explore-command.ts')).EXPLORE,
-    try: async () => (await import('../../extensions/programs/commands/try/try-package.ts')).TRY,
     'check-history': async () => (await import('../commands/history/check-history.ts')).CHECK_HISTORY,
     mutants: async () => (await import('../commands/mutants/find-mutants.ts')).MUTANTS,
     merge: async () => (await import('../commands/campaign/merge-command.ts')).MERGE,
@@ -24,28 +26,18 @@ const BY_TASK: Readonly<Record<string, Loaders>> = {
   },
   'Operate real controllers:': {
     'check-config': async () => (await import('../commands/check-config.ts')).CHECK_CONFIG,
-    cluster: async () => (await import('../../extensions/live/commands/run-cluster.ts')).CLUSTER,
-    controller: async () => (await import('../../extensions/live/commands/run-controller.ts')).CONTROLLER,
-    ctl: async () => (await import('../../extensions/live/commands/controller-request.ts')).CTL,
-    'replay-recording': async () =>
-      (await import('../../extensions/live/commands/replay-recordings.ts')).REPLAY_RECORDING,
   },
 };
-
-const LOADERS: Loaders = Object.fromEntries(
-  Object.values(BY_TASK).flatMap((loaders) => Object.entries(loaders)),
-);
 
 /** The headings of the tasks, in the order of the help. */
 export const TASKS: readonly string[] = Object.keys(BY_TASK);
 
-/** Returns the heading under which the help lists a subcommand. */
-export function taskOf(name: string): string {
-  return Object.entries(BY_TASK).find(([, loaders]) => name in loaders)?.[0] ?? 'Commands:';
+/** The subcommands with which arguments are parsed. */
+export interface Subcommands {
+  /** The heading under which the help lists each subcommand, by name, in the order of the help. */
+  readonly tasks: ReadonlyMap<string, string>;
+  readonly loaded: readonly Subcommand[];
 }
-
-/** The names of all subcommands, in the order of the help. */
-export const SUBCOMMAND_NAMES: readonly string[] = Object.keys(LOADERS);
 
 /** Matches the help command or option. Its short form may begin a group of options, as in `-hV`. */
 const HELP = /^(?:-h|(?:--)?help$)/;
@@ -54,10 +46,19 @@ const HELP = /^(?:-h|(?:--)?help$)/;
  * Loads the subcommands that are needed to parse these arguments: all for the help, and otherwise those whose
  * name occurs. If that name is only the value of an option, the subcommand is loaded but not used.
  */
-export async function loadSubcommands(argv: readonly string[]): Promise<readonly Subcommand[]> {
+export async function loadSubcommands(
+  argv: readonly string[],
+  extensions: readonly Extension[],
+): Promise<Subcommands> {
+  const all = Object.entries(BY_TASK).flatMap(([task, loaders]) =>
+    Object.entries(loaders).map(([name, load]) => ({ name, task, load })),
+  );
+  for (const { name, after, load } of extensions.flatMap(({ commands }) => commands)) {
+    const at = all.findIndex((each) => each.name === after);
+    all.splice(at + 1, 0, { name, task: all[at]?.task ?? missing(`the subcommand ${after}`), load });
+  }
   const needsAll = argv.some((argument) => HELP.test(argument));
   const loaded: Subcommand[] = [];
-  for (const [name, load] of Object.entries(LOADERS))
-    if (needsAll || argv.includes(name)) loaded.push(await load());
-  return loaded;
+  for (const { name, load } of all) if (needsAll || argv.includes(name)) loaded.push(await load(extensions));
+  return { tasks: new Map(all.map(({ name, task }) => [name, task])), loaded };
 }

@@ -7,6 +7,7 @@ import type { CommandHost } from '../command-host.ts';
 import { command } from '../command.ts';
 import type { ExitCode } from '../exit-code.ts';
 import { warningsTo } from '../progress/warnings.ts';
+import { EXTENSIONS } from '../extension-list.ts';
 
 /**
  * A fake host for tests of the command: an empty directory, captured output, and a clock that advances in
@@ -75,7 +76,7 @@ export class Sandbox {
   run(backend: SimulationBackend, ...argv: string[]): Promise<ExitCode> {
     this.stdout = '';
     this.stderr = '';
-    return command(argv, this.host(), backend);
+    return command(argv, this.host(), backend, EXTENSIONS);
   }
 
   /** Simulates Ctrl-C. Returns whether the command was listening for it. */

@@ -12,7 +12,14 @@ import { withoutComments } from './without-comments.mjs';
 export const ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 
 /** The modules that determine a run. A change in one of them can change the run of a seed. */
-const CODE_MODULES = ['core', 'sim', 'scenarios', 'extensions/programs', 'extensions/check/experiments'];
+const CODE_MODULES = [
+  'core',
+  'sim',
+  'scenarios',
+  'platform',
+  'extensions/programs',
+  'extensions/check/experiments',
+];
 
 /** The other modules that a bundle can contain. */
 const OTHER_MODULES = ['reports', 'exports', 'runner', 'cli', 'extensions', 'dev/bench'];

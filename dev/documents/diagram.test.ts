@@ -8,7 +8,9 @@ const DIAGRAM = [...(manual.get('docs/architecture.md') ?? '').matchAll(/^ {2}(\
   ([, from = '', to = '']) => ({ from, to: to.split(' & ') }),
 );
 
-/** Returns the other top folders that the sources of a top folder import, types included. */
+const CENTRE = SOURCE_FOLDERS.filter((folder) => !folder.startsWith('extensions/'));
+
+/** Returns the other folders of the centre that the sources of one import, types included. */
 function importedBy(folder: string): string[] {
   const files = readdirSync(join(ROOT, folder), { recursive: true, encoding: 'utf8' })
     .map((file) => `${folder}/${withSlashes(file)}`)
@@ -18,10 +20,10 @@ function importedBy(folder: string): string[] {
       ([, path = '']) => posix.join(posix.dirname(file), path).split('/')[0],
     ),
   );
-  return SOURCE_FOLDERS.filter((other) => other !== folder && targets.includes(other));
+  return CENTRE.filter((other) => other !== folder && targets.includes(other));
 }
 
-it.each(SOURCE_FOLDERS)('the diagram has exactly the imports of %s', (folder) => {
+it.each(CENTRE)('the diagram has exactly the imports of %s', (folder) => {
   expect(DIAGRAM.find(({ from }) => from === folder)?.to ?? []).toEqual(importedBy(folder));
 });
 

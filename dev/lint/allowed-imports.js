@@ -14,6 +14,8 @@ import { pathInRepository } from './path-in-repository.js';
 const NESTED_MODULES = [
   'sim/format',
   'dev/bench',
+  'extensions/programs/commands',
+  'extensions/live/commands',
   'extensions/programs',
   'extensions/check/experiments',
   'extensions/check',

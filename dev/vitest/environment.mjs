@@ -1,4 +1,4 @@
-import { register } from 'node:module';
+import module from 'node:module';
 
 /**
  * The vitest environment of this repository's tests: plain Node, with hooks that load TypeScript. Each worker
@@ -7,8 +7,11 @@ import { register } from 'node:module';
 export default {
   name: 'node',
   viteEnvironment: 'ssr',
-  setup() {
-    register('./typescript-hooks.mjs', import.meta.url);
+  async setup() {
+    // Hooks in a thread of their own cost two messages for each import, but Node 20 has no others.
+    const { registerHooks } = /** @type {{ registerHooks?: (hooks: object) => void }} */ (module);
+    if (registerHooks === undefined) module.register('./typescript-hooks.mjs', import.meta.url);
+    else registerHooks(await import('./typescript-hooks.mjs'));
     return { teardown: () => undefined };
   },
 };

@@ -1,15 +1,15 @@
 import { obligationObserver } from '../../runner/run/obligation-observer.ts';
-import { PROGRAM_SUPPORT } from '../../extensions/programs/support/program-support.ts';
 import { BUILT_IN, REQUESTS_DELIVERED } from '../../sim/index.ts';
 import type { ObligationResult, ProcessTypes, PropertyInfo, RunObserver, RunSpec } from '../../sim/index.ts';
 import type { ObservedSpec } from '../../sim/runs/results/system-run.ts';
 import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
+import { PROGRAM_SUPPORT } from '../../exports/program-support.ts';
 
 /** The properties that Lockstep adds by itself. They show nothing of what a gate was written for. */
 const AUTOMATIC = new Set([
   ...BUILT_IN.map(({ id }) => id),
   REQUESTS_DELIVERED,
-  ...PROGRAM_SUPPORT.optionalProperties(true),
+  ...(PROGRAM_SUPPORT?.optionalProperties(true) ?? []),
 ]);
 
 /** The properties of the built-in cluster, of which no plan exercises all. */

@@ -1,19 +1,18 @@
-import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
 import type { Seed } from '../../reports/index.ts';
 import { showNextRun } from '../../runner/debug/visible-run.ts';
 import { UNKNOWN_CODE } from '../../runner/host/host.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { isSameRun } from '../../runner/run/nondeterminism.ts';
 import { decidingOutcome, mayOmitRestarts } from '../../runner/run/without-restarts.ts';
-import { causesOfDifference } from '../../extensions/programs/support/first-difference.ts';
 import { faultOf, repeatLater } from '../../runner/system/repeat-later.ts';
 import { scenarioObligations } from '../../runner/system/scenario-obligations.ts';
-import { formOf, observerOf } from '../../runner/system/system-run.ts';
+import { formOf, observerOf, causesOfDifference } from '../../runner/system/system-run.ts';
 import { ImpureProcessError, withoutRestarts } from '../../sim/index.ts';
 import type { DefinedSystem, SystemInput } from '../../sim/index.ts';
 import { NO_CHANGES } from './system-subject.ts';
 import type { DrawnInputs, SystemSubject, GateTest } from './system-subject.ts';
 import { resultOf, specOf, strictSpecOf, withinTest } from './test-system.ts';
+import { loadPrograms } from '../../runner/system/load-programs.ts';
 
 /**
  * Wraps a system that a test has defined or imported in the interface through which a gate runs, reports and
@@ -61,7 +60,7 @@ export async function definedSubject(
         const { result } = await outcomeOf(inputOf(seed));
         const causes = isSameRun(first, result)
           ? []
-          : await causesOfDifference(() => specOf(system, inputOf(seed)));
+          : await causesOfDifference(loaded, () => specOf(system, inputOf(seed)));
         return { result, causes };
       }
       try {

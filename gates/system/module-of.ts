@@ -1,4 +1,3 @@
-import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
 import { runCommand } from '../../reports/index.ts';
 import type { GateCommand, Seed } from '../../reports/index.ts';
 import { CommandError } from '../../runner/host/command-error.ts';
@@ -21,6 +20,7 @@ import { replayInTest, runInTest } from './run-in-test.ts';
 import type { CampaignSubject, DrawnInputs, GateTest } from './system-subject.ts';
 import { testHost } from './test-host.ts';
 import type { GateReplay } from '../loop/subject.ts';
+import { loadPrograms } from '../../runner/system/load-programs.ts';
 
 /**
  * Reruns and shrinks a failing seed of a test's system, and returns the report, as {@link GateSubject.report}

@@ -1,17 +1,17 @@
 import { basename } from 'node:path';
-import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
 import { withStoppableSteps } from '../../platform/watchdog/stoppable-steps.ts';
 import type { LoadedSystem } from '../../runner/backend/loaded-system.ts';
 import { stackInFiles } from '../../runner/host/stack-locations.ts';
 import { locateLoop } from '../../runner/run/endless-steps.ts';
 import { inSlices } from '../../runner/run/run-world.ts';
 import { withErrorLocations } from '../../runner/system/error-locations.ts';
-import { PROGRAM_SUPPORT } from '../../extensions/programs/support/program-support.ts';
 import { strictRun } from '../../runner/system/repeat-later.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, RunResult, RunSpec, SystemInput } from '../../sim/index.ts';
 import type { TestLocation } from '../test-location.ts';
 import { yieldNow } from './test-host.ts';
+import { loadPrograms } from '../../runner/system/load-programs.ts';
+import { PROGRAM_SUPPORT } from '../../exports/program-support.ts';
 
 /** Wraps a test's system as a {@link LoadedSystem}, in place of one loaded from a module. */
 export function withinTest(system: DefinedSystem, { file }: TestLocation, digest: string): LoadedSystem {

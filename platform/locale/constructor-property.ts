@@ -6,7 +6,7 @@ interface Constructors {
   readonly findElsewhere: () => unknown;
 }
 
-const all: Constructors[] = [];
+let all: readonly Constructors[] = [];
 let isProgram = false;
 
 /**
@@ -32,7 +32,7 @@ export function defineConstructor(
     elsewhere: findElsewhere(),
     findElsewhere,
   };
-  all.push(added);
+  all = [...all.filter((each) => each.prototype !== prototype), added];
   Object.defineProperty(prototype, 'constructor', { writable: true, configurable: true, enumerable: false });
   applyConstructor(added);
 }

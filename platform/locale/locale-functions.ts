@@ -1,8 +1,6 @@
 import { defineConstructor } from './constructor-property.ts';
-import { isRunning } from '../../extensions/programs/runtime/current.ts';
-import { SimulatedDate } from '../../extensions/programs/node/timers/date.ts';
 import { DEFAULT_LANGUAGE } from './locale.ts';
-import { locale } from './current-locale.ts';
+import { locale, setProgramLocale } from './current-locale.ts';
 import type { Locale } from './locale.ts';
 import { DATE_METHODS, createDateClass } from './locale-date.ts';
 
@@ -13,6 +11,15 @@ const RealDate = Date;
 
 /** The `Date` class for code outside programs: it reads the real clock, but uses the neutral locale. */
 export const LocaleDate = createDateClass(() => RealDate.now());
+
+/** What programs see in place of the real machine's locale and clock. */
+export interface SimulatedMachines {
+  /** The locale of the running program; null outside programs. */
+  locale(this: void): Locale | null;
+  readonly Date: Pick<DateConstructor, 'now'>;
+}
+
+let machines: SimulatedMachines | null = null;
 
 /** Cache of whether Node has data for a language tag; if not, it would fall back to the real machine's language. */
 const known = new Map<string, boolean>();
@@ -76,8 +83,11 @@ type Time = Date | number | undefined;
 
 /**
  * Makes a date formatter default to the simulated machine's current time when it is called without a date.
+ * Outside programs, it stays as it is.
  */
 function defaultToSimulatedNow(format: Intl.DateTimeFormat): Intl.DateTimeFormat {
+  if (machines === null || machines.locale() === null) return format;
+  const { Date: SimulatedDate } = machines;
   const text = format.format.bind(format);
   const parts = format.formatToParts.bind(format);
   return Object.defineProperties(format, {
@@ -96,7 +106,7 @@ function replaceFormats(): void {
       const activeLocale = locale();
       const given = activeLocale === null ? values : localizeArguments(values, activeLocale, 0, isDated);
       const format = Reflect.construct(Real, given, target) as object;
-      return isDated && isRunning() ? defaultToSimulatedNow(format as Intl.DateTimeFormat) : format;
+      return isDated ? defaultToSimulatedNow(format as Intl.DateTimeFormat) : format;
     };
     const value: unknown = new Proxy(Real, {
       construct: (_real, values: unknown[], target) => createFormatter(values, target as Callable),
@@ -180,5 +190,18 @@ export function guardLocale(): void {
       key,
       () => (activeLocale, self, values) => inLocale(activeLocale, self as Date, values),
     );
-  defineConstructor(RealDate.prototype, SimulatedDate, () => (locale() === null ? RealDate : LocaleDate));
+  defineDateConstructor(LocaleDate);
+}
+
+/** Like {@link guardLocale}, and gives each program the locale and the clock of its machine. */
+export function guardLocaleOfPrograms(simulated: SimulatedMachines): void {
+  if (machines !== null) return;
+  machines = simulated;
+  setProgramLocale(simulated.locale);
+  guardLocale();
+  defineDateConstructor(simulated.Date);
+}
+
+function defineDateConstructor(inPrograms: unknown): void {
+  defineConstructor(RealDate.prototype, inPrograms, () => (locale() === null ? RealDate : LocaleDate));
 }

@@ -1,5 +1,12 @@
 import type { CodePoint } from '../../reports/index.ts';
-import type { ColumnShifts } from '../../extensions/programs/runtime/modules/compile/transformed-module.ts';
+
+/** The edits that moved columns, in order. Each has a 0-based line, the column in the new text, and its new and old length. */
+export type ColumnShifts = readonly (readonly [
+  line: number,
+  column: number,
+  length: number,
+  oldLength: number,
+])[];
 
 /** The text of a JavaScript or TypeScript file with probes. Every line stays where it is. */
 export interface InstrumentedText {

@@ -1,5 +1,4 @@
 import type { ProcessTypes, SettlingProcess, WithServiceFaults, Process } from '../../sim/index.ts';
-import type { InitialFiles } from '../../extensions/programs/os/disk/initial-files.ts';
 import type { CodeMeter } from './code-meter.ts';
 import type { RecordedInputs } from './recorded-inputs.ts';
 import { isSettling } from '../../sim/index.ts';
@@ -36,6 +35,9 @@ export interface ProgramProcess
   /** Whether the program's module has finished evaluating, including top-level `await`, or the program has exited. */
   hasLoaded(state: unknown): boolean;
 }
+
+/** A machine's files at its first start, by path. */
+export type InitialFiles = Readonly<Record<string, string | Uint8Array>>;
 
 /** The texts that a known bug puts in place of source files, by their real paths. */
 export type PatchedFiles = ReadonlyMap<string, string>;

@@ -2,9 +2,6 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { program } from '../../extensions/programs/runtime/program.ts';
-import type { ProgramOptions } from '../../extensions/programs/runtime/program-options.ts';
-import { simulate } from '../../extensions/programs/script/simulate.ts';
 
 /** A project's contents by path: a file's text, a JSON object, or a symbolic link written as `-> target`. */
 export type ProjectTree = Readonly<Record<string, string | object>>;
@@ -25,15 +22,4 @@ export function temporaryProject(tree: ProjectTree): string {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeTree(folder, tree);
   return folder;
-}
-
-/** Runs a program for one second, and returns the lines that it logs. */
-export async function logsOf(file: string, options: ProgramOptions = {}): Promise<readonly string[]> {
-  let logs: readonly string[] = [];
-  await simulate(1, async (world) => {
-    await world.start('app', program(file, { restart: false, ...options }));
-    await world.sleep('1s');
-    logs = world.logs('app');
-  });
-  return logs;
 }

@@ -1,16 +1,10 @@
-import { Session } from 'node:inspector';
 import { syncBuiltinESMExports } from 'node:module';
 import v8 from 'node:v8';
 import vm from 'node:vm';
 import threads from 'node:worker_threads';
 import { afterEach, expect, it, onTestFinished, vi } from 'vitest';
-import { OUT_OF_MEMORY } from '../../sim/index.ts';
-import type { RunawayError } from '../../sim/index.ts';
-import { simulate } from '../../extensions/programs/script/simulate.ts';
-import { program } from '../../extensions/programs/runtime/current.ts';
 import { MAX_HEAP_BYTES, isHeapFull } from './heap.ts';
 import { watching } from './heartbeat.ts';
-import { runTimedScript } from '../../extensions/programs/runtime/script-timeouts.ts';
 import type { WatchedThread } from './watchdog-thread.ts';
 import type * as Watchdog from './watchdog.ts';
 
@@ -101,73 +95,17 @@ it.each([
   ['a heap with room', { live: 0 }, 0],
   ['no limit', { limit: '0' }, 0],
   ['the watchdog off', { isOn: false }, 0],
-  ['no user code', { sourceLocations: null }, 0],
 ])('checks the heap after every eighth step: %s', async (_name, change, failures) => {
-  const { live, limit, isOn, sourceLocations } = {
+  const { live, limit, isOn } = {
     live: MAX_HEAP_BYTES + 1,
     limit: '',
     isOn: true,
-    sourceLocations: {},
     ...change,
   };
-  const { setWatchdog, checkHeap } = await watchdog(limit);
+  const { setWatchdog, isHeapExhausted } = await watchdog(limit);
   setWatchdog(isOn);
   mockHeap(live);
-  const failRun = vi.fn();
-  for (let step = 0; step < 16; step += 1) checkHeap({ sourceLocations, termination: { failRun } } as never);
-  expect(failRun).toHaveBeenCalledTimes(failures);
+  const alarms = Array.from({ length: 16 }, isHeapExhausted).filter(Boolean);
+  expect(alarms).toHaveLength(failures);
   expect(watching[0]).toEqual(Number(isOn));
-});
-
-it("fails a stopped step with the program's innermost frames, and discards its stack only where that is safe", async () => {
-  const { started } = await watchdog();
-  // The run below may start the watchdog that later test files share, which needs a real thread.
-  vi.mocked(threads.Worker).mockRestore();
-  vi.unstubAllEnvs();
-  syncBuiltinESMExports();
-  const post = vi.spyOn(Session.prototype, 'post').mockReturnValue();
-  vi.spyOn(Session.prototype, 'connect').mockReturnValue();
-  vi.spyOn(process as typeof process & { _fatalException(): void }, '_fatalException').mockReturnValue();
-  const failRun = vi.fn<(error: RunawayError) => void>();
-  /** Calls the stop function as the inspector does, on top of one frame in each file. */
-  const stop = (resource: string, ...files: string[]) => {
-    const evaluate = vm.compileFunction(`return ${started[0]?.stop}('${resource}')`) as () => unknown;
-    const run = files.reduce(
-      (next, filename) =>
-        vm.compileFunction('return next()', ['next'], { filename }).bind(null, next) as () => unknown,
-      evaluate,
-    );
-    vi.clearAllMocks();
-    const isStopped = run();
-    const { cause, clues } = failRun.mock.lastCall?.[0].detail ?? {};
-    return [isStopped, post.mock.calls.length, cause, clues?.map(({ lines }) => lines)];
-  };
-  expect(stop('time')).toEqual([true, 0, undefined, undefined]);
-  await simulate(1, async (world) => {
-    program().termination.failRun = failRun;
-    program().sourceLocations = {
-      machineLocation: (file: string) => (file.startsWith('/own') ? file : null),
-      mapLoggedStacks: (text: string) => (text.includes('wrapper') ? '' : text),
-    } as never;
-    watching[0] = 1;
-    expect(stop('time', '/other', '/own1', '/own-wrapper', '/own2', '/own3')).toEqual([
-      true,
-      1,
-      'endless loop',
-      [['at /own1:1:8', 'at /own2:1:8']],
-    ]);
-    expect(stop('memory', '/node:internal/timers', 'node:internal/timers')).toEqual([
-      true,
-      1,
-      OUT_OF_MEMORY,
-      [],
-    ]);
-    const postponed = [false, 0, 'endless loop', []];
-    expect(stop('time', 'node:internal/timers')).toEqual(postponed);
-    expect(runTimedScript(0, () => stop('time'))).toEqual(postponed);
-    watching[0] = 0;
-    expect(stop('time')).toEqual(postponed);
-    program().sourceLocations = null;
-    await world.sleep(1);
-  });
 });

@@ -1,10 +1,5 @@
 import { CommandError } from '../host/command-error.ts';
-
-/**
- * The environment variables and files that a user's system has read besides its modules. It maps a
- * description, such as `the variable LIMIT`, to a digest of the value.
- */
-export type ExternalInputs = Readonly<Record<string, string>>;
+import type { ExternalInputs } from '../../platform/external-inputs.ts';
 
 /** Returns the name of an input that both sets contain with different values, or null if there is none. */
 export function differingInput(one: ExternalInputs, other: ExternalInputs): string | null {

@@ -1,25 +1,8 @@
-import type { Flow } from '../../exports/index.ts';
-import type { DefinedSystem, ProcessTypes, RunObserver, RunSpec } from '../../sim/index.ts';
-import type { ExternalInputs } from './external-inputs.ts';
+import type { DefinedSystem } from '../../sim/index.ts';
 import type { Probes } from '../coverage/probes.ts';
 import type { StackOf } from '../host/stack-locations.ts';
-
-/**
- * The runner's knowledge of programs. It comes with a loaded system, so that a run of a built-in system loads
- * neither the emulation of Node nor the database protocols.
- */
-export interface ProgramSupport {
-  /** Creates the observers of one run. `isHandWritten` says whether a user has written all its faults. */
-  observers(isHandWritten: boolean): readonly RunObserver<ProcessTypes>[];
-  /** Returns the ids of the properties of programs that a campaign need not exercise. */
-  optionalProperties(listsFaults: boolean): readonly string[];
-  /** Returns the files and variables that a system's programs have read so far. */
-  inputsOf(system: DefinedSystem): ExternalInputs;
-  /** Returns the values that the named inputs of its programs have on this machine. */
-  currentInputsOf(system: DefinedSystem, names: readonly string[]): ExternalInputs;
-  /** Executes a run twice more, and describes where the two executions first differ. */
-  causesOfDifference(spec: () => RunSpec<ProcessTypes>): Promise<readonly string[]>;
-}
+import type { ExternalInputs } from '../../platform/external-inputs.ts';
+import type { ProgramSupport } from '../../platform/programs/program-support.ts';
 
 /** A user's system, loaded from its module. */
 export interface LoadedSystem {
@@ -32,10 +15,10 @@ export interface LoadedSystem {
   /** The Go version that built its Go programs, if it has any. Several versions are joined by `+`. */
   readonly go?: string;
   readonly system: DefinedSystem;
-  /** Null only for a built-in system, which has no programs. */
+  /** Null for a built-in system, which has no programs, and if Lockstep is built without their extension. */
   readonly programSupport: ProgramSupport | null;
   /** The module's `flow` export, which the `check` command uses. */
-  readonly flow?: Flow;
+  readonly flow?: (...input: never[]) => unknown;
   /**
    * Loads the same code again, with fresh module-level variables. Null if the system exists only inside a
    * test.

@@ -42,10 +42,10 @@ import type {
 import type { SourceOf } from '../code/source-lines.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { GoroutineSnapshot } from './goroutine-snapshot.ts';
-import type { ExternalInputs } from './external-inputs.ts';
 import type { SearchOver } from './shrink-search.ts';
 import type { Mutant } from './mutant-catalogue.ts';
 import type { KeyValue } from './key-value.ts';
+import type { ExternalInputs } from '../../platform/external-inputs.ts';
 
 /** The runner's interface to scenarios and the simulator. Tests replace it with a fake. */
 export interface SimulationBackend {

@@ -6,6 +6,7 @@ import { CommandError } from '../host/command-error.ts';
 import { BUILT_IN_PROBES } from './built-in-probes.ts';
 import type { InstrumentedSystem } from './instrument-system.ts';
 import { Probes } from './probes.ts';
+import type { ProgramSupport } from '../../platform/programs/program-support.ts';
 
 /** The sources of a user's system with probes, and the object that they call. */
 interface MeasuredModule extends Pick<InstrumentedSystem, 'sources'> {
@@ -50,9 +51,12 @@ export async function instrumentModule(
 export async function probesOf(
   system: DefinedSystem,
   own: Probes,
+  support: ProgramSupport | null,
   directory: string,
 ): Promise<Probes | null> {
-  if (system.programs === undefined) return system.form?.extendsSystem === undefined ? own : BUILT_IN_PROBES;
-  const { measurePrograms } = await import('../../extensions/programs/support/measured-programs.ts');
-  return measurePrograms(system, directory);
+  if (system.programs === undefined || support === null)
+    return system.form?.extendsSystem === undefined ? own : BUILT_IN_PROBES;
+  let probes: Probes | null = null;
+  probes = new Probes(await support.measure(system, directory, (index) => probes?.hitInNode(index)));
+  return probes;
 }

@@ -1,10 +1,10 @@
 import { packageManagerFor } from '../../reports/package-manager.ts';
-import { programLabels } from '../../extensions/programs/runtime/labels/labels.ts';
 import { shellQuote, vocabularyOf } from '../../reports/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import type { OpenTrace, PreparedRun } from '../backend/simulation-backend.ts';
 import { CommandError } from '../host/command-error.ts';
 import { expectUneditedHeader } from '../run/replayed-run.ts';
+import { PROGRAM_SUPPORT } from '../../exports/program-support.ts';
 
 /** The configuration in the header of a trace that a failed `simulate` call wrote. */
 export interface ScriptConfiguration {
@@ -44,7 +44,7 @@ export function openScriptTrace(trace: Trace, { place }: ScriptConfiguration, fi
     clients: 0,
     plan,
     properties: [],
-    vocabulary: vocabularyOf(programLabels),
+    vocabulary: vocabularyOf(PROGRAM_SUPPORT?.labels ?? {}),
     system: { kind: 'built-in' },
     experiments: null,
     run: refuse,

@@ -1,4 +1,3 @@
-import { programOf } from '../../extensions/programs/runtime/program-states.ts';
 import { createWorld } from '../../sim/index.ts';
 import type { Micros, ProcessTypes, RunSpec, Watch } from '../../sim/index.ts';
 import type { GoroutineSnapshot } from '../backend/goroutine-snapshot.ts';
@@ -11,11 +10,12 @@ export async function goroutinesAt<T extends ProcessTypes>(
   at: Micros,
   yieldNow: YieldNow,
 ): Promise<GoroutineSnapshot> {
+  const { PROGRAM_SUPPORT } = await import('../../exports/program-support.ts');
   let snapshot: GoroutineSnapshot | null = null;
   const take = (): GoroutineSnapshot => {
     const { view } = world;
     const programs = Array.from({ length: view.nodeCount }).flatMap((_, node) => {
-      const lines = programOf(view.state(node))?.goroutines?.(view.localClock(node), 'stacks');
+      const lines = PROGRAM_SUPPORT?.goroutinesOf(view.state(node), view.localClock(node));
       return lines === undefined ? [] : { node: view.name(node), lines };
     });
     return { at: view.now, programs };

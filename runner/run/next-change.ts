@@ -1,4 +1,3 @@
-import type { FileAction } from '../../extensions/programs/os/disk/file-action.ts';
 import { canOverlap, usedBy } from '../../reports/index.ts';
 import { SECOND, createWorld } from '../../sim/index.ts';
 import type { ProcessTypes, SystemRun, TraceEvent, Violation } from '../../sim/index.ts';
@@ -44,6 +43,6 @@ export async function nextChange<T extends ProcessTypes>(
   await inSlices(world, yieldNow);
   const file = read.findLast((what) => changed.has(what));
   if (found !== null || file === undefined) return found;
-  const did = { kind: 'keep', file } satisfies FileAction;
+  const did = { kind: 'keep', file };
   return { n: last + 1, t: until, e: 'timer', node, effects: [{ since: last }, { did, changes: [file] }] };
 }

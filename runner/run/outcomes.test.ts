@@ -9,7 +9,6 @@ import {
   replayTrace,
   run,
 } from '../../sim/index.ts';
-import { causesOfDifference } from '../../extensions/programs/support/first-difference.ts';
 import { inputOf } from '../system/scenario-input.ts';
 import { differenceOf, isSameRun } from './nondeterminism.ts';
 
@@ -72,12 +71,6 @@ describe.each([
     const { divergence } = replayTrace(parseTrace(lines.join('\n')), () => specWith(outcome));
     expect(divergence?.expected).toContain('refused');
   });
-});
-
-it('the first difference of two runs can be the outcome of a call', async () => {
-  const outcomes = [REJECTED, { result: 1 }];
-  const [difference] = await causesOfDifference(() => specWith(outcomes.shift()));
-  expect(difference).toMatch(/server responds to request 1 with .*refused.* in one run, and .*result: 1/);
 });
 
 it('a call may return a value that refers to itself', () => {

@@ -1,5 +1,3 @@
-import { RunDriver } from '../../extensions/programs/runtime/settle.ts';
-import type { UnsettledRun } from '../../extensions/programs/runtime/settle.ts';
 import { tick } from '../../platform/watchdog/heartbeat.ts';
 import { runawayError } from '../../platform/watchdog/stoppable-steps.ts';
 import { stoppable } from '../../platform/watchdog/stoppable.ts';
@@ -18,6 +16,8 @@ import { visibilityOf } from '../debug/visible-run.ts';
 import type { Visibility } from '../debug/visible-run.ts';
 import type { RunPosition, YieldNow } from '../host/slices.ts';
 import { endlessCode, locateLoop } from './endless-steps.ts';
+import type { UnsettledRun, RunDriver } from '../../platform/programs/run-driver.ts';
+import { driverOf } from '../../platform/programs/run-driver.ts';
 
 /** A run that is executed event by event. */
 interface SteppableRun extends UnsettledRun {
@@ -42,13 +42,13 @@ export async function inSlices(
   yieldNow: YieldNow,
   shareOf?: (position: RunPosition) => number,
 ): Promise<void> {
-  const driver = new RunDriver(world);
+  let driver: RunDriver | undefined;
   const { hasPrograms = false } = world;
   const visibility = visibilityOf(world);
   const advance = async (): Promise<boolean> => {
     const restore = visibility.takeConsole();
     try {
-      return await driver.advance(SLICE_EVENTS);
+      return await (driver ??= driverOf(world)).advance(SLICE_EVENTS);
     } finally {
       restore();
     }
@@ -68,7 +68,7 @@ export async function inSlices(
       });
     }
   } finally {
-    driver.end();
+    driver?.end();
   }
 }
 

@@ -1,8 +1,9 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { relativePath } from '../../reports/paths.ts';
-import type { ExternalInputs } from '../backend/external-inputs.ts';
-import { currentDigest, digestOf, INPUT_KINDS, UNREADABLE, variableOf } from './input-values.ts';
+import { currentDigest, INPUT_KINDS, UNREADABLE, variableOf } from './input-values.ts';
+import type { ExternalInputs } from '../../platform/external-inputs.ts';
+import { digestOf } from '../../platform/external-inputs.ts';
 
 type Callable = (...values: unknown[]) => unknown;
 

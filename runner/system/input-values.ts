@@ -1,7 +1,7 @@
-import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { isAbsolute, resolve } from 'node:path';
 import { withSlashes } from '../../reports/paths.ts';
+import { digestOf } from '../../platform/external-inputs.ts';
 
 /** The start of the name of each kind of external input. The variable's name or the path follows it. */
 export const INPUT_KINDS = {
@@ -49,11 +49,4 @@ export function currentDigest(name: string, directory: string): string | null {
 export function variableOf(name: string, env = process.env, platform = process.platform): string | undefined {
   if (platform !== 'win32') return env[name];
   return Object.entries(env).find(([each]) => each.toUpperCase() === name.toUpperCase())?.[1];
-}
-
-/** Returns the digest of an input's value. */
-export function digestOf(value: unknown): string {
-  const bytes =
-    value instanceof Uint8Array || typeof value === 'string' ? value : String(JSON.stringify(value));
-  return createHash('sha256').update(bytes).digest('hex').slice(0, 8);
 }

@@ -9,9 +9,7 @@ import { needsSourceMaps } from '../../platform/debugger.ts';
 import { isProgram } from '../../platform/programs/loadable-process.ts';
 import * as lockstep from '../../exports/index.ts';
 import * as raft from '../../exports/raft.ts';
-import type { Flow } from '../../exports/index.ts';
 import { ProgramError } from '../../platform/programs/program-error.ts';
-import { loadPrograms } from '../../extensions/programs/runtime/load-programs.ts';
 import type { FolderOf } from '../../platform/programs/loadable-process.ts';
 import { SpecError, isDefinedSystem } from '../../sim/index.ts';
 import { CommandError, messageOf, reasonOf } from '../host/command-error.ts';
@@ -25,13 +23,14 @@ import { Release } from '../upgrade/release.ts';
 import type { UpgradeFrom } from '../upgrade/release.ts';
 import { describeUpgradedNodes } from '../upgrade/upgraded-nodes.ts';
 import { bugsOf } from './own-files.ts';
-import { PROGRAM_SUPPORT } from '../../extensions/programs/support/program-support.ts';
 import { ModuleSourceMap } from './module-source-map.ts';
 import { MODULE_META, metaOf, moduleMeta } from './module-meta.ts';
 import { InputRecorder } from './input-recorder.ts';
 import { stackInFiles } from '../host/stack-locations.ts';
 import { SHIPPED } from '../files/system-path.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
+import { loadPrograms } from './load-programs.ts';
+import { PROGRAM_SUPPORT } from '../../exports/program-support.ts';
 
 /**
  * The modules that a user's system gets when it imports Lockstep. They are the running code itself, so that
@@ -91,7 +90,8 @@ export async function loadSystem(
   };
   const patched = new Map([...changed].map(([source, text]) => [realpathSync(source), text]));
   const programs = await prepare(system, folderOf, release, patched).catch(refuse);
-  const probes = measured && (await probesOf(system, measured.probes, directory).catch(refuse));
+  const probes =
+    measured && (await probesOf(system, measured.probes, PROGRAM_SUPPORT, directory).catch(refuse));
   const versions = (system.programs ?? []).filter(isProgram).flatMap((each) => each.goVersion?.() ?? []);
   return {
     path,
@@ -252,7 +252,8 @@ function evaluateModule(code: string, { file, path, places, inputs, probes }: Mo
     );
   }
   const { default: system, flow } = module.exports;
-  if (isDefinedSystem(system)) return { system, ...(typeof flow === 'function' && { flow: flow as Flow }) };
+  if (isDefinedSystem(system))
+    return { system, ...(typeof flow === 'function' && { flow: flow as NonNullable<LoadedSystem['flow']> }) };
   const found = system === undefined ? 'it has no default export' : 'its default export is not a system';
   const message = `${found}: write export default defineSystem({ nodes, properties })`;
   throw systemError(message, { file: path }).withNote(programHint(file));

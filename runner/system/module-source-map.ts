@@ -2,9 +2,9 @@ import { SourceMap } from 'node:module';
 import type { SourceMapPayload } from 'node:module';
 import { dirname, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { inlineSourceMap } from '../../extensions/programs/runtime/modules/compile/transpile.ts';
 import { functionOf } from '../host/stack-locations.ts';
 import type { StackLocation } from '../host/stack-locations.ts';
+import { inlineSourceMap } from '../../platform/source/inline-source-map.ts';
 
 /** A module that was bundled in memory. */
 interface BundledModule {

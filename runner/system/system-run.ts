@@ -27,7 +27,7 @@ import type {
   SystemInput,
   SystemRun,
 } from '../../sim/index.ts';
-import type { LoadedSystem, ProgramSupport } from '../backend/loaded-system.ts';
+import type { LoadedSystem } from '../backend/loaded-system.ts';
 import type { Experiments, PreparedRun, ProcessSystem, RepeatedRun } from '../backend/simulation-backend.ts';
 import { sourceMapper } from '../code/source-lines.ts';
 import { withMeasuredSteps } from '../coverage/measured-run.ts';
@@ -46,6 +46,7 @@ import { obligationObserver } from '../run/obligation-observer.ts';
 import { withRuledOut } from './ruled-out.ts';
 import { broadEntries } from '../../reports/text/accepted-texts.ts';
 import { withAudit } from '../../sim/runs/results/audit.ts';
+import type { ProgramSupport } from '../../platform/programs/program-support.ts';
 
 /** Everything besides the system that determines a run. */
 export interface RunRecipe extends ChosenInput<SystemInput> {
@@ -127,7 +128,7 @@ export function systemRun(loaded: LoadedSystem, recipe: RunRecipe, host: Host, q
       system: {
         kind: 'programs',
         hasDatabase: system.programs.some(({ isDatabase }) => isDatabase === true),
-        causesOfDifference: () => programSupportOf(loaded).causesOfDifference(() => specOf(loaded, recipe)),
+        causesOfDifference: () => causesOfDifference(loaded, () => specOf(loaded, recipe)),
       },
     };
   // Branches skip the slow purity check, which the original run has already passed.
@@ -285,6 +286,16 @@ function withSelection(spec: RunSpec<ProcessTypes>, selected: RunRecipe['selecte
     [BUILT_IN, ...spec.families.map(({ properties }) => properties)].flat().map(({ id }) => id),
   );
   return { ...spec, properties: selected.filter((id) => known.has(id)) };
+}
+
+/** Executes a run of programs twice more, and describes where the two executions first differ. */
+export function causesOfDifference(
+  loaded: LoadedSystem,
+  spec: () => RunSpec<ProcessTypes>,
+): Promise<readonly string[]> {
+  return programSupportOf(loaded).causesOfDifference(spec, (each) =>
+    inSlices(createWorld(each), () => Promise.resolve()),
+  );
 }
 
 function programSupportOf({ programSupport }: LoadedSystem): ProgramSupport {

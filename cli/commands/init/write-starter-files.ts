@@ -1,6 +1,5 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { setUpService } from '../../../extensions/check/setup/set-up-service.ts';
 import { withActualCommand } from '../../../reports/index.ts';
 import { packageManagerFor } from '../../../reports/package-manager.ts';
 import { writeFileWhole } from '../../../runner/files/output-file.ts';
@@ -17,17 +16,18 @@ import type { Request, Subcommand } from '../../subcommand.ts';
 import { POSTGRES_FILES } from './postgres-files.ts';
 import { STARTER_FILES, workflowFile } from './starter-files.ts';
 import type { StarterFile } from './starter-files.ts';
+import type { ProjectSetup } from '../../extension.ts';
 
 /** The examples that `init` can write. */
 export type InitExample = 'tickets' | 'postgres';
 
 /** The examples of `init`, in the order in which they are shown. */
-const INIT_EXAMPLES: readonly InitRequest['example'][] = ['tickets', 'postgres', 'service'];
+const INIT_EXAMPLES: readonly InitExample[] = ['tickets', 'postgres'];
 
 /** The options of the `init` command. */
 export interface InitRequest extends Request {
-  /** The example to write, or `service` for a system around the project's own service. */
-  readonly example: InitExample | 'service';
+  /** The example to write, or the name of an extension's setup. */
+  readonly example: string;
 }
 
 interface Example {
@@ -121,28 +121,22 @@ function missingForTest(
   return missing.length === 0 ? [] : [['for the test', `${addForDevelopment} ${missing.join(' ')}`]];
 }
 
-async function initService(show: Printer, host: CommandHost): Promise<ExitCode> {
-  const { systemFile, guess, port } = await setUpService(host);
-  if (show.json)
-    show.document({
-      schema: 1,
-      files: guess === null ? [] : [systemFile],
-      port,
-      missing: guess?.missing ?? [],
-    });
-  else show.notes(['', `Next: ${withActualCommand('npm run sim -- check')} -- TEST COMMAND`]);
-  return EXIT.passed;
+/** Returns the subcommand `init`, which writes an example with a bug, or runs a setup of an extension. */
+export function initCommand(setups: readonly ProjectSetup[]): Subcommand<InitRequest> {
+  const choices = [
+    'tickets (the default)',
+    'postgres: a service with PostgreSQL',
+    ...setups.map(({ name, about }) => `${name}: ${about}`),
+  ];
+  const names = [...INIT_EXAMPLES, ...setups.map(({ name }) => name)];
+  return {
+    name: 'init',
+    about: 'create an example with a bug, or a system for your own service',
+    positionals: [['[example]', choices.join('; ')]],
+    accepts: OUTPUT_OPTIONS,
+    read: ({ positionals: [example] }) => ({ example: oneOf('init', names, example) ?? 'tickets' }),
+    execute: ({ example }, show, host) =>
+      setups.find(({ name }) => name === example)?.execute(show, host) ??
+      init({ example: example as InitExample }, show, host),
+  };
 }
-
-/** The subcommand `init`, which writes an example with a bug, or a system for the user's own service. */
-export const INIT: Subcommand<InitRequest> = {
-  name: 'init',
-  about: 'create an example with a bug, or a system for your own service',
-  positionals: [
-    ['[example]', 'tickets (the default); postgres: a service with PostgreSQL; service: this project'],
-  ],
-  accepts: OUTPUT_OPTIONS,
-  read: ({ positionals: [example] }) => ({ example: oneOf('init', INIT_EXAMPLES, example) ?? 'tickets' }),
-  execute: ({ example }, show, host) =>
-    example === 'service' ? initService(show, host) : init({ example }, show, host),
-};

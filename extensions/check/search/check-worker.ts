@@ -13,6 +13,7 @@ import { attributeError } from '../../../runner/system/user-errors.ts';
 import type { LoadedSystem } from '../../../runner/backend/loaded-system.ts';
 import { prove } from './proof.ts';
 import type { CheckTask, SeriesKind, TaskResponse, Tasks, WarmTask } from './tasks.ts';
+import type { Flow } from '../experiments/flow/flow.ts';
 
 /**
  * The virtual age at which a simulation is replaced by a new one, because recorded tokens would expire in it.
@@ -140,7 +141,8 @@ export class CheckWorker {
         const recorder = new FlowRecorder(lab);
         const { flow, system } = this.loaded;
         for (const request of task.requests ?? []) await recorder.send(request);
-        if (task.requests === null) await recorder.run(flow ?? flowOfRequests(system.requests ?? {}));
+        if (task.requests === null)
+          await recorder.run((flow as Flow | undefined) ?? flowOfRequests(system.requests ?? {}));
         return { steps: recorder.steps, endsAt: Math.ceil(lab.scheduler.program.kernel.milliseconds) };
       }
       case 'background': {

@@ -51,7 +51,7 @@ export function serviceProject(
   return temporaryProject({
     ...Object.fromEntries(SERVICES.map((name) => [name, readFileSync(pathOf(name), 'utf8')])),
     'package.json': { type: 'module' },
-    node_modules: `-> ${pathOf('../../node_modules')}`,
+    node_modules: `-> ${pathOf('../../../node_modules')}`,
     'schema.sql': schemaOf(dialect),
     'lockstep/system.ts': `
       import { always, defineSystem, mariadb, paymentService, postgres, program, redis, smtpService } from 'lockstep';

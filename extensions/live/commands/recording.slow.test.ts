@@ -9,6 +9,7 @@ import { WebClient } from '../../../extensions/live/testing/web-client.ts';
 import { command } from '../../../cli/command.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
+import { EXTENSIONS } from '../../../cli/extension-list.ts';
 
 const settings = ['electionTimeout: 1s', 'heartbeatTimeout: 1s', 'leaderLeaseTimeout: 1s'];
 const ids = ['ctrl1', 'ctrl2', 'ctrl3'];
@@ -63,7 +64,7 @@ it(
     const host = sandbox.host();
     const files = ids.map(recordingOf);
     const replay = (...options: string[]): Promise<number> =>
-      command(['replay-recording', ...files, ...options], host, createBackend(host));
+      command(['replay-recording', ...files, ...options], host, createBackend(host), EXTENSIONS);
     expect(await replay('--trace')).toBe(0);
     expect(sandbox.stdout).toMatch(new RegExp(`SAME  ${leader}.jsonl: .* \\(2 starts\\)`));
 

@@ -7,6 +7,7 @@ import { command } from '../../../cli/command.ts';
 import { createBackend } from '../../../runner/create-backend.ts';
 import { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { readLiveConfig } from './read-live-config.ts';
+import { EXTENSIONS } from '../../../cli/extension-list.ts';
 
 const settings = ['electionTimeout: 500ms', 'heartbeatTimeout: 500ms', 'leaderLeaseTimeout: 500ms'];
 const IDS = ['ctrl1', 'ctrl2', 'ctrl3'];
@@ -91,7 +92,9 @@ it('controllers are recovered and restored as the manual says', async () => {
     ['yes', 0],
   ] as const) {
     const host = { ...sandbox.host(), prompt: () => Promise.resolve(typed) };
-    expect(await command(['ctl', 'recover', '--config', 'ctrl1.yml'], host, createBackend(host))).toBe(code);
+    expect(
+      await command(['ctl', 'recover', '--config', 'ctrl1.yml'], host, createBackend(host), EXTENSIONS),
+    ).toBe(code);
   }
   await start('ctrl1', 'ctrl3');
   expect(await running.get('ctrl3')?.halted).toMatch(/the recovery of ctrl1 at .* has replaced/);

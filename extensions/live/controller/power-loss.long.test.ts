@@ -4,7 +4,7 @@ import { FILE_SYSTEMS, afterPowerLoss } from '../../programs/os/disk/power-loss/
 import type { Volume } from '../../programs/os/disk/volume.ts';
 import { loadPrograms } from '../../programs/runtime/load-programs.ts';
 import { program } from '../../programs/runtime/program.ts';
-import { RunDriver } from '../../programs/runtime/settle.ts';
+import { ProgramDriver } from '../../programs/runtime/settle.ts';
 import { SECOND, always, createWorld, defineSystem, streams } from '../../../sim/index.ts';
 import type { TimedFault } from '../../../sim/index.ts';
 import { readState } from '../storage/state-format.ts';
@@ -42,7 +42,7 @@ async function momentsOf(
   await loadPrograms(system);
   const input = system.generate(seed, 5 * SECOND);
   const world = createWorld(system.build({ ...input, plan: { ...input.plan, faults } }));
-  const settling = new RunDriver(world);
+  const settling = new ProgramDriver(world);
   const moments: Moment[] = [];
   while (world.unsettled || world.step()) {
     if (world.unsettled) await settling.advance(0);

@@ -1,7 +1,7 @@
 import { parseEnvFile } from './env-file.ts';
 import { isEnvFile } from './modules/project-files.ts';
 import type { ProjectFile, ProjectView } from './modules/project-files.ts';
-import type { ProgramInput, RecordedInputs } from '../../../platform/programs/recorded-inputs.ts';
+import type { MachineInput, RecordedInputs } from '../../../platform/programs/recorded-inputs.ts';
 import type { Invocation } from './simulated-process.ts';
 
 /** The max number of missing files that are recorded. A program can look for other names in each run. */
@@ -51,7 +51,7 @@ export class ProgramInputs implements ProjectView, RecordedInputs {
       this.variables.set(name, value === undefined || value !== this.env[name]);
   }
 
-  get all(): readonly ProgramInput[] {
+  get all(): readonly MachineInput[] {
     const paths = [...new Set([...this.opened, ...this.missing])];
     const envFiles = paths.filter((path) => isEnvFile(path) || this.envFiles.includes(path));
     return [
@@ -63,7 +63,7 @@ export class ProgramInputs implements ProjectView, RecordedInputs {
     ];
   }
 
-  valueOf(input: ProgramInput): Buffer | string | undefined {
+  valueOf(input: MachineInput): Buffer | string | undefined {
     if (input.kind === 'option') return this.env[input.variable];
     const content = this.files.at(input.path);
     if (!(content instanceof Buffer)) return undefined;

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { Duration } from '../../../sim/index.ts';
+import type { InitialFiles } from '../../../platform/programs/loadable-process.ts';
 
 /** Options of {@link program}. */
 export interface ProgramOptions {

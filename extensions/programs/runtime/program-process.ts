@@ -6,7 +6,6 @@ import { operationIn } from '../node/assert/assertion-notes.ts';
 import { processOf } from '../node/process/process.ts';
 import type { Disk } from '../os/disk/disk.ts';
 import { Files } from '../os/disk/files.ts';
-import type { InitialFiles } from '../os/disk/initial-files.ts';
 import { hostFor } from '../os/machines/host.ts';
 import { resolveMounts } from '../os/machines/mounts.ts';
 import type { Mounts } from '../os/machines/mounts.ts';
@@ -26,6 +25,7 @@ import type {
   FolderOf,
   ProgramProcess,
   PatchedFiles,
+  InitialFiles,
 } from '../../../platform/programs/loadable-process.ts';
 import type { Code } from './modules/code.ts';
 import type { ProjectView } from './modules/project-files.ts';
@@ -39,7 +39,6 @@ import { FAULT_TIMERS, RESTART_CONTROLS } from './signals.ts';
 import type { Invocation } from './simulated-process.ts';
 import { runsAfter } from './termination.ts';
 import type { StartNote } from './termination.ts';
-import { checkHeap } from '../../../platform/watchdog/watchdog.ts';
 import { withAbandonedRequests } from './windows/abandoned-requests.ts';
 import { handlerMicros, withAckDelay, withLatencies } from './windows/latencies.ts';
 import { withLongOutage } from './windows/long-outage.ts';
@@ -51,6 +50,7 @@ import { withStallsUnderLoad } from './windows/stalls-under-load.ts';
 import { withKillInGap } from './windows/write-gaps.ts';
 import { callbackFailure } from './host-failure.ts';
 import { programAudit } from '../properties/audit/program-audit.ts';
+import { checkHeap } from './stop-program.ts';
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';

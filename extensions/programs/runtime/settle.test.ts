@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { ExitError, dispatchUncaught, program } from './current.ts';
-import { RunDriver, runToEnd } from './settle.ts';
+import { ProgramDriver, runToEnd } from './settle.ts';
 
 /** A run of five events, of which the second and the fourth continue asynchronously. */
 function fiveEvents() {
@@ -26,7 +26,7 @@ function fiveEvents() {
 it('handles as many events as requested, ends each step after its ticks, and restores the process', async () => {
   const hooks = () => [Reflect.get(process, 'emitWarning'), process.listeners('uncaughtException')];
   const [run, before] = [fiveEvents(), hooks()];
-  const driver = new RunDriver(run);
+  const driver = new ProgramDriver(run);
   const seen: unknown[] = [];
   for (const events of [2, 1, 3]) seen.push(await driver.advance(events), run.log);
   driver.end();

@@ -2,30 +2,14 @@ import type { RunningProgram } from './running-program.ts';
 import { restoreBuiltins } from './isolation/builtin-changes.ts';
 import { currentProgramOrNull, takeStarted, dispatchUncaught } from './current.ts';
 import { useVirtualReadlineClock } from './patches/readline-clock.ts';
-import { keepTicksFast } from '../../../platform/programs/fast-ticks.ts';
 import { finishPendingLoads, hasPendingLoads } from './pending-loads.ts';
 import { hasPendingRealWork, onRealWorkDone } from './real-work.ts';
 import { redirectWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
-import { setWatchdog } from '../../../platform/watchdog/watchdog.ts';
-
-// This must run as early as possible: by the first run of a program it may be too late.
-keepTicksFast();
-
-/** A run whose steps may continue asynchronously, as those of programs do. */
-export interface UnsettledRun {
-  /** Handles one event. Returns false if the run is over. */
-  step(): boolean;
-  /** Whether a program's step is still in progress. */
-  readonly unsettled: boolean;
-  /**
-   * Whether any node runs a program. If so, {@link RunDriver} drives every step; otherwise it takes over only
-   * from the first step that does not finish synchronously.
-   */
-  readonly hasPrograms?: boolean;
-  /** Ends the step in progress. */
-  settle(): void;
-}
+import { setWatchdog, watchPrograms } from '../../../platform/watchdog/watchdog.ts';
+import { registerRunDriver } from '../../../platform/programs/run-driver.ts';
+import type { RunDriver, UnsettledRun } from '../../../platform/programs/run-driver.ts';
+import { stopProgram } from './stop-program.ts';
 
 /**
  * The number of immediates scheduled per batch. Batching pays off because Node's work between two event loop
@@ -41,7 +25,7 @@ const IMMEDIATES_PER_BATCH = 64;
  * must undo that even after a failure. The patches and the current program are global, so runs must not
  * overlap.
  */
-export class RunDriver {
+export class ProgramDriver implements RunDriver {
   private readonly run: UnsettledRun;
   private errors: CaughtErrors | null = null;
   /**
@@ -62,7 +46,7 @@ export class RunDriver {
    */
   advance(events: number): Promise<boolean> {
     if (hasPendingLoads()) return finishPendingLoads().then(() => this.advance(events));
-    setWatchdog(true);
+    watchPrograms(stopProgram);
     const errors = (this.errors ??= catchErrors());
     if (this.restore.length === 0)
       this.restore = [setStreamDefaults(), useVirtualReadlineClock(), redirectWarnings()];
@@ -126,9 +110,11 @@ export class RunDriver {
   }
 }
 
+registerRunDriver((run) => new ProgramDriver(run));
+
 /** Drives a run to its end. */
 export async function runToEnd(run: UnsettledRun): Promise<void> {
-  const driver = new RunDriver(run);
+  const driver = new ProgramDriver(run);
   try {
     while (!run.unsettled && run.hasPrograms !== true) if (!run.step()) return;
     while (await driver.advance(Infinity));

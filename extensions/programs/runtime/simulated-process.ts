@@ -1,8 +1,8 @@
 import type { EventEmitter } from 'node:events';
 import type { Writable, Readable } from 'node:stream';
-import type { InitialFiles } from '../os/disk/initial-files.ts';
 import type { ToleratedErrors } from './tolerated-errors.ts';
 import type { Duration } from '../../../sim/index.ts';
+import type { InitialFiles } from '../../../platform/programs/loadable-process.ts';
 
 /** The startup parameters of a program. */
 export interface Invocation {

@@ -16,12 +16,12 @@ import { loadCode } from '../runtime/load-programs.ts';
 import type { ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import { ProgramError } from '../../../platform/programs/program-error.ts';
 import { createProgramProcess } from '../runtime/program-process.ts';
-import type { UnsettledRun } from '../runtime/settle.ts';
 import { PendingCalls } from './pending-calls.ts';
 import type { CallOutcome } from './pending-calls.ts';
 import { LogCollector } from './logs.ts';
 import { auditOf } from '../../../sim/runs/results/audit.ts';
 import type { Audit } from '../../../sim/runs/results/audit.ts';
+import type { UnsettledRun } from '../../../platform/programs/run-driver.ts';
 
 /** The name of the node on which the script runs. */
 export const SCRIPT = 'test';

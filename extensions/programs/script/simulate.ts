@@ -8,7 +8,7 @@ import type {
 } from '../../../sim/index.ts';
 import { isRunning } from '../runtime/current.ts';
 import { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
-import { RunDriver } from '../runtime/settle.ts';
+import { ProgramDriver } from '../runtime/settle.ts';
 import { buildFailureError } from './failure.ts';
 import type { ScriptFailure } from './failure.ts';
 import { RecordedEvents } from './recorded-events.ts';
@@ -85,7 +85,7 @@ async function runScript(
     run.isOver = true;
   };
   const run = new ScriptRun(() => void execute(), { seed, limit, properties, diskModel, trace });
-  const driver = new RunDriver(run);
+  const driver = new ProgramDriver(run);
   try {
     await run.load();
     do await driver.advance(Infinity);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { SECOND, always, defineSystem } from '../../../sim/index.ts';
-import type { Process, ProcessTypes } from '../../../sim/index.ts';
+import { SECOND, always, defineSystem, run } from '../../../sim/index.ts';
+import type { Process, ProcessTypes, RunSpec } from '../../../sim/index.ts';
 import { causesOfDifference } from './first-difference.ts';
 
 const segment = (to: string, data: string, connection = '1') => ({
@@ -18,6 +18,8 @@ const EARLIER = [
   segment('client', 'greeting'),
 ];
 
+const runToEnd = (spec: RunSpec<ProcessTypes>) => Promise.resolve(void run(spec));
+
 /** Compares two runs, in each of which a node sends these messages after the same earlier ones. */
 async function causesFor(...runs: object[][]): Promise<string> {
   const causes = await causesOfDifference(() => {
@@ -29,7 +31,7 @@ async function causesFor(...runs: object[][]): Promise<string> {
     };
     const system = defineSystem({ nodes: { a, b }, faults: [], properties: [always('holds', () => true)] });
     return system.build(system.generate(1, SECOND), true);
-  });
+  }, runToEnd);
   return causes.join('\n');
 }
 
@@ -47,4 +49,27 @@ it('names both messages if a request differs', async () => {
   expect(await causesFor([segment('server', 'one')], [segment('server', 'two')])).toMatch(
     /a sends .*one.* to b in one run, and a sends .*two.*\nBoth runs were the same until then/,
   );
+});
+
+it('names the outcome of a call that differs', async () => {
+  const outcomes = [{ error: 'refused' }, { result: 1 }];
+  const [difference] = await causesOfDifference(() => {
+    const outcome = outcomes.shift();
+    const server: Process<ProcessTypes> = {
+      timers: [],
+      start: () => 0,
+      step(_state, input, _now, out) {
+        if (input.kind === 'request') out.respond(input.id, outcome);
+        return 0;
+      },
+    };
+    const system = defineSystem({
+      nodes: { server },
+      faults: [],
+      requests: { server: ['call'] },
+      properties: [always('holds', () => true)],
+    });
+    return system.build(system.generate(1, 10 * SECOND), true);
+  }, runToEnd);
+  expect(difference).toMatch(/server responds to request \d+ with .*refused.* in one run, and .*result: 1/);
 });

@@ -1,9 +1,7 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { isSegment } from '../os/tcp/segment.ts';
 import { programLabels } from '../runtime/labels/labels.ts';
-import { createWorld } from '../../../sim/index.ts';
 import type { ProcessTypes, RunSpec } from '../../../sim/index.ts';
-import { inSlices } from '../../../runner/run/run-world.ts';
 
 /** A message, a note, or a response to the plan. */
 interface Output {
@@ -14,6 +12,8 @@ interface Output {
   /** The id of the plan's request that this is the response to. */
   readonly request?: number;
 }
+
+type RunToEnd = (spec: RunSpec<ProcessTypes>) => Promise<void>;
 
 const ONE_LINE = { breakLength: Infinity, maxStringLength: 200, maxArrayLength: 10 };
 
@@ -30,8 +30,11 @@ const PROGRAM_READS_MACHINE =
   'Both runs were the same until then. Look for a native addon that does more than compute, or a mock that keeps data in a module-level variable.';
 
 /** Executes a run of programs twice more, and describes where the two executions first differ. */
-export async function causesOfDifference(spec: () => RunSpec<ProcessTypes>): Promise<readonly string[]> {
-  const [first, second] = [await outputsOf(spec()), await outputsOf(spec())];
+export async function causesOfDifference(
+  spec: () => RunSpec<ProcessTypes>,
+  runToEnd: RunToEnd,
+): Promise<readonly string[]> {
+  const [first, second] = [await outputsOf(spec(), runToEnd), await outputsOf(spec(), runToEnd)];
   // A violation ends one of the runs early.
   const at = first.findIndex((output, n) => n < second.length && !isDeepStrictEqual(output, second[n]));
   const [one, other] = [first[at], second[at]];
@@ -49,9 +52,9 @@ export async function causesOfDifference(spec: () => RunSpec<ProcessTypes>): Pro
   ];
 }
 
-async function outputsOf(spec: RunSpec<ProcessTypes>): Promise<readonly Output[]> {
+async function outputsOf(spec: RunSpec<ProcessTypes>, runToEnd: RunToEnd): Promise<readonly Output[]> {
   const outputs: Output[] = [];
-  const world = createWorld({
+  await runToEnd({
     ...spec,
     watch: [
       (view) => ({
@@ -64,7 +67,6 @@ async function outputsOf(spec: RunSpec<ProcessTypes>): Promise<readonly Output[]
       }),
     ],
   });
-  await inSlices(world, () => Promise.resolve());
   return outputs;
 }
 

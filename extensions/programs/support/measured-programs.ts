@@ -9,17 +9,20 @@ import type { CodePoint } from '../../../reports/index.ts';
 import type { DefinedSystem } from '../../../sim/index.ts';
 import { instrumentProgram } from './instrument-program.ts';
 import type { Locate } from './instrument-program.ts';
-import { Probes } from '../../../runner/coverage/probes.ts';
 
 /** Adds probes to the loaded programs of a system. The same system gives the same points in the same order. */
-export async function measurePrograms({ programs = [] }: DefinedSystem, directory: string): Promise<Probes> {
-  const meter = new ProgramMeter(realpathSync(directory));
+export async function measurePrograms(
+  { programs = [] }: DefinedSystem,
+  directory: string,
+  hit: (index: number) => void,
+): Promise<readonly CodePoint[]> {
+  const meter = new ProgramMeter(realpathSync(directory), { hit });
   for (const process of programs) if (isProgram(process)) await process.measure?.(meter);
   return meter.finish();
 }
 
 class ProgramMeter implements CodeMeter {
-  readonly probes = { hit: (index: number): void => this.finished?.hitInNode(index) };
+  readonly probes: CodeMeter['probes'];
   private readonly directory: string;
   private readonly points: CodePoint[] = [];
   /** The index of each file's first point. */
@@ -27,9 +30,9 @@ class ProgramMeter implements CodeMeter {
   private readonly texts = new Map<string, InstrumentedText>();
   /** Whether each loaded package is measured, by name. */
   private readonly packages = new Map<string, boolean>();
-  private finished: Probes | null = null;
 
-  constructor(directory: string) {
+  constructor(directory: string, probes: CodeMeter['probes']) {
+    this.probes = probes;
     this.directory = directory;
   }
 
@@ -61,7 +64,7 @@ class ProgramMeter implements CodeMeter {
     this.packages.set(name, isMeasured || this.packages.get(name) === true);
   }
 
-  finish(): Probes {
+  finish(): readonly CodePoint[] {
     for (const file of [...this.packages.keys()].sort())
       if (this.packages.get(file) === false)
         this.points.push({
@@ -72,7 +75,7 @@ class ProgramMeter implements CodeMeter {
           text: '',
           owner: this.points.length,
         });
-    return (this.finished = new Probes(this.points));
+    return this.points;
   }
 
   /** A built file with a source map is reported by its sources, without the packages that it bundles. Many packages leave their sources out, and are reported by their built files. */

@@ -1,8 +1,8 @@
 import { isProgram } from '../../../platform/programs/loadable-process.ts';
-import type { ProgramInput, RecordedInputs } from '../../../platform/programs/recorded-inputs.ts';
+import type { MachineInput, RecordedInputs } from '../../../platform/programs/recorded-inputs.ts';
 import type { DefinedSystem } from '../../../sim/index.ts';
-import type { ExternalInputs } from '../../../runner/backend/external-inputs.ts';
-import { digestOf } from '../../../runner/system/input-values.ts';
+import type { ExternalInputs } from '../../../platform/external-inputs.ts';
+import { digestOf } from '../../../platform/external-inputs.ts';
 
 /** Parses what {@link nameOf} writes. */
 const NAME = /^the (?:variable (?<variable>.*?) in the )?(?:file (?<path>\/.*)|option env)$/s;
@@ -42,18 +42,18 @@ function recordersOf({ programs = [] }: DefinedSystem): ReadonlyMap<string, Reco
   return recorders;
 }
 
-function nameOf(input: ProgramInput): string {
+function nameOf(input: MachineInput): string {
   const source = input.kind === 'option' ? 'the option env' : `the file ${input.path}`;
   return input.kind === 'file' ? source : `the variable ${input.variable} in ${source}`;
 }
 
-function inputNamed(name: string): ProgramInput | null {
+function inputNamed(name: string): MachineInput | null {
   const { variable, path } = NAME.exec(name)?.groups ?? {};
   if (variable === undefined) return path === undefined ? null : { kind: 'file', path };
   return path === undefined ? { kind: 'option', variable } : { kind: 'env-file', path, variable };
 }
 
-function digestIn(inputs: RecordedInputs, input: ProgramInput): string {
+function digestIn(inputs: RecordedInputs, input: MachineInput): string {
   const value = inputs.valueOf(input);
   if (value === undefined) return '';
   if (typeof value === 'string') return digestOf(value);

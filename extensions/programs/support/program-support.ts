@@ -3,12 +3,17 @@ import { earlyRestarts } from '../properties/early-restarts.ts';
 import { programObserver } from '../properties/program-observer.ts';
 import { PROGRAMS_RESTART } from '../properties/programs-restart.ts';
 import { SURVIVES_BLACKHOLE } from '../properties/silent-connections.ts';
-import type { ProgramSupport } from '../../../runner/backend/loaded-system.ts';
 import { causesOfDifference } from './first-difference.ts';
 import { currentInputsOfPrograms, inputsOfPrograms } from './program-input-digests.ts';
+import type { ProgramSupport } from '../../../platform/programs/program-support.ts';
+import { programLabels } from '../runtime/labels/labels.ts';
+import { loadPrograms } from '../runtime/load-programs.ts';
+import { programOf } from '../runtime/program-states.ts';
 
 /** The support for programs that every user's system gets. */
-export const PROGRAM_SUPPORT: ProgramSupport = {
+export const PROGRAMS: ProgramSupport = {
+  load: loadPrograms,
+  labels: programLabels,
   observers: (isHandWritten) => [programObserver(), ...(isHandWritten ? [earlyRestarts()] : [])],
   // A scenario that lists its faults may deliberately silence no connection.
   optionalProperties: (listsFaults) => [
@@ -19,4 +24,6 @@ export const PROGRAM_SUPPORT: ProgramSupport = {
   inputsOf: inputsOfPrograms,
   currentInputsOf: currentInputsOfPrograms,
   causesOfDifference,
+  measure: async (...input) => (await import('./measured-programs.ts')).measurePrograms(...input),
+  goroutinesOf: (state, now) => programOf(state)?.goroutines?.(now, 'stacks'),
 };

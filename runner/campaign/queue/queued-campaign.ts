@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
-import type { ExternalInputs } from '../../backend/external-inputs.ts';
 import { optionsOf } from '../record/campaign-record.ts';
 import type { RunningCampaign } from '../run-source.ts';
 import type { SampleRun } from '../sample-run.ts';
 import type { CampaignSetup, SeedRange } from '../workers/worker-pool.ts';
+import type { ExternalInputs } from '../../../platform/external-inputs.ts';
 
 /** The queue in which campaigns wait for workers. */
 export const CAMPAIGNS = 'lockstep';

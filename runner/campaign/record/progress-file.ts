@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import type { CampaignState, PointCounts, SlowSeed } from '../../../reports/index.ts';
-import type { ExternalInputs } from '../../backend/external-inputs.ts';
 import type { SampleRun } from '../sample-run.ts';
+import type { ExternalInputs } from '../../../platform/external-inputs.ts';
 
 /**
  * The tallied results of consecutive runs of a campaign: all runs so far, one shard, or one worker's range.

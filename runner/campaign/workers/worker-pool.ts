@@ -1,9 +1,9 @@
 import type { FailureFiles, Rerun, RunEvidence, Seed } from '../../../reports/index.ts';
 import type { RunResult, Violation } from '../../../sim/index.ts';
 import type { CommandError } from '../../host/command-error.ts';
-import type { ExternalInputs } from '../../backend/external-inputs.ts';
 import type { NotShrunk, SmallestRun } from '../../shrink/shrink-result.ts';
 import type { Outcome, ScenarioChanges } from '../../backend/simulation-backend.ts';
+import type { ExternalInputs } from '../../../platform/external-inputs.ts';
 
 /** An inclusive range of consecutive seeds. */
 export interface SeedRange {

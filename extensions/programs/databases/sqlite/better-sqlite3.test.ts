@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 const fixture = (name: string): string => readFileSync(join(import.meta.dirname, 'testing', name), 'utf8');
 

@@ -1,7 +1,7 @@
 // prettier-ignore
 /**
  * The files of `overlay/`, as a module that the package and the bundle can hold. After a change there, renew it with
- * `npx vitest run programs/go/compile/overlay.test.ts --update`.
+ * `npx vitest run extensions/programs/go/compile/overlay.test.ts --update`.
  */
 export const OVERLAY_SOURCES = {
   'for-tests/runtime/allocations.go': "//go:build js\n\n// Go's runtime allocates these values whenever the process waits for the host, as in a stall. On Linux, waiting allocates\n// nothing, and tests count allocations. One of each is enough, because the host's calls never nest.\n\npackage runtime\n\nvar (\n\tonlyEvent   event\n\teventStack  [1]*event\n\tonlyTimeout timeoutEvent\n)\n",

@@ -4,7 +4,6 @@ import { ImpureProcessError, createWorld } from '../../../../sim/index.ts';
 import type { Micros, ProcessTypes, World } from '../../../../sim/index.ts';
 import { BoundaryError } from '../../../../platform/programs/boundary-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
-import type { UnsettledRun } from '../../runtime/settle.ts';
 import type { GoBuild } from '../compile/build.ts';
 import { placeOf } from '../process/goroutines.ts';
 import type { GoroutineList } from '../process/goroutines.ts';
@@ -19,6 +18,7 @@ import type { ProcessEnd } from './test-outcome.ts';
 import type { PackageFolders } from './test-packages.ts';
 import { TestProcess } from './test-process.ts';
 import type { TestProcessOptions } from './test-process.ts';
+import type { UnsettledRun } from '../../../../platform/programs/run-driver.ts';
 
 /** The compiled tests of a package. */
 export class TestBinary {

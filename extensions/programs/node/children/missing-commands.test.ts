@@ -5,7 +5,8 @@ import { programObserver } from '../../properties/program-observer.ts';
 import { loadCode } from '../../runtime/load-programs.ts';
 import { program } from '../../runtime/program.ts';
 import { runToEnd } from '../../runtime/settle.ts';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 const appWith = (own: string, packaged = ''): string =>
   join(

@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { simulate } from '../../script/simulate.ts';
 import { inlineProgram } from '../../testing/inline-program.ts';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 /** Runs an action in a program named `app`, which starts 2 s into the run. Returns or throws what the action does. */
 export async function inProgram<R>(

@@ -1,7 +1,8 @@
 import tls from 'node:tls';
 import { expect, it } from 'vitest';
 import { certificateFiles } from '../../testing/certificates.ts';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 const PROGRAM = `import tls from 'node:tls';
   console.log(...[undefined, 'extra', 'system'].map((type) => tls.getCACertificates(type).length));

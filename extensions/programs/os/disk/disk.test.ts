@@ -2,7 +2,8 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { program } from '../../runtime/program.ts';
 import { simulate } from '../../script/simulate.ts';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 it('shows project files with ordinary modes until they are removed, but not in a relative listing of the root', async () => {
   const folder = temporaryProject({

@@ -6,13 +6,13 @@ import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
 import { damage } from './damage.ts';
 import { discardingWrites } from './failed-sync.ts';
 import { FileStore } from './file-store.ts';
-import type { InitialFiles } from './initial-files.ts';
 import { install } from './install.ts';
 import type { JournalEntry, DiskImage, SyncScope } from './journal.ts';
 import { recover } from './power-loss/recover.ts';
 import type { ProjectView } from '../../runtime/modules/project-files.ts';
 import { Volume } from './volume.ts';
 import type { Change, FolderInode, Inode } from './volume.ts';
+import type { InitialFiles } from '../../../../platform/programs/loadable-process.ts';
 
 /**
  * The range of delays, in microseconds, after which the system writes back dirty data even without a sync.

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import type { InitialFiles } from './initial-files.ts';
 import type { Volume } from './volume.ts';
+import type { InitialFiles } from '../../../../platform/programs/loadable-process.ts';
 
 /** Creates the folders and files that do not exist on a volume yet. */
 export function install(volume: Volume, folders: readonly string[], files: InitialFiles, now: number): void {

@@ -10,9 +10,9 @@ import type { Kernel } from '../../runtime/kernel.ts';
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import { Disk } from '../disk/disk.ts';
 import type { Watcher } from '../disk/file-store.ts';
-import type { InitialFiles } from '../disk/initial-files.ts';
 import { FILE_SYSTEMS } from '../disk/power-loss/disk-models.ts';
 import type { LossRules } from '../disk/power-loss/disk-models.ts';
+import type { InitialFiles } from '../../../../platform/programs/loadable-process.ts';
 
 const FIRST_PID = 100;
 const DEFAULT_FOLDERS = ['/tmp', '/home/node'];

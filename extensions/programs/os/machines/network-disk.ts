@@ -3,12 +3,12 @@ import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Micros, MicrosRange, NodeIndex, PeerCondition, ProcessTypes } from '../../../../sim/index.ts';
 import { program } from '../../runtime/current.ts';
 import { FileStore } from '../disk/file-store.ts';
-import type { InitialFiles } from '../disk/initial-files.ts';
 import { install } from '../disk/install.ts';
 import { Timeline } from '../disk/timeline.ts';
 import { Volume } from '../disk/volume.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import { CALLBACK_CALL_OWNER } from '../../runtime/timer-queue.ts';
+import type { InitialFiles } from '../../../../platform/programs/loadable-process.ts';
 
 /** Retransmission delay after a lost packet. */
 const RETRANSMIT_MICROS = 200 * MILLISECOND;

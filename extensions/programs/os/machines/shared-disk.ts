@@ -1,8 +1,7 @@
 import { streams } from '../../../../sim/index.ts';
 import type { Code } from '../../runtime/modules/code.ts';
-import type { InitialFiles } from '../disk/initial-files.ts';
 import { damage } from '../disk/damage.ts';
-import type { ProgramProcess } from '../../../../platform/programs/loadable-process.ts';
+import type { ProgramProcess, InitialFiles } from '../../../../platform/programs/loadable-process.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown } from '../../runtime/program.ts';
 import { networkDiskOf } from './network-disk.ts';

@@ -2,8 +2,9 @@ import { EventEmitter } from 'node:events';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { simulate } from '../../script/simulate.ts';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { program } from '../program.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 /** Each case changes a built-in object, and reports whether the change is visible. */
 const CHANGES: Readonly<Record<string, readonly [change: string, probe: string]>> = {

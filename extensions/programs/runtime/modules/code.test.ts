@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
 import { always, defineSystem } from '../../../../sim/index.ts';
-import { logsOf, temporaryProject, writeTree } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject, writeTree } from '../../../../platform/testing/temporary-project.ts';
 import { loadPrograms } from '../load-programs.ts';
 import { program } from '../program.ts';
-import { setOutputPaths } from './lockstep-output.ts';
+import { setOutputPaths } from '../../../../platform/programs/output-paths.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 const WHERE = `const fs = require('node:fs'); console.log(process.cwd(), __filename, process.argv[1]);`;
 

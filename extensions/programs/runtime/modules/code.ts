@@ -7,7 +7,7 @@ import { isProvided } from '../../node/modules.ts';
 import type { CodeMeter } from '../../../../platform/programs/code-meter.ts';
 import type { Invocation } from '../simulated-process.ts';
 import { patchEventTimeStamp } from '../../node/timers/dated-objects.ts';
-import { guardLocale } from '../../../../platform/locale/locale-functions.ts';
+import { guardLocaleOfPrograms } from '../../../../platform/locale/locale-functions.ts';
 import type { PatchedFiles } from '../../../../platform/programs/loadable-process.ts';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { ProjectFiles, ProjectView } from './project-files.ts';
@@ -19,6 +19,8 @@ import type { Preload } from './start-program.ts';
 import { scanProject } from './static-scan.ts';
 import { reportIgnoredFlags } from '../../node/api/ignored-options.ts';
 import { patchObjectUrls } from '../../node/globals/object-urls.ts';
+import { currentProgramOrNull } from '../current.ts';
+import { SimulatedDate } from '../../node/timers/date.ts';
 
 /** The code of a program, ready to be started any number of times. */
 export interface Code {
@@ -153,7 +155,7 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   guardConstructors();
   patchEventTimeStamp();
   patchObjectUrls();
-  guardLocale();
+  guardLocaleOfPrograms({ locale: () => currentProgramOrNull()?.locale ?? null, Date: SimulatedDate });
   const loaded = (): Summary => {
     const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();
     const text = JSON.stringify([file, layout.directory, preloads, [...replaced.keys()], command, files]);

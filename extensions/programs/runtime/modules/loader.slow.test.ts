@@ -1,9 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import type { ProjectTree } from '../../../../platform/testing/temporary-project.ts';
 import { NODE_VERSION } from '../../node/process/version.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 const FAILURE = 'const failure = (error) => error.code ?? error.name;';
 

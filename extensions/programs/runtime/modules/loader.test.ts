@@ -2,7 +2,8 @@ import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { ON_LINUX } from '../../../../dev/vitest/host.ts';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 /** Expressions whose results or errors must be those of Node. They run in this order, in one CommonJS module. */
 const EXPRESSIONS = String.raw`

@@ -2,7 +2,8 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
-import { isLockstepOutput, setOutputPaths } from './lockstep-output.ts';
+import { isLockstepOutput } from './lockstep-output.ts';
+import { setOutputPaths } from '../../../../platform/programs/output-paths.ts';
 
 it("recognizes the default, named and earlier output folders, and nothing of the user's", () => {
   const trace = '{"lockstep":"1"}';

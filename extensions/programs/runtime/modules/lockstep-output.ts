@@ -1,18 +1,10 @@
 import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { isWithin } from './project-layout.ts';
+import { outputPaths } from '../../../../platform/programs/output-paths.ts';
 
 /** Matches the folders to which Lockstep writes by default, wherever they are. */
 const DEFAULT_OUTPUT = /[/\\](?:reports[/\\]out|node_modules[/\\]\.cache[/\\]lockstep)(?:[/\\]|$)/;
-
-/** The environment data key for the output paths. The worker threads of a campaign inherit its value. */
-const OUTPUT_KEY = 'lockstep-output';
-
-/** Registers the real files and folders that the current command writes, so that programs do not see them. */
-export function setOutputPaths(paths: readonly string[]): void {
-  setEnvironmentData(OUTPUT_KEY, paths);
-}
 
 /**
  * Returns whether an existing real file or folder is Lockstep's own output. Programs must not see that, or a
@@ -20,7 +12,7 @@ export function setOutputPaths(paths: readonly string[]): void {
  */
 export function isLockstepOutput(path: string, programFolder: string): boolean {
   if (isWithin(programFolder, path)) return false;
-  const named = (getEnvironmentData(OUTPUT_KEY) ?? []) as readonly string[];
+  const named = outputPaths();
   if (DEFAULT_OUTPUT.test(path.replace(programFolder, ''))) return true;
   if (named.some((each) => isWithin(path, each) && !isWithin(programFolder, each))) return true;
   if (path.includes('node_modules') || !statSync(path).isDirectory()) return false;

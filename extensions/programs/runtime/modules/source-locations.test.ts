@@ -4,11 +4,12 @@ import { expect, it } from 'vitest';
 import { LocatedError, defineSystem } from '../../../../sim/index.ts';
 import { observedRun } from '../../testing/observed-run.ts';
 import { program } from '../program.ts';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import { formatOrigin, recordOrigin } from '../origins.ts';
 import { ProjectLayout } from './project-layout.ts';
 import { ProjectModules } from './project-modules.ts';
 import { SourceLocations } from './source-locations.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 it('maps a logged stack trace to source lines and columns, without paths of the real machine', async () => {
   const folder = temporaryProject({

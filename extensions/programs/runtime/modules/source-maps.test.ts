@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { expect, it } from 'vitest';
-import { inlineSourceMap } from './compile/transpile.ts';
 import { debugCommentFor, loadSourceMap, originalPosition } from './source-maps.ts';
+import { inlineSourceMap } from '../../../../platform/source/inline-source-map.ts';
 
 /** A map from 2:1 to 3:2, from 2:2 to 3:4, and from 3:1 to 4:4. */
 const comment = (fields: object = {}): string =>

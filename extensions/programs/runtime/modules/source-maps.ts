@@ -4,7 +4,7 @@ import type { SourceMapPayload } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { needsSourceMaps } from '../../../../platform/debugger.ts';
 import type { ModuleText } from './compile/compile-module.ts';
-import { inlineSourceMap } from './compile/transpile.ts';
+import { inlineSourceMap } from '../../../../platform/source/inline-source-map.ts';
 
 /** A position in a real source file. Lines and columns count from 1. */
 export interface SourcePosition {

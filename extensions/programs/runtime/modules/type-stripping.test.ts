@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 const project = () =>
   temporaryProject({

@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { logsOf, temporaryProject } from '../../../../platform/testing/temporary-project.ts';
+import { temporaryProject } from '../../../../platform/testing/temporary-project.ts';
 import type { ProjectTree } from '../../../../platform/testing/temporary-project.ts';
+import { logsOf } from '../../testing/logs-of.ts';
 
 const logsWith = (compilerOptions: object, tree: ProjectTree): Promise<readonly string[]> => {
   const configs = { 'base.json': { compilerOptions }, 'tsconfig.json': { extends: './base.json' } };

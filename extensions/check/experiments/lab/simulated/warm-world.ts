@@ -1,12 +1,12 @@
 import { MILLISECOND, createWorld } from '../../../../../sim/index.ts';
 import type { DefinedSystem, Micros, ProcessTypes, World } from '../../../../../sim/index.ts';
 import { loadCode } from '../../../../programs/runtime/load-programs.ts';
-import { RunDriver } from '../../../../programs/runtime/settle.ts';
-import type { UnsettledRun } from '../../../../programs/runtime/settle.ts';
+import { ProgramDriver } from '../../../../programs/runtime/settle.ts';
 import { LabError } from '../lab-error.ts';
 import { labSystem } from './lab-system.ts';
 import type { LabOptions } from './lab-system.ts';
 import type { SimulatedLab } from './simulated-lab.ts';
+import type { UnsettledRun } from '../../../../../platform/programs/run-driver.ts';
 
 /** The seed of every simulation of a check, so that the service generates the same values at each start. */
 export const LAB_SEED = 1;
@@ -25,7 +25,7 @@ const RUNS = {
  */
 export class WarmWorld implements UnsettledRun {
   private world: World<ProcessTypes> | null = null;
-  private readonly settling = new RunDriver(this);
+  private readonly settling = new ProgramDriver(this);
   private task: ((lab: SimulatedLab) => Promise<void>) | null = null;
 
   static async create(base: DefinedSystem, options: LabOptions): Promise<WarmWorld> {

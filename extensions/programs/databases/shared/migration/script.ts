@@ -4,10 +4,11 @@ import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
-import { inlineSourceMap, stripTypes } from '../../../runtime/modules/compile/transpile.ts';
+import { stripTypes } from '../../../runtime/modules/compile/transpile.ts';
 import { decoratorHelpers } from '../../../runtime/modules/legacy-decorators.ts';
 import { Resolver, TYPESCRIPT_FILE } from '../../../runtime/modules/resolver.ts';
 import { sourceMapOf } from '../../../runtime/modules/source-maps.ts';
+import { inlineSourceMap } from '../../../../../platform/source/inline-source-map.ts';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import type { SandboxLaunch } from './sandbox.ts';
 

@@ -1,4 +1,4 @@
-import type { ColumnShifts } from './transformed-module.ts';
+import type { ColumnShifts } from '../../../../../platform/programs/code-meter.ts';
 
 interface Edit {
   readonly start: number;

@@ -1,3 +1,5 @@
+import type { ColumnShifts } from '../../../../../platform/programs/code-meter.ts';
+
 /**
  * The name of the variable through which transformed code reaches its `ModuleContext`. It is the only free
  * name besides globals.
@@ -35,14 +37,6 @@ export interface Dependency {
   readonly line: number;
   readonly column: number;
 }
-
-/** The edits that moved columns, in order. Each has a 0-based line, the column in the new text, and its new and old length. */
-export type ColumnShifts = readonly (readonly [
-  line: number,
-  column: number,
-  length: number,
-  oldLength: number,
-])[];
 
 /**
  * A source file, transformed into the body of a function. It is plain data, so that it can be cached on disk.

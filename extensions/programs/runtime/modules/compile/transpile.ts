@@ -1,6 +1,7 @@
 import type { BuildFailure, Loader } from 'esbuild';
 import { library } from '../../../../../platform/source/libraries.ts';
 import { inlineTypeAliases } from './type-aliases.ts';
+import { inlineSourceMap } from '../../../../../platform/source/inline-source-map.ts';
 
 /** The `tsconfig.json` options that affect how a source file is compiled. */
 export interface CompilerOptions {
@@ -38,11 +39,6 @@ export class CompileError extends Error {
     this.line = line;
     this.column = column;
   }
-}
-
-/** Returns the comment that attaches a source map, given as JSON, to the code before it. */
-export function inlineSourceMap(json: string): string {
-  return `\n//# sourceMappingURL=data:application/json;base64,${Buffer.from(json).toString('base64')}`;
 }
 
 function definesClassFields({
