@@ -117,6 +117,12 @@ const SYSTEM_IN_TESTS = {
   message: `Import the system from ${DEFAULT_SYSTEM}.`,
 };
 
+/** The centre's quick tests pass without the extensions. */
+const EXTENSION_IN_QUICK_TESTS = {
+  group: ['../**/extensions/**'],
+  message: 'A quick test that needs an extension belongs in that extension.',
+};
+
 const RELATIVE_OF_HOST = {
   name: 'node:path',
   importNames: ['relative'],
@@ -264,6 +270,19 @@ function layerRule(layer, above) {
   };
 }
 
+/**
+ * @param {readonly string[]} folders of the centre
+ * @param {readonly (typeof SYSTEM_IN_TESTS)[]} others the further restrictions of their tests
+ * @returns {import('oxlint').OxlintOverride}
+ */
+function quickTestRule(folders, others) {
+  return {
+    files: folders.map((folder) => `${folder}/**/*.test.ts`),
+    excludeFiles: ['**/*.slow.test.ts', '**/*.long.test.ts'],
+    rules: { 'no-restricted-imports': ['error', { patterns: [...others, EXTENSION_IN_QUICK_TESTS] }] },
+  };
+}
+
 export default defineConfig({
   plugins: ['typescript', 'import'],
   jsPlugins: [
@@ -335,6 +354,8 @@ export default defineConfig({
       ].flatMap((module) => TESTS.map((tests) => `${module}/${tests}`)),
       rules: { 'no-restricted-imports': ['error', { patterns: [SYSTEM_IN_TESTS] }] },
     },
+    quickTestRule(['sim', 'reports', 'platform', 'runner', 'cli', 'gates'], [SYSTEM_IN_TESTS]),
+    quickTestRule(['core', 'scenarios', 'exports'], []),
     {
       files: ['examples/*/**/*.ts'],
       excludeFiles: TESTS,

@@ -5,18 +5,13 @@ import { readFileSync } from 'node:fs';
  * `node .ci/size.mjs` prints the numbers of source and test lines and files for each part of the repository.
  */
 const PARTS = [
-  {
-    name: 'the controller cluster',
-    files: /^(core\/controller|scenarios|live\/(controller|web|cluster|identity|metrics))\//,
-  },
-  { name: 'the Raft library', files: /^(core|live)\// },
+  { name: 'Raft and the controller', files: /^core\// },
   { name: 'the simulator', files: /^sim\// },
-  { name: 'ordinary programs', files: /^programs\// },
-  { name: 'reports', files: /^reports\// },
-  { name: 'check', files: /^(check|experiments)\// },
-  { name: 'the runner', files: /^runner\// },
-  { name: 'the command', files: /^cli\// },
-  { name: 'gates and exports', files: /^(gates|exports)\// },
+  { name: "the cluster's scenarios", files: /^scenarios\// },
+  { name: 'the rest of the centre', files: /^(reports|platform|runner|cli|gates|exports)\// },
+  { name: 'the extension programs', files: /^extensions\/programs\// },
+  { name: 'the extension check', files: /^extensions\/check\// },
+  { name: 'the extension live', files: /^extensions\/live\// },
   { name: 'benchmarks, examples, checks', files: /./ },
 ];
 const IS_TEST = /\.test\.ts$|(^|\/)testing\/|^dev\/released\//;

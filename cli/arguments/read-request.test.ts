@@ -256,17 +256,17 @@ describe('check-history', () => {
 
 describe('help and version', () => {
   it.each([
-    ['--help'],
     ['replay', '--help'],
     ['list', '--help'],
     ['check-config', '--help'],
     ['mutants', '--help'],
     ['check-history', '--help'],
   ])('shows examples in the help: %s %s', async (...argv) => {
-    const reading = read(...argv.filter((word) => word !== undefined));
+    const reading = read(...argv);
     expect(reading.kind).toBe('help');
-    const name = argv.length === 1 ? 'help' : `help-${argv[0] ?? ''}`;
-    await expect(reading.kind === 'help' ? reading.text : '').toMatchFileSnapshot(`../golden/${name}.txt`);
+    await expect(reading.kind === 'help' ? reading.text : '').toMatchFileSnapshot(
+      `../golden/help-${argv[0]}.txt`,
+    );
   });
 
   const helpText = (...argv: string[]): string => {
@@ -293,7 +293,7 @@ describe('help and version', () => {
 
   it('prints the same text for the command help as for the option', () => {
     expect(helpText('help')).toBe(helpText('--help'));
-    expect(helpText('help', 'check')).toBe(helpText('check', '--help'));
+    expect(helpText('help', 'replay')).toBe(helpText('replay', '--help'));
   });
 
   it.each(SUBCOMMANDS)('lists each option that $name accepts', ({ name, accepts, ...command }) => {
@@ -369,15 +369,12 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['--seed', '1', '--resume'], /^--resume requires a campaign: add its --seeds or --for$/],
     [['--seeds', '1..2', '--trace'], /^--trace is for one run, not for --seeds/],
     [['--for', '1m', '--trace'], /^--trace is for one run, not for --for/],
-    [['help', 'chek'], /^help takes a command: did you mean check\?$/],
-    [['help', 'xyzzy'], /^help takes one of run, campaign, init, check, /],
+    [['help', 'explor'], /^help takes a command: did you mean explore\?$/],
+    [['help', 'xyzzy'], /^help takes one of run, campaign, init, /],
     [['help', 'ctl', 'list'], /^help takes one command/],
     [['lst'], /^unknown command 'lst': did you mean list\?$/],
     [['reply', 'x'], /^unknown command 'reply': did you mean replay\?$/],
-    [
-      ['42'],
-      /^unknown command '42': commands are init, check, go, list, explore, try, check-history, mutants, merge, worker, replay, .*, ctl, replay-recording; .* --seed 42/,
-    ],
+    [['42'], /^unknown command '42': commands are init, .*list, explore, .*check-config.*; .* --seed 42/],
     [['./x.yaml', '--seed', '1'], /^unknown command '.\/x.yaml': .*did you mean --scenario .\/x.yaml\?$/],
     [['x.yml'], /did you mean --scenario x.yml\?$/],
     [['./lock.ts'], /did you mean --system .\/lock.ts\?$/],
@@ -410,7 +407,7 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['chek-config', 'a'], /^unknown command 'chek-config': did you mean check-config\?$/],
     [['--config'], /^the value is missing: --config </],
     [['--config', ''], /^--config takes a path/],
-    [['controller', '--config', 'a', '--config', 'b'], /^--config is given twice$/],
+    [['--config', 'a', '--config', 'b'], /^--config is given twice$/],
     [['replay', 'a', '--config', 'b'], /^--config cannot be used with replay$/],
     [['replay', 'a', '--seed', '1'], /^--seed cannot be used with replay$/],
     [['replay', 'a', '--keep'], /^--keep cannot be used with replay$/],

@@ -38,6 +38,11 @@ describe.concurrent('imports between modules', () => {
     ['cli/planted.ts', 'fast-check'],
     ['gates/planted.ts', '../bench/main.ts'],
     ['gates/planted.ts', 'yaml'],
+    ['runner/planted.ts', '../extensions/programs/runtime/program.ts'],
+    ['cli/planted.ts', '../extensions/live/index.ts'],
+    ['gates/planted.ts', '../extensions/check/check.ts'],
+    ['platform/planted.ts', '../extensions/programs/runtime/program.ts'],
+    ['extensions/programs/planted.ts', '../../runner/create-backend.ts'],
   ])('%s may not import %s', async (file, source) => {
     expect(await brokenRules(file, `import { x } from '${source}';\nx();`)).toEqual([
       'lockstep/allowed-imports',
@@ -306,10 +311,18 @@ describe.concurrent('generic code must not use the vocabulary of the built-in sy
   });
 
   test('except in commands that concern only that system', async () => {
-    expect(
-      await brokenRules('cli/commands/live/planted.ts', "const text = 'the leader';\nString(text);"),
-    ).toEqual([]);
+    expect(await brokenRules('cli/compare/planted.ts', "const text = 'the leader';\nString(text);")).toEqual(
+      [],
+    );
   });
+});
+
+test.concurrent.each([
+  ['runner/planted.test.ts', ['no-restricted-imports']],
+  ['core/planted.test.ts', ['no-restricted-imports']],
+  ['runner/planted.slow.test.ts', []],
+])('of the tests of the centre, only slow and long ones may import an extension: %s', async (file, rules) => {
+  expect(await brokenRules(file, "import '../extensions/live/index.ts';")).toEqual(rules);
 });
 
 describe.concurrent('imports form no cycle', () => {
