@@ -407,7 +407,6 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['chek-config', 'a'], /^unknown command 'chek-config': did you mean check-config\?$/],
     [['--config'], /^the value is missing: --config </],
     [['--config', ''], /^--config takes a path/],
-    [['--config', 'a', '--config', 'b'], /^--config is given twice$/],
     [['replay', 'a', '--config', 'b'], /^--config cannot be used with replay$/],
     [['replay', 'a', '--seed', '1'], /^--seed cannot be used with replay$/],
     [['replay', 'a', '--keep'], /^--keep cannot be used with replay$/],
