@@ -21,7 +21,7 @@ export interface SystemGate {
   readonly runs?: number;
   /** Real-time limit, such as `30s` or `10m`. The current run finishes, and a failure is still shrunk. */
   readonly budget?: string;
-  /** Real-time limit for shrinking a failure, such as `30s`. Default: a fixed amount of work, about a minute. */
+  /** Real-time limit for shrinking a failure, such as `30s`. Default: about a minute's work, or 60 s with a database. */
   readonly shrinkFor?: string;
   /** Number of runs with other seeds and timings if a shrunk scenario or a replayed failure passes. Default: up to 60, or 15 with `runs: 1`. */
   readonly nearbyRuns?: number;

@@ -49,7 +49,7 @@ export function runawayError(runaway: Runaway, lines: readonly string[]): Runawa
     ? new RunawayError('A step never returns.', {
         cause: ENDLESS_LOOP,
         clues,
-        expected: 'every step returns',
+        expected: 'the code finishes handling each event',
         seen: 'it was stopped at the limit of CPU time for one step',
         remedy: STEP_LIMIT_HINT,
       })

@@ -45,6 +45,12 @@ describe('the summary of a campaign', () => {
     expect(lines.at(-1)).toBe('  next       npm run sim -- --seeds 21..40 --nodes 3');
   });
 
+  it('names the situations that were reached, if they are few', () => {
+    const summary = summaryOf(() => false);
+    const unlisted = { ...summary, checklist: { ...summary.checklist, rows: [] } };
+    expect(linesOf(unlisted)).toContain('  coverage   1 of 2 situations of interest reached: leader-fell');
+  });
+
   it('names the required properties that a vacuous campaign did not exercise', () => {
     const text = linesOf(summaryOf(() => false, ['leader-returns']))
       .join(' ')

@@ -207,12 +207,20 @@ function clientLines(
   return isRoutine ? served : [...served, ...outages];
 }
 
-/** Formats the count of reached states, for the `sometimes` properties that the checklist does not name. */
+const MAX_NAMED_STATES = 3;
+
+/**
+ * Formats the count of reached states, for the `sometimes` properties that the checklist does not name. It names
+ * a few, because they may be built-in ones that the reader has not declared.
+ */
 function statesLines({ properties, checklist }: CampaignSummary): string[] {
-  const states = statesSeenIn(
-    properties.filter(({ id }) => !checklist.rows.some(({ property }) => property === id)),
+  const unlisted = properties.filter(
+    ({ id, kind }) => kind === 'sometimes' && !checklist.rows.some(({ property }) => property === id),
   );
-  return states.states === 0 ? [] : [formatStates(states)];
+  if (unlisted.length === 0) return [];
+  const reached = unlisted.flatMap(({ id, status }) => (status === 'held' ? [id] : []));
+  const names = reached.length === 0 || reached.length > MAX_NAMED_STATES ? '' : `: ${reached.join(', ')}`;
+  return wrapHanging(`${formatStates(statesSeenIn(unlisted))}${names}`, SUMMARY_WIDTH);
 }
 
 /**

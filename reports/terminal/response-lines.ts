@@ -1,11 +1,17 @@
 import { isShare } from '../../sim/index.ts';
 import type { Measure } from '../../sim/index.ts';
-import { RESPONSE_MEASURE_PREFIX, NOT_MADE } from '../../sim/format/text/measure-name.ts';
+import { ENDED_CLIENT, NOT_MADE, RESPONSE_MEASURE_PREFIX } from '../../sim/format/text/measure-name.ts';
 import { count } from '../../sim/format/text/number-format.ts';
 import type { Evidence } from '../campaign/evidence.ts';
 import { describeNeverSucceeded } from '../campaign/never-succeeded.ts';
 import { wrapAtCommas, wrapHanging } from './columns.ts';
 import { SUMMARY_WIDTH } from './summary-facts.ts';
+
+/** The labels of the kinds whose names, which are part of the JSON output, do not explain themselves. */
+const LABELS: ReadonlyMap<string, string> = new Map([
+  [NOT_MADE, 'skipped without being sent'],
+  [ENDED_CLIENT, 'interrupted by the end of the program'],
+]);
 
 /**
  * Formats the counts of responses by status, the most frequent first, and names the requests that never
@@ -22,7 +28,10 @@ export function responseLines(measures: Readonly<Record<string, Measure>>, evide
     .sort((a, b) => Number(a.kind === NOT_MADE) - Number(b.kind === NOT_MADE) || b.times - a.times);
   if (kinds.length === 0) return [];
   return [
-    ...wrapAtCommas(kinds.map(({ kind, times }) => `${count(times)} × ${kind}`).join(', '), SUMMARY_WIDTH),
+    ...wrapAtCommas(
+      kinds.map(({ kind, times }) => `${count(times)} × ${LABELS.get(kind) ?? kind}`).join(', '),
+      SUMMARY_WIDTH,
+    ),
     ...describeNeverSucceeded(evidence).flatMap((sentence) => wrapHanging(sentence, SUMMARY_WIDTH)),
   ];
 }

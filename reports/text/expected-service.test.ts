@@ -38,7 +38,7 @@ it.each([
   [{ ...MIXED, expected: { asked: 4, served: 4 } }, '5 of 13 requests served, 8 excused'],
   [
     { ...MIXED, expected: { asked: 4, served: 4 }, inOutages: { asked: 2, served: 2 } },
-    'all 6 requests served, although 2 met a loss of the majority',
+    'all 6 requests served, 2 despite a temporary loss of the majority',
   ],
 ])('the brief form accounts for every request: %#', (service, text) => {
   expect(formatExpectedServiceBriefly(service)).toEqual([text]);

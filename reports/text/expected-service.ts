@@ -54,11 +54,11 @@ function formatServed({ expected, inOutages: withoutMajority }: ExpectedService)
   const served = expected.served + withoutMajority.served;
   const total = formatCount(asked, 'request');
   if (served < asked) return `${count(served)} of ${total} served`;
-  const although =
+  const despite =
     withoutMajority.asked === 0
       ? ''
-      : `, although ${count(withoutMajority.asked)} met a loss of the majority`;
-  return `${asked === 1 ? '' : 'all '}${total} served${although}`;
+      : `, ${count(withoutMajority.asked)} despite a temporary loss of the majority`;
+  return `${asked === 1 ? '' : 'all '}${total} served${despite}`;
 }
 
 function unservedIn({ asked, served }: ServedCount): number {

@@ -41,7 +41,7 @@ export const HEADLINES: readonly ClusterHeadline[] = [
     property: 'join-rejects-initialised',
     measure: 'joinRejectionMs',
     compared: [],
-    figure: '{joinRejectionMs.n}× initialized node rejected, {joinMs.n}× blank one joined',
+    figure: '{joinMs.n} join(s) accepted, {joinRejectionMs.n} refused for having cluster data',
   },
   {
     title: 'membership changes',

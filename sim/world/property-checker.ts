@@ -177,7 +177,7 @@ export class PropertyChecker<T extends ProcessTypes> {
     const detail = {
       node,
       message,
-      expected: 'every step returns',
+      expected: 'no uncaught error',
       seen: places === undefined ? `it threw: ${message}` : `it threw at ${places}`,
       ...(hint !== undefined && { remedy: hint }),
       ...(pattern !== undefined && { pattern }),

@@ -172,7 +172,7 @@ describe('the result of a property', () => {
       node: 'a',
       others: [],
       message: 'no key x',
-      expected: 'every step returns',
+      expected: 'no uncaught error',
       ...more,
     });
   });

@@ -222,7 +222,7 @@ export function checkSummary(report: CheckReport, paint: Paint, isVerbose: boole
       report.testRun === undefined
         ? []
         : [
-            `their result is ignored, because spies count the copies of requests (${report.testRun.exit ?? 'ended by Lockstep'}, see ${report.testRun.log})`,
+            `their result is ignored, because experiments can make a correct test fail (${report.testRun.exit ?? 'ended by Lockstep'}, see ${report.testRun.log})`,
           ],
     ),
     ...named(

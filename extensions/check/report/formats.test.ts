@@ -130,7 +130,7 @@ it('summarizes only the parts that a report has', () => {
                     taken for logs, because no request reads them: audit
       accepted      1 finding in check.yaml
       unproven      hang PUT /d: it did not appear again in a second run
-      tests         their result is ignored, because spies count the copies of requests (ended by Lockstep, see tests.log)
+      tests         their result is ignored, because experiments can make a correct test fail (ended by Lockstep, see tests.log)
       not checked   PUT /x and 1 more route: it fails
                     PUT /b (in part): a rate limit
                     3 combinations, the least promising: raise --experiments

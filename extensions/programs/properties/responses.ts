@@ -1,6 +1,6 @@
 import { propertyIdOf } from '../../../sim/index.ts';
 import type { ProcessTypes, PropertyFamily } from '../../../sim/index.ts';
-import { RESPONSE_MEASURE_PREFIX, NOT_MADE } from '../../../sim/format/text/measure-name.ts';
+import { ENDED_CLIENT, NOT_MADE, RESPONSE_MEASURE_PREFIX } from '../../../sim/format/text/measure-name.ts';
 import { PROGRAM_ENDED_MESSAGE } from '../runtime/current.ts';
 import { ABANDONED } from '../runtime/requests/abandon.ts';
 import { NO_RESPONSE, fieldOf, fieldsNeededBy } from '../runtime/requests/earlier-responses.ts';
@@ -107,7 +107,7 @@ export function responseKind(response: unknown): string {
     if (error.startsWith(NO_RESPONSE) || error === TOO_MANY_CALLS) return NOT_MADE;
     if (error === ABANDONED) return ABANDONED_KIND;
     if (error.startsWith('no answer within')) return 'no answer';
-    if (error === PROGRAM_ENDED_MESSAGE) return 'an ended client';
+    if (error === PROGRAM_ENDED_MESSAGE) return ENDED_CLIENT;
     if (error === 'other side closed') return 'a closed connection';
     return /\bE[A-Z]{3,}\b/.exec(error)?.[0] ?? 'an error';
   }

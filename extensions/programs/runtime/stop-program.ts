@@ -46,7 +46,7 @@ function endlessLoop(clues: readonly Clue[], isGo: boolean): RunawayError {
   return new RunawayError(message, {
     cause: ENDLESS_LOOP,
     clues,
-    expected: 'every step returns',
+    expected: 'the code finishes handling each event',
     seen: 'it was stopped at the limit of CPU time for one step',
     remedy: STEP_LIMIT_HINT,
   });

@@ -12,6 +12,9 @@ export const RESPONSE_MEASURE_PREFIX = 'answers with ';
  */
 export const NOT_MADE = 'not made';
 
+/** The kind of response that is counted for a request whose own program ended before it had a response. */
+export const ENDED_CLIENT = 'an ended client';
+
 /** Returns the label of a measure: `status convergence` for `statusConvergenceMs`. */
 export function formatMeasure(name: string): string {
   return measureFormatOf(name).label;

@@ -1,3 +1,4 @@
+import { ENDED_CLIENT } from '../../../../sim/format/text/measure-name.ts';
 import { durationOfMicros, formatCount } from '../../../../sim/format/text/number-format.ts';
 import { MINUTE, SECOND, defineExcuse } from '../../../../sim/index.ts';
 import type {
@@ -271,7 +272,7 @@ export class AnswersMonitor implements Monitor<ProcessTypes> {
       this.declared.delete(operation);
       this.stranded.afterResponse(operation);
       // A call that ends with its program gets an error in place of a response.
-      if (this.open.delete(operation) && responseKind(operation.response) !== 'an ended client')
+      if (this.open.delete(operation) && responseKind(operation.response) !== ENDED_CLIENT)
         this.hung.delete(operation);
       const hasTimedOut = isFetch(request) && responseKind(operation.response) === 'no answer';
       if (hasTimedOut && !this.hasFault && this.served.has(kind)) this.abandoned.push(operation);

@@ -1,3 +1,4 @@
+import { ENDED_CLIENT } from '../../../../sim/format/text/measure-name.ts';
 import { durationOfMicros } from '../../../../sim/format/text/number-format.ts';
 import { SECOND, defineExcuse } from '../../../../sim/index.ts';
 import type { Micros, ProcessTypes, Reporter, ViolationDetail, WorldView } from '../../../../sim/index.ts';
@@ -113,7 +114,7 @@ export class StrandedRequests {
 
 /** Whether a program has completed the request, which has neither timed out nor ended with its process. */
 function isFromProgram({ request, response }: Operation): boolean {
-  return isFetch(request) ? 'status' in Object(response) : responseKind(response) !== 'an ended client';
+  return isFetch(request) ? 'status' in Object(response) : responseKind(response) !== ENDED_CLIENT;
 }
 
 function formatWait(operation: Operation, later: Operation): string {
