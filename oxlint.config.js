@@ -135,7 +135,7 @@ const PROGRAMS_IN_CHECK = {
 };
 
 const PROGRAMS_IN_AGENT = {
-  group: ['../**/programs/**'],
+  group: ['../**/programs/**', '!../**/programs/api/compiled-await.ts'],
   message: "Every process of the user's tests loads this code, so it must not load extensions/programs/.",
 };
 

@@ -58,3 +58,12 @@ it('keeps the step that ran the most relevant source line', () => {
 it('never omits an item of the plan', () => {
   expect(shown(chainWith({ 4: { planned: 'event 4' } }), 1)).toEqual(['7 more', 'event 4', 'event 8']);
 });
+
+it("keeps a statement's source line when it drops other details", () => {
+  const words = `receives select stock from items (shop.ts:11) from shop (${'an aside '.repeat(8)})`;
+  const chain = Array.from({ length: 4 }, (_, n) => ({ n, at: n, node: 'db', words }));
+
+  const [first] = chainLines(chain, plainPaint, 7);
+
+  expect(first).toMatch(/items \(shop\.ts:11\) from shop$/);
+});

@@ -16,9 +16,9 @@ const PHRASE_WIDTH = 72;
 
 /**
  * Matches a detail in parentheses that can be omitted. Parentheses after an SQL keyword, as in `values (1,
- * 2)`, are essential and do not match, and neither does the fate of a message.
+ * 2)`, are essential and do not match, and neither do the fate of a message and a source line.
  */
-const ASIDE = /(?<!\b(?:values|in|where|and|or|not|exists|any)) \((?!lost|cut)[^()]*\)/gi;
+const ASIDE = /(?<!\b(?:values|in|where|and|or|not|exists|any)) \((?!lost|cut|[^\s()]+\.\w+:\d)[^()]*\)/gi;
 
 /** Formats what a step did and changed. Decisive steps, changes of state and the items of the plan themselves keep their details. */
 export function stepLines(step: ChainStep, form: StepForm, width: number, isLast: boolean): string[] {

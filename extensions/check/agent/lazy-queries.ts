@@ -1,4 +1,4 @@
-import { HELPER_PACKAGE, THEN } from '../experiments/lab/compiled-await.ts';
+import { HELPER_PACKAGE, THEN } from '../../programs/api/compiled-await.ts';
 
 /** A running function, as far as it shows who has started a query. */
 export interface RunningFunction {

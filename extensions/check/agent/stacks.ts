@@ -1,5 +1,5 @@
 import { createHook, executionAsyncResource } from 'node:async_hooks';
-import { THEN } from '../experiments/lab/compiled-await.ts';
+import { THEN } from '../../programs/api/compiled-await.ts';
 import { contexts } from './context.ts';
 import type { RequestContext } from './context.ts';
 import { queryOriginOf, startAt } from './lazy-queries.ts';

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { relativePath } from '../../../reports/paths.ts';
-import { exactStack } from '../experiments/lab/actor.ts';
+import { exactStack } from '../../programs/api/simulation.ts';
 import type { Defect } from '../experiments/verdict/defect.ts';
 import { shownId } from '../experiments/verdict/finding.ts';
 import type { CheckFinding } from '../experiments/verdict/finding.ts';

@@ -10,3 +10,4 @@ export { isFetch } from '../runtime/requests/requests.ts';
 export { runToEnd } from '../runtime/settle.ts';
 export type { EndNote } from '../runtime/termination.ts';
 export { LogCollector } from '../script/logs.ts';
+export { exactStack } from '../runtime/labels/user-stack.ts';

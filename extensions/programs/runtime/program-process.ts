@@ -16,6 +16,7 @@ import { defaultProperties } from '../properties/default-properties.ts';
 import { isAbandoned, isServed, responseProperties } from '../properties/responses.ts';
 import { blackholeFamilies } from '../properties/silent-connections.ts';
 import { serviceFaultIn } from '../services/service-faults.ts';
+import { recordSendersFor } from './labels/sending-lines.ts';
 import { registerStarted, setProgram } from './current.ts';
 import { withBlackhole, withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
 import { Kernel } from './kernel.ts';
@@ -341,6 +342,7 @@ export function createProgramProcess(
         // `program.settle` comes last: it sets the wake-up timer for the children too, and throws the failure
         // that `checkHeap` records.
         program.childProcesses.settle(exitCode !== null || hasFinished);
+        recordSendersFor(program);
         checkHeap(program);
         program.settle();
         if (exposeState === null && hasInitialState(program)) return state;

@@ -1,3 +1,4 @@
+import { stopRecordingSenders } from './labels/sending-lines.ts';
 import type { RunningProgram } from './running-program.ts';
 import { restoreBuiltins } from './isolation/builtin-changes.ts';
 import { currentProgramOrNull, takeStarted, dispatchUncaught } from './current.ts';
@@ -102,6 +103,7 @@ export class ProgramDriver implements RunDriver {
   /** Cleans up after the run has ended or been abandoned. */
   end(): void {
     for (const program of [...this.programs, ...takeStarted()]) program.dispose();
+    stopRecordingSenders();
     restoreBuiltins();
     this.errors?.end();
     this.errors = null;

@@ -1,4 +1,5 @@
 import type { Micros } from '../../../../sim/index.ts';
+import type { UserStack } from '../../../programs/runtime/labels/user-stack.ts';
 import type { Operation } from '../protocols/protocol.ts';
 
 /** The two requests of an experiment. A retry is `B`. */
@@ -61,22 +62,10 @@ export function isNamed(call: CallName, name: CallName | null | undefined): bool
 }
 
 /** The request that causes a call, and the lines of its code that led there. */
-export interface Origin {
+export interface Origin extends UserStack {
   readonly actor: Actor;
   /** Whether a middleware is known to make the call, after the handler has ended its response. */
   readonly isOfMiddleware?: boolean;
-  /** The last stack of the user's code on the way here, the innermost line first. */
-  readonly stack: readonly string[];
-  /**
-   * The stack that has created the query, where `stack` may be another: a lazy query starts only when it is awaited. Null
-   * means that it is unknown, and that `stack` is only inherited from a caller, a compiler's helper or an earlier `await`.
-   */
-  readonly createdAt?: readonly string[] | null | undefined;
-}
-
-/** The lines that are known to have made a call, the innermost first. */
-export function exactStack({ stack, createdAt }: Pick<Origin, 'stack' | 'createdAt'>): readonly string[] {
-  return createdAt === undefined ? stack : (createdAt ?? []);
 }
 
 /**

@@ -30,6 +30,7 @@ import type { WrittenChunk } from './written-bytes.ts';
 import type { KeepAliveSettings } from '../../os/tcp/keep-alive.ts';
 import { watchPools } from './database-pools.ts';
 import { recordError } from '../../runtime/error-origins.ts';
+import { withSendingLines } from '../../runtime/labels/sending-lines.ts';
 import { recordOrigin } from '../../runtime/origins.ts';
 import { NODE_VERSION } from '../process/version.ts';
 
@@ -59,6 +60,8 @@ export class Socket extends SocketDetails implements ConnectionUser {
   /** Receives data instead of the stream; see `divertTo`. */
   #reader: Reader | null = null;
   #attempts: ConnectionAttempts | null = null;
+  /** Attributes the connection to the code that has called `connect`, although a lookup lies between. */
+  #continueLines: (() => void) | undefined;
   #hasPath = false;
 
   constructor(given?: SocketOptions | number | null) {
@@ -163,6 +166,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
       return this;
     }
     recordOrigin(this.#program, this);
+    this.#continueLines = withSendingLines(() => {});
     this.connecting = true;
     this.#hasPath = path !== null;
     this._handle = this.newHandle();
@@ -197,6 +201,7 @@ export class Socket extends SocketDetails implements ConnectionUser {
     captureContext(typeof port === 'string' ? 'PIPECONNECTWRAP' : 'TCPCONNECTWRAP');
     this.#connection?.close();
     watchPools(this.#program, port);
+    this.#continueLines?.();
     const connection = kernel.ports.connect(peer, port, localPort ?? undefined);
     this.#connection = connection;
     const ends = endpointsOf(kernel, connection, address);

@@ -1,5 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { Writable } from 'node:stream';
+import { withSendingLines } from '../../runtime/labels/sending-lines.ts';
 import { ExitError } from '../../runtime/current.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
 import type { Termination } from '../../runtime/termination.ts';
@@ -205,7 +206,8 @@ export function processOf(
       stdin: createEmptyStdin(),
       stdout: output(1, 'info'),
       stderr: output(2, 'error'),
-      nextTick: (callback: () => void, ...given: unknown[]) => process.nextTick(callback, ...given),
+      nextTick: (callback: () => void, ...given: unknown[]) =>
+        process.nextTick(withSendingLines(callback), ...given),
       uptime,
       hrtime: Object.assign(hrtime, { bigint: () => BigInt(kernel.read()) * 1000n }),
       memoryUsage: Object.assign(() => ({ ...MEMORY }), { rss: () => MEMORY.rss }),

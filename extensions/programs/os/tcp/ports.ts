@@ -1,7 +1,7 @@
 import { SECOND } from '../../../../sim/index.ts';
 import type { Micros, NodeIndex } from '../../../../sim/index.ts';
 import type { Kernel } from '../../runtime/kernel.ts';
-import { recordSender } from '../../runtime/labels/sending-lines.ts';
+import { recordReceipt, recordSender } from '../../runtime/labels/sending-lines.ts';
 import type { Timer } from '../../runtime/timer-queue.ts';
 import { dropPacketsOf } from './blackhole.ts';
 import { Connection } from './connection.ts';
@@ -196,7 +196,7 @@ export class Ports implements ConnectionHost {
     const { kernel, family } = this;
     if (this.isDropped(node, segment)) return;
     kernel.tap?.sent(segment);
-    if (segment.kind === 'data' && kernel.out.isTraced === true) recordSender(segment);
+    recordSender(segment);
     const isDirect = segment.kind !== 'datagram' || segment.group !== undefined;
     const to = isDirect ? node : this.listenerAt(node, segment.port, 'udp');
     if (to !== kernel.self) {
@@ -383,6 +383,7 @@ export class Ports implements ConnectionHost {
   /** Handles a segment. Returns whether the program's code may have run: most ACKs concern only the kernel. */
   handleSegment(from: NodeIndex, segment: Segment): boolean {
     this.kernel.tap?.received(segment);
+    recordReceipt(segment);
     this.kernel.host.lastHeardAt[from] = this.now;
     if (segment.kind === 'datagram') {
       const receiver = this.datagrams.get(segment.port);

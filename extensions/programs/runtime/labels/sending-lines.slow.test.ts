@@ -17,6 +17,14 @@ import pg from 'pg';
 const pool = new pg.Pool({ connectionString: 'postgres://app@db/shop', max: Number(MAX) });
 createServer(async ({ url }, response) => {
   if (url === '/blind') return pool.query('update lamps set stock = -1', () => response.end());
+  if (url === '/warm') await pool.query('select 1');
+  if (url === '/pooled') {
+    const [{ rows }] = await Promise.all([
+      pool.query('select stock from lamps'),
+      pool.query('select 2'),
+    ]);
+    if (rows[0].stock > 0) await pool.query('update lamps set stock = stock - 1');
+  }
   if (url !== '/buy') return response.end('a page that takes two lines of a report');
   const db = await pool.connect();
   const { rows } = await db.query('select stock from lamps');
@@ -61,8 +69,20 @@ it('shows both reads of a race with their line, rather than the requests before 
 
   const screen = await screenOf(2, [...pages, ['/buy', 2000], ['/buy', 2000]]);
 
-  expect(screen.match(/receives select stock from lamps \(server\.mjs:8\)/g)).toHaveLength(2);
-  expect(screen).toContain('stock - 1 (server.mjs:9)');
+  expect(screen.match(/receives select stock from lamps \(server\.mjs:16\)/g)).toHaveLength(2);
+  expect(screen).toContain('stock - 1 (server.mjs:17)');
+});
+
+it.each([
+  ['new connections', []],
+  ['idle connections', [1, 2, 3, 4].map(() => ['/warm', 1000] as const)],
+])('shows the line of each pool.query, with %s', async (_title, earlier) => {
+  const screen = await screenOf(4, [...earlier, ['/pooled', 2000], ['/pooled', 2000]]);
+
+  expect([...new Set(screen.match(/select stock from lamps \S+/g))]).toEqual([
+    'select stock from lamps (server.mjs:9)',
+  ]);
+  expect(screen).toContain('stock - 1 (server.mjs:12)');
 });
 
 it('does not attribute a statement that has waited for a connection to the line that releases it', async () => {

@@ -1,32 +1,111 @@
+import { promiseHooks } from 'node:v8';
+import type { Segment } from '../../os/tcp/segment.ts';
 import { currentProgramOrNull } from '../current.ts';
 import { captureStack } from '../origins.ts';
-
-/** Query builders put dozens of frames between the user's code and the socket. */
-const MAX_FRAMES = 60;
+import type { RunningProgram } from '../running-program.ts';
+import { StackFollower, exactStack } from './user-stack.ts';
+import type { UserStack } from './user-stack.ts';
 
 /** A pool that gets a connection back may at once send a statement for which other code has been waiting. */
 const RELEASE = /^\s+at \S*release\w* /im;
 
-/** By segment: finds the line of the project that has sent it. Formatting a stack is slow, and few are shown. */
-const finders = new WeakMap<object, () => string | null>();
+const UNKNOWN: UserStack = { stack: [] };
 
-/** Remembers the code that is sending a segment. It is slow, so call it only in a traced run. */
-export function recordSender(segment: object): void {
-  const locations = currentProgramOrNull()?.sourceLocations ?? null;
-  if (locations === null) return;
-  const error = captureStack(MAX_FRAMES);
-  finders.set(segment, () => (RELEASE.test(error.stack ?? '') ? null : locations.firstOwnLocation(error)));
+/** By segment: the lines of the project that have sent it, the innermost first. */
+const senders = new WeakMap<object, readonly string[]>();
+
+/** The follower of each program of the user. */
+const clients = new WeakMap<RunningProgram, SendingLines>();
+
+/** Ends the stack trace for each promise. It is null while nothing is recorded. */
+let stopFollowing: (() => void) | null = null;
+
+/** The lines on whose behalf a program runs. A response continues those of the last segment on its connection. */
+class SendingLines {
+  readonly byConnection = new Map<string, UserStack>();
+  private readonly follower = new StackFollower();
+  private known = { event: -1, lines: UNKNOWN };
+  readonly program: RunningProgram;
+
+  constructor(program: RunningProgram) {
+    this.program = program;
+  }
+
+  continueFrom(lines: UserStack): void {
+    this.known = { event: this.program.kernel.event, lines };
+  }
+
+  follow(): UserStack {
+    const { event, lines } = this.known;
+    this.continueFrom(this.follower.follow(event === this.program.kernel.event ? lines : UNKNOWN));
+    return this.known.lines;
+  }
+}
+
+/** Returns the follower of the current program, or undefined if it needs none. */
+function currentClient(): SendingLines | undefined {
+  const program = stopFollowing === null ? null : currentProgramOrNull();
+  if (program === null || program.sourceLocations === null || program.kernel.out.isTraced !== true)
+    return undefined;
+  if (!clients.has(program)) clients.set(program, new SendingLines(program));
+  return clients.get(program);
+}
+
+/** Begins the recording if this program is a server of a traced run, such as a database. It is too slow for other runs. */
+export function recordSendersFor({ admin, kernel }: RunningProgram): void {
+  if (admin !== null && kernel.out.isTraced === true)
+    stopFollowing ??= promiseHooks.onInit(() => void currentClient()?.follow()) as () => void;
+}
+
+/** Remembers the code that is sending a segment. */
+export function recordSender(segment: Segment): void {
+  const client = currentClient();
+  if (
+    client === undefined ||
+    (segment.kind !== 'syn' && (segment.kind !== 'data' || segment.to !== 'server'))
+  )
+    return;
+  const lines = RELEASE.test(captureStack().stack ?? '') ? UNKNOWN : client.follow();
+  client.byConnection.set(segment.connection, lines);
+  senders.set(
+    segment,
+    exactStack(lines).map((line) => client.program.sourceLocations?.relative(line) ?? line),
+  );
+}
+
+/** Records that the current program receives a segment. */
+export function recordReceipt(segment: Segment): void {
+  const client = currentClient();
+  client?.continueFrom(client.byConnection.get(segment.connection) ?? UNKNOWN);
+}
+
+/** Returns a callback that continues the current lines. A pool hands out an idle connection in the next tick. */
+export function withSendingLines<Callback>(callback: Callback): Callback | ((...given: unknown[]) => void) {
+  const client = currentClient();
+  if (client === undefined || typeof callback !== 'function') return callback;
+  const lines = client.follow();
+  return (...given) => {
+    client.continueFrom(lines);
+    Reflect.apply(callback, undefined, given);
+  };
+}
+
+/** Ends the recording after a run. */
+export function stopRecordingSenders(): void {
+  stopFollowing?.();
+  stopFollowing = null;
 }
 
 /** Gives a segment that was joined from several the sender of its first piece, and returns it. */
 export function withSenderOf<Joined extends object>(first: object, joined: Joined): Joined {
-  const finder = finders.get(first);
-  if (finder !== undefined) finders.set(joined, finder);
+  senders.set(joined, senders.get(first) ?? []);
   return joined;
 }
 
-/** Returns the line that has sent a segment, as ` (server.js:10)`, or nothing if none of the project's code was running. */
+/** Returns the line that has sent a segment, as ` (server.js:10)`, or nothing. A caller in another file follows it. */
 export function formatSender(segment: object): string {
-  const place = finders.get(segment)?.() ?? null;
-  return place === null ? '' : ` (${place.replace(/:\d+$/, '')})`;
+  const [line, caller] = senders.get(segment) ?? [];
+  if (line === undefined) return '';
+  const isSameFile = caller?.startsWith(line.replace(/\d+$/, '')) ?? true;
+  return ` (${line}${isSameFile ? '' : `, from ${caller}`})`;
 }

@@ -129,11 +129,16 @@ export class SourceLocations {
     return this.locationsIn(error).find((place) => !place.includes('node_modules')) ?? null;
   }
 
+  /** Returns a location relative to the program's folder. */
+  relative(place: string): string {
+    return relativePath(this.directory, place);
+  }
+
   /** Returns the locations of the program's frames in an error's stack, innermost first. */
   locationsIn({ stack = '' }: Error): readonly string[] {
     return stack.split('\n').flatMap((frame) => {
       const found = this.mapFrame(frame);
-      return found === null ? [] : relativePath(this.directory, found.place);
+      return found === null ? [] : this.relative(found.place);
     });
   }
 
