@@ -20,10 +20,7 @@ const MANAGERS = new Map([
   ['yarn', { row: 'Yarn', provider: '@yarnpkg/cli-dist@4.19.0' }],
 ]);
 const { row, provider } = MANAGERS.get(manager) ?? assert.fail(`no such package manager: ${manager}`);
-const [fromTarball = '', lockstep = '', fromGit = ''] = readFileSync(
-  'docs/cluster/getting-started.md',
-  'utf8',
-)
+const [fromTarball = '', lockstep = '', fromGit = ''] = readFileSync('docs/reference/install.md', 'utf8')
   .split('\n')
   .filter((line) => line.startsWith(`| ${row} `))
   .flatMap((line) => [...line.matchAll(/`(.+?)`/g)].map(([, command]) => command));

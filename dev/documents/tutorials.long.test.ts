@@ -62,8 +62,7 @@ function applyDiff(path: string, diff: string): void {
 beforeAll(() => {
   shell(`npm pack --ignore-scripts --silent --pack-destination '${project}'`, ROOT);
   // The commands of the installation are in the text and in a table.
-  const commands =
-    manual.get('docs/cluster/getting-started.md')?.match(/(?<=`)npm (?:init|install) [^`]+/g) ?? [];
+  const commands = manual.get('docs/reference/install.md')?.match(/(?<=`)npm (?:init|install) [^`]+/g) ?? [];
   expect(commands).toHaveLength(3);
   for (const command of commands) shell(command, project);
 }, 600_000);
