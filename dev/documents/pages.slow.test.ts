@@ -134,7 +134,8 @@ describe('the README and the manual', () => {
       ].map(([, path = '']) => path),
     );
     const missing = paths.filter((path) => !existsSync(join(ROOT, path)));
-    expect(missing.filter((path) => !path.startsWith('reports/out'))).toEqual([]);
+    // Lockstep creates these two in the reader's project.
+    expect(missing.filter((path) => !/^(?:reports\/out|experiments\/$)/.test(path))).toEqual([]);
   });
 
   it('list every exit code', () => {
