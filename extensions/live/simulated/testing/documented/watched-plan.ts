@@ -16,7 +16,21 @@ const LONG_ISOLATION = { usual: [21 * SECOND, 26 * SECOND], rare: [45 * SECOND, 
 /** The pause after a fault. Most outlast the 3 s, and the others let the next fault meet a reconnection. */
 const PAUSE = { short: [0, 2 * SECOND], long: [3_200 * MILLISECOND, 6 * SECOND] } as const;
 
-const DURATIONS = [300, 700, 1_500, 3_000, 5_000, 9_000].map((ms) => ms * MILLISECOND);
+/** The ranges of a fault's duration, in milliseconds. They have no gaps, because each backoff has its own worst one. */
+const DURATIONS = [
+  [300, 700],
+  [700, 1_500],
+  [1_500, 3_000],
+  [3_000, 6_000],
+  [6_000, 9_000],
+  [6_000, 12_000],
+] as const;
+
+/** A power loss after which the machine is back before its peers have replaced or closed its silent connections. */
+const QUICK_RESTART = {
+  after: [10 * MILLISECOND, 300 * MILLISECOND],
+  downFor: [100 * MILLISECOND, 1_500 * MILLISECOND],
+} as const;
 
 /** Draws a fault of the kinds that the model gets. */
 function lastingFault(random: RandomSource, nodes: readonly string[]): Fault & { readonly for: Micros } {
@@ -26,7 +40,7 @@ function lastingFault(random: RandomSource, nodes: readonly string[]): Fault & {
     [node, ...others.slice(0, split)],
     [peer, ...others.slice(split)],
   ];
-  const base = random.pick(DURATIONS);
+  const [shortest, longest] = random.pick(DURATIONS);
   const slowest = random.pick([300, 600, 1_500]) * MILLISECOND;
   const fault = random.pick<Fault>([
     { kind: 'partition', groups },
@@ -38,17 +52,26 @@ function lastingFault(random: RandomSource, nodes: readonly string[]): Fault & {
     { kind: 'pause', node, for: 0 },
     { kind: 'slow', target: node, latency: [slowest / 2, slowest] },
   ]);
-  return { ...fault, for: random.int(base, base + base / 3) };
+  return { ...fault, for: random.int(shortest * MILLISECOND, longest * MILLISECOND) };
 }
 
-/** Resets a connection of a node, or silences one or two. A pair of nodes can have a second one that is not in use. */
-function brokenConnections(random: RandomSource, node: string): readonly Fault[] {
-  const silent: Fault = { kind: 'blackhole', node };
+/**
+ * Resets a connection of a node, or silences one or two. A pair of nodes can have a second one that is not in use. A node
+ * that then restarts meets peers that get no reset, and so still hold a connection to its predecessor.
+ */
+function brokenConnections(random: RandomSource, node: string, at: Micros): readonly TimedFault[] {
+  const silent: TimedFault = { at, fault: { kind: 'blackhole', node } };
+  const restart: TimedFault = {
+    at: at + random.int(...QUICK_RESTART.after),
+    fault: { kind: 'crash', node, for: random.int(...QUICK_RESTART.downFor) },
+  };
   return random.pick([
     [silent],
     [silent, silent],
     [silent, silent],
-    [{ kind: 'isolate', node, only: 'connection' }],
+    [silent, silent, restart],
+    [silent, silent, restart],
+    [{ at, fault: { kind: 'isolate', node, only: 'connection' } }],
   ]);
 }
 
@@ -65,7 +88,7 @@ function drawFaults(random: RandomSource, nodes: readonly string[]): TimedFault[
     };
     // Without an open connection, the simulator would silence a later one, at a time that the observer does not learn.
     if (!isQuiet || random.chance(0.6)) add(at, lastingFault(random, nodes));
-    else for (const fault of brokenConnections(random, member())) add(at, fault);
+    else for (const each of brokenConnections(random, member(), at)) add(each.at, each.fault);
     if (end > at && random.chance(0.3))
       add(random.int(at, Math.min(end, LAST_FAULT)), lastingFault(random, nodes));
     isQuiet = random.chance(0.8);
