@@ -79,6 +79,7 @@ const LONG_TESTS = {
   table: ['extensions/programs/compatibility/'],
   found: ['dev/found/', 'extensions/programs/databases/sqlite/'],
   'first-screen': ['dev/bench/first-screen/'],
+  installed: ['dev/bundle/installed.'],
   benchmarks: ['dev/documents/scripts.'],
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],
@@ -352,6 +353,10 @@ export const LONG = [
         task(`package on Node ${node}`, `node .ci/package.mjs tarball ${node}`, 45),
       ),
     ],
+  },
+  {
+    ...goTests('installed', 'the cluster and each extension, in the package from its tarball and from git'),
+    debian: DATABASES,
   },
   longTests('packages', 'the table of compatible packages, and the bugs found in published ones', [
     'table',
