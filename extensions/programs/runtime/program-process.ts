@@ -52,6 +52,11 @@ import { withKillInGap } from './windows/write-gaps.ts';
 import { callbackFailure } from './host-failure.ts';
 import { programAudit } from '../properties/audit/program-audit.ts';
 import { checkHeap } from './stop-program.ts';
+import { registerRunDriver } from '../../../platform/programs/run-driver.ts';
+import { ProgramDriver } from './settle.ts';
+
+// Every node that runs a program comes from this module, so no such run lacks its driver.
+registerRunDriver((run) => new ProgramDriver(run));
 
 /** Marker that replaces the state JSON of a program that has run to completion. */
 const FINISHED = 'finished';

@@ -8,7 +8,6 @@ import { hasPendingRealWork, onRealWorkDone } from './real-work.ts';
 import { redirectWarnings } from './patches/warnings.ts';
 import { setStreamDefaults } from './patches/stream-defaults.ts';
 import { setWatchdog, watchPrograms } from '../../../platform/watchdog/watchdog.ts';
-import { registerRunDriver } from '../../../platform/programs/run-driver.ts';
 import type { RunDriver, UnsettledRun } from '../../../platform/programs/run-driver.ts';
 import { stopProgram } from './stop-program.ts';
 
@@ -111,8 +110,6 @@ export class ProgramDriver implements RunDriver {
     this.restore = [];
   }
 }
-
-registerRunDriver((run) => new ProgramDriver(run));
 
 /** Drives a run to its end. */
 export async function runToEnd(run: UnsettledRun): Promise<void> {
