@@ -1,6 +1,5 @@
 import type { TraceEvent } from '../../sim/index.ts';
-import { EventCauses } from './event-causes.ts';
-import { effectsOf, isFromPlan, lostBy, nodeOf, sinceOf } from './trace-fields.ts';
+import { causeOf, isFromPlan, lostBy, nodeOf, sinceOf } from './trace-fields.ts';
 
 /** One step of a node. A step that saves or pauses spans several events: its input, and the end of each wait. */
 export interface NodeStep {
@@ -26,11 +25,10 @@ export class RunSteps {
   constructor(events: readonly TraceEvent[]) {
     const steps: { node: string; input: TraceEvent; events: TraceEvent[]; end: TraceEvent }[] = [];
     const current = new Map<string, (typeof steps)[number]>();
-    const causes = new EventCauses();
     /** The number of the last event that lost a message to each node. */
     const losses = new Map<unknown, number>();
     for (const event of events) {
-      const [node, cause] = [nodeOf(event), causes.of(event, effectsOf(event))];
+      const [node, cause] = [nodeOf(event), causeOf(event)];
       if (node === null) continue;
       // A timeout follows from the loss of the message that it waited for. A program's wait can be for anything.
       const lost = event.e === 'timer' && sinceOf(event) === null ? losses.get(node) : undefined;

@@ -4,6 +4,7 @@ import type { ProcessTypes, StateFields, TraceEvent, Violation, WorldView } from
 import { sampleViolation } from '../testing/sample.ts';
 import { plainVocabulary } from '../text/vocabulary.ts';
 import { causalChain } from './causal-chain.ts';
+import { withCauses } from './missing-causes.ts';
 import { missedDeadline } from './missed-deadline.ts';
 import { SubsystemHistory, formatFieldChange } from './subsystem-history.ts';
 
@@ -68,7 +69,12 @@ function chainOf(steps: readonly Step[], change: Partial<Violation> = {}, witnes
     events: [...events, ...(deadline === null ? [] : [deadline])],
     planned: events.filter(({ e }) => e === 'fault'),
   };
-  return causalChain(run, violation, { states: history, witnesses }, plainVocabulary);
+  return causalChain(
+    { ...run, events: [...withCauses(run.events)] },
+    violation,
+    { states: history, witnesses },
+    plainVocabulary,
+  );
 }
 
 const eventsOf = (...input: Parameters<typeof chainOf>): number[] => chainOf(...input).map(({ n }) => n);

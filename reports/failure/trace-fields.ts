@@ -29,6 +29,16 @@ export function sinceOf(event: TraceEvent): number | null {
 }
 
 /**
+ * Returns the number of the event that sent this event's message, set its timer, or began its save or its pause within a
+ * step. It is null if the plan has caused the event.
+ */
+export function causeOf(event: TraceEvent): number | null {
+  const { cause } = event;
+  // All waits of a program share one timer.
+  return (event.e === 'timer' ? sinceOf(event) : null) ?? (typeof cause === 'number' ? cause : null);
+}
+
+/**
  * Returns the names of the local resources, such as file paths, that a process read or changed in an event.
  */
 export function usedBy(event: TraceEvent, how: 'reads' | 'changes'): readonly string[] {

@@ -12,14 +12,13 @@ import type {
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { describeEffects, describeWithEffects } from '../failure/described-event.ts';
 import type { SubsystemStates } from '../failure/subsystem-history.ts';
-import { effectsOf, isLost } from '../failure/trace-fields.ts';
+import { causeOf, effectsOf, isLost } from '../failure/trace-fields.ts';
 import type { Effect } from '../failure/trace-fields.ts';
 import { vocabularyOf } from '../text/vocabulary.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { ByteWriter } from './encoding/byte-writer.ts';
 import { StringTable } from './encoding/string-table.ts';
 import { textCode } from './encoding/text-codes.ts';
-import { EventCauses } from '../failure/event-causes.ts';
 import { FaultSpans } from './fault-spans.ts';
 import { LogRecorder } from './log-recorder.ts';
 import { COLUMNS, EVENT_KINDS } from './page-data.ts';
@@ -59,7 +58,6 @@ export class RunRecorder<T extends ProcessTypes> {
   private readonly columns = Object.fromEntries(COLUMNS.map((name) => [name, new ByteWriter()])) as Readonly<
     Record<Column, ByteWriter>
   >;
-  private readonly causes = new EventCauses();
   private readonly faults: PageFault[] = [];
   private readonly faultSpans = new FaultSpans();
   private readonly marks: PageMark[] = [];
@@ -108,7 +106,7 @@ export class RunRecorder<T extends ProcessTypes> {
     columns.time.number(event.t - (times[event.n - 1] ?? 0));
     times.push(event.t);
     nodeOf.push(this.positionOf(event['node']));
-    const origin = this.causes.of(event, effects);
+    const origin = causeOf(event);
     columns.cause.number(origin === null ? 0 : event.n - origin);
     // Timers fire at the node of their cause, and messages come from it, so that node gets the shortest code.
     const near = nodeOf[origin ?? 0] ?? -1;

@@ -1,11 +1,13 @@
 import type { Fault, TraceEvent } from '../../sim/index.ts';
+import { withCauses } from '../failure/missing-causes.ts';
 
 /** An event without its number. Its time is optional. */
 export type Draft = { readonly e: string } & Readonly<Record<string, unknown>>;
 
-/** Gives each event its position as its number and, by default, as its time. */
-export const traceOf = (drafts: readonly Draft[]): TraceEvent[] =>
-  drafts.map((draft, n) => ({ n, t: n, ...draft }));
+/** Gives each event its position as its number and, by default, as its time. It infers their causes. */
+export const traceOf = (drafts: readonly Draft[]): TraceEvent[] => [
+  ...withCauses(drafts.map((draft, n) => ({ n, t: n, ...draft }))),
+];
 
 export const inject = (fault: Fault, ...effects: object[]): Draft => ({ e: 'fault', fault, effects });
 export const timer = (node: string, ...effects: object[]): Draft => ({

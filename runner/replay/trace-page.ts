@@ -8,6 +8,7 @@ import {
   replayCommand,
   replayRunCommand,
   withBuild,
+  withCauses,
 } from '../../reports/index.ts';
 import type { ViolationAnalysis, PageRun, PagedRun, RecordedRun } from '../../reports/index.ts';
 import { SpecError, isShrunk } from '../../sim/index.ts';
@@ -125,7 +126,7 @@ export async function runFromTraceEvents(
   const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
   const recorder = new RunRecorder({}, prepared.vocabulary);
   let virtualMicros = 0;
-  for (const event of eventsOf(trace)) {
+  for (const event of withCauses(eventsOf(trace))) {
     timeline.add(event);
     recorder.event(event);
     virtualMicros = event.t;

@@ -1,4 +1,5 @@
 import type { ProcessTypes, ReportFormatters, WorldView } from '../../../sim/index.ts';
+import { withCauses } from '../../failure/missing-causes.ts';
 import type { PageRun, PageStep, PageViolation } from '../page-data.ts';
 import { RunRecorder } from '../run-recorder.ts';
 import type { RecordedRun } from '../run-recorder.ts';
@@ -33,11 +34,21 @@ export function record(events: readonly ScriptedEvent[], formatters: ReportForma
   };
   const recorder = new RunRecorder(formatters);
   recorder.watch(view as WorldView<ProcessTypes>, { wakeAt: () => undefined });
-  events.forEach(({ ms, states, paused, ...event }, index) => {
+  const traced = [
+    ...withCauses(
+      events.map(({ ms, states: _, paused: __, ...event }, at) => ({
+        ...event,
+        n: at + 1,
+        t: Math.round(ms * 1000),
+      })),
+    ),
+  ];
+  traced.forEach((event, index) => {
+    const { states, paused } = events[index] ?? {};
     Object.assign(current, states);
     pausedNodes = paused ?? pausedNodes;
     if (states !== undefined || paused !== undefined) view.conditionVersion += 1;
-    recorder.event({ ...event, n: index + 1, t: Math.round(ms * 1000) });
+    recorder.event(event);
   });
   return recorder.finish();
 }

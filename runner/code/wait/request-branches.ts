@@ -33,66 +33,37 @@ const NOT_FOLLOWED = 'the wait is too long to follow this further';
 const INPUTS_NAMED = 3;
 
 /**
- * Follows a request forwards, through the messages that its steps send and the timers that they start. A timer that was
- * already running belongs to something else. A branch is not followed once it repeats a step of its own path.
+ * Follows a request forwards, through the messages that its steps send and the timers that they are the last to set. A
+ * branch is not followed once it repeats a step of its own path.
  */
 function causedBy(request: LoggedStep, steps: readonly LoggedStep[]): readonly CausedStep[] {
-  const caused: CausedStep[] = [];
-  const running = new Set<string>();
-  const timers = new Map<string, { readonly by: CausedStep; readonly effect: LoggedEffect }>();
-  const inFlight: { readonly by: CausedStep; readonly effect: Extract<LoggedEffect, { kind: 'sends' }> }[] =
-    [];
-  const triggerOf = ({
-    node,
-    from,
-    input,
-    cause,
-  }: LoggedStep): { by: CausedStep; effect: LoggedEffect } | undefined => {
-    const { kind, message, body } = (input ?? {}) as Readonly<Record<string, unknown>>;
-    if (kind === 'timer') return timers.get(`${node} ${cause}`);
-    const at = inFlight.findIndex(
-      ({ by, effect }) =>
-        effect.to === node &&
-        (kind === 'request' ? effect.payload === body : by.step.node === from && effect.payload === message),
-    );
-    return at === -1 ? undefined : inFlight.splice(at, 1)[0];
-  };
+  const caused = new Map<number, CausedStep>();
   for (const step of steps) {
-    const { node } = step;
-    const trigger = step.input === null ? undefined : triggerOf(step);
-    trigger?.by.followed.add(trigger.effect);
-    const before = step === request ? [] : trigger?.by.path;
-    const own = before && { step, path: [...before, step], followed: new Set<LoggedEffect>() };
-    const isRepeated =
-      before?.some((each) => each.node === node && each.signature === step.signature) === true;
-    const by = isRepeated ? undefined : own;
-    if (own !== undefined) caused.push(own);
-    // A start has lost all timers of its node, and a timer that fires has ended.
-    const ended = step.input === null ? step.timers.map((name) => `${name} timer`) : [step.cause];
-    for (const cause of ended) {
-      running.delete(`${node} ${cause}`);
-      timers.delete(`${node} ${cause}`);
-    }
-    for (const effect of step.effects) {
-      const key = `${node} ${effect.name} timer`;
-      if (effect.kind === 'sends' && by !== undefined) inFlight.push({ by, effect });
-      if (effect.kind === 'sets timer' && by !== undefined && !running.has(key))
-        timers.set(key, { by, effect });
-      if (effect.kind === 'sets timer') running.add(key);
-      if (effect.kind !== 'clears timer') continue;
-      running.delete(key);
-      timers.delete(key);
-    }
+    const { node, n } = step;
+    const { kind, message, body } = (step.input ?? {}) as Readonly<Record<string, unknown>>;
+    const by = caused.get(step.trigger ?? -1);
+    const effect = by?.step.effects.find((each) =>
+      each.kind === 'sends'
+        ? each.to === node && kind !== 'timer' && each.payload === (message ?? body) && !by.followed.has(each)
+        : each.kind === 'sets timer' && `${each.name} timer` === step.cause,
+    );
+    const isFollowed = by !== undefined && effect !== undefined && !isRepetition(by);
+    if (isFollowed) by.followed.add(effect);
+    if (isFollowed || step === request)
+      caused.set(n, { step, path: [...(isFollowed ? by.path : []), step], followed: new Set() });
   }
-  return caused;
+  return [...caused.values()];
+}
+
+function isRepetition({ step, path }: Pick<CausedStep, 'step' | 'path'>): boolean {
+  return path.slice(0, -1).some(({ node, signature }) => node === step.node && signature === step.signature);
 }
 
 /** Returns the ends of the branches among the steps that a request has caused. Only a complete log shows that a branch does not continue. */
 function branchEnds(caused: readonly CausedStep[], isComplete: boolean): readonly BranchEnd[] {
   return caused.flatMap(({ step, path, followed }): readonly BranchEnd[] => {
-    const { effects, node, signature } = step;
-    if (path.slice(0, -1).some((each) => each.node === node && each.signature === signature))
-      return [{ step, path, outcome: 'repeats an earlier step' }];
+    const { effects, node } = step;
+    if (isRepetition({ step, path })) return [{ step, path, outcome: 'repeats an earlier step' }];
     const ends = effects.flatMap((effect): readonly BranchEnd[] => {
       if (effect.kind === 'responds') {
         const response = `responds ${nameOf(effect)}`.trimEnd();

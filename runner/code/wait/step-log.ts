@@ -1,5 +1,5 @@
 import { SECOND, createWorld } from '../../../sim/index.ts';
-import type { Micros, ProcessTypes, RunSpec, Violation } from '../../../sim/index.ts';
+import type { Micros, ProcessTypes, RunSpec, TraceEvent, Violation } from '../../../sim/index.ts';
 import type { NamedOutbox } from '../../../sim/primitives/process/process.ts';
 import { nameOfPayload, payloadAction } from '../payload-name.ts';
 import type { YieldNow } from '../../host/slices.ts';
@@ -21,8 +21,8 @@ export interface LoggedStep extends TakenStep {
   readonly at: Micros;
   /** The kind of its input, such as `vote` or `election timer`. */
   readonly cause: string;
-  /** The sender of its message. Null for any other input. */
-  readonly from: string | null;
+  /** The event number of the step that has sent its input or set its timer. Null if no step has. */
+  readonly trigger: number | null;
   readonly effects: readonly LoggedEffect[];
   readonly after: unknown;
   /** Equal for steps with the same kinds of input and effects that change the same parts of the state. They mostly run the same code. */
@@ -66,13 +66,13 @@ export async function logSteps(
     const { view } = world;
     const effects: LoggedEffect[] = [];
     const after = perform(loggingOutbox(out, taken.timers, (node) => view.name(node), effects));
-    const input = taken.input as { readonly kind: string; readonly from: number; readonly id: number } | null;
+    const input = taken.input as { readonly kind: string; readonly id: number } | null;
     const step = {
       ...taken,
       n: view.events,
       at: view.now,
       cause,
-      from: input?.kind === 'receive' ? view.name(input.from) : null,
+      trigger: null,
       effects,
       after,
       count: 1,
@@ -91,7 +91,16 @@ export async function logSteps(
   });
   // Properties can prolong a recovery, and send requests in it. Any other run is the same without them, and much faster.
   const checks = spec.span.maxRecovery === undefined ? { families: [], properties: [] } : {};
-  const world = createWorld({ ...spec, ...checks, system });
+  /** By the event that has ended a save or a pause: the event of the step that it continues. */
+  const continued = new Map<number, number>();
+  const event = ({ n, e, cause }: TraceEvent): boolean => {
+    if (typeof cause !== 'number') return true;
+    const trigger = continued.get(cause) ?? cause;
+    if (e === 'durable' || e === 'resume') continued.set(n, trigger);
+    else if (steps.at(-1)?.n === n) Object.assign(steps.at(-1) ?? {}, { trigger });
+    return true;
+  };
+  const world = createWorld({ ...spec, ...checks, system, trace: { event } });
   await runUntil(world, last, yieldNow);
   const { view } = world;
   if (view.events < last) return null;

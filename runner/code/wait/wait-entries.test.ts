@@ -11,7 +11,7 @@ const SET_BEAT: LoggedEffect = { kind: 'sets timer', name: 'beat' };
 function stepOf(n: number, node: string, cause: string, effects: readonly LoggedEffect[]): LoggedStep {
   const signature = `${cause} ${effects.length}`;
   const taken = { node, timers: ['beat'], state: 0, input: { kind: 'timer' }, repeat: () => 0 };
-  return { ...taken, n, at: n, cause, from: null, effects, after: 0, signature, count: 1 };
+  return { ...taken, n, at: n, cause, trigger: null, effects, after: 0, signature, count: 1 };
 }
 
 function lineOf(inFunction: string, action: string): ExecutedLine {
@@ -54,6 +54,7 @@ it('does not call the response to a request that the branch has sent one to anot
   const refusal = {
     ...stepOf(2, 'n0', 'read request', [{ kind: 'responds', name: 'refused', request: 8, payload: null }]),
     input: { kind: 'request', id: 8, body: read },
+    trigger: order.n,
   };
   const wait = waitOf([order, refusal], () => []);
   expect(requestEntries(wait, order, new DecidingLines(wait))).toMatchObject([

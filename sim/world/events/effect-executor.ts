@@ -113,7 +113,7 @@ export class EffectExecutor<T extends ProcessTypes> {
     world.pool.release(event);
     if (stale) return false;
     world.handle(DURABLE, machine.index, 0, machine.run);
-    if (world.recorder !== null) world.recorder.begin('durable', { node: machine.name });
+    if (world.recorder !== null) world.recorder.begin('durable', { node: machine.name }, machine.heldSince);
     const image = machine.pendingSave;
     machine.pendingSave = undefined;
     machine.saving = null;
@@ -251,6 +251,7 @@ export class EffectExecutor<T extends ProcessTypes> {
   ): void {
     machine.held = list;
     machine.heldAt = at;
+    machine.heldSince = this.world.events;
     machine.heldWaits = waits;
     machine.heldInput = input;
     machine.busy = true;

@@ -197,13 +197,13 @@ export class EventDispatcher<T extends ProcessTypes> {
     if (machine.groupLeft >= 0) machine.groupLeft -= 1;
     let input: Input<T>;
     if (event.kind === MESSAGE) {
-      const { from, sentAt, number: kind } = event;
+      const { from, sentAt, cause, number: kind } = event;
       const message = event.payload;
       world.pool.release(event);
       world.handle(MESSAGE, node, from, world.system.digestOf(message));
       world.counts.delivered += 1;
       if (recorder !== null) {
-        recorder.begin('deliver', { node: machine.name, from: recorder.name(from), sentAt, message });
+        recorder.begin('deliver', { node: machine.name, from: recorder.name(from), sentAt, message }, cause);
       }
       world.hooks.deliver(from, node, message, sentAt, kind);
       input = { kind: 'receive', from, message };
@@ -215,11 +215,12 @@ export class EventDispatcher<T extends ProcessTypes> {
       world.handle(TIMER, node, 0, timer);
       world.counts.timers += 1;
       const name = machine.process.timers[timer] ?? '';
-      if (recorder !== null) recorder.begin('timer', { node: machine.name, timer: name });
+      if (recorder !== null)
+        recorder.begin('timer', { node: machine.name, timer: name }, machine.timers[timer]?.cause);
       world.hooks.timer(node, timer);
       input = { kind: 'timer', timer, name };
     } else {
-      const { from, sentAt, stamp } = event;
+      const { from, sentAt, cause, stamp } = event;
       const body = event.payload;
       world.pool.release(event);
       world.handle(CLIENT_REQUEST, node, from, world.system.digestOf(body));
@@ -230,7 +231,7 @@ export class EventDispatcher<T extends ProcessTypes> {
       machine.requests.set(id, { origin: from, body, stamp });
       if (recorder !== null) {
         const origin = from < 0 ? null : recorder.name(from);
-        recorder.begin('request', { node: machine.name, from: origin, id, body });
+        recorder.begin('request', { node: machine.name, from: origin, id, body }, from < 0 ? 0 : cause);
       }
       world.hooks.request(node, id, body, from, sentAt);
       input = { kind: 'request', id, body };

@@ -174,7 +174,8 @@ export class FaultInjector<T extends ProcessTypes> {
     this.world.pool.release(event);
     if (!due || this.extendPause(machine)) return false;
     this.world.handle(RESUME, machine.index, 0, 0);
-    if (this.world.recorder !== null) this.world.recorder.begin('resume', { node: machine.name });
+    const continuesStep = machine.held !== null && machine.saving === null;
+    this.world.recorder?.begin('resume', { node: machine.name }, continuesStep ? machine.heldSince : 0);
     this.endPause(machine);
     this.world.conditionsChanged();
     return true;

@@ -148,6 +148,7 @@ export class Network<T extends ProcessTypes> {
     event.number = kind;
     event.stamp = link.epoch;
     event.sentAt = world.now;
+    event.cause = world.events;
     event.leftAt = leaves;
     event.payload = payload;
     if (this.fifo) {

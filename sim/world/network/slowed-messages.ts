@@ -35,12 +35,13 @@ function reschedule<T extends ProcessTypes>(
   event: WorldEvent<T>,
   arrival: Micros,
 ): WorldEvent<T> {
-  const { kind, node, from, number, stamp, sentAt, leftAt, payload } = event;
+  const { kind, node, from, number, stamp, sentAt, cause, leftAt, payload } = event;
   const fresh = Object.assign(pool.take(arrival, kind, node), {
     from,
     number,
     stamp,
     sentAt,
+    cause,
     leftAt,
     payload,
   });

@@ -22,6 +22,7 @@ export function armTimer<T extends ProcessTypes>(
   const delay = min === max ? min : slot.stream.int(min, max);
   const { clock } = machine;
   slot.armed = true;
+  slot.cause = world.events;
   slot.generation += 1;
   slot.localDeadline = clock.read(world.now) + delay;
   // Clock readings are rounded to microseconds, so the true time of the current reading may be slightly in

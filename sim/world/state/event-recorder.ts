@@ -22,10 +22,10 @@ export class EventRecorder<T extends ProcessTypes> {
     return this.world?.machine(node).name ?? String(node);
   }
 
-  /** Starts the record of an event. */
-  begin(kind: string, fields: Readonly<Record<string, unknown>>): void {
+  /** Starts the record of an event. `cause` is the number of the event that has scheduled it, or 0 for the plan. */
+  begin(kind: string, fields: Readonly<Record<string, unknown>>, cause = 0): void {
     this.kind = kind;
-    this.fields = fields;
+    this.fields = cause === 0 ? fields : { ...fields, cause };
     this.effects = [];
   }
 

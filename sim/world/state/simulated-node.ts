@@ -24,6 +24,8 @@ import { isSettling } from '../spec/settling-process.ts';
  */
 export class TimerSlot<T extends ProcessTypes> {
   armed = false;
+  /** The number of the event that last set the timer. */
+  cause = 0;
   /** The deadline on the node's own clock. */
   localDeadline: Micros = 0;
   /** The deadline in true time, at the clock's current rate. */
@@ -164,6 +166,8 @@ export class SimulatedNode<T extends ProcessTypes> {
    */
   held: EffectList<T> | null = null;
   heldAt = 0;
+  /** The number of the event in which the `held` effects began to wait. */
+  heldSince = 0;
   heldWaits = 0;
   heldInput: Input<T> | null = null;
   /** The image of the save in progress. */

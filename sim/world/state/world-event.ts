@@ -77,6 +77,8 @@ export class WorldEvent<T extends ProcessTypes> implements Queued<WorldEvent<T>>
    */
   stamp = 0;
   sentAt: Micros = 0;
+  /** For a message or a client's request: the number of the event that sent it. */
+  cause = 0;
   /**
    * The time at which the last byte of a message left its sender. It is later than `sentAt` if the bandwidth
    * is limited.
