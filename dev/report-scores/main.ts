@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { Command, Option } from 'commander';
+import { groupBy } from '../../sim/primitives/values/group-by.ts';
 import { positive } from '../mutations/positive.ts';
 import { bugOfPatch, categoryOf, knownBugs } from './bugs.ts';
 import type { Bug, Category } from './bugs.ts';
@@ -112,4 +113,15 @@ for (const category of CATEGORIES) {
     (files.length < floor.file * all.length || functions.length < floor.function * all.length);
   if (isLow) print(`${category}: below the floors of ${100 * floor.file} % and ${100 * floor.function} %`);
   if (wrong.length > 0 || isLow) process.exitCode = 1;
+}
+
+for (const group of groupBy(
+  CATEGORIES.flatMap((category) => scores[category].flatMap(({ clues }) => clues)),
+  ({ kind }) => kind,
+)) {
+  const lines = group.reduce((sum, clue) => sum + clue.lines, 0) / group.length;
+  const [files, functions] = [group.filter(({ file }) => file), group.filter((clue) => clue.function)];
+  print(
+    `${group[0].kind}: on ${group.length} screens, in ${lines.toFixed(1)} lines, it names the file on ${files.length}, and the function on ${functions.length}`,
+  );
 }

@@ -12,7 +12,25 @@ export interface Score {
   readonly function: number | null;
   /** Whether the violated property has the one and only cross. */
   readonly hasRightCross: boolean;
+  /** The kinds of clue on the screen. */
+  readonly clues: readonly ClueScore[];
 }
+
+/** Whether the source locations of one kind of clue include a changed file, and a changed function. */
+export interface ClueScore {
+  readonly kind: string;
+  readonly lines: number;
+  readonly file: boolean;
+  readonly function: boolean;
+}
+
+/** The start of the title of each kind of clue that has source locations. */
+const CLUE_TITLES = {
+  'code of the steps': 'Code that ran in these steps',
+  'stopped streams': 'Timers and messages that have stopped',
+  'ends of a request': 'Where the ',
+  'rare code': 'Code that ran during the wait',
+};
 
 const SCREEN_LINES = 40;
 const LOCATIONS_READ = 5;
@@ -25,9 +43,7 @@ export function scoreOf(
   { property, output }: Omit<ShownFailure, 'seed'>,
 ): Score {
   const screen = output.split('\n').slice(0, SCREEN_LINES).join('\n');
-  const locations = [...new Set(screen.match(/\bcore\/[\w/.-]+\.ts:\d+/g))]
-    .slice(0, LOCATIONS_READ)
-    .map((location) => location.split(':'));
+  const locations = locationsIn(screen).slice(0, LOCATIONS_READ);
   const isInChangedFunction = ([file = '', line]: readonly string[]): boolean => {
     const source = sources.get(file);
     if (source === undefined) return false;
@@ -41,7 +57,23 @@ export function scoreOf(
     file: positionOf(locations.findIndex(([file = '']) => sources.has(file))),
     function: positionOf(locations.findIndex(isInChangedFunction)),
     hasRightCross: crossed.length === 1 && crossed[0] === title,
+    clues: Object.entries(CLUE_TITLES).flatMap(([kind, start]) =>
+      screen
+        .split('\n\n')
+        .filter((block) => block.trimStart().startsWith(start))
+        .map((block) => ({
+          kind,
+          lines: block.split('\n').length + 1,
+          file: locationsIn(block).some(([file = '']) => sources.has(file)),
+          function: locationsIn(block).some(isInChangedFunction),
+        })),
+    ),
   };
+}
+
+/** Returns the distinct locations in `core/` that a text names, each as its file and its line. */
+function locationsIn(text: string): readonly (readonly string[])[] {
+  return [...new Set(text.match(/\bcore\/[\w/.-]+\.ts:\d+/g))].map((location) => location.split(':'));
 }
 
 function positionOf(index: number): number | null {
