@@ -70,7 +70,7 @@ describe('the documented trace format', () => {
   const effects = tableAfter('The field `effects` lists');
 
   it('has every kind of event with all its fields', () => {
-    const common = ['n', 't', 'e', 'effects'];
+    const common = ['n', 't', 'e', 'cause', 'effects'];
     const undocumented = new Set<string>();
     for (const event of events) {
       const documented = kinds.get(event.e) ?? new Set<string>();

@@ -4,7 +4,7 @@ import type { Clue, TraceEvent, Violation } from '../../sim/index.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
 import { chainSteps } from './chain-steps.ts';
 import type { ChainStep, NodeFieldList } from './chain-steps.ts';
-import { lossesIn } from './described-event.ts';
+import { describeEffects, lossesIn } from './described-event.ts';
 import { injectedFaults } from './injected-faults.ts';
 import { fitsIntoSteps, repeatedFaults, withPlan } from './plan-steps.ts';
 import { RunSteps } from './run-steps.ts';
@@ -83,7 +83,7 @@ export function causalChain(
       ? plainSteps(run, selection, known, vocabulary)
       : subsystemSteps(selection, fields, vocabulary);
   const own = [
-    ...described.map((step) => withImportance(step, selection)),
+    ...described.map((step) => withImportance(step, selection, vocabulary)),
     ...lostSteps(known.losses ?? [], events, vocabulary),
     ...notedFaults(eventsOf(selection), isShrunk ? events : [], vocabulary),
     ...chainSteps(
@@ -151,9 +151,15 @@ function eventsOf({ steps }: Selection): readonly TraceEvent[] {
   return steps.flatMap(({ events }) => events).sort((a, b) => a.n - b.n);
 }
 
-function withImportance(step: ChainStep, { steps, decisive }: Selection): ChainStep {
+function withImportance(step: ChainStep, { steps, decisive }: Selection, vocabulary: Vocabulary): ChainStep {
   const rank = steps.findIndex(({ events }) => events.some(({ n }) => n === step.n));
-  return { ...step, rank, ...(decisive.some((each) => each === steps[rank]) && { isEvidence: true }) };
+  const loss = describeEffects(lossesIn(steps[rank]?.events ?? [], vocabulary), step.node, vocabulary).at(-1);
+  return {
+    ...step,
+    rank,
+    ...(loss && { loss }),
+    ...(decisive.some((each) => each === steps[rank]) && { isEvidence: true }),
+  };
 }
 
 /**

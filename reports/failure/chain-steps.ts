@@ -22,6 +22,8 @@ export interface ChainStep {
   readonly planned?: string;
   /** Set if it stands for faults of the plan. */
   readonly isFault?: true;
+  /** The phrase of `words` with the step's last loss of data. A shortened step keeps all phrases up to it. */
+  readonly loss?: string;
   /** Set if it stands for several items. */
   readonly isGroup?: true;
   /** The step's position in the order of importance, from 0. A shortened chain omits the highest first. Default: 0. */

@@ -4,6 +4,7 @@ import type { Fault } from '../../sim/index.ts';
 import { sampleViolation } from '../testing/sample.ts';
 import { plainVocabulary } from '../text/vocabulary.ts';
 import { FailureTimeline } from './failure-timeline.ts';
+import { withCauses } from './missing-causes.ts';
 import { MAX_PLAN_STEPS } from './plan-steps.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -12,7 +13,8 @@ type Event = readonly [t: number, e: string, fields: Fields];
 /** Returns the reported steps of a run that fails at node `ann`, each as `time node description`. */
 function stepsOf(events: readonly Event[], isShrunk = true, plan?: object): string[] {
   const timeline = new FailureTimeline(plainVocabulary, plan);
-  for (const [i, [t, e, fields]] of events.entries()) timeline.add({ n: i + 1, t, e, ...fields });
+  const traced = events.map(([t, e, fields], i) => ({ n: i + 1, t, e, ...fields }));
+  for (const event of withCauses(traced)) timeline.add(event);
   const end = { event: events.length, atMicros: events.at(-1)?.[0] ?? 0 };
   const { chain } = timeline.context({ ...sampleViolation, node: 'ann', others: [], ...end }, [], {
     isShrunk,

@@ -67,6 +67,8 @@ export class Storyteller {
       if (typeof down === 'string') this.narrator?.onReset?.(down, event.t);
       if (note !== undefined && this.vocabulary.isFault?.(note) === true)
         this.tellFault(event, [node], { text: `${node} ${this.vocabulary.note(note)}` });
+      else if (note !== undefined && this.vocabulary.isLoss?.(note) === true)
+        this.tell(event, node, { text: this.vocabulary.note(note) });
       else if (logged !== undefined)
         for (const entry of this.narrator?.entries(logged, node, event.t) ?? []) {
           this.tell(event, entry.node ?? node, entry);

@@ -67,3 +67,14 @@ it("keeps a statement's source line when it drops other details", () => {
 
   expect(first).toMatch(/items \(shop\.ts:11\) from shop$/);
 });
+
+it('keeps a loss of data in a step that it shortens, and omits other steps first', () => {
+  const loss = 'loses unsynced changes to /term (possible on ext4)';
+  const writes = Array.from({ length: 9 }, (_, part) => `writes a long text to the file /part${part}`);
+  const start = { n: 0, at: 0, node: 'a', rank: 9, loss, words: ['starts', loss, ...writes].join('; ') };
+  const others = Array.from({ length: 9 }, (_, n) => ({ n, at: n, node: 'a', rank: n, words: 'steps' }));
+
+  const lines = chainLines([start, ...others], plainPaint, 8);
+
+  expect(lines.join(' ').replace(/\s+/g, ' ')).toContain(`starts; ${loss}; …`);
+});

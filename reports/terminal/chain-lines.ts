@@ -72,9 +72,9 @@ function* layoutsOf(chain: readonly ChainStep[]): Generator<Layout> {
   const { states = [], code = [], waitClues: clues = [] } = chain.at(-1) ?? {};
   let layout: Layout = { form: 'whole', omitted: new Set(), states, code, clues };
   const change = (part: Partial<Layout>): Layout => (layout = { ...layout, ...part });
-  // The step that ran the most relevant source line stays as long as the evidence does.
+  // A loss of data, and the step that ran the most relevant source line, stay as long as the evidence does.
   const rankOf = (step: ChainStep): number =>
-    step.at === code[0]?.at && step.node === code[0].node ? 0 : (step.rank ?? 0);
+    step.loss !== undefined || (step.at === code[0]?.at && step.node === code[0].node) ? 0 : (step.rank ?? 0);
   const optional = chain
     .slice(0, -1)
     .filter(({ planned }) => planned === undefined)

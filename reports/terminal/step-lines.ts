@@ -23,27 +23,42 @@ const ASIDE = /(?<!\b(?:values|in|where|and|or|not|exists|any)) \((?!lost|cut|[^
 /** Formats what a step did and changed. Decisive steps, changes of state and the items of the plan themselves keep their details. */
 export function stepLines(step: ChainStep, form: StepForm, width: number, isLast: boolean): string[] {
   const isDecisive = isLast || step.isEvidence === true;
-  const { words, planned, changes = [] } = step;
+  const { words, planned, loss, changes = [] } = step;
   if (form === 'bare' && planned !== undefined && !isLast) return wrapped(shortPhrase(planned), width);
   const keepsDetails = isDecisive || changes.length > 0 || form === 'whole' || form === 'packed';
   const phrases = words
     .split('; ')
     .map((phrase) =>
-      keepsDetails || planned?.includes(phrase) === true ? phrase : phrase.replace(ASIDE, ''),
+      keepsDetails || phrase === loss || planned?.includes(phrase) === true
+        ? phrase
+        : phrase.replace(ASIDE, ''),
     );
   const maxLines = MAX_LINES[isDecisive && form === 'brief' ? 'packed' : form];
-  return [...fitted(phrases, maxLines, width, planned), ...changeLines(changes, width, form !== 'whole')];
+  return [
+    ...fitted(phrases, maxLines, width, [planned, loss]),
+    ...changeLines(changes, width, form !== 'whole'),
+  ];
 }
 
 /**
  * Fits phrases into `maxLines` by shortening the long ones, and then by omitting whole phrases from the middle. The
- * first, the last and the one that names an item of the plan always stay.
+ * first, the last and those up to the `kept` ones always stay.
  */
-function fitted(phrases: readonly string[], maxLines: number, width: number, planned?: string): string[] {
+function fitted(
+  phrases: readonly string[],
+  maxLines: number,
+  width: number,
+  kept: readonly (string | undefined)[],
+): string[] {
   const whole = wrapped(phrases.join('; '), width);
   if (whole.length <= maxLines) return whole;
   const short = phrases.map(shortPhrase);
-  const first = 1 + Math.max(0, planned === undefined ? 0 : phrases.indexOf(planned));
+  const first =
+    1 +
+    Math.max(
+      0,
+      phrases.findLastIndex((phrase) => kept.includes(phrase)),
+    );
   let lines = wrapped(short.join('; '), width);
   for (let from = first + 1; lines.length > maxLines && from < short.length; from++)
     lines = wrapped([...short.slice(0, first), '…', ...short.slice(from)].join('; '), width);
