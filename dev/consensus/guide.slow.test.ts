@@ -41,7 +41,7 @@ it('a failure of the acceptance phase shows its history, and replays', async () 
   write('broken.yaml', SCENARIO.replace('raft-cluster.ts', 'broken.ts'));
 
   expect(await run('--scenario', './broken.yaml', '--seed', '1', '--no-shrink')).toBe(1);
-  expect(sandbox.stdout).toMatch(/history [^]* gets 'addVoter d'[^]*members +a: /);
+  expect(sandbox.stdout).toMatch(/history [^]* gets 'addVoter d'[^]*members +a, b, d: follower/);
   await sandbox.run(createBackend(sandbox.host()), 'replay', 'reports/out/two-removals-1/trace.jsonl');
   expect(sandbox.stdout).toContain('Reproduced');
 });
