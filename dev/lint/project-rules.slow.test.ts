@@ -113,7 +113,7 @@ describe.concurrent('imports between modules', () => {
 
 describe.concurrent('the layers of sim', () => {
   test.each([
-    ['sim/world/state/planted.ts', '../../plan/fault-plan.ts', []],
+    ['sim/world/state/planted.ts', '../../primitives/plan/fault-plan.ts', []],
     ['sim/world/state/planted.ts', './link.ts', []],
     ['sim/plan/planted.ts', '../world/state/link.ts', ['lockstep/layers']],
     ['sim/world/state/planted.ts', '../world.ts', ['lockstep/layers']],
