@@ -115,10 +115,10 @@ describe.concurrent('the layers of sim', () => {
   test.each([
     ['sim/world/state/planted.ts', '../../primitives/plan/fault-plan.ts', []],
     ['sim/world/state/planted.ts', './link.ts', []],
-    ['sim/plan/planted.ts', '../world/state/link.ts', ['lockstep/layers']],
+    ['sim/primitives/plan/planted.ts', '../../world/state/link.ts', ['lockstep/layers']],
     ['sim/world/state/planted.ts', '../world.ts', ['lockstep/layers']],
     ['sim/system/planted.ts', '../index.ts', ['lockstep/layers']],
-    ['sim/unlisted/planted.ts', '../plan/fault-plan.ts', ['lockstep/layers']],
+    ['sim/unlisted/planted.ts', '../primitives/plan/fault-plan.ts', ['lockstep/layers']],
   ])('%s importing a type from %s breaks %j', async (file, source, broken) => {
     expect(await brokenRules(file, `export type { X } from '${source}';`)).toEqual(broken);
   });
