@@ -1,5 +1,5 @@
 import { SingleBar } from 'cli-progress';
-import { count, formatCount, fitLine } from '../../reports/index.ts';
+import { count, formatCount, formatFault, fitLine, moment } from '../../reports/index.ts';
 import { NO_METER } from '../../runner/host/progress.ts';
 import type { Meter, ShrinkState } from '../../runner/host/progress.ts';
 import type { CommandHost } from '../command-host.ts';
@@ -27,24 +27,42 @@ export function explanationProgress(
   };
 }
 
-/** Returns the progress bar for shrinking, measured against its budget. */
+/** A run with at most this many faults is small enough to be listed while the search continues. */
+const FEW_FAULTS = 5;
+
+/** A search that ends sooner than this shows only its result. */
+const PREVIEW_AFTER_MS = 3000;
+
+/**
+ * Returns the progress bar for shrinking, measured against its budget. Above the bar, it lists the first small run once, so
+ * that the user can start to read, or stop the search.
+ */
 export function shrinkProgress(options: Pick<ShowOptions, 'quiet'>, host: CommandHost): Meter<ShrinkState> {
   const stream = barStream(options, host);
   if (stream === null) return NO_METER;
   const bar = new SingleBar(barOptions(stream));
   bar.start(100, 0, { status: 'shrinking' });
+  const start = host.clock();
+  let isPreviewed = false;
   return {
     update({ best, attempts, share }) {
-      bar.update(Math.min(100, share * 100), {
-        status: fitLine(
-          [
-            { text: best === null ? 'shrinking' : `shrunk to ${sizeOf(best)}`, rank: 1 },
-            { text: `${count(attempts)} runs`, rank: 3 },
-            { text: best === null ? '' : 'Ctrl-C keeps this', rank: 2 },
-          ],
-          statusWidth(stream),
-        ),
-      });
+      const percent = Math.min(100, share * 100);
+      const status = fitLine(
+        [
+          { text: best === null ? 'shrinking' : `shrunk to ${sizeOf(best)}`, rank: 1 },
+          { text: `${count(attempts)} runs`, rank: 3 },
+          { text: best === null ? '' : 'Ctrl-C keeps this', rank: 2 },
+        ],
+        statusWidth(stream),
+      );
+      const isSmall = best !== null && best.plan.faults.length <= FEW_FAULTS;
+      if (isSmall && !isPreviewed && host.clock() - start >= PREVIEW_AFTER_MS) {
+        isPreviewed = true;
+        bar.stop();
+        stream.write(`${previewOf(best).join('\n')}\n\n`);
+        bar.start(100, percent, { status });
+      }
+      bar.update(percent, { status });
     },
     end() {
       bar.stop();
@@ -52,6 +70,24 @@ export function shrinkProgress(options: Pick<ShowOptions, 'quiet'>, host: Comman
   };
 }
 
-function sizeOf({ faults, nodes }: NonNullable<ShrinkState['best']>): string {
-  return `${formatCount(faults, 'fault')}, ${formatCount(nodes, 'node')}`;
+type FailingRun = NonNullable<ShrinkState['best']>;
+
+function sizeOf({ plan, nodes }: FailingRun): string {
+  return `${formatCount(plan.faults.length, 'fault')}, ${formatCount(nodes, 'node')}`;
+}
+
+/** Lists the planned faults of a run up to its violation, and the violation. */
+function previewOf(run: FailingRun): string[] {
+  const { plan, violation } = run;
+  const isReached = ({ at }: { readonly at: number }): boolean => at <= violation.atMicros;
+  const faults = plan.faults.filter(isReached).map(({ at, after, fault }) => {
+    const waits = after === undefined ? '' : `after the state '${after.state}': `;
+    return `  ${moment(at)}  ${waits}${formatFault(fault)}`;
+  });
+  const requests = formatCount(plan.requests.filter(isReached).length, 'request');
+  return [
+    `Smallest failure so far, with ${sizeOf(run)} and ${requests}:`,
+    ...faults,
+    `  ${moment(violation.atMicros)}  ${violation.property} is violated: ${violation.message}`,
+  ];
 }

@@ -1,5 +1,5 @@
 import type { CampaignProgress, Seed } from '../../reports/index.ts';
-import type { SearchProgress } from '../../sim/index.ts';
+import type { FaultPlan, SearchProgress, Violation } from '../../sim/index.ts';
 import type { RunPosition, YieldNow } from './slices.ts';
 
 /**
@@ -29,8 +29,8 @@ export interface WorkPlan {
 
 /** The state of shrinking. */
 export interface ShrinkState {
-  /** The size of the smallest failing run so far; null before the first one is found. */
-  readonly best: { readonly faults: number; readonly nodes: number } | null;
+  /** The smallest failing run so far; null before the first one is found. */
+  readonly best: { readonly plan: FaultPlan; readonly nodes: number; readonly violation: Violation } | null;
   readonly attempts: number;
   /** The fraction of the budget that is spent. */
   readonly share: number;
