@@ -87,8 +87,18 @@ const ALLOWED_IMPORTS = {
     node: true,
   },
   'dev/bench': {
-    modules: ['core', 'sim', 'sim/format', 'scenarios', 'exports', 'extensions/live'],
-    packages: ['commander', 'playwright-core', 'seedrandom'],
+    modules: [
+      'dev',
+      'reports',
+      'runner',
+      'core',
+      'sim',
+      'sim/format',
+      'scenarios',
+      'exports',
+      'extensions/live',
+    ],
+    packages: ['commander', 'esbuild', 'playwright-core', 'seedrandom'],
     node: true,
   },
   gates: {
