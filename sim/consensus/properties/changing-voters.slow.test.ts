@@ -95,7 +95,7 @@ it.each([
   expect(violation.atMicros).toBe(limit * SECOND);
 });
 
-it('a failure shows the leaders, operations and faults, and each configuration', () => {
+it('a failure shows the leaders, operations and faults, and the members', () => {
   const { violation } = interruptedRemoval(9999, {
     consensus: { ...consensus, operations: { remove: (member: string) => ({ member }) } },
     faults: faults.map((each) => ({ ...each, fault: { ...each.fault, for: SECOND } })),
@@ -107,7 +107,7 @@ it('a failure shows the leaders, operations and faults, and each configuration',
     '0:01.00 a leads term 1, until 0:05.50',
     `0:04.50 a gets 'remove c': "leader"`,
     '0:05.50 fault: crash a, until 0:06.50',
-    ...['a', 'b', 'c'].map((name) => `${name}: follower in term 1; voters a, b, c`),
+    'a, b, c: follower in term 1',
   ]);
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { SECOND } from '../../primitives/clock/micros.ts';
-import { logOf, runCluster } from '../testing/scripted-cluster.ts';
+import { BY_NAME, logOf, runCluster } from '../testing/scripted-cluster.ts';
 import type { Circumstances, Timeline } from '../testing/scripted-cluster.ts';
 
 /** Returns the lines of the facts about a property's violation, by label. */
@@ -74,6 +74,25 @@ it('tells that a member has dropped the end of its log', () => {
   ]);
 
   expect(history).toEqual(['0:03.00 b drops entries up to index 2 of term 1', '0:05.00 b leads term 2']);
+});
+
+it("shows a member's configuration where it differs from that of the line above", () => {
+  const voters = (...names: string[]): Timeline[number] => ({ voters: names });
+  const { members } = factsOf(
+    'one-leader-per-term',
+    [
+      { 0: voters('a', 'b'), 1: { role: 'leader' } },
+      { 0: voters('b', 'c'), 2: { role: 'leader' } },
+      { 0: voters('b', 'c') },
+    ],
+    { consensus: { ...BY_NAME, configuration: (state: { voters: string[] }) => ({ voters: state.voters }) } },
+  );
+
+  expect(members).toEqual([
+    'a: leader in term 1; voters a, b',
+    'b: leader in term 1; voters b, c',
+    'c: follower in term 1',
+  ]);
 });
 
 it('adds nothing to a stall, which has its own history', () => {

@@ -45,14 +45,22 @@ function lossesIn(trace: string): readonly number[] {
   return events.filter((event) => effectsOf(event).some(isLoss)).map(({ t }) => t);
 }
 
-it.each([1, 2, 3, 4, 5, 6])('names the last loss of the trace in each summary of seed %i', async (seed) => {
-  const screen = await outputOf('--system', './system.mjs', '--seed', String(seed), '--no-shrink');
-  const folder = join(sandbox.directory, `reports/out/system-${seed}`);
-  const report = readFileSync(join(folder, 'report.txt'), 'utf8');
-  const story = await outputOf('show', join(folder, 'trace.jsonl'), '--story');
-  const losses = lossesIn(readFileSync(join(folder, 'trace.jsonl'), 'utf8'));
+it('names the last loss of a trace on the screen, in the report and in the story', async () => {
+  let runsWithLoss = 0;
+  for (const seed of ['1', '2', '3', '4', '5', '6']) {
+    const screen = await outputOf('--system', './system.mjs', '--seed', seed, '--no-shrink');
+    const folder = join(sandbox.directory, `reports/out/system-${seed}`);
+    const loss = lossesIn(readFileSync(join(folder, 'trace.jsonl'), 'utf8')).at(-1);
+    // A crash between emptying the file and writing it repeats a term without any loss.
+    if (loss === undefined) continue;
+    runsWithLoss += 1;
+    const report = readFileSync(join(folder, 'report.txt'), 'utf8');
+    const story = await outputOf('show', join(folder, 'trace.jsonl'), '--story');
 
-  const second = moment(losses.at(-1) ?? expect.unreachable()).slice(0, -7);
-  const step = new RegExp(`${second}\\.\\d+ a (?:(?!\\d:\\d\\d\\.).)*loses unsynced changes`);
-  for (const text of [screen, report, story]) expect(text.replaceAll(/\s+/g, ' ')).toMatch(step);
+    const step = new RegExp(
+      `${moment(loss).slice(0, -7)}\\.\\d+ a (?:(?!\\d:\\d\\d\\.).)*loses unsynced changes`,
+    );
+    for (const text of [screen, report, story]) expect(text.replaceAll(/\s+/g, ' ')).toMatch(step);
+  }
+  expect(runsWithLoss).toBeGreaterThanOrEqual(3);
 });
