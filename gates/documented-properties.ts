@@ -108,7 +108,7 @@ export function documentedProperties(
   return mustBeUsed(gate, 'documentedProperties(…)');
 }
 
-/** Draws each feature with its share in the default scenario, and adds further faults to one run in four. */
+/** Draws each feature with its share, and adds further faults to one run in four. */
 function documentedInputs({ features, further }: DocumentedRuns): fc.Arbitrary<DocumentedInput> {
   const percent = fc.noBias(fc.nat(99));
   const faults = faultPlans({ ...further, favourites: ['@leader'], atMost: 3 });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { SECOND, run, streams } from '../../sim/index.ts';
+import { PEER, SECOND, run, streams } from '../../sim/index.ts';
 import { parseScenario } from '../input/file/parse-scenario.ts';
 import { generateRun } from '../runs/generate/generate-run.ts';
 import { PLAIN_SCENARIO, documentedRuns } from './documented-runs.ts';
@@ -62,4 +62,13 @@ it('keeps to the given number of voters', () => {
     return generateRun(parsed(file), seed).voters;
   });
   expect(voters).toEqual([4, 4, 4, 4, 4]);
+});
+
+it('keeps other faults away while a voter is absent', () => {
+  const input = { seed: 1, features: ['absentVoter'], trials: true, plan: { faults: [], requests: [] } };
+
+  const [absence, next] = documentedRuns(SCENARIOS, 3).specOf(input).plan.faults;
+
+  expect(absence).toMatchObject({ at: 0, after: { state: 'vote-request' }, fault: { node: PEER } });
+  expect(next.at).toBeGreaterThanOrEqual(Number(absence.after?.within) + Number(absence.fault.for));
 });

@@ -45,6 +45,12 @@ const PLAIN_SPARES = 2;
 /** The max threshold of the leaderless warning for which runs are made long enough to reach it. */
 const MAX_WARNING: Micros = 300 * SECOND;
 
+/**
+ * The features that the gate adds to the default scenario, with their shares. The gate omits the conformance rules, which
+ * notice a mistake in the step that makes it, so its runs must go on until the mistake shows.
+ */
+const FURTHER_FEATURES = { absentVoter: 0.5 };
+
 /** The input of one run of the gate for the documented properties. */
 export interface DocumentedInput {
   readonly seed: number;
@@ -64,7 +70,7 @@ export interface DocumentedScenarios {
 
 /** What a gate needs in order to test the documented properties. */
 export interface DocumentedRuns {
-  /** The features that a run may have, each with its share of the default seeds. */
+  /** The features that a run may have, each with its share of the runs. */
   readonly features: readonly { readonly name: string; readonly share: number }[];
   /** The nodes that every run has, and the times and kinds that suit further faults. */
   readonly further: {
@@ -110,8 +116,10 @@ export function documentedRuns(
     ({ tier }) => checksConformance || tier !== 'conformance',
   );
   const cluster = withOwnProperties(plain, []);
+  const shares = { ...standard.chaos?.features, ...FURTHER_FEATURES };
+  const featured = withSetting(standard, ['chaos', 'features'], shares);
   const base = withSetting(
-    nodes === undefined ? standard : withSetting(standard, ['cluster', 'nodes'], exactRange(nodes)),
+    nodes === undefined ? featured : withSetting(featured, ['cluster', 'nodes'], exactRange(nodes)),
     ['chaos', 'episodes'],
     // That episode lasts until the warning.
     standard.chaos?.episodes?.filter((name) => isWarningReached || name !== 'isolateLeader'),
@@ -125,7 +133,6 @@ export function documentedRuns(
     const whole = { faults: [...starts, ...plan.faults], requests: plan.requests };
     return { seed, nodes: size, spares: PLAIN_SPARES, duration, plan: whole };
   };
-  const shares = standard.chaos?.features ?? {};
   return {
     features: FEATURE_NAMES.flatMap((name) => (shares[name] ? { name, share: shares[name] } : [])),
     further: {

@@ -48,6 +48,8 @@ export const FEATURE_DOCS: Readonly<Record<FeatureName, string>> = {
   lateMessages: 'Some messages arrive many seconds late, or twice.',
   outdatedVoter:
     'Before the episodes, a member is replaced while one voter receives nothing. The leader then crashes, and that voter requests votes from the member that is gone. It needs four voters, no bootstrap and no eviction, and a `--duration`, if given, of at least 90 s.',
+  absentVoter:
+    'Before the episodes, a voter goes away, and the operator makes a request that needs it, such as a transfer of leadership. It needs three voters, no bootstrap and no eviction, and a `--duration`, if given, of at least 90 s. Not with `outdatedVoter`.',
   conflictingLogs:
     'With `acceptance: drawn`: the acceptance phase ends with the step `conflictingLogs`. Without a balancer, that step replaces `crashLeader`.',
   checkTimeout:

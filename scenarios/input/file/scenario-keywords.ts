@@ -118,6 +118,7 @@ export const FEATURE_NAMES = [
   'unfitNodes',
   'faultsByRole',
   'pacedClients',
+  'absentVoter',
 ] as const;
 
 /** One of {@link FEATURE_NAMES}. */

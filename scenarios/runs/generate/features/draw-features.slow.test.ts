@@ -95,12 +95,13 @@ describe('the seeds of the default scenario', () => {
     expect(others.flatMap(({ features }) => features.drawn)).not.toContain('outdated voter');
   });
 
-  it('draw every feature, except those that the trials replace', () => {
+  it('draw every feature, except those that the trials replace, and the one that the gate adds', () => {
     const drawn = new Set(runs.flatMap(({ features }) => features.drawn));
     expect(drawn).toEqual(new Set(runs[0].features.all));
     expect(FEATURE_NAMES.filter((name) => !(name in chaos.chaos.features))).toEqual([
       'interruptedJoins',
       'missedReplacement',
+      'absentVoter',
     ]);
   });
 

@@ -9,7 +9,8 @@ import type { FaultContext } from '../fault-context.ts';
 import { generateAmbush, generateFigureEight } from '../fault-sequences.ts';
 import { generateJoinTrial } from '../join-trial.ts';
 import { drawMultiple } from '../random-values.ts';
-import type { ActionGenerator, Feature } from './feature.ts';
+import { ABSENT_VOTER } from './absent-voter.ts';
+import type { ActionGenerator, Feature, RunOutline } from './feature.ts';
 import { generateFaultsByRole } from './faults-by-role.ts';
 import { generateLateMessages } from './late-messages.ts';
 import { generateOperatorSessions } from './operator-sessions.ts';
@@ -79,12 +80,8 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
   lateMessages: { label: 'late messages', actions: generateLateMessages },
   outdatedVoter: {
     label: 'outdated voter',
-    fits({ voters }, _earlier, { scenario, duration = Infinity }) {
-      const { discovery, eviction } = scenario.cluster?.config ?? {};
-      const keepsItsMembers = discovery?.bootstrapExpect === undefined && !Array.isArray(eviction?.after);
-      // A majority must remain without that voter and the replaced member, and a minute for the episodes.
-      return keepsItsMembers && voters >= 4 && duration >= 90 * SECOND;
-    },
+    // A majority must remain without that voter and the replaced member.
+    fits: ({ voters }, _earlier, run) => voters >= 4 && hasRoomForOpening(run),
     opening: OUTDATED_VOTER,
   },
   conflictingLogs: {
@@ -98,7 +95,21 @@ export const ENVIRONMENT_FEATURES: Readonly<Record<EnvironmentFeatureName, Featu
     fits: (_nodes, earlier) => !earlier.includes('overloadedClients'),
     replacesKeys: (scenario, earlier) => ({ workload: { rate: sustainableRate(scenario, earlier) } }),
   },
+  absentVoter: {
+    label: 'absent voter',
+    fits: ({ voters }, earlier, run) =>
+      voters >= 3 && !earlier.includes('outdatedVoter') && hasRoomForOpening(run),
+    opening: ABSENT_VOTER,
+  },
 };
+
+/** Whether a cluster exists from the start and keeps its members, and an opening leaves a minute for the episodes. */
+function hasRoomForOpening({ scenario, duration = Infinity }: RunOutline): boolean {
+  const { discovery, eviction } = scenario.cluster?.config ?? {};
+  return (
+    discovery?.bootstrapExpect === undefined && !Array.isArray(eviction?.after) && duration >= 90 * SECOND
+  );
+}
 
 /** Returns a feature whose clients together start this many bursts a second. Only one such feature applies to a run. */
 function burstyClients(label: string, rate: readonly [number, number]): Feature {
