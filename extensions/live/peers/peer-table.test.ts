@@ -46,3 +46,18 @@ it('sends on the newest connection that flows, and keeps two', () => {
   expect(table.chosen(0)).toBe(newest);
   expect(closed).toEqual(['stalled']);
 });
+
+it('leaves two connections open if the ends see four new ones in opposite orders', () => {
+  const open = new Set(['a1', 'a2', 'b1', 'b2']);
+  const arrivals = { a: ['b1', 'b2', 'a1', 'a2'], b: ['a1', 'a2', 'b1', 'b2'] };
+
+  for (const [end, names] of Object.entries(arrivals)) {
+    const table = new PeerTable({ isMember: () => true, duplicate() {} });
+    for (const name of names) {
+      const dialed = name.startsWith(end) ? 'tls:peer:1' : null;
+      table.add(0, { ...link('one', 1), isFlowing: true, dialed, close: () => open.delete(name) });
+    }
+  }
+
+  expect([...open]).toEqual(['a2', 'b2']);
+});

@@ -134,8 +134,13 @@ function best(links: readonly PeerLink[]): PeerLink {
   );
 }
 
-/** Closes the connections beyond the limit: first those that have stalled, and then the oldest. */
+/**
+ * Closes the connections beyond the limit: first those that have stalled, and then this node's older ones. The two ends
+ * can see the hellos in different orders, so if each chose among all connections, they might together close all of them.
+ */
 function closeSurplus(links: readonly PeerLink[]): void {
-  const byValue = links.toSorted((a, b) => Number(a.isFlowing) - Number(b.isFlowing));
-  for (const link of byValue.slice(0, -MAX_LINKS)) link.close(null);
+  const stalled = links.filter(({ isFlowing }) => !isFlowing);
+  const superseded = links.filter(({ isFlowing, dialed }) => isFlowing && dialed !== null).slice(0, -1);
+  const surplus = Math.max(0, links.length - MAX_LINKS);
+  for (const link of [...stalled, ...superseded].slice(0, surplus)) link.close(null);
 }
