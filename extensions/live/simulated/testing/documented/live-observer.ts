@@ -126,6 +126,10 @@ export class LiveObserver implements Observation {
         this.emit((each) => each.onJoinResponse?.(node, id, hasSucceeded(body)));
     },
     onStop: (node) => this.onStop(node),
+    // After a signal, the machine stays up, so the simulator announces no stop. A paused machine gets the signal late.
+    onStep: (node, _before, _after, input) => {
+      if (input?.kind === 'timer' && input.name === 'SIGKILL') this.onStop(node);
+    },
     onFault: (fault, hasEnded) => {
       if (!hasEnded) this.onFault(fault);
     },
@@ -151,8 +155,6 @@ export class LiveObserver implements Observation {
   }
 
   private onFault(fault: Fault): void {
-    // After a signal, the machine stays up, so the simulator announces no stop.
-    if (fault.kind === 'crash' && fault.signal !== undefined) this.onStop(this.indexOf(fault.node));
     if (fault.kind === 'blackhole' || (fault.kind === 'isolate' && fault.only === 'connection')) {
       this.conditions.onBrokenConnection(this.indexOf(fault.node));
       this.refresh();
