@@ -20,7 +20,7 @@ interface Ring {
   readonly seed: number;
   /** The node that has the bug. */
   readonly faulty: number;
-  readonly bug: 'drops the job' | 'sends it nowhere' | 'forgets its timer' | 'falls silent';
+  readonly bug: 'drops the job' | 'sends it nowhere' | 'forgets its timer';
 }
 
 const REQUEST_AT = 4 * SECOND;
@@ -37,7 +37,7 @@ function nodeOf({ size, faulty, bug }: Ring): Process<ProcessTypes> {
   }
   function onBeat(state: State, out: Outbox<ProcessTypes>): void {
     const isBroken = state.self === faulty && state.beats >= GOOD_BEATS;
-    if (!isBroken || bug !== 'falls silent') out.send((state.self + 1) % size, { kind: 'heartbeat' });
+    out.send((state.self + 1) % size, { kind: 'heartbeat' });
     if (!isBroken || bug !== 'forgets its timer') out.setTimer(0, BEAT, BEAT);
   }
   return {
@@ -135,33 +135,31 @@ it('does not say that a message is not received if the log has dropped steps aft
 });
 
 it('does not call code rare whose earlier steps the log has dropped', async () => {
-  const healthy = { size: 3, seed: 1, faulty: -1, bug: 'falls silent' } as const;
+  const healthy = { size: 3, seed: 1, faulty: -1, bug: 'forgets its timer' } as const;
   expect(await cluesOf(healthy, false, { latest: 4, following: 0, alike: 1 })).toEqual([]);
 });
 
-it('names the one timer or message that has stopped, with the step that stopped it', () =>
+it('names the one timer that has stopped, with the step that stopped it', () =>
   fc.assert(
-    fc.asyncProperty(rings('forgets its timer', 'falls silent'), async (ring) => {
-      const [streams] = await cluesOf(ring, false);
-      const omission =
-        ring.bug === 'falls silent' ? 'no longer sends heartbeat' : 'does not set timer beat again';
-      expect(streams).toMatchObject({
-        title: 'Timers and messages that have stopped',
+    fc.asyncProperty(rings('forgets its timer'), async (ring) => {
+      const [stopped] = await cluesOf(ring, false);
+      expect(stopped).toMatchObject({
+        title: 'A timer that has stopped',
         entries: [
           {
             node: `n${ring.faulty}`,
-            text: expect.stringContaining(omission) as string,
+            text: 'beat timer: does not set timer beat again',
             line: { inFunction: 'onBeat' },
           },
         ],
       });
-      expect(Math.round(streams.entries[0].at / BEAT)).toBe(GOOD_BEATS + 1);
+      expect(Math.round(stopped.entries[0].at / BEAT)).toBe(GOOD_BEATS + 1);
     }),
     { seed: 1, numRuns: 12 },
   ));
 
 it('gives no clue if the nodes go on as before', async () => {
-  expect(await cluesOf({ size: 3, seed: 1, faulty: -1, bug: 'falls silent' }, false)).toEqual([]);
+  expect(await cluesOf({ size: 3, seed: 1, faulty: -1, bug: 'forgets its timer' }, false)).toEqual([]);
 });
 
 it('points at the code that has run only during the wait, unless another clue already does', async () => {

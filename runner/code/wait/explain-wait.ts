@@ -8,7 +8,7 @@ import { DecidingLines } from './deciding-line.ts';
 import { rareEntries } from './rare-code.ts';
 import { requestEntries } from './request-branches.ts';
 import { logSteps } from './step-log.ts';
-import { streamEntries } from './stopped-streams.ts';
+import { timerEntries } from './stopped-timer.ts';
 import type { Retention } from './thin-steps.ts';
 import type { Wait } from './wait.ts';
 
@@ -24,7 +24,7 @@ interface MissedWait {
 }
 
 /**
- * Finds the clues to where a wait got stuck: the branches of its request, or else the timers and messages that have stopped,
+ * Finds the clues to where a wait got stuck: the branches of its request, or else a timer that has stopped,
  * and the code that is peculiar to it. They stay apart, because the last is only statistical, and would bury the others.
  */
 export async function explainWait(
@@ -54,7 +54,7 @@ export async function explainWait(
   const lines = new DecidingLines(wait);
   const exact =
     request === null
-      ? { title: 'Timers and messages that have stopped', entries: streamEntries(wait, lines) }
+      ? { title: 'A timer that has stopped', entries: timerEntries(wait, lines) }
       : {
           title: `Where the ${request.cause} to ${request.node} at ${moment(request.at)} ended`,
           entries: requestEntries(wait, request, lines),

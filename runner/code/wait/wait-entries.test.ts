@@ -3,7 +3,7 @@ import type { ExecutedLine } from '../executed-lines.ts';
 import { DecidingLines } from './deciding-line.ts';
 import { requestEntries } from './request-branches.ts';
 import type { LoggedEffect, LoggedStep } from './step-log.ts';
-import { streamEntries } from './stopped-streams.ts';
+import { timerEntries } from './stopped-timer.ts';
 import type { Wait } from './wait.ts';
 
 const SET_BEAT: LoggedEffect = { kind: 'sets timer', name: 'beat' };
@@ -70,7 +70,7 @@ it.each([
     [0, 2, 4, 6, 8].map((n) => stepOf(n + offset, node, 'beat timer', n < 8 ? [SET_BEAT] : [])),
   );
   const wait = waitOf(steps, ({ node }) => (node === tested ? [lineOf('onBeat', 'reads beats')] : []));
-  expect(streamEntries(wait, new DecidingLines(wait)).map(({ node }) => node)).toEqual(nodes);
+  expect(timerEntries(wait, new DecidingLines(wait)).map(({ node }) => node)).toEqual(nodes);
 });
 
 it('locates an omission in the handler of its input, not in the helper that has built the state', () => {
