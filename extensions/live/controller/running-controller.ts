@@ -22,7 +22,6 @@ import type { IdentityFiles, LoadedIdentity } from '../identity/identity-files.t
 import { KnownControllers } from '../identity/known-controllers.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { IdentityWatcher } from '../identity/identity-watcher.ts';
-import { neededPeers } from '../peers/needed-peers.ts';
 import { PeerNetwork } from '../peers/peer-network.ts';
 import type { ConnectedPeer } from '../peers/peer-network.ts';
 import { ProcessRuntime } from '../process/process-runtime.ts';
@@ -41,7 +40,7 @@ import type { ControllerTypes } from './controller-types.ts';
 import { withCurrentEchoes } from './current-echoes.ts';
 import { durableChanges } from './durable-changes.ts';
 import { isJoinCheck } from './join-checks.ts';
-import { storedAddress } from './member-addresses.ts';
+import { neededMembers, storedAddress } from './member-addresses.ts';
 
 /** The address of an HTTPS listener for clients, and which API it serves. */
 export interface WebListener extends HostAndPort {
@@ -344,8 +343,8 @@ export class RunningController {
     this.runtime.observe((state) => state && this.admission.onState(state.raft));
     this.folder.watch(this.runtime);
     this.network.stayConnected(this.folder.addresses, () => {
-      const raft = this.runtime.state?.raft;
-      const members = raft === undefined ? [] : neededPeers(raft);
+      const { state } = this.runtime;
+      const members = state === undefined ? [] : neededMembers(state);
       return { listed: seeds, members: members.map((node) => this.addressesOf(node)) };
     });
     this.certificates.start();
