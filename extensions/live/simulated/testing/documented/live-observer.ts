@@ -23,6 +23,12 @@ export interface AddressedRow extends MemberRow {
   readonly name: string;
 }
 
+/** What a controller has last responded. */
+interface LiveResponses extends Responses {
+  readonly members: readonly AddressedRow[];
+  readonly leads: boolean;
+}
+
 interface Row {
   readonly id: string;
 }
@@ -47,10 +53,9 @@ export class LiveObserver implements Observation {
   private readonly conditions: LiveConditions;
   private readonly logs = new LogReader((name) => this.indexOf(name));
   private readonly listeners: Listener[] = [];
-  private readonly latest = new Map<
-    number,
-    Responses & { readonly members: readonly AddressedRow[]; readonly leads: boolean }
-  >();
+  private readonly latest = new Map<number, LiveResponses>();
+  /** By node that has logged the loss of its leader since its last responses: those responses. */
+  private readonly beforeLoss = new Map<number, LiveResponses>();
   private readonly disks = new Map<
     number,
     { readonly data: ClusterData | null; readonly incarnation: number }
@@ -163,6 +168,7 @@ export class LiveObserver implements Observation {
 
   private onStop(node: number): void {
     this.latest.delete(node);
+    this.beforeLoss.delete(node);
     this.busy.delete(node);
     this.emit((each) => each.onStop?.(node));
     this.refresh();
@@ -183,6 +189,7 @@ export class LiveObserver implements Observation {
     if (note.kind === 'log') {
       const line = this.logs.read(node, note.text);
       if (line !== null) this.emit((each) => each.onLog?.(node, line, this.clock(node)));
+      if (line?.kind === 'leader-known' && line.leader < 0) this.onLeaderLost(node);
     } else if (note.kind === 'disk') {
       const before = this.disk(node);
       this.disks.set(node, note);
@@ -191,31 +198,45 @@ export class LiveObserver implements Observation {
     } else if (note.kind === 'responses' || note.kind === 'unchanged') {
       const { since = this.clock(node), checks = [] } = this.busy.get(node) ?? {};
       this.busy.delete(node);
-      if (note.kind === 'responses') this.onResponses(node, note, since);
+      const responses = note.kind === 'responses' ? this.parse(note) : this.beforeLoss.get(node);
+      this.beforeLoss.delete(node);
+      if (responses !== undefined) this.onResponses(node, responses, since);
       for (const check of checks) check();
     }
   }
 
-  private onResponses(
-    node: number,
-    { bodies, leads }: Extract<Sample, { kind: 'responses' }>,
-    at: Micros,
-  ): void {
+  /** A controller can lose one leader and get the next before it is idle again, so only its log shows every loss. */
+  private onLeaderLost(node: number): void {
+    const responses = this.latest.get(node);
+    if (responses?.knowsLeader !== true) return;
+    this.beforeLoss.set(node, responses);
+    this.onResponses(
+      node,
+      { ...responses, knowsLeader: false },
+      this.busy.get(node)?.since ?? this.clock(node),
+    );
+  }
+
+  private parse({ bodies, leads }: Extract<Sample, { kind: 'responses' }>): LiveResponses {
     type List = { readonly data?: readonly Row[] };
     const [list, health, members] = bodies.map((body) => JSON.parse(body) as unknown) as [List, Health, List];
     const passes = (check: string): boolean =>
       health.data.checks.some(({ id, healthy }) => id === check && healthy);
     const indexed = <Result>({ data = [] }: List): Result[] =>
       data.map((row) => ({ ...row, name: row.id, id: this.indexOf(row.id) })) as Result[];
-    const before = this.latest.get(node);
-    this.latest.set(node, {
+    return {
       list: indexed(list),
       members: indexed(members),
       holdsLease: health.raft.isLeader,
       knowsLeader: passes('raft.leader'),
       isMember: passes('raft.member'),
       leads,
-    });
+    };
+  }
+
+  private onResponses(node: number, responses: LiveResponses, at: Micros): void {
+    const before = this.latest.get(node);
+    this.latest.set(node, responses);
     if (before === undefined) {
       this.conditions.slowLinks.onStart(node);
       this.refresh();
