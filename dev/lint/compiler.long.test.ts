@@ -142,7 +142,7 @@ describe('the compiler', () => {
     [
       'a type imported as a value',
       1484,
-      "import { Micros } from './clock/micros.ts';\nexport const x: Micros = 1;",
+      "import { Micros } from './primitives/clock/micros.ts';\nexport const x: Micros = 1;",
     ],
   ])('rejects %s', (_, code, source) => {
     expect(compilerErrors('sim/planted.ts', source)).toEqual([expect.stringContaining(`TS${code} `)]);

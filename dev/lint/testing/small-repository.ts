@@ -27,6 +27,7 @@ const TOOLING = [
     'dev/bundle/as-script.mjs',
     'dev/bundle/coverage.mjs',
     'dev/bundle/mutate.mjs',
+    'dev/bundle/without-comments.mjs',
     'dev/debugger/debug-session.mjs',
     'dev/debugger/debugged-systems.mjs',
     'dev/released/open-unions.mjs',
@@ -81,8 +82,13 @@ export function createSmallRepository(): SmallRepository {
       `${module}/index.ts`,
       `/** The ${module} of a small repository. */\nexport const module = '${module}';\n`,
     );
-  write('.ci/run-campaigns.ts', 'export {};\n');
-  write('runner/coverage/built-in-probes.ts', 'export {};\n');
+  for (const file of [
+    '.ci/run-campaigns.ts',
+    'runner/coverage/built-in-probes.ts',
+    'cli/main.ts',
+    'cli/extension-list.ts',
+  ])
+    write(file, 'export {};\n');
   write('examples/index.ts', '/** An example. */\nexport const example = 1;\n');
   write('reports/page/viewer/main.tsx', "document.title = 'viewer';\n");
   return {
