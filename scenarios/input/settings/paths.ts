@@ -13,6 +13,16 @@ export function withSetting<Root extends object>(root: Root, path: SettingPath, 
   return setAtPath(root, path, value) as Root;
 }
 
+/** Sets a value at a path in place, and creates the missing sections. Undefined changes nothing. */
+export function putSetting(root: object, path: SettingPath, value: unknown): void {
+  if (value === undefined) return;
+  let section = root as Record<string, unknown>;
+  for (const [depth, key] of path.entries()) {
+    if (depth === path.length - 1) section[key] = value;
+    else section = (section[key] ??= {}) as Record<string, unknown>;
+  }
+}
+
 /** Returns the sorted keys of the section at a path. */
 export function keysAt(root: unknown, path: SettingPath): readonly string[] {
   const found = settingAt(root, path);
@@ -22,11 +32,12 @@ export function keysAt(root: unknown, path: SettingPath): readonly string[] {
 function setAtPath(record: unknown, [key, ...rest]: SettingPath, value: unknown): unknown {
   if (key === undefined) return value;
   const before = isRecord(record) ? record : {};
-  const { [key]: inside, ...others } = before;
-  const after = setAtPath(inside, rest, value);
+  const after = setAtPath(before[key], rest, value);
   const gone =
     after === undefined || (value === undefined && isRecord(after) && Object.keys(after).length === 0);
-  return gone ? others : { ...before, [key]: after };
+  if (!gone) return { ...before, [key]: after };
+  const { [key]: _gone, ...others } = before;
+  return others;
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

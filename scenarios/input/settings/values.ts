@@ -4,7 +4,7 @@ import {
   DEFAULT_PREFERENCE,
   GOSSIP_DEFAULTS,
 } from '../../../core/controller/index.ts';
-import { settingAt, withSetting } from './paths.ts';
+import { putSetting, settingAt, withSetting } from './paths.ts';
 import type { SettingPath } from './paths.ts';
 import type { FieldOf, Setting, SettingValue, SettingValues, Use } from './setting.ts';
 import { SETTINGS } from './table.ts';
@@ -28,17 +28,29 @@ const FIXED = {
 type Unset = Exclude<FieldOf<SettingValues>, SettingRow['field'] | FieldOf<{ controller: typeof FIXED }>>;
 ({}) satisfies Record<Unset, 'needs a row in table.ts'>;
 
+const FIXED_JSON = JSON.stringify({ controller: FIXED });
+
+/** The paths of each setting, in {@link SettingValues} and in a controller's file. */
+const FIELDS = new Map<Setting, SettingPath>(SETTINGS.map((setting) => [setting, setting.field.split('.')]));
+const PATHS = new Map<Setting, SettingPath>(SETTINGS.map((setting) => [setting, splitPath(setting)]));
+
+function fieldOf(setting: Setting): SettingPath {
+  return FIELDS.get(setting) ?? setting.field.split('.');
+}
+
+function splitPath({ section, key }: Setting): SettingPath {
+  return [...section.split('.'), key];
+}
+
 /** Returns the values of all settings: the one that `chosen` returns, or else the default for these uses. */
 export function settingValues(
   uses: readonly Use[],
   chosen: (setting: Setting) => SettingValue | undefined,
 ): SettingValues {
-  const values = SETTINGS.reduce(
-    (earlier, setting) =>
-      withSetting(earlier, setting.field.split('.'), chosen(setting) ?? defaultOf(setting, uses, earlier)),
-    // The rows fill in the rest.
-    { controller: FIXED } as SettingValues,
-  );
+  // The rows fill in the rest, in place: shrinking generates thousands of runs, and a copy for each row would slow it down.
+  const values = JSON.parse(FIXED_JSON) as SettingValues;
+  for (const setting of SETTINGS)
+    putSetting(values, fieldOf(setting), chosen(setting) ?? defaultOf(setting, uses, values));
   // The maximum backoff is at least twice the minimum, whatever the file states.
   const { min, max } = values.controller.retry;
   return withSetting(values, ['controller', 'retry', 'max'], Math.max(max, 2 * min));
@@ -53,13 +65,13 @@ export function defaultOf(setting: Setting, uses: readonly Use[], others: Settin
 }
 
 /** Returns a setting's value, or undefined if `values` lacks its field. */
-export function valueIn(values: unknown, { field }: Setting): SettingValue | undefined {
-  return settingAt(values, field.split('.')) as SettingValue | undefined;
+export function valueIn(values: unknown, setting: Setting): SettingValue | undefined {
+  return settingAt(values, fieldOf(setting)) as SettingValue | undefined;
 }
 
 /** Returns the path of a setting in a controller's file. */
-export function pathOf({ section, key }: Setting): SettingPath {
-  return [...section.split('.'), key];
+export function pathOf(setting: Setting): SettingPath {
+  return PATHS.get(setting) ?? splitPath(setting);
 }
 
 /** Returns the value that a parsed file states for a setting. Of a range, it returns the lower end. */
