@@ -25,7 +25,7 @@ it("the README's failure shrinks, replays and is fixed as described", () => {
 
   expect(found.stdout).toContain(`Shrunk to 1 fault of ${faults} `);
   expect(replayed.stdout).toContain('Reproduced: every event matches the trace.');
-  expect(replayed.stdout).toContain('isolate ctrl3');
+  expect(replayed.stdout).toContain('isolate ctrl1');
   expect(fixed.stdout).toMatch(/not\sreproduced\sin\s\d+\smore\sruns/);
   expect({ found: found.status, replayed: replayed.status, fixed: fixed.status }).toEqual({
     found: 1,

@@ -18,6 +18,7 @@ import { generateRun } from '../runs/generate/generate-run.ts';
 import type { GeneratedRun } from '../runs/generate/generated-run.ts';
 import { memberName } from '../nodes/raft-cluster/system.ts';
 import { withoutRegion } from '../input/regions/check-regions.ts';
+import { runOf } from '../runs/shrink/candidate.ts';
 import type { Candidate } from '../runs/shrink/candidate.ts';
 import { withVoters } from '../runs/shrink/fewer-nodes.ts';
 import { freezeScenario, withPlanOf } from '../runs/shrink/freeze.ts';
@@ -173,7 +174,7 @@ function reductionOf(
   return {
     name: title.name,
     start: { scenario: frozen, seed: run.seed },
-    inputOf: (candidate) => generateRun(candidate.scenario, candidate.seed),
+    inputOf: runOf,
     withPlanOf,
     withSizeOf(candidate, { voters }) {
       const larger = withVoters(candidate.scenario, voters);
@@ -181,10 +182,11 @@ function reductionOf(
     },
     isSame: (other) => sameFailure(other, violation),
     search: ({ candidate, failure }) => runShrinker(candidate.scenario, candidate.seed, failure),
-    fileOf({ scenario: shrunk, seed }, nearby) {
+    fileOf(candidate, nearby) {
+      const { scenario: shrunk, seed } = candidate;
       const { shrunkWith } = shrunk;
-      const measured = shrunkWith && nearby && { shrunkWith: { ...shrunkWith, nearby } };
-      return fileOf({ scenario: { ...shrunk, ...measured }, seed }, vocabulary);
+      const measured = shrunkWith && nearby && { ...shrunk, shrunkWith: { ...shrunkWith, nearby } };
+      return fileOf(measured ? { scenario: measured, seed } : candidate, vocabulary);
     },
   };
 }

@@ -1,7 +1,9 @@
 import { SECOND, eachTried } from '../../../sim/index.ts';
-import type { Failing, Pass, Violation } from '../../../sim/index.ts';
+import type { Failing, Pass, Stream, TimedFault, Violation } from '../../../sim/index.ts';
 import { exactRange } from '../../input/configuration/defaults.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
+import { generateRun } from '../generate/generate-run.ts';
+import type { GeneratedRun } from '../generate/generated-run.ts';
 
 /**
  * A run that the shrinker tries. It consists of a frozen scenario, which lists every setting, fault and
@@ -18,6 +20,26 @@ export type FailingRun = Failing<Candidate, Violation>;
 
 /** A shrinking pass over candidates. */
 export type RunPass = Pass<Candidate, Violation>;
+
+/**
+ * A way to draw short runs from the parts of a failing one. It gets the `original` run and the `smallest` so far, and returns
+ * a function that draws a scenario with fewer faults than the smallest, or null if it has none to offer.
+ */
+export type RunSource = (original: FailingRun, smallest: FailingRun) => ((stream: Stream) => Scenario) | null;
+
+/** Returns the faults of a scenario, without its operator actions. */
+export function faultsOf({ faults = [] }: Scenario): readonly TimedFault[] {
+  return faults.filter((action) => 'fault' in action);
+}
+
+const generatedRuns = new WeakMap<Candidate, GeneratedRun>();
+
+/** Returns the run of a candidate. It is cached, because an accepted candidate needs it several times. */
+export function runOf(candidate: Candidate): GeneratedRun {
+  const run = generatedRuns.get(candidate) ?? generateRun(candidate.scenario, candidate.seed);
+  generatedRuns.set(candidate, run);
+  return run;
+}
 
 /** Returns a key that is equal for equal candidates, and only for those. */
 export function keyOf({ scenario, seed }: Candidate): string {

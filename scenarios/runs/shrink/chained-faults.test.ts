@@ -2,12 +2,13 @@ import { expect, it } from 'vitest';
 import { generateRun } from '../generate/generate-run.ts';
 import { parseScenario } from '../../input/file/parse-scenario.ts';
 import { VOCABULARY } from '../../system/known-properties.ts';
+import { faultsOf } from './candidate.ts';
 import type { Candidate, FailingRun } from './candidate.ts';
 import { chainedFaults } from './chained-faults.ts';
 import { fileOf } from './shrink-run.ts';
-import { faultsOf } from './small-runs.ts';
+import { drawnBy } from './testing/drawn-by.ts';
 
-/** Returns all chains for a run with a wiped disk and this number of isolations. */
+/** Returns ten chains for a run with a wiped disk and this number of isolations. */
 function chainsOf(isolations: number, keys = ''): Candidate[] {
   const faults = Array.from(
     { length: isolations },
@@ -18,14 +19,11 @@ faults: [{ at: 1s, diskWipe: { node: ctrl4, for: 1s } }, ${faults.join(', ')}]`;
   const parsed = parseScenario('a.yaml', text, VOCABULARY);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const failing = { candidate: { scenario: parsed.scenario, seed: 1 } } as FailingRun;
-  const search = chainedFaults(failing)(failing);
-  const chains: Candidate[] = [];
-  for (let next = search.next(); next.done !== true; next = search.next(null)) chains.push(next.value);
-  return chains;
+  return drawnBy(chainedFaults, failing, 10).map((scenario) => ({ scenario, seed: 1 }));
 }
 
 it('repeats faults of the run on the leaders of three voters, in runs that can be written as files', () => {
-  const chains = chainsOf(9).slice(0, 10);
+  const chains = chainsOf(9);
   const faults = chains.flatMap(({ scenario }) => faultsOf(scenario));
   expect(faults).toHaveLength(60);
   expect(new Set(faults.map(({ fault }) => fault.kind === 'isolate' && fault.node))).toEqual(

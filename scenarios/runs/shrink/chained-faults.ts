@@ -1,43 +1,30 @@
-import { ACTOR, MILLISECOND, firstOf, mapNodes, nodesOfFault, streams } from '../../../sim/index.ts';
+import { ACTOR, MILLISECOND, mapNodes, nodesOfFault } from '../../../sim/index.ts';
 import type { Micros, Stream, TimedFault } from '../../../sim/index.ts';
 import { canBeAdded } from '../../../sim/debugging/shrink/added-fault.ts';
 import { exactRange } from '../../input/configuration/defaults.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
-import { costOf } from './candidate.ts';
-import type { Candidate, FailingRun, RunPass } from './candidate.ts';
+import { faultsOf } from './candidate.ts';
+import type { RunSource } from './candidate.ts';
 import { votersOf, withMembers } from './fewer-nodes.ts';
 import { withoutWorkload } from './less-work.ts';
-import { MAX_SEED, MIN_COST, faultsOf, firstElectionOf } from './small-runs.ts';
+import { firstElectionOf } from './small-runs.ts';
 
 /** The max number of faults in a chain. A run with more is hard to read. */
 const MAX_CHAIN = 6;
 
-/** What the chains may cost, in members times virtual seconds: about a tenth of the default budget. */
-const BUDGET = 20_000;
-
 /**
- * Returns a shrinking pass for a fragile failure, which disappears with any fault that is removed. Such a failure mostly
- * needs several changes of leader in a row, which dozens of faults have caused by chance. The pass causes them on purpose:
- * it repeats one or two faults of the `original` run on successive leaders of three voters.
+ * Draws runs that repeat one or two faults of the original run on successive leaders of three voters. A fragile failure
+ * mostly needs several changes of leader in a row, which dozens of faults have caused by chance.
  */
-export function chainedFaults(original: FailingRun): RunPass {
-  return (from) =>
-    firstOf(from, faultsOf(from.candidate.scenario).length > MAX_CHAIN ? chains(original) : []);
-}
-
-function* chains({ candidate: { scenario, seed } }: FailingRun): Generator<Candidate> {
+export const chainedFaults: RunSource = ({ candidate: { scenario } }, smallest) => {
+  // Enough faults on leaders miss any objective, for another reason than the original run did.
+  if (faultsOf(smallest.candidate.scenario).length <= MAX_CHAIN || scenario.objectives !== undefined)
+    return null;
   const links = faultsOf(scenario).filter(
     (timed) => canBeAdded(timed) && 'for' in timed.fault && nodesOfFault(timed.fault).length === 1,
   );
-  // Enough faults on leaders miss any objective, for another reason than the original run did.
-  if (links.length === 0 || scenario.objectives !== undefined) return;
-  const stream = streams(seed).stream('shrink/chains');
-  for (let spent = 0; spent < BUDGET;) {
-    const chain = drawChain(scenario, links, stream);
-    spent += Math.max(MIN_COST, costOf(chain));
-    yield { scenario: chain, seed: stream.int(1, MAX_SEED) };
-  }
-}
+  return links.length === 0 ? null : (stream) => drawChain(scenario, links, stream);
+};
 
 function drawChain(scenario: Scenario, links: readonly TimedFault[], stream: Stream): Scenario {
   const election = Math.ceil(firstElectionOf(scenario) / 2);

@@ -83,6 +83,13 @@ export function withVoters(scenario: Scenario, voters: number): Scenario | null 
   );
 }
 
+/** Returns a frozen scenario in which the spares with these names are voters from the start. */
+export function withSparesAsVoters(scenario: Scenario, names: readonly NodeRef[]): Scenario {
+  const members = Array.from({ length: votersOf(scenario) + sparesOf(scenario) }, (_, node) => node);
+  const voters = members.filter((node) => node < votersOf(scenario) || names.includes(memberName(node)));
+  return renumbered(scenario, [...new Set([...voters, ...members])], voters.length);
+}
+
 /** Returns the scenario with the members `left`, numbered in that order. The first `voters` of them are voters. */
 function renumbered(scenario: Scenario, left: readonly number[], voters: number): Scenario {
   const renamed = new Map(left.map((node, at) => [memberName(node), memberName(at)]));

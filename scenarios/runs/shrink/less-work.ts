@@ -12,7 +12,7 @@ import { exactRange } from '../../input/configuration/defaults.ts';
  * A pass that removes clients. It tries keeping none, one, and so on, and then removing each in turn. The
  * rest are renumbered.
  */
-const fewerClients: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
+export const fewerClients: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
   const count = clientsOf(scenario);
   const all = Array.from({ length: count }, (_, index) => index);
   for (let left = 0; left < count - 1; left++) yield withClients(scenario, all.slice(0, left));

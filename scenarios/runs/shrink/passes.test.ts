@@ -2,13 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { SECOND, Shrinker } from '../../../sim/index.ts';
 import type { Violation } from '../../../sim/index.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
-import { simplerSettings } from './simpler-settings.ts';
-import { keyOf, tryScenarios } from './candidate.ts';
+import { farFewerSettings, simplerSettings } from './simpler-settings.ts';
+import { faultsOf, keyOf, tryScenarios } from './candidate.ts';
 import type { Candidate, RunPass } from './candidate.ts';
 import { withMembers } from './fewer-nodes.ts';
-import { lastActions, removeTime, truncateAtFailure } from './times.ts';
+import { lastActions, lastFaults, removeTime, truncateAtFailure } from './times.ts';
 import { lessWork } from './less-work.ts';
 import { sameFailure } from './shrink-run.ts';
+import { drawnBy } from './testing/drawn-by.ts';
 
 const violation: Violation = {
   property: 'log-matching',
@@ -119,7 +120,38 @@ describe('shrinking time', () => {
   });
 });
 
+describe('the drawn runs with only the last faults', () => {
+  const start = { at: 5 * SECOND, fault: { kind: 'start', node: 'ctrl5' } } as const;
+  const cluster = { nodes: [3, 3], spares: [2, 2] } as const;
+  const scenario = { ...story, cluster, faults: [start, ...(story.faults ?? [])] };
+  const runs = drawnBy(lastFaults, { candidate: { scenario, seed: 1 }, failure: violation }, 60);
+
+  it('lack at least the first fault, and are more often short than long', () => {
+    const count = (faults: number) => runs.filter((run) => faultsOf(run).length === faults).length;
+    expect(count(1) + count(2)).toBe(runs.length);
+    expect(count(1)).toBeGreaterThan(count(2));
+    expect(count(2)).toBeGreaterThan(0);
+  });
+
+  it('may have a spare that was started earlier as a voter, which the other spare then follows', () => {
+    const layouts = runs.map((run) => ({ voters: run.cluster?.nodes?.[0], last: run.faults?.at(-1) }));
+    const removing = (voters: number, node: string) => ({
+      voters,
+      last: expect.objectContaining({ operator: { kind: 'remove', node } }) as unknown,
+    });
+    expect(layouts).toContainEqual(removing(3, 'ctrl4'));
+    expect(layouts).toContainEqual(removing(4, 'ctrl5'));
+  });
+});
+
 describe("the shrinker's simpler settings", () => {
+  it('are first tried all at once, and then in chunks', () => {
+    const needsDiscovery = ({ cluster }: Scenario) => cluster?.config?.discovery !== undefined;
+    const { tried, best } = driven(farFewerSettings, needsDiscovery);
+    expect(tried[0]?.cluster).toEqual({ nodes: [3, 3], spares: [1, 1] });
+    expect(best.cluster).toEqual({ nodes: [3, 3], spares: [1, 1], config: story.cluster?.config });
+  });
+
   it('are tried one by one, and as whole sections', () => {
     const { best } = driven(simplerSettings, () => true);
     expect(best.cluster).toEqual({ nodes: [3, 3], spares: [1, 1] });

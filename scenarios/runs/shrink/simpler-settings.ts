@@ -1,10 +1,11 @@
-import { rounderTimes } from '../../../sim/index.ts';
+import { farFewerItems, rounderTimes } from '../../../sim/index.ts';
+import type { Violation } from '../../../sim/index.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
 import type { Range } from '../../../sim/format/yaml/quantity.ts';
 import { SETTINGS } from '../../input/settings/table.ts';
 import { pathOf } from '../../input/settings/values.ts';
 import { tryScenarios } from './candidate.ts';
-import type { RunPass } from './candidate.ts';
+import type { Candidate, RunPass } from './candidate.ts';
 import { keysAt, settingAt, withSetting } from '../../input/settings/paths.ts';
 import type { SettingPath } from '../../input/settings/paths.ts';
 
@@ -48,16 +49,9 @@ const DELAYS: readonly SettingPath[] = [
   ['disk', 'latency'],
 ];
 
-/**
- * A pass that simplifies the settings: towards the defaults, a network without loss or jitter, and instant
- * saves.
- */
-export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
-  yield* withoutBalancer(scenario);
-  const { regions, distances: _distances, ...uniform } = scenario.network ?? {};
-  if (regions !== undefined) yield { ...scenario, network: uniform };
-  const gone = [
-    ...SECTIONS,
+/** Returns the paths of the stated keys that have a default. */
+function statedKeys(scenario: Scenario): readonly SettingPath[] {
+  return [
     ...RECORDS.flatMap((path) =>
       keysAt(scenario, path)
         .filter((key) => !REGION_KEYS.includes(key))
@@ -66,10 +60,30 @@ export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { s
     ['cluster', 'preferredLeaders'],
     ['disk', 'latency'],
     ...CLIENT_KEYS.map((key) => ['workload', key]),
-  ];
-  for (const path of gone) {
-    if (settingAt(scenario, path) !== undefined) yield withSetting(scenario, path, undefined);
-  }
+  ].filter((path) => settingAt(scenario, path) !== undefined);
+}
+
+/** A pass that removes many keys of the settings at once, which takes few runs if the failure needs few of them. */
+export const farFewerSettings: RunPass = farFewerItems<Candidate, Violation, string>({
+  read: ({ scenario }) => statedKeys(scenario).map((path) => path.join('.')),
+  write: ({ scenario, seed }, kept) => ({
+    scenario: statedKeys(scenario)
+      .filter((path) => !kept.some((key) => `${key}.`.startsWith(`${path.join('.')}.`)))
+      .reduce((each, path) => withSetting(each, path, undefined), scenario),
+    seed,
+  }),
+});
+
+/**
+ * A pass that simplifies the settings: towards the defaults, a network without loss or jitter, and instant
+ * saves.
+ */
+export const simplerSettings: RunPass = tryScenarios(function* ({ candidate: { scenario } }) {
+  yield* withoutBalancer(scenario);
+  const { regions, distances: _distances, ...uniform } = scenario.network ?? {};
+  if (regions !== undefined) yield { ...scenario, network: uniform };
+  const sections = SECTIONS.filter((path) => settingAt(scenario, path) !== undefined);
+  for (const path of [...sections, ...statedKeys(scenario)]) yield withSetting(scenario, path, undefined);
   if (scenario.disk?.latency?.[1] !== 0) yield withSetting(scenario, ['disk', 'latency'], [0, 0]);
   for (const path of DELAYS) yield* constant(scenario, path);
   if (scenario.network?.order === undefined && !isConstant(scenario.network?.latency)) {

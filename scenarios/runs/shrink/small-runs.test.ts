@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { SECOND, Shrinker } from '../../../sim/index.ts';
+import { SECOND, Shrinker, inTurn } from '../../../sim/index.ts';
 import type { Violation } from '../../../sim/index.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
 import { generateRun } from '../generate/generate-run.ts';
-import { costOf, keyOf } from './candidate.ts';
+import { faultsOf, keyOf } from './candidate.ts';
 import type { Candidate } from './candidate.ts';
-import { faultsOf, smallRuns } from './small-runs.ts';
+import { withDrawnRuns } from './drawn-runs.ts';
+import { smallRuns } from './small-runs.ts';
+import { drawnBy } from './testing/drawn-by.ts';
 
 const failure: Violation = {
   property: 'log-matching',
@@ -37,18 +39,12 @@ const long: Scenario = {
   requests: [{ at: 189 * SECOND, client: 'client1', operation: { kind: 'operation', op: 'get', key: 0 } }],
 };
 
-const BUDGET = 50_000;
-
 function search(
   fails: (candidate: Candidate) => boolean,
   scenario = long,
 ): { best: Scenario; tried: Candidate[] } {
   const original = { candidate: { scenario, seed: 1 }, failure };
-  const shrinker = new Shrinker(
-    original,
-    smallRuns(original, () => BUDGET),
-    keyOf,
-  );
+  const shrinker = new Shrinker(original, withDrawnRuns(inTurn(), [smallRuns]), keyOf);
   const tried: Candidate[] = [];
   for (let { next } = shrinker; next !== null; next = shrinker.next) {
     tried.push(next);
@@ -58,7 +54,7 @@ function search(
 }
 
 describe('the very small runs that the shrinker draws from a failing run', () => {
-  const { best, tried } = search(() => false);
+  const { tried } = search(() => false);
 
   it('have at most two faults and four voters, and skip nothing in their plan', () => {
     for (const { scenario, seed } of tried) {
@@ -67,14 +63,6 @@ describe('the very small runs that the shrinker draws from a failing run', () =>
       expect(voters).toBeLessThanOrEqual(4);
       expect(plan.skipped).toBeUndefined();
     }
-  });
-
-  it('are drawn deterministically, and only until their budget is used up', () => {
-    expect(best).toBe(long);
-    expect(tried.length).toBeGreaterThan(100);
-    const costs = tried.slice(0, -1).map(({ scenario }) => costOf(scenario));
-    expect(costs.reduce((sum, cost) => sum + cost)).toBeLessThan(BUDGET);
-    expect(search(() => false).tried).toEqual(tried);
   });
 
   it('reproduce a failure that needs an early fault on the leader, which only one seed in three provides', () => {
@@ -125,7 +113,7 @@ describe('the parts of a very small run', () => {
     // The settings of a node identify it after the renumbering.
     const perNode = { ctrl4: { raft: { preferredLeader: true } } };
     const scenario = { ...long, cluster: { ...long.cluster, config, perNode }, faults, requests };
-    return search(() => false, scenario).tried.map((candidate) => candidate.scenario);
+    return drawnBy(smallRuns, { candidate: { scenario, seed: 1 }, failure }, 800);
   }
 
   const runs = drawn(ORIGINAL);

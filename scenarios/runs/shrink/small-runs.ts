@@ -1,67 +1,26 @@
-import { firstOf, isParticipant, mapNodes, nodesOfFault, repeated, streams } from '../../../sim/index.ts';
-import type { Fault, Micros, NodeRef, Stream, TimedFault, Violation } from '../../../sim/index.ts';
+import { isParticipant, mapNodes, nodesOfFault } from '../../../sim/index.ts';
+import type { Fault, Micros, NodeRef, Stream, Violation } from '../../../sim/index.ts';
 import { exactRange } from '../../input/configuration/defaults.ts';
 import { DEFAULTS } from '../../input/file/defaults.ts';
 import type { Scenario, ScenarioAction } from '../../input/file/scenario.ts';
 import { memberName } from '../../nodes/raft-cluster/system.ts';
-import { costOf, keyOf } from './candidate.ts';
-import type { Candidate, FailingRun, RunPass } from './candidate.ts';
+import { faultsOf } from './candidate.ts';
+import type { FailingRun, RunSource } from './candidate.ts';
 import { namesIn, sparesOf, votersOf, withMembers } from './fewer-nodes.ts';
 import { withoutWorkload } from './less-work.ts';
 import { withSetting } from '../../input/settings/paths.ts';
 
 /** A small run has at most this many faults. */
-export const FEW_FAULTS = 2;
-
-/** The seeds of small runs are drawn from 1 to this number, so that they are short. */
-export const MAX_SEED = 99;
+const MAX_FAULTS = 2;
 
 /** The values of `snapshotThreshold` that a small run can reach, in log entries. */
 const LOW_THRESHOLDS = [1, 2, 4];
 
-/** The minimum cost that a run counts against a budget, in member-seconds. */
-export const MIN_COST = 50;
-
-/**
- * A function that returns how much the shrinker may spend on very small runs, in members times virtual
- * seconds, given the number of remaining faults.
- */
-type RunBudget = (faults: number) => number;
-
-/**
- * Returns a shrinking pass that removes most of a failing run at once. It draws small runs from the parts of
- * the `original` run and of the smallest one so far: at most {@link FEW_FAULTS} faults, on few nodes, soon
- * after the start, and each with another seed. All have fewer faults than the smallest run.
- *
- * Removing one part at a time gets stuck where the other faults only bring the cluster into the state that
- * the failure needs, for example by making a certain node the leader. A small run reaches that state by
- * chance, and costs a fraction of a long one.
- */
-export function smallRuns(original: FailingRun, budget: RunBudget): RunPass {
-  return repeated((from) => firstOf(from, drawnRuns([original, from], budget)));
-}
-
-/** Returns the faults of a scenario, without its operator actions. */
-export function faultsOf({ faults = [] }: Scenario): readonly TimedFault[] {
-  return faults.filter((action) => 'fault' in action);
-}
-
-function* drawnRuns(
-  [original, best]: readonly [FailingRun, FailingRun],
-  budget: RunBudget,
-): Generator<Candidate> {
-  const faults = faultsOf(best.candidate.scenario).length;
-  if (faults === 0) return;
-  // With the simulator's digest in the key, any change of the code would give other draws.
-  const stated = withSetting(best.candidate.scenario, ['shrunkWith'], undefined);
-  const stream = streams(keyOf({ ...best.candidate, scenario: stated })).stream('shrink/small-runs');
-  for (let spent = 0; spent < budget(faults);) {
-    const scenario = drawRun(stream.pick([original, best]), Math.min(FEW_FAULTS, faults - 1), stream);
-    // A run of a few milliseconds still has to be prepared.
-    spent += Math.max(MIN_COST, costOf(scenario));
-    yield { scenario, seed: stream.int(1, MAX_SEED) };
-  }
-}
+/** Draws runs with one or two faults of the original run or of the smallest one, on few nodes, and soon after the start. */
+export const smallRuns: RunSource = (original, smallest) => {
+  const maxFaults = Math.min(MAX_FAULTS, faultsOf(smallest.candidate.scenario).length - 1);
+  return maxFaults < 0 ? null : (stream) => drawRun(stream.pick([original, smallest]), maxFaults, stream);
+};
 
 function drawRun(
   { candidate: { scenario }, failure }: FailingRun,

@@ -1,8 +1,9 @@
 import { rounderTimes, simplerFaults, simplerWaits } from '../../../sim/index.ts';
 import type { Fault, Micros } from '../../../sim/index.ts';
 import type { ScenarioAction, Scenario } from '../../input/file/scenario.ts';
-import { tryScenarios } from './candidate.ts';
-import type { RunPass } from './candidate.ts';
+import { faultsOf, tryScenarios } from './candidate.ts';
+import type { RunPass, RunSource } from './candidate.ts';
+import { withSparesAsVoters } from './fewer-nodes.ts';
 import { exactRange } from '../../input/configuration/defaults.ts';
 
 /** A pass that shortens the gaps between consecutive actions, and from the last action to the violation. */
@@ -152,6 +153,26 @@ export const lastActions: RunPass = tryScenarios(function* ({ candidate: { scena
   // Finally try all actions, without the idle time before the first.
   if (calm > 0) yield suffixFrom(scenario, calm, 0);
 });
+
+/**
+ * Draws runs that have only the end of the smallest one. A short end is more likely than a long one, which costs more. In half
+ * of the runs, the spares that were started before that end are voters, as most of them had become by then.
+ */
+export const lastFaults: RunSource = (_original, { candidate: { scenario } }) => {
+  const faults = faultsOf(scenario);
+  const later = [...new Set(faults.map(({ at }) => at))].slice(1);
+  if (later.length === 0) return null;
+  const calm = scenario.faults?.[0]?.at ?? 0;
+  const starts = later.map((at, index) => [at, Math.ceil(1000 / (later.length - index))] as const);
+  return (stream) => {
+    const from = stream.weighted(starts);
+    const started = faults.flatMap(({ at, fault }) =>
+      at < from && fault.kind === 'start' ? [fault.node] : [],
+    );
+    const end = suffixFrom(scenario, from, stream.pick([calm, calm, 0]));
+    return stream.chance(0.5) ? withSparesAsVoters(end, started) : end;
+  };
+};
 
 /**
  * Returns the part of the scenario from the time `from` onwards, shifted so that it begins `lead`
