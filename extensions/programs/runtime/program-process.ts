@@ -17,7 +17,7 @@ import { isAbandoned, isServed, responseProperties } from '../properties/respons
 import { blackholeFamilies } from '../properties/silent-connections.ts';
 import { serviceFaultIn } from '../services/service-faults.ts';
 import { recordSendersFor } from './labels/sending-lines.ts';
-import { registerStarted, setProgram } from './current.ts';
+import { currentProgramOrNull, registerStarted, setProgram } from './current.ts';
 import { withBlackhole, withConnectionFaults, withStartupFaults } from './generate-service-faults.ts';
 import { Kernel } from './kernel.ts';
 import { programLabels } from './labels/labels.ts';
@@ -54,6 +54,8 @@ import { programAudit } from '../properties/audit/program-audit.ts';
 import { checkHeap } from './stop-program.ts';
 import { registerRunDriver } from '../../../platform/programs/run-driver.ts';
 import { ProgramDriver } from './settle.ts';
+import { guardLocaleOfPrograms } from '../../../platform/locale/locale-functions.ts';
+import { SimulatedDate } from '../node/timers/date.ts';
 
 // Every node that runs a program comes from this module, so no such run lacks its driver.
 registerRunDriver((run) => new ProgramDriver(run));
@@ -228,6 +230,7 @@ export function createProgramProcess(
       blackholeFamilies,
     },
     async load(folderOf, earlier, patched) {
+      guardLocaleOfPrograms({ locale: () => currentProgramOrNull()?.locale ?? null, Date: SimulatedDate });
       code ??= await load(folderOf, earlier, patched);
       code = { ...code, ...code.loaded?.() };
       return code.digest;

@@ -7,7 +7,6 @@ import { isProvided } from '../../node/modules.ts';
 import type { CodeMeter } from '../../../../platform/programs/code-meter.ts';
 import type { Invocation } from '../simulated-process.ts';
 import { patchEventTimeStamp } from '../../node/timers/dated-objects.ts';
-import { guardLocaleOfPrograms } from '../../../../platform/locale/locale-functions.ts';
 import type { PatchedFiles } from '../../../../platform/programs/loadable-process.ts';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import type { ProjectFiles, ProjectView } from './project-files.ts';
@@ -19,8 +18,6 @@ import type { Preload } from './start-program.ts';
 import { scanProject } from './static-scan.ts';
 import { reportIgnoredFlags } from '../../node/api/ignored-options.ts';
 import { patchObjectUrls } from '../../node/globals/object-urls.ts';
-import { currentProgramOrNull } from '../current.ts';
-import { SimulatedDate } from '../../node/timers/date.ts';
 
 /** The code of a program, ready to be started any number of times. */
 export interface Code {
@@ -155,7 +152,6 @@ export function loadProgramCode(named: string, options: CodeOptions = {}): Code 
   guardConstructors();
   patchEventTimeStamp();
   patchObjectUrls();
-  guardLocaleOfPrograms({ locale: () => currentProgramOrNull()?.locale ?? null, Date: SimulatedDate });
   const loaded = (): Summary => {
     const files = [...new Map([...modules.hashes, ...covered])].map((entry) => entry.join(' ')).sort();
     const text = JSON.stringify([file, layout.directory, preloads, [...replaced.keys()], command, files]);
