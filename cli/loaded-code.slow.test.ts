@@ -23,6 +23,7 @@ syncBuiltinESMExports();`;
 const PARTS = {
   check: /^extensions\/check\//,
   live: /^extensions\/live\/|node_modules\/prom-client\//,
+  programs: /^extensions\/programs\//,
   servers: /^extensions\/programs\/databases\/|node_modules\/shell-quote\//,
   histories: /^cli\/commands\/history\/|node_modules\/edn-data\//,
 };
