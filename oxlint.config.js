@@ -127,11 +127,28 @@ const SYSTEM_IN_TESTS = {
   message: `Import the system from ${DEFAULT_SYSTEM}.`,
 };
 
-/** The centre's quick tests pass without the extensions. */
+/** The centre's quick tests pass without the extensions, and so do its test helpers and scripts. */
 const EXTENSION_IN_QUICK_TESTS = {
   group: ['../**/extensions/**'],
-  message: 'A quick test that needs an extension belongs in that extension.',
+  message: 'A quick test, helper or script that needs an extension belongs in that extension.',
 };
+
+/** These entry points re-export the names of extensions, which the centre must not use. */
+const EXTENSION_BY_EXPORTS = {
+  group: ['../**/exports/index.ts', '../**/exports/raft.ts'],
+  message: 'This entry point re-exports extensions: import a name of the centre from its own folder.',
+};
+
+const LIST_OUTSIDE_MAIN = {
+  group: ['**/extension-list.ts'],
+  message: 'Only cli/main.ts imports the list of extensions: take them as a parameter.',
+};
+
+/** The helpers of the centre that import an extension. No quick test loads them. */
+const HELPERS_WITH_EXTENSIONS = [
+  'scenarios/input/haproxy/testing/observed-backends.ts',
+  'scenarios/nodes/balancer/testing/mock-controller.ts',
+];
 
 const RELATIVE_OF_HOST = {
   name: 'node:path',
@@ -287,9 +304,14 @@ function layerRule(layer, above) {
  */
 function quickTestRule(folders, others) {
   return {
-    files: folders.map((folder) => `${folder}/**/*.test.ts`),
-    excludeFiles: ['**/*.slow.test.ts', '**/*.long.test.ts'],
-    rules: { 'no-restricted-imports': ['error', { patterns: [...others, EXTENSION_IN_QUICK_TESTS] }] },
+    files: folders.flatMap((folder) => [...TESTS, '**/*.mjs'].map((files) => `${folder}/${files}`)),
+    excludeFiles: ['**/*.slow.test.ts', '**/*.long.test.ts', ...HELPERS_WITH_EXTENSIONS],
+    rules: {
+      'no-restricted-imports': [
+        'error',
+        { patterns: [...others, EXTENSION_IN_QUICK_TESTS, EXTENSION_BY_EXPORTS] },
+      ],
+    },
   };
 }
 
@@ -334,6 +356,12 @@ export default defineConfig({
     },
     { files: TESTS, rules: { 'lockstep/named-results': 'error' } },
     { files: ['**/*.generated.ts'], rules: { 'max-lines': 'off' } },
+    // A new extension may import nothing until it is listed.
+    {
+      files: ['extensions/**/*.ts'],
+      excludeFiles: TESTS,
+      rules: moduleRules({ modules: [], packages: [], node: false }),
+    },
     ...Object.entries(ALLOWED_IMPORTS).map(([module, allowed]) => ({
       files: [`${module}/**/*.ts`, `${module}/**/*.tsx`],
       excludeFiles: TESTS,
@@ -403,6 +431,16 @@ export default defineConfig({
     {
       files: ['runner', 'cli', 'gates', 'extensions/*/commands'].map((folder) => `${folder}/**/*.ts`),
       excludeFiles: TESTS,
+      rules: {
+        'no-restricted-imports': [
+          'error',
+          { paths: [RELATIVE_OF_HOST], patterns: [EXTENSION_BY_EXPORTS, LIST_OUTSIDE_MAIN] },
+        ],
+      },
+    },
+    {
+      // These files pass the extensions on as a whole: to the command, and to a user's system.
+      files: ['cli/main.ts', 'runner/system/load-system.ts'],
       rules: { 'no-restricted-imports': ['error', { paths: [RELATIVE_OF_HOST] }] },
     },
     {

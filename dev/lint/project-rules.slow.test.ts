@@ -43,6 +43,8 @@ describe.concurrent('imports between modules', () => {
     ['gates/planted.ts', '../extensions/check/check.ts'],
     ['platform/planted.ts', '../extensions/programs/runtime/program.ts'],
     ['extensions/programs/planted.ts', '../../runner/create-backend.ts'],
+    ['extensions/live/planted.ts', '../programs/runtime/program.ts'],
+    ['extensions/unlisted/planted.ts', '../programs/runtime/program.ts'],
   ])('%s may not import %s', async (file, source) => {
     expect(await brokenRules(file, `import { x } from '${source}';\nx();`)).toEqual([
       'lockstep/allowed-imports',
@@ -323,6 +325,16 @@ test.concurrent.each([
   ['runner/planted.slow.test.ts', []],
 ])('of the tests of the centre, only slow and long ones may import an extension: %s', async (file, rules) => {
   expect(await brokenRules(file, "import '../extensions/live/index.ts';")).toEqual(rules);
+});
+
+test.concurrent.each([
+  ['runner/testing/planted.ts', '../../extensions/live/index.ts'],
+  ['cli/planted.mjs', '../extensions/live/index.ts'],
+  ['runner/planted.test.ts', '../exports/index.ts'],
+  ['gates/planted.ts', '../exports/raft.ts'],
+  ['cli/planted.ts', './extension-list.ts'],
+])('%s may not reach an extension through %s', async (file, source) => {
+  expect(await brokenRules(file, `import '${source}';`)).toEqual(['no-restricted-imports']);
 });
 
 describe.concurrent('imports form no cycle', () => {
