@@ -285,7 +285,8 @@ export class PropertyChecker<T extends ProcessTypes> {
 
   private signatureOf(property: string, detail: ViolationDetail, places: string | undefined): string {
     const node = detail.node === null ? null : this.view.name(detail.node);
-    return failureSignature({ ...detail, property, node }, { instances: this.instances, places });
+    const message = detail.groupedAs ?? detail.message;
+    return failureSignature({ ...detail, property, node, message }, { instances: this.instances, places });
   }
 
   /** Counts a violation if it is an accepted failure. The run then continues, so that it can show others. */

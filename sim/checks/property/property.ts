@@ -262,6 +262,8 @@ export interface ViolationDetail {
   readonly cause?: string;
   /** Set if an entry of `accept` that names no cause matches too, as it did before the property named causes. */
   readonly isCauseOptional?: true;
+  /** The text that replaces the message in the signature, so that entries of `accept` outlast a rewording. Default: the message. */
+  readonly groupedAs?: string;
   /**
    * The id of the more important property that the violated one helps to guarantee, if any. Summaries then
    * name that property's headline beside the violated one.

@@ -25,7 +25,7 @@ export interface PhaseParts {
   readonly planned: readonly OperationKind[];
 }
 
-const OTHER_CONFIGURATION = 'It has every entry, but another configuration.';
+export const OTHER_CONFIGURATION = 'It has every entry, but another configuration.';
 
 /** The writes of the plan have lower numbers. */
 const FIRST_SERIAL = 100_001;

@@ -74,11 +74,16 @@ export function equalEntries(
         if (entry.index > 0n && content !== '{}') report.exercise(id);
         if (earlier.content === content) return;
         const [name, other] = [view.name(node), view.name(earlier.node)];
+        const message = `${name} applies another entry at index ${entry.index} than ${other} has applied.`;
         report.violate(id, {
           node,
-          others: earlier.node === node ? [] : [earlier.node],
-          message: `${name} applies another entry at index ${entry.index} than ${other} has applied.`,
-          expected: `${shorten(earlier.content)}, as at ${other}`,
+          ...(earlier.node === node
+            ? {
+                message: `${name} applies index ${entry.index} again, with another result.`,
+                groupedAs: message,
+                expected: `${shorten(earlier.content)}, as the first time`,
+              }
+            : { others: [earlier.node], message, expected: `${shorten(earlier.content)}, as at ${other}` }),
           seen: shorten(content),
           evidence: [earlier.event],
         });

@@ -1,12 +1,14 @@
 import { formatDuration } from '../../primitives/clock/duration.ts';
 import { SECOND } from '../../primitives/clock/micros.ts';
 import type { Micros } from '../../primitives/clock/micros.ts';
+import { CONFLICT_CLUE } from '../../primitives/process/clue.ts';
 import type { NodeIndex } from '../../primitives/process/process.ts';
 import type { AcceptanceResult } from '../../checks/property/acceptance-result.ts';
 import type { PropertyInfo, Reporter, ViolationDetail } from '../../checks/property/property.ts';
 import { SpecError } from '../../world/spec/spec-check.ts';
+import { OTHER_CONFIGURATION } from '../acceptance/cluster-goals.ts';
 import type { GoalName } from '../acceptance/cluster-goals.ts';
-import { hasMember, hasVoter } from '../members/configuration.ts';
+import { formatConfiguration, hasMember, hasVoter } from '../members/configuration.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { timeLimitOf } from '../members/time-limit.ts';
@@ -17,7 +19,7 @@ import {
   LEADER_RETURNS,
   OPERATIONS_SUCCEED,
 } from './liveness-properties.ts';
-import { entryAt } from './logs.ts';
+import { entryAt, formatEntry } from './logs.ts';
 
 /** If a wait has had this many elections, they are the failure, whatever was waited for. */
 const MANY_ELECTIONS = 4;
@@ -70,12 +72,15 @@ export class StallReporter {
     cause = this.causeOfLag(node, leader),
   ): void {
     this.expectReports([node]);
+    const message = `${this.cluster.view.name(node)} does not catch up with its leader.`;
+    const limit = this.formatLimit([node, leader], since);
+    const conflict = cause === OTHER_CONFIGURATION ? this.conflictOf(node, leader) : undefined;
     this.violate(FOLLOWERS_CATCH_UP, {
       node,
       others: [leader],
-      message: `${this.cluster.view.name(node)} does not catch up with its leader.`,
-      expected: `the leader's entries ${this.formatLimit([node, leader], since)}`,
-      seen,
+      ...(conflict === undefined
+        ? { message, expected: `the leader's entries ${limit}`, seen }
+        : { ...conflict, groupedAs: message, expected: `equal configurations ${limit}` }),
       cause,
       isCauseOptional: true,
       since,
@@ -133,6 +138,23 @@ export class StallReporter {
         'consensus.configuration',
         'returns no voters in the whole run, not even for a leader',
       );
+  }
+
+  /** Describes two configurations of logs with the same end. Neither member lags then, and either can be wrong. */
+  private conflictOf(
+    node: NodeIndex,
+    leader: NodeIndex,
+  ): Pick<ViolationDetail, 'message' | 'seen' | 'clues'> | undefined {
+    const { cluster } = this;
+    const nameOf = (each: NodeIndex): string => cluster.view.name(each);
+    const [own, ofLeader] = [node, leader].map((each) => cluster.member(each)?.log.at(-1));
+    if (own === undefined || own.index !== ofLeader?.index || own.term !== ofLeader.term) return undefined;
+    const message = `${nameOf(node)} and ${nameOf(leader)} have different configurations, although both logs end at ${formatEntry(own)}.`;
+    const lines = [node, leader].map(
+      (each) =>
+        `${nameOf(each)}: ${formatConfiguration(cluster.member(each)?.configuration ?? null, nameOf)}`,
+    );
+    return { message, seen: message, clues: [{ label: CONFLICT_CLUE, lines }] };
   }
 
   /** Without the declaration's `log`, every member that has applied too little is just behind. */
@@ -201,6 +223,6 @@ export class StallReporter {
   private violate({ id }: PropertyInfo, detail: ViolationDetail): void {
     this.expectConfiguration();
     this.cluster.awaited = null;
-    this.report.violate(id, { ...detail, clues: this.history.explain() });
+    this.report.violate(id, { ...detail, clues: [...(detail.clues ?? []), ...this.history.explain()] });
   }
 }

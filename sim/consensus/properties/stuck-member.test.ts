@@ -77,3 +77,30 @@ it('a failover is still required of members that work', () => {
 it('a transfer leaves out the stuck member, and is still required to the other', () => {
   expect(runWith(BEHIND, [LAGS], ['transfer']).violation.message).toContain("'transfer to c'");
 });
+
+it('blames neither member if logs with the same end have different configurations', () => {
+  const { message, clues } = runWith({ configuration: { voters: ['a', 'b'] } }).violation;
+
+  expect({ message, conflict: clues[0].lines }).toEqual({
+    message: 'b and a have different configurations, although both logs end at index 2 of term 2.',
+    conflict: ['b: voters a, b', 'a: voters a, b, c'],
+  });
+});
+
+it('reports another configuration as a lag if the logs differ', () => {
+  const { message } = runWith({ configuration: { voters: ['a', 'b'] }, log: logOf(1, 2, 2) }).violation;
+
+  expect(message).toBe('b does not catch up with its leader.');
+});
+
+it('a member that applies an index again with another result has its own message, and the signature of two members', () => {
+  const applied = (index: number, data: string): object => ({ applied: { index, data } });
+  const violationOf = (...timelines: Record<number, object>[]) =>
+    runCluster(timelines, { only: ['equal-entries'] }).violation;
+
+  const alone = violationOf({ 1: applied(1, 'x'), 2: applied(2, 'y'), 3: applied(1, 'z') }, {}, {});
+  const ofTwo = violationOf({ 1: applied(1, 'x') }, { 2: applied(1, 'z') }, {});
+
+  expect(alone.message).toBe('a applies index 1 again, with another result.');
+  expect(signatureOf(alone)).toBe(signatureOf(ofTwo));
+});

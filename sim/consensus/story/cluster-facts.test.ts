@@ -21,7 +21,7 @@ function factsOf(
 
 const campaigns = (name: string, term: number): Timeline[number] => ({ role: 'candidate', term, vote: name });
 
-it('shows two leaders with their votes, and the restart in which a voter has forgotten its first one', () => {
+it('shows two leaders with their votes, and the voter that has forgotten its first one in a restart', () => {
   const facts = factsOf(
     'one-leader-per-term',
     [
@@ -37,11 +37,77 @@ it('shows two leaders with their votes, and the restart in which a voter has for
     history: [
       '0:03.00 a leads term 2',
       '0:04.50 fault: crash b, until 0:05.00',
-      '0:05.00 b restarts without its vote for a',
+      '0:07.00 b votes for c in term 2, after its vote for a',
       '0:09.00 c leads term 2',
     ],
     members: ['a, c: leader in term 2', 'b: follower in term 2'],
   });
+});
+
+it('claims no loss of a vote that a member merely does not report after its restart', () => {
+  const { history } = factsOf(
+    'one-leader-per-term',
+    [
+      { 3: { role: 'leader', term: 2 } },
+      { 0: { term: 2 }, 2: { vote: 'a' } },
+      { 9: { role: 'leader', term: 2 } },
+    ],
+    { faults: [{ at: 4.5 * SECOND, fault: { kind: 'crash', node: 'b', for: SECOND / 2 } }] },
+  );
+
+  expect(history).toEqual([
+    '0:03.00 a leads term 2',
+    '0:04.50 fault: crash b, until 0:05.00',
+    '0:09.00 c leads term 2',
+  ]);
+});
+
+it('does not take a log to be behind if a snapshot has overtaken it', () => {
+  const { votes } = factsOf('one-leader-per-term', [
+    {
+      0: { log: logOf(1), applied: { index: 3, command: 'x' } },
+      1: campaigns('a', 2),
+      3: { role: 'leader' },
+    },
+    { 0: { log: logOf(1, 1) }, 2: { term: 2, vote: 'a' } },
+    { 4: campaigns('c', 2), 5: { role: 'leader' } },
+  ]);
+
+  expect(votes?.[0]).toBe('a won term 2 with 2 of 3: a, b');
+});
+
+it('counts the voters of both halves of a joint configuration', () => {
+  const configuration = (): object => ({ voters: ['a'], oldVoters: ['b', 'c'] });
+  const { votes } = factsOf(
+    'one-leader-per-term',
+    [
+      { 1: campaigns('a', 2), 3: { role: 'leader' } },
+      { 2: { term: 2, vote: 'a' } },
+      { 5: { role: 'leader', term: 2 } },
+    ],
+    { consensus: { ...BY_NAME, configuration } },
+  );
+
+  expect(votes?.[0]).toBe('a won term 2 with 2 of 3: a, b');
+});
+
+it.each([
+  ['an applied entry', logOf(1, 1, 1), 2, ', although it has applied 2'],
+  [
+    'an applied entry before those that it reports',
+    logOf(1, 1, 1).slice(2),
+    2,
+    ', although it has applied 2',
+  ],
+  ['only entries that it has not applied', logOf(1, 1, 1), 1, ''],
+])('tells whether a member drops %s', (_title, log, index, remark) => {
+  const { history } = factsOf('one-leader-per-term', [
+    { 0: { log, applied: { index, command: 'x' } }, 1: { log: logOf(1) } },
+    { 2: { role: 'leader' } },
+    { 3: { role: 'leader' } },
+  ]);
+
+  expect(history?.[0]).toBe(`0:01.00 a drops the end of its log, up to index 3 of term 1${remark}`);
 });
 
 it('does not count a vote that is cast after the election', () => {
@@ -73,7 +139,10 @@ it('tells that a member has dropped the end of its log', () => {
     { 0: { log: logOf(1, 1) }, 3: { log: logOf(1) }, 5: { role: 'leader', term: 2 } },
   ]);
 
-  expect(history).toEqual(['0:03.00 b drops entries up to index 2 of term 1', '0:05.00 b leads term 2']);
+  expect(history).toEqual([
+    '0:03.00 b drops the end of its log, up to index 2 of term 1',
+    '0:05.00 b leads term 2',
+  ]);
 });
 
 it("shows a member's configuration where it differs from that of the line above", () => {

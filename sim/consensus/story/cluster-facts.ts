@@ -4,6 +4,7 @@ import type { NodeIndex, ProcessTypes } from '../../primitives/process/process.t
 import type { Monitor } from '../../checks/property/property.ts';
 import type { FactRecorder } from '../../checks/property/report-formatters.ts';
 import type { Violation } from '../../checks/property/violation.ts';
+import { hasVoter } from '../members/configuration.ts';
 import { appliedIndexOf } from '../members/member-reader.ts';
 import type { LogEntry, Member } from '../members/member-reader.ts';
 import { memberWatch } from '../members/member-watch.ts';
@@ -31,7 +32,7 @@ export class ClusterFacts implements FactRecorder {
   private readonly cluster: ObservedCluster;
   private readonly history: ClusterHistory;
   private readonly isExplained: (violation: Violation) => boolean;
-  /** The end of each voter's log just before its vote, by `term/candidate/voter`. */
+  /** The end of each voter's log just before its vote, by `term/candidate/voter`. A snapshot beyond it makes it unknown. */
   private readonly votes = new Map<string, LogEntry | undefined>();
   private readonly victories: Victory[] = [];
   /** The last commit of each term's entries, in the order of their indexes. */
@@ -75,7 +76,9 @@ export class ClusterFacts implements FactRecorder {
     const { reader, membership } = this.cluster;
     const { term, vote, role } = after;
     const key = `${term}/${vote}/${node}`;
-    if (vote !== null && !this.votes.has(key)) this.votes.set(key, (before ?? after).log.at(-1));
+    const voter = before ?? after;
+    const end = voter.log.findLast(({ index }) => index >= appliedIndexOf(voter));
+    if (vote !== null && !this.votes.has(key)) this.votes.set(key, end);
     if (role === 'leader' && (before?.role !== role || before.term !== term))
       this.victories.push({ node, text: this.formatVictory(node, after) });
     const [entry, last] = [entryAt(after.log, appliedIndexOf(after)), this.commits.at(-1)?.entry];
@@ -98,7 +101,8 @@ export class ClusterFacts implements FactRecorder {
       const isAhead = own !== undefined && last !== undefined && isBehind(own, last);
       return this.votes.has(key) ? [`${this.names([voter])}${isAhead ? ' (whose log was ahead)' : ''}`] : [];
     });
-    const share = `${votes.length} of ${(configuration?.voters ?? members).length}`;
+    const voters = configuration ? members.filter((each) => hasVoter(configuration, each)) : members;
+    const share = `${votes.length} of ${voters.length}`;
     return `${this.names([node])} won term ${term} with ${share}: ${votes.join(', ') || 'nobody'}`;
   }
 

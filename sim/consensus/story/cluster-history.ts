@@ -45,7 +45,7 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
   private readonly faults = new Map<Fault, Entry>();
   private readonly requests = new Map<number, Entry>();
   private readonly leaders = new Map<NodeIndex, Entry>();
-  /** The latest reading of each member, which a crash does not clear. */
+  /** The latest reading of each member, with its last vote in that term. A crash clears neither. */
   private readonly readings = new Map<NodeIndex, Member>();
 
   constructor(cluster: ObservedCluster) {
@@ -147,7 +147,7 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
 
   private onChange(node: NodeIndex, before: Member | null, after: Member | null): void {
     const { view, reader } = this.cluster;
-    if (after !== null) this.noteLosses(node, after, before === null);
+    if (after !== null) this.noteLosses(node, before, after);
     // Declared operations already tell the changes of the configuration.
     const isChanged =
       before?.role === 'leader' &&
@@ -165,20 +165,29 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
   }
 
   /** Records what a member no longer has. It may be right to lose it, if it was neither promised nor committed. */
-  private noteLosses(node: NodeIndex, member: Member, hasStarted: boolean): void {
+  private noteLosses(node: NodeIndex, before: Member | null, member: Member): void {
     const { view } = this.cluster;
-    const { term, vote, log } = this.readings.get(node) ?? member;
+    const earlier = this.readings.get(node) ?? member;
+    const { term, vote, log } = earlier;
     this.readings.set(node, member);
     const last = log.at(-1);
+    const applied = hasLostApplied(earlier, member)
+      ? `, although it has applied ${appliedIndexOf(earlier)}`
+      : '';
     const lost = [
       member.term < term && `term ${term}`,
-      member.term === term && vote !== null && member.vote === null && `its vote for ${view.name(vote)}`,
-      last && lacks(member.log, last) && `entries up to ${formatEntry(last)}`,
+      last && lacks(member.log, last) && `the end of its log, up to ${formatEntry(last)}${applied}`,
     ].filter(Boolean);
+    const name = view.name(node);
     if (lost.length > 0)
+      this.add('change', `${name} ${before ? 'drops' : 'restarts without'} ${lost.join(' and ')}`);
+    if (member.term !== term || vote === null) return;
+    // A program may report a vote only when it casts it, so only a second one proves that the first is lost.
+    if (member.vote === null) this.readings.set(node, { ...member, vote });
+    else if (member.vote !== vote && before?.vote !== vote)
       this.add(
         'change',
-        `${view.name(node)} ${hasStarted ? 'restarts without' : 'drops'} ${lost.join(' and ')}`,
+        `${name} votes for ${view.name(member.vote)} in term ${term}, after its vote for ${view.name(vote)}`,
       );
   }
 
@@ -193,4 +202,11 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
     if (entry !== undefined) entry.outcome = outcome ?? `, until ${timeOf(this.cluster.view.now)}`;
     open.delete(key);
   }
+}
+
+/** Whether a member's log certainly lacks the last entry of an earlier reading that it had both stored and applied. */
+function hasLostApplied(earlier: Member, { log }: Member): boolean {
+  const applied = appliedIndexOf(earlier);
+  const entry = earlier.log.findLast(({ index }) => index <= applied);
+  return entry === undefined ? (log.at(-1)?.index ?? applied) < applied : lacks(log, entry);
 }
