@@ -108,3 +108,37 @@ it('shows the facts of a cluster before the last step, within one screen', () =>
     { seed: 1, numRuns: 30 },
   );
 });
+
+it.each([
+  ['omits repeated logs and goroutines beside the facts of a conflict', [], true, false],
+  ['omits them beside a stall with a conflict', ['conflict', 'history'], false, false],
+  ['keeps them beside any other stall', ['history'], false, true],
+])('%s', (_title, labels, hasFacts, isShown) => {
+  const clues = [...labels, 'repeats', 'blocked'].map((label) => ({ label, lines: ['text'] }));
+  const facts = [{ label: 'history', lines: ['a leads'] }];
+  const chain = [{ n: 1, at: 1, node: 'a', words: 'wins', ...(hasFacts && { facts }) }];
+
+  const text = textOf(
+    firstScreen({ head: HEAD, violation: { ...sampleViolation, clues }, chain, foot: FOOT }, plainPaint),
+  );
+
+  expect({ repeats: text.includes('repeats'), blocked: text.includes('blocked') }).toEqual({
+    repeats: isShown,
+    blocked: isShown,
+  });
+});
+
+it("shows the lines that have read the state beside a conflict, but no Go program's stack", () => {
+  const line = { at: 1, node: 'a', line: 1, action: '' };
+  const code = [
+    { ...line, file: 'bolt.go', callers: [] },
+    { ...line, file: 'vote.ts' },
+  ];
+  const chain = [
+    { n: 1, at: 1, node: 'a', words: 'wins', code, facts: [{ label: 'history', lines: ['a leads'] }] },
+  ];
+
+  const text = textOf(firstScreen({ head: HEAD, violation: sampleViolation, chain, foot: FOOT }, plainPaint));
+
+  expect(text.match(/\w+\.(?:go|ts):1/g)).toEqual(['vote.ts:1']);
+});

@@ -1,5 +1,12 @@
 import type { Clue, Violation } from '../../sim/index.ts';
-import { CONFLICT_CLUE, HISTORY_CLUE, STATES_CLUE, VOTES_CLUE } from '../../sim/primitives/process/clue.ts';
+import {
+  BLOCKED_CLUE,
+  CONFLICT_CLUE,
+  HISTORY_CLUE,
+  REPEATS_CLUE,
+  STATES_CLUE,
+  VOTES_CLUE,
+} from '../../sim/primitives/process/clue.ts';
 import { STACK_CLUE } from '../../sim/primitives/process/located-error.ts';
 import type { ChainStep } from '../failure/chain-steps.ts';
 import { formatVersions } from '../text/versions.ts';
@@ -63,17 +70,22 @@ export function firstScreen(
     SCREEN_LINES - Math.min(linesAbove, MAX_LINES_ABOVE) - head.length - facts.length - foot.length - 1;
   const brief = { ...reported, sentence: undefined };
   const violation = withFacts(reported.violation, chain);
-  if (hasHistory(violation)) {
+  if (hasClue(violation, HISTORY_CLUE)) {
     // The facts have the faults and the members' states. The chain keeps only the values that an invariant has read.
-    const steps = (violation === reported.violation ? [] : chain)
+    // A Go program's stack is that of a step's last system call, which says nothing about a conflict.
+    const hasFacts = violation !== reported.violation;
+    const steps = (hasFacts ? chain : [])
       .filter(({ isFault }) => isFault !== true)
-      .map(({ states, planned: _, ...step }) => ({
+      .map(({ states, planned: _, code = [], ...step }) => ({
         rank: chain.length,
         ...step,
+        code: code.filter(({ callers }) => callers === undefined),
         ...(step.changes === undefined && { states }),
       }));
     const wanted = steps.length === 0 ? -1 : Math.min(chainLines(steps, paint).length, MIN_LINES_AFTER_FACTS);
-    const lines = linesWithHistory(violation, paint, (some) => roomAfter(some) >= wanted);
+    const noise = hasFacts || hasClue(violation, CONFLICT_CLUE) ? [REPEATS_CLUE, BLOCKED_CLUE] : [];
+    const clues = (violation.clues ?? []).filter(({ label }) => !noise.includes(label));
+    const lines = linesWithHistory({ ...violation, clues }, paint, (some) => roomAfter(some) >= wanted);
     const below = steps.length === 0 ? [] : [...chainLines(steps, paint, roomAfter(lines)), ''];
     return [...head, ...lines, ...below, ...foot];
   }
@@ -85,8 +97,8 @@ export function firstScreen(
   return [...head, ...facts, ...steps, ...foot];
 }
 
-function hasHistory({ clues = [] }: Violation): boolean {
-  return clues.some(({ label }) => label === HISTORY_CLUE);
+function hasClue({ clues = [] }: Violation, wanted: string): boolean {
+  return clues.some(({ label }) => label === wanted);
 }
 
 /** Adds the facts that have been recorded with its chain to the clues of a violation. */
@@ -145,7 +157,10 @@ export function violationLines(
       ['versions', text(formatVersions(violation))],
       ['waits for', text(waitingFor)],
       ...clues
-        .filter(({ label }) => label !== STACK_CLUE && (label !== CONFLICT_CLUE || hasHistory(violation)))
+        .filter(
+          ({ label }) =>
+            label !== STACK_CLUE && (label !== CONFLICT_CLUE || hasClue(violation, HISTORY_CLUE)),
+        )
         .map((clue) => [clue.label, clueLines(clue)] as const),
       ['hint', text(violation.remedy, HINT_LINES)],
     ],

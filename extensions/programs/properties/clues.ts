@@ -1,5 +1,6 @@
 import { count, minuteAndSecond } from '../../../sim/format/text/number-format.ts';
 import { SECOND } from '../../../sim/index.ts';
+import { BLOCKED_CLUE, REPEATS_CLUE } from '../../../sim/primitives/process/clue.ts';
 import type { Clue, Micros, NodeIndex, ProcessTypes, Watch, WorldView } from '../../../sim/index.ts';
 import { groupBy } from '../../../sim/primitives/values/group-by.ts';
 import { sessionsOf } from '../databases/shared/client-sessions.ts';
@@ -95,7 +96,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
         { label: 'lost', lines: kind === 'eventually' ? lostSubscriptions(view) : [] },
         { label: WAITS_FOR, lines: isWaiting ? placesOfWaiting(view, stuck) : [] },
         {
-          label: 'blocked',
+          label: BLOCKED_CLUE,
           lines: goroutinesIn(
             view,
             kind === 'eventually' && !NOT_STUCK.includes(id),
@@ -104,7 +105,7 @@ export const programClues: Watch<ProcessTypes> = (view) => {
           ),
         },
         { label: 'silent', lines: kind === 'eventually' ? silences.lines() : [] },
-        { label: 'repeats', lines: [...rejections(view), ...repeated] },
+        { label: REPEATS_CLUE, lines: [...rejections(view), ...repeated] },
         {
           label: 'error log',
           lines: stuckProgram === undefined || repeated.length > 0 ? [] : lastError(stuckProgram, errors),

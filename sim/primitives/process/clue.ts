@@ -16,3 +16,9 @@ export const VOTES_CLUE = 'votes';
 
 /** The label of a clue with the state of each node, the most relevant first. */
 export const STATES_CLUE = 'members';
+
+/** The label of a clue with the errors and warnings that have repeated. A summary omits it beside a cluster's conflict. */
+export const REPEATS_CLUE = 'repeats';
+
+/** The label of a clue with the goroutines that wait. A summary omits it beside a cluster's conflict. */
+export const BLOCKED_CLUE = 'blocked';
