@@ -29,16 +29,16 @@ testCases(
     [SILENT, {}, { 'previous.index': 4 }, { 'state.index': 0, previous: undefined }],
     ['an older one', { 'previous.index': 5 }],
     [['no node has committed', 'no node has committed'], { 'state.index': 5 }],
-    ['up to 4, in term 2; seen term 1', { 'state.term': 1 }],
+    ['Expected term 2, that of the committed entry at 4; seen term 1', { 'state.term': 1 }],
     [
       [
-        'snapshot-fold',
+        'snapshot-fold: The snapshot of ctrl1 at 4 is not what the committed log produces. Expected values []',
         'state-digest: The replicated state of ctrl1 at 4 is not what the committed log produces. Expected values []',
       ],
       { 'state.machine': machineWith(7) },
     ],
     [
-      ['up to 1; seen', 'Expected the result of applying'],
+      ['the committed log; seen values [7]', 'Expected the result of applying'],
       { state: preparedDisk(0).snapshot, 'state.machine': machineWith(7) },
     ],
     [[DIFFERENCE, DIFFERENCE], { 'state.sessions.1.result': { kind: 'put' } }],

@@ -74,17 +74,18 @@ export class Replicas {
       return;
     }
     this.safety.exercised['snapshot-fold'].add();
-    const entry = this.committed.at(after.index);
-    if (
-      digestOfMachine(after.machine) !== checkpoint.machine ||
-      (entry !== undefined && entry.term !== after.term)
-    ) {
+    const term = this.committed.at(after.index)?.term ?? after.term;
+    if (term !== after.term || digestOfMachine(after.machine) !== checkpoint.machine) {
+      const [expected, seen] =
+        term === after.term
+          ? [this.formatReference(after.index), describeMachine(after.machine)]
+          : [`term ${term}, that of the committed entry at ${after.index}`, `term ${after.term}`];
       this.safety.violate(
         'snapshot-fold',
         node,
         `The snapshot of ${this.safety.name(node)} at ${after.index} is not what the committed log produces.`,
-        `the result of applying the committed log up to ${after.index}${entry === undefined ? '' : `, in term ${entry.term}`}`,
-        `term ${after.term}, ${describeMachine(after.machine)}`,
+        expected,
+        seen,
       );
     }
     if (checkpoint.sessions !== EMPTY_SESSIONS) this.safety.exercised['snapshot-sessions'].add();
@@ -128,7 +129,7 @@ export class Replicas {
       property === 'exactly-once'
         ? `A retry has taken effect on ${this.safety.name(node)}, which has applied up to ${applied}.`
         : `The replicated state of ${this.safety.name(node)} at ${applied} is not what the committed log produces.`,
-      this.isLastCommitted(applied) ? this.formatReference() : 'the result of applying the committed log',
+      this.formatReference(applied),
       describeMachine(machine),
     );
   }
@@ -154,7 +155,9 @@ export class Replicas {
     );
   }
 
-  private formatReference(): string {
+  /** Of an earlier index, the reference has only a digest. */
+  private formatReference(index: number): string {
+    if (!this.isLastCommitted(index)) return 'the result of applying the committed log';
     return `values [${this.reference.store.join(', ')}], ${this.reference.records.audited} changes of status`;
   }
 
