@@ -72,7 +72,7 @@ const MAX_NOTES = 2;
 const LAST_NOTES = 4;
 
 /** A message that was in transit for longer than this is reported as late. */
-const LATE_MICROS = 1_000_000;
+export const LATE_MICROS = 1_000_000;
 
 /**
  * Describes the events of a causal chain as steps. A save and the effects that waited for it form one step.

@@ -5,7 +5,7 @@ import type { Vocabulary } from '../text/vocabulary.ts';
 import { duplicateOf } from './duplicates.ts';
 import { formatPauseIn } from './fired-faults.ts';
 import type { Effect } from './trace-fields.ts';
-import { effectsOf, isNote, sinceOf } from './trace-fields.ts';
+import { effectsOf, isNote, nodeOf, senderOf, sinceOf } from './trace-fields.ts';
 
 /** One event of a run, with the description that reports show. */
 export interface DescribedEvent {
@@ -27,12 +27,11 @@ export interface DescribedEvent {
 /** Returns the description of a trace event for reports. */
 export function describeEvent(event: TraceEvent, vocabulary: Vocabulary): DescribedEvent {
   const effects = effectsOf(event);
-  const node = typeof event['node'] === 'string' ? event['node'] : null;
-  const from = typeof event['from'] === 'string' ? event['from'] : null;
+  const node = nodeOf(event);
   const fault = event['fault'] as Fault | undefined;
   const named = fault === undefined ? [] : nodesOfFault(fault);
   const stopped = effects.flatMap(({ down }) => (typeof down === 'string' ? [down] : []));
-  const concerns = [node, from, ...named, ...stopped].filter((each) => each !== null);
+  const concerns = [node, senderOf(event), ...named, ...stopped].filter((each) => each !== null);
   return {
     n: event.n,
     at: event.t,

@@ -6,7 +6,7 @@ import { byEnd } from './run-steps.ts';
 import type { NodeStep, RunSteps } from './run-steps.ts';
 import { StepView } from './step-view.ts';
 import type { Leads } from './step-view.ts';
-import { resourceHistory, subjectOf } from './subject.ts';
+import { onOtherRows, resourceHistory, subjectOf } from './subject.ts';
 import { effectsOf, senderOf } from './trace-fields.ts';
 
 /** The maximum number of steps in a chain, unless the violation cites more or is known to need more. */
@@ -70,9 +70,10 @@ export function selectSteps(
   // A property that is judged after a wait went wrong when its subject last changed.
   const ends = pivots.map(({ end }) => end.n);
   const moment = leads.isOverdue && !view.hasFields && ends.length > 0 ? Math.max(...ends) : until;
-  const nearestFirst = latestFirst.toSorted(
-    (a, b) => Math.abs(a.end.n - moment) - Math.abs(b.end.n - moment),
-  );
+  const unrelated = needed === null ? onOtherRows(run, things) : new Set();
+  const nearestFirst = latestFirst
+    .filter((step) => !unrelated.has(step))
+    .sort((a, b) => Math.abs(a.end.n - moment) - Math.abs(b.end.n - moment));
   const changes = nearestFirst.filter((step) => view.isChange(step));
   const notes = view.hasFields ? [] : changes.filter((step) => view.isNoted(step));
   const paths = cited.map((step) => view.varied(view.withinScope(run.pathTo(step)).filter(isCandidate), 1));

@@ -44,10 +44,7 @@ function patternOf(name: string): RegExp {
  * are nearest to a cited step in that history come first. Each is followed by the reads that it relied on.
  */
 export function resourceHistory(run: RunSteps, cited: readonly NodeStep[]): readonly NodeStep[] {
-  const used = cited
-    .flatMap((step) => [step, ...run.pathTo(step)])
-    .flatMap((step) => [...usesIn(step, 'reads'), ...usesIn(step, 'changes')]);
-  const subject = [...new Map(used.map((use) => [`${use.owner} ${use.what}`, use])).values()];
+  const subject = resourcesOf(cited.flatMap((step) => [step, ...run.pathTo(step)]));
   if (subject.length === 0) return [];
   const history = run.all.filter((step) => cited.includes(step) || overlap(usesIn(step, 'changes'), subject));
   const positions = cited.map((step) => history.indexOf(step));
@@ -73,6 +70,24 @@ export function resourceHistory(run: RunSteps, cited: readonly NodeStep[]): read
       ...run.pathTo(step).filter(reads).slice(0, 1),
     ];
   });
+}
+
+/** If the `things` name rows by their keys, returns the steps that use only other data, as do their transactions. */
+export function onOtherRows({ all }: RunSteps, things: readonly RegExp[]): ReadonlySet<NodeStep> {
+  const rows = resourcesOf(all).filter(
+    ({ what }) => what.includes(' where ') && things.some((name) => name.test(what)),
+  );
+  const users = new Set(rows.length === 0 ? [] : all.filter((step) => resourcesOf([step]).length > 0));
+  const related = new Set([...users].filter((step) => overlap(resourcesOf([step]), rows)));
+  const groups = new Set([...related].flatMap(groupsIn));
+  return new Set(
+    [...users].filter((step) => !related.has(step) && !groupsIn(step).some((group) => groups.has(group))),
+  );
+}
+
+function resourcesOf(steps: readonly NodeStep[]): readonly ResourceUse[] {
+  const uses = steps.flatMap((step) => [...usesIn(step, 'reads'), ...usesIn(step, 'changes')]);
+  return [...new Map(uses.map((use) => [`${use.owner} ${use.what}`, use])).values()];
 }
 
 /** Returns the resources that a step has read or changed. */

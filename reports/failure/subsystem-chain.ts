@@ -1,6 +1,7 @@
 import { durationOfMicros, moment } from '../../sim/format/text/number-format.ts';
 import type { Subsystem, TraceEvent, Violation } from '../../sim/index.ts';
 import type { Vocabulary } from '../text/vocabulary.ts';
+import { LATE_MICROS } from './chain-steps.ts';
 import type { ChainStep, NodeFieldList } from './chain-steps.ts';
 import { describeInput, describeEffects, lossesIn } from './described-event.ts';
 import { duplicateOf } from './duplicates.ts';
@@ -10,9 +11,6 @@ import { overtakerOf } from './step-selection.ts';
 import type { Selection } from './step-selection.ts';
 import type { Effect } from './trace-fields.ts';
 import { effectsOf } from './trace-fields.ts';
-
-/** A message that took at least this long is shown with the time at which it was sent. */
-const LATE_MICROS = 1_000_000;
 
 /**
  * The maximum number of nodes whose state is listed at the end of a causal chain. One fewer is listed unless

@@ -78,3 +78,12 @@ it('keeps a loss of data in a step that it shortens, and omits other steps first
 
   expect(lines.join(' ').replace(/\s+/g, ' ')).toContain(`starts; ${loss}; …`);
 });
+
+it('cuts no statement with a source line, however little room there is', () => {
+  const statement =
+    "with entry as (…) update accounts set balance = 205 where id = 'bob' (wallet.js:35, via db.js:36)";
+  const words = `receives ${statement} from api; changes ${'a'.repeat(40)} ${'accounts '.repeat(30)}`;
+  const chain = [0, 1].map((n) => ({ n, at: n, node: 'db', words: n === 0 ? words : 'ends' }));
+
+  expect(chainLines(chain, plainPaint, 6).join(' ').replace(/\s+/g, ' ')).toContain(statement);
+});

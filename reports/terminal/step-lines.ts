@@ -11,14 +11,17 @@ export type StepForm = 'whole' | 'packed' | 'brief' | 'bare';
 /** The number of lines at which a description loses phrases. */
 const MAX_LINES: Readonly<Record<StepForm, number>> = { whole: Infinity, packed: 5, brief: 3, bare: 2 };
 
-/** The width to which the long phrases of such a description are shortened, such as SQL statements. */
+/** The width to which the long phrases of such a description are shortened, unless they end with a source line. */
 const PHRASE_WIDTH = 72;
 
 /**
  * Matches a detail in parentheses that can be omitted. Parentheses after an SQL keyword, as in `values (1,
  * 2)`, are essential and do not match, and neither do the fate of a message and a source line.
  */
-const ASIDE = /(?<!\b(?:values|in|where|and|or|not|exists|any)) \((?!lost|cut|[^\s()]+\.\w+:\d)[^()]*\)/gi;
+const ASIDE = /(?<!\b(?:values|in|where|and|or|not|exists|any|as)) \((?!lost|cut|[^\s()]+\.\w+:\d)[^()]*\)/gi;
+
+/** Matches the source line of a statement. */
+const SOURCE_LINE = / \([^\s()]+\.\w+:\d/;
 
 /** Formats what a step did and changed. Decisive steps, changes of state and the items of the plan themselves keep their details. */
 export function stepLines(step: ChainStep, form: StepForm, width: number, isLast: boolean): string[] {
@@ -52,7 +55,7 @@ function fitted(
 ): string[] {
   const whole = wrapped(phrases.join('; '), width);
   if (whole.length <= maxLines) return whole;
-  const short = phrases.map(shortPhrase);
+  const short = phrases.map((phrase) => (SOURCE_LINE.test(phrase) ? phrase : shortPhrase(phrase)));
   const first =
     1 +
     Math.max(

@@ -25,6 +25,21 @@ it('traces a DDL statement after the transaction that it implicitly commits', ()
   ]);
 });
 
+it("traces the text of a write that has waited, and that it is outside its client's open transaction", () => {
+  const conversation = new Conversation(
+    () => 1,
+    () => true,
+  );
+  conversation.isLoggedIn = true;
+  const told: ToldAction[] = [];
+  conversation.fromClient(encodeQuery('drop table a'));
+
+  for (const bytes of [Buffer.alloc(0), okPacket()])
+    conversation.fromServer(bytes, (action) => told.push(action()));
+
+  expect(told.at(-1)?.did).toMatchObject({ waited: 'drop table a', isBesideTransaction: true });
+});
+
 it('follows transactions through errors, waits and prepared statements', () => {
   let transactions = 0;
   const conversation = new Conversation(() => (transactions += 1));

@@ -54,8 +54,10 @@ export class Conversation {
   private transaction: number | null = null;
   private error: string | null = null;
   private readonly nextTransaction: () => number;
+  private readonly hasOtherTransaction: () => boolean;
 
-  constructor(nextTransaction: () => number) {
+  constructor(nextTransaction: () => number, hasOtherTransaction = (): boolean => false) {
+    this.hasOtherTransaction = hasOtherTransaction;
     this.nextTransaction = nextTransaction;
   }
 
@@ -145,6 +147,8 @@ export class Conversation {
     trace(() =>
       statementAction(text, result, {
         isPrepared: pendingCommand.isPrepared,
+        hasWaited: pendingCommand.waits,
+        hasOtherTransaction: this.hasOtherTransaction(),
         ...(transaction !== null && { transaction, ...(!staysInTransaction && { then: 'ends' }) }),
       }),
     );

@@ -86,8 +86,11 @@ export class MariaMachine {
   accept(socket: Socket): void {
     const { database } = this;
     const { rounds } = database.server;
-    const conversation = new Conversation(() => (database.transactions += 1));
     const session = this.sessions.open(socket);
+    const conversation = new Conversation(
+      () => (database.transactions += 1),
+      () => this.sessions.hasOtherTransaction(session),
+    );
     socket._keepAlive(SYSTEM_KEEP_ALIVE);
     const client: Client = { socket, session, conversation, connection: null, respondsAt: 0 };
     this.clients.add(client);

@@ -10,6 +10,8 @@ export class DatabaseData {
   server: Server | null = null;
   /** Whether a role, a database or the server may have stored TCP keep-alive settings. */
   mayStoreKeepAlive = false;
+  /** The number of the last transaction in the trace. It continues after a restart. */
+  transactions = 0;
   private readonly template: ServerSource;
 
   constructor(template: ServerSource) {

@@ -1,7 +1,6 @@
 import type { RunningProgram } from '../../runtime/running-program.ts';
 import type { ClientSessions } from '../shared/client-sessions.ts';
 import { signal } from '../shared/real-process.ts';
-import { lockWaitAction } from '../shared/statement-action.ts';
 import type { Backend } from './backend.ts';
 import type { DatabaseData } from './database-data.ts';
 import { MENTIONS_KEEP_ALIVE, setKeepAlive } from './keep-alive-settings.ts';
@@ -43,7 +42,7 @@ export class ResponseRelay {
     this.clients = clients;
     this.responder = responder;
     this.onCommit = onCommit;
-    this.trace = new StatementTrace(program);
+    this.trace = new StatementTrace(program, data, clients);
   }
 
   /** Forwards the backend's response once it is complete, unless the backend blocks. */
@@ -73,9 +72,7 @@ export class ResponseRelay {
       // only a wake-up from now on makes `resumeNext` continue it.
       signal(realPid, 'SIGSTOP');
       server.machine.clear(backend.pid, 'called');
-      if (session.waitsSince === null && waitsFor === 'others') {
-        this.program.files.disk.trace(() => lockWaitAction(session.transaction));
-      }
+      if (session.waitsSince === null && waitsFor === 'others') this.trace.recordWait(session);
       if (waitsFor === 'others') session.client.activity = 'waits for a lock';
       session.waitsSince ??= serverTime(this.program);
       return false;

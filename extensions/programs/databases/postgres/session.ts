@@ -38,6 +38,8 @@ export class Session {
   readonly lateCancels = new Set<() => void>();
   /** The number of the client's open explicit transaction, or null. `StatementTrace` maintains it. */
   transaction: number | null = null;
+  /** Whether the current exchange has waited for a lock. `StatementTrace` maintains it. */
+  hasWaited = false;
   /** The virtual time at which the latest response is sent, in microseconds. */
   respondsAt = 0;
   /** Whether its client has disconnected while a statement was blocked. */

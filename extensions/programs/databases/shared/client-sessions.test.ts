@@ -11,6 +11,22 @@ function opened(faults: Record<string, string> = {}) {
   return { program, socket, sessions, session: sessions.open(socket) };
 }
 
+it('counts only the transactions of other sessions of the same client', () => {
+  const { sessions, session } = opened();
+  const [own, foreign] = [
+    sessions.open(new MockSocket()),
+    Object.assign(sessions.open(new MockSocket()), { client: 2 }),
+  ];
+
+  sessions.onResponse(session, true, 2000);
+
+  expect([session, own, foreign].map((each) => sessions.hasOtherTransaction(each))).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
+
 it('tracks a session from its connection to its end', () => {
   const { program, socket, sessions, session } = opened();
   expect(sessionsOf(program)).toBe(sessions);

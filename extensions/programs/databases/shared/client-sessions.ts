@@ -156,6 +156,13 @@ export class ClientSessions {
       this.errors.set(message, { message, statement, times, lastAt: this.program.kernel.now });
   }
 
+  /** Whether another session of the same client is in a transaction. */
+  hasOtherTransaction(session: ClientSession): boolean {
+    return [...this.all].some(
+      (other) => other !== session && other.client === session.client && other.isInTransaction,
+    );
+  }
+
   /** Terminates a randomly chosen session, if there is any. */
   terminateOne(): void {
     if (this.all.size > 0) this.program.kernel.random.pick([...this.all]).terminate();

@@ -73,6 +73,11 @@ it.each([
     `select * from a join items as it on ${LONG} left join c on y join d dd on z`,
     'select * from a join items as it left join c join d dd',
   ],
+  [
+    `with a as (${LONG}) update b set c = 205 where id = 1`,
+    'with a as (…) update b set c = 205 where id = 1',
+  ],
+  [`update a set b = f(1, 2), c = ${LONG} where id = 1`, 'update a set b = f(1, 2), … where id = 1'],
   [`with a as (select ((1)) from ${LONG} returning b) table a`, 'with a as (…) table a'],
   [`insert into a(${LONG}) values ('it''s', (1))`, "insert into a values ('it''s', (1))"],
   [`select ${LONG}, ' from ' from "a1", "B" where (c`, 'select … from a1, "B" where (c'],

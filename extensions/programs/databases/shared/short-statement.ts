@@ -26,8 +26,9 @@ const ABBREVIATIONS: readonly (readonly [RegExp, string])[] = [
     /(?<=\sjoin\s+\S+(?:\s+(?:as\s+)?(?!on\b)\w+)?)\s+on\s.*?(?=\s+(?:left|right|full|inner|cross|join|where|group|limit|for)\s|$)/gi,
     '',
   ],
-  [/(?<=\sset\s+)\S.*?(?=\s+where\s)/i, '…'],
   [/(?<=\sas\s+)\([^()]*\)/gi, '(…)'],
+  [/(?<=\sset\s+[^,]+,\s*)\S.*?(?=\s+where\s)/i, '…'],
+  [/(?<=\sset\s+)\S.*?(?=\s+where\s)/i, '…'],
 ];
 
 function shortenStatement(statement: string, maxLength: number): string {

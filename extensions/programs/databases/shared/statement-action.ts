@@ -24,6 +24,18 @@ export interface StatementAction {
    * values.
    */
   readonly prepared?: string;
+  /** The statement's text if it has waited, and so ends in another step than that of its message. */
+  readonly waited?: string;
+  /** Set on a write outside any transaction, while another session of the same client has one open. */
+  readonly isBesideTransaction?: true;
+}
+
+/** How a statement has run. Each flag is false by default. */
+interface StatementContext extends TransactionContext {
+  readonly isPrepared?: boolean;
+  readonly hasWaited?: boolean;
+  /** Whether another session of the same client is in a transaction. */
+  readonly hasOtherTransaction?: boolean;
 }
 
 /** The transaction that a statement belongs to. */
@@ -46,20 +58,23 @@ const UNCHANGED = /^(?:INSERT 0|UPDATE|DELETE|MERGE) 0$/;
 export function statementAction(
   statement: string,
   result: string,
-  { isPrepared = false, ...within }: TransactionContext & { readonly isPrepared?: boolean } = {},
+  { isPrepared = false, hasWaited = false, hasOtherTransaction = false, ...within }: StatementContext = {},
 ): ToldAction {
-  const text = isPrepared && { prepared: shortenStatements([statement]) };
   const touched = touchedBy(statement);
   const effectiveAccess = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
     UNCHANGED.test(result)
       ? { reads: [...new Set([...reads, ...changes])], changes: [] }
       : { reads, changes };
+  const tables = effectiveAccess(touched.tables);
+  const isLoneWrite = within.transaction === undefined && tables.changes.length > 0;
   const did = {
     kind: 'statement',
-    ...effectiveAccess(touched.tables),
+    ...tables,
     result,
     ...within,
-    ...text,
+    ...(isPrepared && { prepared: shortenStatements([statement]) }),
+    ...(hasWaited && { waited: shortenStatements([statement]) }),
+    ...(isLoneWrite && hasOtherTransaction && { isBesideTransaction: true }),
   } satisfies StatementAction;
   return { did, ...partOf(within), ...(within.then !== 'ends' && effectiveAccess(touched.rows)) };
 }
@@ -93,8 +108,10 @@ export function formatStatement(action: StatementAction): string | undefined {
     ...(changes.length > 0 ? [`changes ${changes.join(', ')}`] : []),
     ...(reads.length > 0 ? [`reads ${reads.join(', ')}`] : []),
   ];
-  if (action.prepared !== undefined) return `${subject}executes ${action.prepared}: ${shorten(result)}`;
-  return parts.length === 0 ? undefined : shorten(`${subject}${parts.join(' and ')}: ${result}`);
+  const where = action.isBesideTransaction ? ' outside any transaction' : '';
+  const text = action.prepared ?? action.waited;
+  if (text !== undefined) return `${subject}executes ${text}${where}: ${shorten(result)}`;
+  return parts.length === 0 ? undefined : shorten(`${subject}${parts.join(' and ')}${where}: ${result}`);
 }
 
 /** Matches a sequence of client message types. The next pattern matches server message types. */

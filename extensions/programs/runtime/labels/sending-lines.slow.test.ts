@@ -12,12 +12,18 @@ export default defineSystem({
   nodes: { db: postgres({ schema: './schema.sql', invariants }), api: program('./server.mjs'), ann: httpClient() },
   faults: 'none',
 });`,
+  'run.mjs': 'export const run = (db, text) => db.query(text);',
+  'sell.mjs': `import { run } from './run.mjs';
+export async function sell(db) {
+  await run(db, 'select stock from lamps');
+  await run(db, 'update lamps set stock = -2');
+}`,
   'server.mjs': `import { createServer } from 'node:http';
-import pg from 'pg';
+import pg from 'pg'; import { sell } from './sell.mjs';
 const pool = new pg.Pool({ connectionString: 'postgres://app@db/shop', max: Number(MAX) });
 createServer(async ({ url }, response) => {
   if (url === '/blind') return pool.query('update lamps set stock = -1', () => response.end());
-  if (url === '/warm') await pool.query('select 1');
+  if (url === '/warm') await pool.query('select 1'); else if (url === '/helped') await sell(pool);
   if (url === '/pooled') {
     const [{ rows }] = await Promise.all([
       pool.query('select stock from lamps'),
@@ -92,4 +98,8 @@ it('does not attribute a statement that has waited for a connection to the line 
   ]);
 
   expect(screen).toContain('receives update lamps set stock = -1 from api');
+});
+
+it('names the caller before a helper that several lines share', async () => {
+  expect(await screenOf(1, [['/helped', 2000]])).toContain('stock = -2 (sell.mjs:4, via run.mjs:1)');
 });

@@ -11,8 +11,15 @@ const RELEASE = /^\s+at \S*release\w* /im;
 
 const UNKNOWN: UserStack = { stack: [] };
 
-/** By segment: the lines of the project that have sent it, the innermost first. */
-const senders = new WeakMap<object, readonly string[]>();
+/** The line of the project that has sent a segment. */
+interface Sender {
+  readonly line: string;
+  readonly caller: string | undefined;
+  /** All callers of that line in its program so far. */
+  readonly callers: ReadonlySet<string>;
+}
+
+const senders = new WeakMap<object, Sender | undefined>();
 
 /** The follower of each program of the user. */
 const clients = new WeakMap<RunningProgram, SendingLines>();
@@ -23,6 +30,7 @@ let stopFollowing: (() => void) | null = null;
 /** The lines on whose behalf a program runs. A response continues those of the last segment on its connection. */
 class SendingLines {
   readonly byConnection = new Map<string, UserStack>();
+  readonly callersByLine = new Map<string, Set<string>>();
   private readonly follower = new StackFollower();
   private known = { event: -1, lines: UNKNOWN };
   readonly program: RunningProgram;
@@ -67,10 +75,13 @@ export function recordSender(segment: Segment): void {
     return;
   const lines = RELEASE.test(captureStack().stack ?? '') ? UNKNOWN : client.follow();
   client.byConnection.set(segment.connection, lines);
-  senders.set(
-    segment,
-    exactStack(lines).map((line) => client.program.sourceLocations?.relative(line) ?? line),
+  const [line, caller] = exactStack(lines).map(
+    (each) => client.program.sourceLocations?.relative(each) ?? each,
   );
+  if (line === undefined) return;
+  const callers = client.callersByLine.get(line) ?? new Set();
+  client.callersByLine.set(line, caller === undefined ? callers : callers.add(caller));
+  senders.set(segment, { line, caller, callers });
 }
 
 /** Records that the current program receives a segment. */
@@ -98,14 +109,18 @@ export function stopRecordingSenders(): void {
 
 /** Gives a segment that was joined from several the sender of its first piece, and returns it. */
 export function withSenderOf<Joined extends object>(first: object, joined: Joined): Joined {
-  senders.set(joined, senders.get(first) ?? []);
+  senders.set(joined, senders.get(first));
   return joined;
 }
 
-/** Returns the line that has sent a segment, as ` (server.js:10)`, or nothing. A caller in another file follows it. */
+/**
+ * Returns the line that has sent a segment, as ` (server.js:10)`, or nothing. It adds a caller in another file, which comes
+ * first if the line is a helper with several callers.
+ */
 export function formatSender(segment: object): string {
-  const [line, caller] = senders.get(segment) ?? [];
-  if (line === undefined) return '';
-  const isSameFile = caller?.startsWith(line.replace(/\d+$/, '')) ?? true;
-  return ` (${line}${isSameFile ? '' : `, from ${caller}`})`;
+  const sender = senders.get(segment);
+  if (sender === undefined) return '';
+  const { line, caller, callers } = sender;
+  if (caller === undefined || caller.startsWith(line.replace(/\d+$/, ''))) return ` (${line})`;
+  return callers.size > 1 ? ` (${caller}, via ${line})` : ` (${line}, from ${caller})`;
 }
