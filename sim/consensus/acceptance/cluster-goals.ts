@@ -25,6 +25,7 @@ export interface PhaseParts {
   readonly planned: readonly OperationKind[];
 }
 
+/** The cause of a failure in which a member has applied enough, but does not have the configuration of its leader. */
 export const OTHER_CONFIGURATION = 'It has every entry, but another configuration.';
 
 /** The writes of the plan have lower numbers. */

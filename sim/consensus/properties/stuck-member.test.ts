@@ -79,9 +79,9 @@ it('a transfer leaves out the stuck member, and is still required to the other',
 });
 
 it('blames neither member if logs with the same end have different configurations', () => {
-  const { message, clues } = runWith({ configuration: { voters: ['a', 'b'] } }).violation;
+  const { violation } = runWith({ configuration: { voters: ['a', 'b'] } });
 
-  expect({ message, conflict: clues[0].lines }).toEqual({
+  expect({ message: violation?.message, conflict: violation?.clues?.[0]?.lines }).toEqual({
     message: 'b and a have different configurations, although both logs end at index 2 of term 2.',
     conflict: ['b: voters a, b', 'a: voters a, b, c'],
   });
