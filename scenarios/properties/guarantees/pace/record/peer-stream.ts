@@ -24,7 +24,10 @@ export class PeerStream {
   resentAt: Micros = -Infinity;
   /** How often entries were sent again for a response that is older than they are. */
   private hastyResends = 0;
-  /** Whether the leader searches for a matching entry. Even an older response can then tell it where to go on. */
+  /**
+   * Whether the leader searches for a matching entry, or has fallen back on a snapshot. Even an older response can then
+   * tell it where to continue.
+   */
   isProbing = true;
   /** The send time of a snapshot whose acknowledgement the leader awaits, or Infinity. */
   snapshotAt: Micros = Infinity;
@@ -91,6 +94,7 @@ export class PeerStream {
   /** Records a snapshot that ends at `index`. */
   onSnapshot(index: LogIndex, now: Micros): void {
     this.snapshotAt = now;
+    this.isProbing = true;
     this.announced = Math.max(this.announced, index);
     this.sent = index;
     this.probed = index;

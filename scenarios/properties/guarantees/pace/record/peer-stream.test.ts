@@ -1,0 +1,23 @@
+import { expect, it } from 'vitest';
+import { PeerStream } from './peer-stream.ts';
+
+/** A response that acknowledges entry 4, and is older than the append of entry 5. */
+const OLDER = { success: true, index: 4, sentAt: 10, round: 1 } as never;
+
+/** Returns a stream on which entry 5 is in flight. */
+function replicating(): PeerStream {
+  const stream = new PeerStream(1);
+  stream.isProbing = false;
+  stream.onAppend({ prevIndex: 4, entries: [{}], commit: 0, sentAt: 20 } as never);
+  stream.onResponse(OLDER, 30);
+  return stream;
+}
+
+it('counts a repetition for an older response as hasty, unless it takes the place of a snapshot', () => {
+  const afterSnapshot = replicating();
+  afterSnapshot.onSnapshot(5, 25);
+  expect({
+    inPipeline: replicating().onResend(4, OLDER),
+    afterSnapshot: afterSnapshot.onResend(4, OLDER),
+  }).toEqual({ inPipeline: 1, afterSnapshot: 0 });
+});
