@@ -53,7 +53,7 @@ describe.runIf(ON_LINUX)('a running member', () => {
     for (const path of pathsIn(folder, name)) change(path);
   };
   const CHANGES: Record<string, (folder: string, older: string) => void> = {
-    'its folder is deleted': (folder) => rmSync(folder, { recursive: true }),
+    'its folder is deleted': deleteInUse,
     'its folder is moved': (folder) => renameSync(folder, `${folder}.old`),
     'its folder is replaced with a current copy': (folder) => {
       renameSync(folder, `${folder}.old`);

@@ -41,7 +41,8 @@ function lossesIn(trace: string): readonly number[] {
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as TraceEvent);
-  const isLoss = ({ note }: Record<string, unknown>): boolean => Object(note).kind === 'lost';
+  const isLoss = ({ note }: Record<string, unknown>): boolean =>
+    Reflect.get(Object(note) as object, 'kind') === 'lost';
   return events.filter((event) => effectsOf(event).some(isLoss)).map(({ t }) => t);
 }
 
