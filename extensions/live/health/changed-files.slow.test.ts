@@ -47,6 +47,16 @@ async function streamingMember(...learners: string[]) {
 }
 
 /** Windows does not let anybody delete or move these files while they are open. */
+/** Deletes a folder in which a save that is under way may still create a file. */
+function deleteInUse(folder: string): void {
+  try {
+    rmSync(folder, { recursive: true });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
+    deleteInUse(folder);
+  }
+}
+
 describe.runIf(ON_LINUX)('a running member', () => {
   const state = (folder: string) => join(folder, 'member.state');
   const each = (name: RegExp, change: (path: string) => void) => (folder: string) => {
