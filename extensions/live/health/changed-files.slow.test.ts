@@ -46,7 +46,6 @@ async function streamingMember(...learners: string[]) {
   return { local, folder, member, start };
 }
 
-/** Windows does not let anybody delete or move these files while they are open. */
 /** Deletes a folder in which a save that is under way may still create a file. */
 function deleteInUse(folder: string): void {
   try {
@@ -57,6 +56,7 @@ function deleteInUse(folder: string): void {
   }
 }
 
+/** Windows does not let anybody delete or move these files while they are open. */
 describe.runIf(ON_LINUX)('a running member', () => {
   const state = (folder: string) => join(folder, 'member.state');
   const each = (name: RegExp, change: (path: string) => void) => (folder: string) => {
