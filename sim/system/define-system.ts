@@ -9,6 +9,7 @@ import { afterCustomGenerator } from '../consensus/plans/cluster-inputs.ts';
 import { isOwnRequest } from '../consensus/plans/declared-requests.ts';
 import { withConsensusHeadlines } from '../consensus/properties/headlines.ts';
 import { mapNodes } from '../faults/map-nodes.ts';
+import { restrictProfile } from '../runs/input/calibration.ts';
 import type { Calibration, ProgramProfile } from '../runs/input/calibration.ts';
 import {
   drawnFaults,
@@ -149,7 +150,7 @@ export function defineSystem(
         ? { maxRecovery: recovery }
         : { maxRecovery: MAX_RECOVERY, maxClockJump: MAX_CLOCK_JUMP };
     const span = { chaos: length, recovery, ...(programs.length > 0 && wait) };
-    const known = calibration?.habits ?? behavior;
+    const known = restrictProfile(calibration?.habits ?? behavior, nodes);
     const choices = {
       nodes,
       members,

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { SECOND, createWorld, defineSystem } from '../../../sim/index.ts';
+import { SECOND, createWorld, defineSystem, nodesOfFault } from '../../../sim/index.ts';
 import type { DefinedSystem, ProcessTypes, World } from '../../../sim/index.ts';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { loadPrograms } from './load-programs.ts';
@@ -10,6 +10,12 @@ import { runToEnd } from './settle.ts';
 const FILES = {
   'plain.mjs': 'export const size = process.argv[2]; setInterval(() => {}, 500);',
   'asserting.mjs': "import { always } from 'lockstep/assert'; always('it holds', false);",
+  'busy.mjs': `
+    import { writeFileSync } from 'node:fs';
+    import { connect, createServer } from 'node:net';
+    createServer((socket) => socket.on('error', () => {})).listen(80);
+    setTimeout(() => connect(80, process.argv[2]).on('error', () => {}), 500);
+    setTimeout(() => writeFileSync('times', String(Date.now() - Date.now()), { flush: true }), 500);`,
 };
 
 /** A system whose program and its argument depend on the settings. */
@@ -69,4 +75,24 @@ describe('the programs that a system creates for its settings', () => {
       /outside the function/,
     );
   });
+});
+
+it('aims no fault at a profiled node that the settings of a run leave out', async () => {
+  const file = join(temporaryProject(FILES), 'busy.mjs');
+  const [a, b, c] = ['b', 'a', 'a'].map((peer) => program(file, { args: [peer] }));
+  const system = defineSystem({
+    settings: { size: { kind: 'count', from: 2, to: 3, default: 3, summary: 'The number of nodes.' } },
+    nodes: ({ size }) => ({ a, b, ...(size === 3 && { c }) }),
+  });
+  await loadPrograms(system);
+  const kindsAimedAtC = (size: number) =>
+    Array.from({ length: 100 }, (_, seed) => system.generate(seed, undefined, { size }).plan.faults)
+      .flat()
+      .filter(({ fault }) => nodesOfFault(fault).includes('c'))
+      .map(({ fault }) => ('when' in fault ? `${fault.kind} on ${fault.when?.on}` : fault.kind));
+
+  const [withC, withoutC] = [kindsAimedAtC(3), kindsAimedAtC(2)];
+
+  expect(withC).toEqual(expect.arrayContaining(['blackhole', 'pause on clock']));
+  expect(withoutC).toEqual([]);
 });

@@ -9,7 +9,6 @@ import { watchedPlan } from './documented/watched-plan.ts';
 import { generatePlan } from './generate-plan.ts';
 import { machineOptions } from './machine-options.ts';
 import { clusterProperties } from './properties.ts';
-import { nodesOfFault } from '../../../../sim/index.ts';
 
 /** The recovery phase lasts this long, and then until the audit is complete. */
 const MIN_RECOVERY = 2 * SECOND;
@@ -116,12 +115,7 @@ export function clusterSystem(role: Role): DefinedSystem {
     faults: { also: role === 'member' ? ['suspend'] : [] },
     generate(random, input) {
       const site = siteOf(input.settings);
-      if (site !== null) return watchedPlan(random, input, site);
-      // Some faults are drawn from one profile of the programs, whose settings may give further machines.
-      const faults = input.faults.filter(
-        ({ fault }) => !nodesOfFault(fault).some((node) => node === SPARE || node === FOREIGN),
-      );
-      return generatePlan(role, random, { ...input, faults });
+      return site === null ? generatePlan(role, random, input) : watchedPlan(random, input, site);
     },
     ...(role === 'controller' && { headlines: DOCUMENTED_HEADLINES }),
     knownBugs: `./bugs/${role}`,
