@@ -89,7 +89,7 @@ it.each([
     'violated',
     /one\smore\sfault/,
   ],
-  ['a fix that never responds', systemWith(SAVE), 'incomplete', /no longer served[^]*delete the kept test/],
+  ['a fix that never responds', systemWith(SAVE), 'incomplete', /are not served[^]*delete the kept test/],
   [
     'a fix that the fault misses',
     systemWith(SAVE + RESPOND).replace('nodes:', 'atMost: { down: 0 }, nodes:'),

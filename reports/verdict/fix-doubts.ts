@@ -25,7 +25,7 @@ export function fixDoubts(report: RecheckReport): readonly ObligationResult[] {
     );
   if (runs === 0) return because('its check is turned off', 'Omit --nearby 0, or nearbyRuns: 0 in a gate.');
   if (obstacle !== undefined) return because(`the run that it was shrunk from cannot be made: ${obstacle}`);
-  if (origin?.isServing === false) return because('the original requests are no longer served');
+  if (origin?.isServing === false) return because('the original requests are not served');
   if (decided === 0) return because(`no nearby run decided ${property}`);
   // The faults took effect at least in the runs that failed.
   const expected = before === undefined ? 0 : (runs * before.failures) / before.runs;

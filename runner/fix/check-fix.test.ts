@@ -60,6 +60,27 @@ it.each([
   },
 );
 
+it.each([
+  { deciding: 'every 10th', every: 10, events: 500, runs: 120, decided: 12 },
+  { deciding: 'every 10th', every: 10, events: 5000, runs: 25, decided: 2 },
+  { deciding: 'none', every: Infinity, events: 500, runs: 15, decided: 0 },
+])(
+  'a kept test makes $runs nearby runs of $events events if $deciding decides the property',
+  async ({ every, events, runs, decided }) => {
+    const prepare = (number: number) => ({
+      system: { kind: 'processes' },
+      plan: { faults: [] },
+      run: () => Promise.resolve({ result: { ...(number % every === 0 ? held() : notExercised()), events } }),
+    });
+    const stored = { property: 'p', before: { failures: 5, runs: 20 }, nearby: { prepare } };
+    const origin = { original: { prepare }, variants: { prepare } };
+
+    const { report } = await checkFix({ ...stored, origin }, { isKept: true }, () => Promise.resolve());
+
+    expect({ runs: report.runs, decided: report.decided }).toEqual({ runs, decided });
+  },
+);
+
 it('only the nearby runs that decide the property count towards the number that confirms a fix', async () => {
   const text = await textOf((number) => (number <= 2 ? held() : notExercised()), { failures: 20, runs: 20 });
   expect(text).toMatch(/not reproduced in 6 nearby runs.* 4 did not decide p.*--nearby 9,/);

@@ -51,6 +51,9 @@ const MIN_KEPT_RUNS = 4;
 /** The events that nearby runs may take by default. */
 const MAX_NEARBY_EVENTS = 500_000;
 
+/** The max number of nearby runs if the fix lets only some of them decide the property. */
+const MAX_REPLACING_RUNS = 600;
+
 /** The default limits if there is an origin. Together, they take a few seconds. Nearby runs exceed theirs for a rare failure. */
 const OF_PROCESSES: Readonly<Record<Exclude<SeriesName, 'largerClusters' | 'otherLengths'>, Limit>> = {
   nearby: { runs: NEARBY_RUNS, events: 100_000 },
@@ -145,7 +148,11 @@ export async function checkFix<Runs extends AnyRuns>(
     });
     const minRuns =
       name === 'nearby' ? minNearby : isKept && isSharing(name) ? Math.min(toConfirm, MIN_KEPT_RUNS) : 0;
-    while (isShortOf(minRuns, result) || mayContinue(name, results, usable, option, needed)) {
+    while (
+      isShortOf(minRuns, result) ||
+      (name === 'nearby' && mayReplaceMore(minRuns, result, isKept)) ||
+      mayContinue(name, results, usable, option, needed)
+    ) {
       const violated = await addRun(result, series, property, yieldNow);
       // Nobody has shown that the system holds its other properties under other faults.
       const hasOtherFaults = isSharing(name) || name === 'newPlans';
@@ -197,6 +204,12 @@ function newSeedsAfter({
 /** Whether a series has too few runs. Those that decide nothing are replaced, unless they are half as many as it needs. */
 function isShortOf(needed: number, { runs, decided }: SeriesResult): boolean {
   return runs < needed || (decided < needed && runs - decided < needed / 2);
+}
+
+/** Whether more nearby runs that decide nothing are replaced, because some do decide, and they are short. */
+function mayReplaceMore(needed: number, { runs, events, decided }: SeriesResult, isKept: boolean): boolean {
+  const maxEvents = (isKept ? KEPT_SHARE : 1) * MAX_NEARBY_EVENTS;
+  return decided > 0 && decided < needed && runs < MAX_REPLACING_RUNS && events < maxEvents;
 }
 
 function isSharing(name: SeriesName): name is keyof typeof SHARING {
