@@ -61,8 +61,8 @@ it.each([
 );
 
 it.each([
-  { deciding: 'every 10th', every: 10, events: 500, runs: 120, decided: 12 },
-  { deciding: 'every 10th', every: 10, events: 5000, runs: 25, decided: 2 },
+  { deciding: 'every 10th', every: 10, events: 20_000, runs: 25, decided: 2 },
+  { deciding: 'every 10th', every: 10, events: 2000, runs: 120, decided: 12 },
   { deciding: 'none', every: Infinity, events: 500, runs: 15, decided: 0 },
 ])(
   'a kept test makes $runs nearby runs of $events events if $deciding decides the property',

@@ -150,7 +150,7 @@ export async function checkFix<Runs extends AnyRuns>(
       name === 'nearby' ? minNearby : isKept && isSharing(name) ? Math.min(toConfirm, MIN_KEPT_RUNS) : 0;
     while (
       isShortOf(minRuns, result) ||
-      (name === 'nearby' && mayReplaceMore(minRuns, result, isKept)) ||
+      (name === 'nearby' && mayReplaceMore(minRuns, result)) ||
       mayContinue(name, results, usable, option, needed)
     ) {
       const violated = await addRun(result, series, property, yieldNow);
@@ -207,9 +207,8 @@ function isShortOf(needed: number, { runs, decided }: SeriesResult): boolean {
 }
 
 /** Whether more nearby runs that decide nothing are replaced, because some do decide, and they are short. */
-function mayReplaceMore(needed: number, { runs, events, decided }: SeriesResult, isKept: boolean): boolean {
-  const maxEvents = (isKept ? KEPT_SHARE : 1) * MAX_NEARBY_EVENTS;
-  return decided > 0 && decided < needed && runs < MAX_REPLACING_RUNS && events < maxEvents;
+function mayReplaceMore(needed: number, { runs, events, decided }: SeriesResult): boolean {
+  return decided > 0 && decided < needed && runs < MAX_REPLACING_RUNS && events < MAX_NEARBY_EVENTS;
 }
 
 function isSharing(name: SeriesName): name is keyof typeof SHARING {
