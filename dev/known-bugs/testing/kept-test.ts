@@ -35,20 +35,20 @@ export function expectViolation(folder: string, scenario: string, options: reado
 export async function expectQuietPass(folder: string, scenario: string): Promise<void> {
   const log = vi.spyOn(console, 'log').mockReturnValue();
   onTestFinished(() => log.mockRestore());
-  const overrides = { replay: null, seed: null, runs: null, shard: null };
-  const location = { file: 'kept.test.ts', test: 'kept' };
 
-  const problem = await runGate(
-    join(folder, scenario),
-    { runs: 1, requireComplete: true },
-    overrides,
-    location,
-  );
+  const problem = await problemOfTest(folder, scenario);
 
   expect({ problem, printed: log.mock.calls }).toEqual({
     problem: null,
     printed: [[expect.stringMatching(/^PASSED .*$/)]],
   });
+}
+
+/** Runs the test of a kept scenario with `requireComplete`. Returns why it fails, or null. */
+export function problemOfTest(folder: string, scenario: string): ReturnType<typeof runGate> {
+  const overrides = { replay: null, seed: null, runs: null, shard: null };
+  const location = { file: 'kept.test.ts', test: 'kept' };
+  return runGate(join(folder, scenario), { runs: 1, requireComplete: true }, overrides, location);
 }
 
 function lockstep(
