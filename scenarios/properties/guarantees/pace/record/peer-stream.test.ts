@@ -21,3 +21,17 @@ it('counts a repetition for an older response as hasty, unless it takes the plac
     afterSnapshot: afterSnapshot.onResend(4, OLDER),
   }).toEqual({ inPipeline: 1, afterSnapshot: 0 });
 });
+
+it('counts a snapshot as hasty only if it repeats one that is newer than the response', () => {
+  const hastyAfter = (sentAt: number | null): number => {
+    const stream = replicating();
+    if (sentAt !== null) stream.onSnapshot(5, sentAt);
+    return stream.onSnapshotFor(OLDER);
+  };
+
+  expect({ first: hastyAfter(null), afterOlder: hastyAfter(5), afterNewer: hastyAfter(25) }).toEqual({
+    first: 0,
+    afterOlder: 0,
+    afterNewer: 1,
+  });
+});

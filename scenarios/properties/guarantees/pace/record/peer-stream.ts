@@ -22,7 +22,7 @@ export class PeerStream {
   round = -1;
   /** The time at which entries were last sent again without a response that called for it. */
   resentAt: Micros = -Infinity;
-  /** How often entries were sent again for a response that is older than they are. */
+  /** How often entries or a snapshot were sent again for a response that is older than they are. */
   private hastyResends = 0;
   /**
    * Whether the leader searches for a matching entry, or has fallen back on a snapshot. Even an older response can then
@@ -77,6 +77,12 @@ export class PeerStream {
   onResend(prevIndex: LogIndex, { sentAt }: AppendResponse): number {
     const isOlder = prevIndex === this.acknowledged && sentAt < (this.unacknowledged[0]?.at ?? -Infinity);
     if (isOlder && !this.isProbing) this.hastyResends += 1;
+    return this.hastyResends;
+  }
+
+  /** Records that a response has caused a snapshot to be sent, and returns the number of hasty repetitions. */
+  onSnapshotFor({ sentAt }: AppendResponse): number {
+    if (this.snapshotAt < Infinity && sentAt < this.snapshotAt) this.hastyResends += 1;
     return this.hastyResends;
   }
 

@@ -88,6 +88,9 @@ export class Replication {
         const isAcknowledged = stream.acknowledged >= message.snapshot.index;
         this.waste(isAcknowledged, step, to, 'a snapshot without need');
       }
+      const response = to === step.from ? receivedIn(step, 'append-response') : undefined;
+      if (response !== undefined && stream.onSnapshotFor(response) > MAX_HASTY_RESENDS)
+        this.waste(true, step, to, 'a snapshot again, for a response to an earlier message');
       stream.onSnapshot(message.snapshot.index, step.now);
     } else {
       const index = awaitedIndexIn(sent);
