@@ -15,13 +15,13 @@ import { SLOW_LINK } from './status-convergence.ts';
 /** The link between ctrl1 and ctrl3 is slow for a time, with a round trip of 2 s. Then ctrl3 stops. */
 function stopsBehindSlowLink(
   listedAfter: number,
-  { heartbeatsBefore = 8, slowFor = 13 * SECOND, heartbeatsAfter = 0 } = {},
+  { heartbeatsBefore = 8, slowFor = 13 * SECOND, heartbeatsAfter = 0, theirDelay = 0 } = {},
 ) {
   const fixture = deliverHeartbeats(listingControllers().pass(4 * SECOND), [2, 0], heartbeatsBefore);
   fixture.world.setLink(0, 2, { latency: [SECOND, SECOND] });
   fixture.conditions().pass(slowFor);
   fixture.world.setLink(0, 2, {});
-  deliverHeartbeats(fixture.conditions(), [2, 0], heartbeatsAfter);
+  deliverHeartbeats(fixture.conditions(), [2, 0], heartbeatsAfter, theirDelay);
   return fixture
     .stop(2)
     .setOnline(1, 2, false)
@@ -152,6 +152,21 @@ describe('the property converges-in-3s', () => {
     { link: 'has recovered', history: { heartbeatsAfter: 24 }, isExempt: false },
     { link: 'is still recovering', history: { heartbeatsAfter: 23 }, isExempt: true },
     { link: 'was slow from the start', history: { heartbeatsBefore: 7, slowFor: SECOND }, isExempt: true },
+    {
+      link: 'was slow from the start, and is still recovering',
+      history: { heartbeatsBefore: 7, slowFor: SECOND, heartbeatsAfter: 23 },
+      isExempt: true,
+    },
+    {
+      link: 'was slow from the start, and has recovered',
+      history: { heartbeatsBefore: 7, slowFor: SECOND, heartbeatsAfter: 24 },
+      isExempt: false,
+    },
+    {
+      link: 'has only delivered what it had held up',
+      history: { heartbeatsAfter: 24, theirDelay: SECOND },
+      isExempt: true,
+    },
   ])('exempts a change behind a link that $link: $isExempt', ({ history, isExempt }) => {
     expect(outcomeOf(stopsBehindSlowLink(3_500 * MS, history))).toEqual(
       isExempt

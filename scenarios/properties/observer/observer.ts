@@ -167,8 +167,8 @@ export class Observer implements Observation, ClusterMonitor {
     for (const listener of this.listeners) listener.onLog?.(node, line, at);
   }
 
-  onDeliver(from: number, to: number, payload: Payload): void {
-    if (payload.kind === 'heartbeat') this.slowLinks.onHeartbeat(from, to);
+  onDeliver(from: number, to: number, payload: Payload, sentAt: Micros): void {
+    if (payload.kind === 'heartbeat') this.slowLinks.onHeartbeat(from, to, sentAt);
     else if (REPLICATION.includes(payload.kind)) this.heard[from * this.view.nodeCount + to] = this.view.now;
   }
 

@@ -22,7 +22,9 @@ interface SlowLink {
   /** The time for which it has been slow, and its longest round trip, since it last recovered. */
   slowFor: Micros;
   roundTrip: Micros;
-  /** The number of heartbeats that have arrived while it worked, since it was last slow. */
+  /** Whether that time has counted as staying slow. It still does when the controller has had a working link. */
+  staysSlow: boolean;
+  /** The number of heartbeats that were sent and have arrived while it worked, since it was last slow. */
   heartbeats: number;
   /** The true time one round trip after it last broke while it stayed slow, or 0. */
   extendedUntil: Micros;
@@ -64,6 +66,7 @@ export class SlowLinks {
         isUsed: false,
         slowFor: 0,
         roundTrip: 0,
+        staysSlow: false,
         heartbeats: 0,
         extendedUntil: 0,
       };
@@ -71,15 +74,17 @@ export class SlowLinks {
     this.hasWorked[node] = false;
   }
 
-  onHeartbeat(from: number, to: number): void {
+  onHeartbeat(from: number, to: number, sentAt: Micros): void {
     const link = this.links[to]?.[from];
     if (link === undefined || link.heartbeats === HEARTBEATS_TO_RECOVER) return;
     link.isUsed = true;
     const { condition, since } = this.connections.between(from, to);
-    if (condition !== 'works' || this.view.now < since) return;
+    // One that was sent before the link worked again is still a sample of its slowness.
+    if (condition !== 'works' || sentAt < since) return;
     link.heartbeats += 1;
     if (link.heartbeats === HEARTBEATS_TO_WORK) this.hasWorked[to] = true;
-    if (link.heartbeats === HEARTBEATS_TO_RECOVER) Object.assign(link, { slowFor: 0, roundTrip: 0 });
+    if (link.heartbeats === HEARTBEATS_TO_RECOVER)
+      Object.assign(link, { slowFor: 0, roundTrip: 0, staysSlow: false });
   }
 
   /** Reads all links, after the connections have been refreshed. */
@@ -97,8 +102,8 @@ export class SlowLinks {
     const { view } = this;
     if (link.isSlow && link.isUsed) link.slowFor += view.now - this.refreshedAt;
     const { condition } = this.connections.between(node, peer);
-    const staysSlow = link.slowFor >= (this.hasWorked[node] === true ? STAYS_SLOW : STAYS_SLOW_FROM_START);
-    if (staysSlow && link.isConnected && condition === 'broken')
+    link.staysSlow ||= link.slowFor >= (this.hasWorked[node] === true ? STAYS_SLOW : STAYS_SLOW_FROM_START);
+    if (link.staysSlow && link.isConnected && condition === 'broken')
       link.extendedUntil = Math.max(link.extendedUntil, view.now + link.roundTrip);
     link.isConnected = condition !== 'broken';
     const roundTrip =
