@@ -133,6 +133,33 @@ describe('the property converges-in-3s', () => {
     expect(fixture.violated).toEqual(['converges-in-3s']);
   });
 
+  it.each([
+    { since: '2 s', wait: 2 * SECOND, wrongFor: 3 * SECOND - 1, violated: [] },
+    { since: '2 s', wait: 2 * SECOND, wrongFor: 3 * SECOND, violated: ['converges-in-3s'] },
+    { since: '3 s', wait: 3 * SECOND, wrongFor: 0, violated: ['converges-in-3s'] },
+  ])(
+    'finds $violated in a list that is wrong for $wrongFor µs after its link to a node comes back that led until $since ago',
+    ({ wait, wrongFor, violated }) => {
+      const fixture = listingControllers()
+        .makeLeader(2)
+        .stop(1)
+        .setOnline(0, 1, false)
+        .setOnline(2, 1, false);
+      fixture.world.setLink(2, 0, { cut: true, latency: [50_000, 200_000] });
+      fixture
+        .conditions()
+        .setOnline(0, 2, false)
+        .setOnline(2, 0, false)
+        .passAsLeader(2, 4 * SECOND);
+      fixture.stop(2).startController(2).pass(wait);
+
+      fixture.world.setLink(2, 0, {});
+      fixture.conditions().setOnline(0, 2, true).setOnline(2, 0, true).setOnline(0, 1, true).pass(wrongFor);
+
+      expect(fixture.violated).toEqual(violated);
+    },
+  );
+
   it("does not excuse a list because of the controller's own estimate of the delay", () => {
     const fixture = listingControllers()
       .pass(4 * SECOND)

@@ -30,6 +30,9 @@ interface StatusListener {
   onListed?(truth: TrueStatus): void;
 }
 
+/** A leader's view is ignored once the heartbeat that carries it is this old, however late that arrives. */
+const MAX_VIEW_AGE: Micros = 3_000_000;
+
 const instances = new WeakMap<Observation, TrueStatuses>();
 
 /** Derives the true status of each row of each controller's list. */
@@ -48,8 +51,8 @@ export class TrueStatuses {
    * lease that may have been too brief to be observed.
    */
   private readonly elected = new Set<number>();
-  /** The nodes that have ever led, and whose view of the statuses may thus be in use. */
-  private readonly pastLeaders = new Set<number>();
+  /** The nodes whose view of the statuses may be in use, each with the true time until which it has led, or Infinity. */
+  private readonly ledUntil = new Map<number, Micros>();
 
   private constructor(world: Observation) {
     this.world = world;
@@ -117,7 +120,8 @@ export class TrueStatuses {
       return holdsLease(node) ? 'works' : 'broken';
     });
     const leaders = world.controllers.filter((node) => majorities[node] !== 'broken');
-    for (const node of leaders) this.pastLeaders.add(node);
+    for (const [node, until] of this.ledUntil) this.ledUntil.set(node, Math.min(until, world.now));
+    for (const node of leaders) this.ledUntil.set(node, Infinity);
     let hasChanged = false;
     for (const observer of world.controllers) {
       const own = leaders.filter((node) => world.disk(node)?.cluster === world.disk(observer)?.cluster);
@@ -130,7 +134,8 @@ export class TrueStatuses {
         this.lists(observer, observer) &&
         this.lists(reference, observer);
       // An observer uses a leader's view for a while after it has lost contact, so each leader's link matters.
-      const changedAt = Math.max(...[observer, ...own].map((node) => world.connection(observer, node).since));
+      const changes = [observer, ...own].map((node) => world.connection(observer, node).since);
+      const changedAt = Math.max(...changes, this.reconnectedAt(observer));
       for (const subject of world.controllers) {
         const reach = isClear ? this.reach(observer, reference, subject) : 'degraded';
         const online = reach === 'degraded' ? undefined : reach === 'works';
@@ -138,6 +143,18 @@ export class TrueStatuses {
       }
     }
     if (hasChanged) for (const listener of this.listeners) listener.onRefreshed?.();
+  }
+
+  /** Returns when the link to a recent leader has come back, which may deliver a view that it has held up, or 0. */
+  private reconnectedAt(observer: number): Micros {
+    let latest = 0;
+    for (const [node, until] of this.ledUntil) {
+      const expiresAt = until + MAX_VIEW_AGE;
+      if (until === Infinity || this.world.now >= expiresAt) continue;
+      const { condition, since } = this.world.connection(observer, node);
+      if (condition !== 'broken' && since > until) latest = Math.max(latest, Math.min(since, expiresAt));
+    }
+    return latest;
   }
 
   /** Returns the condition between the reference and the member that the observer's row names. */
@@ -181,7 +198,7 @@ export class TrueStatuses {
     const changedAt = Math.max(from, next.since, world.connection(reference, subject).since);
     if (isSame && changedAt === from) return false;
     let since = changedAt;
-    for (const peer of [subject, ...this.pastLeaders])
+    for (const peer of [subject, ...this.ledUntil.keys()])
       since = Math.max(since, world.extendedUntil(observer, peer), world.extendedUntil(reference, peer));
     const truth = { observer, subject, online, reference, since, postponedBy: since - changedAt };
     (this.truths[observer] ?? [])[subject] = truth;
