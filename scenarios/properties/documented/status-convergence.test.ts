@@ -138,7 +138,7 @@ describe('the property converges-in-3s', () => {
     { since: '2 s', wait: 2 * SECOND, wrongFor: 3 * SECOND, violated: ['converges-in-3s'] },
     { since: '3 s', wait: 3 * SECOND, wrongFor: 0, violated: ['converges-in-3s'] },
   ])(
-    'finds $violated in a list that is wrong for $wrongFor µs after its link to a node comes back that led until $since ago',
+    'finds $violated if a list is wrong for $wrongFor µs after a reconnect to the leader of $since ago',
     ({ wait, wrongFor, violated }) => {
       const fixture = listingControllers()
         .makeLeader(2)
