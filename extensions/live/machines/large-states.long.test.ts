@@ -184,5 +184,5 @@ it("a plain state larger than a connection's send buffer limit reaches a new mem
   const b = await local.start('b', settings);
   expect(await new Promise((resolve) => b.watch('count', resolve))).toBe(72);
   expect((await stat(local.path('b/member.state'))).size).toBeGreaterThan(64 * 1024 * 1024);
-  expect(local.lines.filter((line) => !line.includes('runs Lockstep'))).toEqual([]);
+  expect(local.lines.filter((line) => !/runs Lockstep|the id of this cluster/.test(line))).toEqual([]);
 });

@@ -67,7 +67,8 @@ it('streaming machines converge on the same state despite crashes, power losses 
     recovery: 40 * SECOND,
   });
   let withSnapshots = 0;
-  for (let seed = 1; seed <= 8; seed += 1) {
+  // About one seed in six fetches a snapshot.
+  for (let seed = 1; seed <= 30; seed += 1) {
     run = newRun();
     expect((await runSystem(system, seed)).violation, `seed ${seed}`).toBeNull();
     expect(run.longest.length, `seed ${seed}`).toBeGreaterThanOrEqual(run.acknowledged);
