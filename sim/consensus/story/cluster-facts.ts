@@ -11,6 +11,7 @@ import { memberWatch } from '../members/member-watch.ts';
 import type { ObservedCluster } from '../members/observed-cluster.ts';
 import { entryAt, formatEntry, isBehind, isMissing } from '../properties/logs.ts';
 import { ClusterHistory } from './cluster-history.ts';
+import type { OperationFormatters } from './cluster-history.ts';
 
 /** An election that was won. */
 interface Victory {
@@ -38,10 +39,14 @@ export class ClusterFacts implements FactRecorder {
   /** The last commit of each term's entries, in the order of their indexes. */
   private readonly commits: Commit[] = [];
 
-  constructor(cluster: ObservedCluster, isExplained: (violation: Violation) => boolean) {
+  constructor(
+    cluster: ObservedCluster,
+    isExplained: (violation: Violation) => boolean,
+    operations?: OperationFormatters,
+  ) {
     this.cluster = cluster;
     this.isExplained = isExplained;
-    this.history = new ClusterHistory(cluster);
+    this.history = new ClusterHistory(cluster, operations);
     const watch = memberWatch(cluster.view, cluster.reader, (node, before, after) => {
       if (after !== null) this.onChange(node, before, after);
     });

@@ -25,6 +25,15 @@ interface Entry {
   outcome: string;
 }
 
+/** Tells an operator's requests from the others, and describes them. */
+export interface OperationFormatters {
+  /** Returns undefined for a request that is no operation. */
+  request(body: unknown): string | undefined;
+  response(body: unknown): string;
+}
+
+const OF_DECLARED: OperationFormatters = { request: operationLabelOf, response: formatResponse };
+
 /** Of more elections or equal operations in a row, only the first two and the last are shown. */
 const MAX_IN_A_ROW = 4;
 
@@ -40,6 +49,7 @@ const timeOf = (at: Micros): string => moment(at).slice(0, -4);
 export class ClusterHistory implements Monitor<ProcessTypes> {
   readonly parts: readonly Monitor<ProcessTypes>[];
   private readonly cluster: ObservedCluster;
+  private readonly operations: OperationFormatters;
   private readonly entries: Entry[] = [];
   /** The entries whose outcome is open. */
   private readonly faults = new Map<Fault, Entry>();
@@ -48,8 +58,9 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
   /** The latest reading of each member, with its last vote in that term. A crash clears neither. */
   private readonly readings = new Map<NodeIndex, Member>();
 
-  constructor(cluster: ObservedCluster) {
+  constructor(cluster: ObservedCluster, operations = OF_DECLARED) {
     this.cluster = cluster;
+    this.operations = operations;
     this.parts = [
       memberWatch(cluster.view, cluster.reader, (node, before, after) => this.onChange(node, before, after)),
     ];
@@ -73,7 +84,7 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
   }
 
   onRequest(node: NodeIndex, id: number, body: unknown): void {
-    const label = operationLabelOf(body);
+    const label = this.operations.request(body);
     if (label !== undefined)
       this.requests.set(
         id,
@@ -82,7 +93,7 @@ export class ClusterHistory implements Monitor<ProcessTypes> {
   }
 
   onRespond(_node: NodeIndex, id: number, body: unknown): void {
-    if (this.requests.has(id)) this.close(this.requests, id, `: ${formatResponse(body)}`);
+    if (this.requests.has(id)) this.close(this.requests, id, `: ${this.operations.response(body)}`);
   }
 
   electionsSince(since: Micros): number {

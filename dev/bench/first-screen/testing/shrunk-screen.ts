@@ -30,7 +30,7 @@ export function sampledBugs(scenario: MeasuredScenario, count: number): readonly
 /**
  * Runs a campaign until it fails, and lets it shrink the failure. Checks that the output up to the failure's last
  * command has at most 40 lines, and that each fault and request of the scenario file has a step of its own or is
- * counted in a group. Returns the number of those items.
+ * counted in a group. A history takes the place of the steps for faults and for an operator's actions. Returns the number of those items.
  */
 export function expectWholeScreen(
   options: readonly string[],
@@ -66,7 +66,10 @@ export function expectWholeScreen(
   // After the file's requests, the recovery or a property may send its own, and those can be steps too.
   const probes = events.filter(({ from }) => from === null).slice(items - plan.faults.length);
   const others = events.filter((event) => !probes.includes(event));
-  expect(countShown(rowsOf(text), others), text).toBe(items);
+  const history = /\n {2}history +([^]*?)\n {2}members /.exec(text)?.[1];
+  if (history === undefined) expect(countShown(rowsOf(text), others), text).toBe(items);
+  else
+    expect(history.match(/^ *\d+:\d\d\.\d\d (fault:|\S+ gets) /gm) ?? [], text).toHaveLength(faults.length);
   expect(text.split('\n').length, text).toBeLessThanOrEqual(40);
   return items;
 }

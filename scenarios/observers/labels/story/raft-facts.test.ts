@@ -6,9 +6,9 @@ import { raftFacts } from './raft-facts.ts';
 
 const FAILOVER = `cluster: { nodes: 3 }\nduration: 16s\nrecovery: 0s\nfaults: [{ at: 7s, isolate: '@leader' }]`;
 
-function factsOf(property: string): readonly Clue[] {
+function factsOf(property: string, scenario = FAILOVER): readonly Clue[] {
   let facts: ClusterFacts | undefined;
-  watchScenario(FAILOVER, 1, () => [
+  watchScenario(scenario, 1, () => [
     (view) => {
       const names = Array.from({ length: view.nodeCount }, (_, node) => view.name(node));
       return (facts = raftFacts(view, names));
@@ -30,6 +30,20 @@ it('reads the votes of a failover, and the entry that the old leader lacks', () 
   );
   expect(history).toMatch(new RegExp(`0:07.00 fault: isolate ctrl\\d.*\n.* ${second} leads term`));
   expect(members).toContain(`${second}: leader in term`);
+});
+
+it("has an operator's action in the history, but neither its attempts nor a client's write", () => {
+  const scenario = `cluster: { nodes: 3 }
+duration: 16s
+recovery: 0s
+faults: [{ at: 9s, transfer: {} }]
+requests: [{ at: 8s, client: client1, put: { key: 1, value: 1 } }]`;
+
+  const history = factsOf('read-index-sound', scenario).find(({ label }) => label === 'history');
+
+  expect(history?.lines.filter((line) => line.includes(' gets '))).toEqual([
+    "0:09.00 operator gets 'transfer leadership to anyone': done",
+  ]);
 });
 
 it('has no facts for a lemma about a single step', () => {

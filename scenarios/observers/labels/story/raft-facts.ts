@@ -5,10 +5,12 @@ import type { Member } from '../../../../sim/consensus/members/member-reader.ts'
 import { traitsOf } from '../../../../sim/consensus/members/member-traits.ts';
 import { ObservedCluster } from '../../../../sim/consensus/members/observed-cluster.ts';
 import { ClusterFacts } from '../../../../sim/consensus/story/cluster-facts.ts';
+import type { OperationFormatters } from '../../../../sim/consensus/story/cluster-history.ts';
 import type { NodeIndex, ProcessTypes, WorldView } from '../../../../sim/index.ts';
 import type { MemberState } from '../../../properties/cluster.ts';
 import { asMember } from '../../../nodes/raft-cluster/types.ts';
 import type { ClusterTypes } from '../../../nodes/raft-cluster/types.ts';
+import { MessageFormatter } from '../message-labels.ts';
 
 /** The properties that mean two leaders, a lost entry or a stale read. The other lemmas are about a single step. */
 const CONFLICTS: readonly string[] = [
@@ -19,6 +21,16 @@ const CONFLICTS: readonly string[] = [
 
 /** The number of entries that are read at the end of a log. */
 const LOG_END = 16;
+
+/** An operator's action is an operation without a key. The requests that members get for it are only its attempts. */
+function operationFormatters(names: readonly string[]): OperationFormatters {
+  const formatter = new MessageFormatter(names);
+  return {
+    request: (body: ClusterTypes['Request']) =>
+      body.kind === 'operation' && !('key' in body) ? formatter.message(body) : undefined,
+    response: (body: ClusterTypes['Response']) => formatter.message(body) ?? body.kind,
+  };
+}
 
 /** A bug can leave a state that is invalid. Its member then reports nothing, and the failure is still shown. */
 class TolerantReader extends MemberReader {
@@ -57,5 +69,9 @@ export function raftFacts(view: WorldView<ProcessTypes>, names: readonly string[
     new TolerantReader(declared, names, members),
     traitsOf([], undefined),
   );
-  return new ClusterFacts(cluster, ({ property }) => CONFLICTS.includes(property));
+  return new ClusterFacts(
+    cluster,
+    ({ property }) => CONFLICTS.includes(property),
+    operationFormatters(names),
+  );
 }
