@@ -38,6 +38,6 @@ it.each(UNDECIDED)(
 
     expectViolation(folder, kept, ['--mutant', bug]);
     const problem = await problemOfTest(folder, kept);
-    expect(problem?.message.replaceAll(/\s+/g, ' ')).toContain(`undecided the fix, because ${reason}`);
+    expect(problem?.replaceAll(/\s+/g, ' ')).toContain(`undecided the fix, because ${reason}`);
   },
 );
