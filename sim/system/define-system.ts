@@ -8,8 +8,7 @@ import { isPlannedOperation } from '../consensus/operations.ts';
 import { afterCustomGenerator } from '../consensus/plans/cluster-inputs.ts';
 import { isOwnRequest } from '../consensus/plans/declared-requests.ts';
 import { withConsensusHeadlines } from '../consensus/properties/headlines.ts';
-import { mapNodes } from '../faults/map-nodes.ts';
-import { restrictProfile } from '../runs/input/calibration.ts';
+import { mapNodes, nodesOfFault } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../runs/input/calibration.ts';
 import {
   drawnFaults,
@@ -150,7 +149,7 @@ export function defineSystem(
         ? { maxRecovery: recovery }
         : { maxRecovery: MAX_RECOVERY, maxClockJump: MAX_CLOCK_JUMP };
     const span = { chaos: length, recovery, ...(programs.length > 0 && wait) };
-    const known = restrictProfile(calibration?.habits ?? behavior, nodes);
+    const known = calibration?.habits ?? behavior;
     const choices = {
       nodes,
       members,
@@ -216,9 +215,15 @@ export function defineSystem(
         ? faulty
         : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
     const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
+    const exists = (node: string): boolean => isAmong(nodes, node);
     const profile = { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) };
     const input = {
       ...whole,
+      // The profiled run may have had other settings, and so nodes that this one lacks.
+      plan: {
+        ...whole.plan,
+        faults: whole.plan.faults.filter(({ fault }) => nodesOfFault(fault).every(exists)),
+      },
       profile,
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
@@ -472,9 +477,14 @@ function findingsObserver(
   };
 }
 
+/** Whether a reference is one of these nodes, or a symbol that the run resolves. */
+function isAmong(names: readonly string[], reference: string): boolean {
+  return names.includes(reference) || reference.startsWith('@');
+}
+
 /** Returns the input without the faults and requests of nodes that are not in `names`. */
 function restrictToNodes(input: SystemInput, names: readonly string[]): SystemInput {
-  const node = (name: string): string | null => (names.includes(name) || name.startsWith('@') ? name : null);
+  const node = (name: string): string | null => (isAmong(names, name) ? name : null);
   const faults = input.plan.faults.flatMap((timed) => {
     const fault = mapNodes(timed.fault, { node });
     return fault === null ? [] : [{ ...timed, fault }];

@@ -33,25 +33,6 @@ export interface ProgramProfile {
   readonly promptKinds?: readonly string[];
 }
 
-/** Returns the part of a profile that is about `nodes`. The settings of the profiled run may have given it others. */
-export function restrictProfile(profile: ProgramProfile, nodes: readonly string[]): ProgramProfile {
-  const among = (names: readonly string[]): readonly string[] => names.filter((name) => nodes.includes(name));
-  const entriesAmong = <Value>(entries: ReadonlyMap<string, Value>): ReadonlyMap<string, Value> =>
-    new Map([...entries].filter(([name]) => nodes.includes(name)));
-  const { syncing, silent, functions, changing, connecting, dependencies, listening, clockRereads } = profile;
-  return {
-    ...profile,
-    syncing: among(syncing),
-    ...(silent && { silent: among(silent) }),
-    ...(functions && { functions: entriesAmong(functions) }),
-    ...(changing && { changing: among(changing) }),
-    ...(connecting && { connecting: among(connecting) }),
-    ...(dependencies && { dependencies: among(dependencies) }),
-    ...(listening && { listening: among(listening) }),
-    ...(clockRereads && { clockRereads: entriesAmong(clockRereads) }),
-  };
-}
-
 /** Measurements from a fault-free run of a service, which is a system with a database or an HTTP client. */
 export interface Calibration {
   /** The time at which requests and faults start, in microseconds. The service is ready by then. */
