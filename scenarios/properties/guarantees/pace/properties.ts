@@ -50,7 +50,7 @@ export const PACE_PROPERTIES = declared({ tier: 'guarantee', subject: 'cluster',
   {
     id: 'no-needless-messages',
     sentence:
-      'A member sends nothing twice in one step, no entry that the peer has acknowledged, and no append in response to a response that shows nothing new. A retry waits for at least a quarter of its interval, and a member that follows a leader does not search for one.',
+      'A member sends nothing twice in one step, no entry that the peer has acknowledged, and no append or snapshot in response to a response that shows nothing new. A retry waits for at least a quarter of its interval, and a member that follows a leader does not search for one.',
     requirements: [],
     kind: 'always',
   },

@@ -22,11 +22,12 @@ it('counts a repetition for an older response as hasty, unless it takes the plac
   }).toEqual({ inPipeline: 1, afterSnapshot: 0 });
 });
 
-it('counts a snapshot as hasty only if it repeats one that is newer than the response', () => {
+it('counts a snapshot as hasty only if it repeats one that is newer than the response, even after a rejection', () => {
   const hastyAfter = (sentAt: number | null): number => {
     const stream = replicating();
     if (sentAt !== null) stream.onSnapshot(5, sentAt);
-    return stream.onSnapshotFor(OLDER);
+    stream.onResponse({ ...(OLDER as object), success: false } as never, 40);
+    return stream.onSnapshotFor(5, OLDER);
   };
 
   expect({ first: hastyAfter(null), afterOlder: hastyAfter(5), afterNewer: hastyAfter(25) }).toEqual({

@@ -31,6 +31,7 @@ export class PeerStream {
   isProbing = true;
   /** The send time of a snapshot whose acknowledgement the leader awaits, or Infinity. */
   snapshotAt: Micros = Infinity;
+  private lastSnapshot: { readonly index: LogIndex; readonly at: Micros } | undefined;
   /** The appends with entries that the peer has not acknowledged, in the order of the log. */
   private readonly unacknowledged: { readonly last: LogIndex; readonly at: Micros }[] = [];
   /** The committed entries for which the peer waits, because it has forwarded their requests. */
@@ -80,9 +81,9 @@ export class PeerStream {
     return this.hastyResends;
   }
 
-  /** Records that a response has caused a snapshot to be sent, and returns the number of hasty repetitions. */
-  onSnapshotFor({ sentAt }: AppendResponse): number {
-    if (this.snapshotAt < Infinity && sentAt < this.snapshotAt) this.hastyResends += 1;
+  /** Records that a response has caused the snapshot at `index` to be sent, and returns the number of hasty repetitions. */
+  onSnapshotFor(index: LogIndex, { sentAt }: AppendResponse): number {
+    if (this.lastSnapshot?.index === index && sentAt < this.lastSnapshot.at) this.hastyResends += 1;
     return this.hastyResends;
   }
 
@@ -100,6 +101,7 @@ export class PeerStream {
   /** Records a snapshot that ends at `index`. */
   onSnapshot(index: LogIndex, now: Micros): void {
     this.snapshotAt = now;
+    this.lastSnapshot = { index, at: now };
     this.isProbing = true;
     this.announced = Math.max(this.announced, index);
     this.sent = index;

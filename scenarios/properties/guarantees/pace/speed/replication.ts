@@ -89,7 +89,10 @@ export class Replication {
         this.waste(isAcknowledged, step, to, 'a snapshot without need');
       }
       const response = to === step.from ? receivedIn(step, 'append-response') : undefined;
-      if (response !== undefined && stream.onSnapshotFor(response) > MAX_HASTY_RESENDS)
+      if (
+        response !== undefined &&
+        stream.onSnapshotFor(message.snapshot.index, response) > MAX_HASTY_RESENDS
+      )
         this.waste(true, step, to, 'a snapshot again, for a response to an earlier message');
       stream.onSnapshot(message.snapshot.index, step.now);
     } else {
