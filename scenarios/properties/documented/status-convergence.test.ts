@@ -160,6 +160,43 @@ describe('the property converges-in-3s', () => {
     },
   );
 
+  it('keeps the deadline if the link to a recent leader only gets slower', () => {
+    const fixture = listingControllers()
+      .makeLeader(2)
+      .passAsLeader(2, 4 * SECOND);
+    fixture
+      .stop(2)
+      .startController(2)
+      .stop(1)
+      .setOnline(2, 1, false)
+      .pass(2500 * MS);
+
+    fixture.world.setLink(2, 0, { latency: [300 * MS, 300 * MS] });
+    fixture.conditions().pass(500 * MS);
+
+    expect(fixture.violated).toEqual(['converges-in-3s']);
+  });
+
+  it('allows no more time for a short delay of a link that had been slow from the start', () => {
+    const fixture = deliverHeartbeats(listingControllers().pass(4 * SECOND), [2, 0], 1);
+    for (const [latency, lasts] of [
+      [300 * MS, 600 * MS],
+      [4 * SECOND, 100 * MS],
+    ] as const) {
+      fixture.world.setLink(0, 2, { latency: [latency, latency] });
+      fixture.conditions().pass(lasts);
+      fixture.world.setLink(0, 2, {});
+      deliverHeartbeats(fixture.conditions(), [2, 0], 12);
+    }
+
+    fixture
+      .stop(2)
+      .setOnline(1, 2, false)
+      .pass(3 * SECOND);
+
+    expect(fixture.violated).toEqual(['converges-in-3s']);
+  });
+
   it("does not excuse a list because of the controller's own estimate of the delay", () => {
     const fixture = listingControllers()
       .pass(4 * SECOND)

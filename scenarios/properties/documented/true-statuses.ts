@@ -30,7 +30,7 @@ interface StatusListener {
   onListed?(truth: TrueStatus): void;
 }
 
-/** A leader's view is ignored once the heartbeat that carries it is this old, however late that arrives. */
+/** The max timeout, unless a link stays slow. A view in an older heartbeat is ignored, however late that arrives. */
 const MAX_VIEW_AGE: Micros = 3_000_000;
 
 const instances = new WeakMap<Observation, TrueStatuses>();
@@ -53,10 +53,13 @@ export class TrueStatuses {
   private readonly elected = new Set<number>();
   /** The nodes whose view of the statuses may be in use, each with the true time until which it has led, or Infinity. */
   private readonly ledUntil = new Map<number, Micros>();
+  /** By observer: the recent leaders from which only a broken link parts it. */
+  private readonly cutOffLeaders: Set<number>[];
 
   private constructor(world: Observation) {
     this.world = world;
     this.truths = world.controllers.map(() => []);
+    this.cutOffLeaders = world.controllers.map(() => new Set());
     world.listen({
       onResponses: (node, before) => this.onResponses(node, before),
       onConditions: () => this.refresh(),
@@ -135,7 +138,7 @@ export class TrueStatuses {
         this.lists(reference, observer);
       // An observer uses a leader's view for a while after it has lost contact, so each leader's link matters.
       const changes = [observer, ...own].map((node) => world.connection(observer, node).since);
-      const changedAt = Math.max(...changes, this.reconnectedAt(observer));
+      const changedAt = Math.max(...changes, this.regainsRecentLeader(observer) ? world.now : 0);
       for (const subject of world.controllers) {
         const reach = isClear ? this.reach(observer, reference, subject) : 'degraded';
         const online = reach === 'degraded' ? undefined : reach === 'works';
@@ -145,16 +148,22 @@ export class TrueStatuses {
     if (hasChanged) for (const listener of this.listeners) listener.onRefreshed?.();
   }
 
-  /** Returns when the link to a recent leader has come back, which may deliver a view that it has held up, or 0. */
-  private reconnectedAt(observer: number): Micros {
-    let latest = 0;
+  /**
+   * Follows an observer's links to the recent leaders of its cluster. Returns whether one has just come back, and so may
+   * deliver a view that it has held up.
+   */
+  private regainsRecentLeader(observer: number): boolean {
+    const { world } = this;
+    const cutOff = this.cutOffLeaders[observer];
+    let isBack = false;
     for (const [node, until] of this.ledUntil) {
-      const expiresAt = until + MAX_VIEW_AGE;
-      if (until === Infinity || this.world.now >= expiresAt) continue;
-      const { condition, since } = this.world.connection(observer, node);
-      if (condition !== 'broken' && since > until) latest = Math.max(latest, Math.min(since, expiresAt));
+      const wasCutOff = cutOff?.delete(node) === true;
+      if (world.now >= until + MAX_VIEW_AGE || world.disk(node)?.cluster !== world.disk(observer)?.cluster)
+        continue;
+      if (world.connection(observer, node).condition !== 'broken') isBack ||= wasCutOff && until < Infinity;
+      else if (wasCutOff || world.connection(node, node).condition !== 'broken') cutOff?.add(node);
     }
-    return latest;
+    return isBack;
   }
 
   /** Returns the condition between the reference and the member that the observer's row names. */

@@ -22,8 +22,11 @@ interface SlowLink {
   /** The time for which it has been slow, and its longest round trip, since it last recovered. */
   slowFor: Micros;
   roundTrip: Micros;
-  /** Whether that time has counted as staying slow. It still does when the controller has had a working link. */
-  staysSlow: boolean;
+  /**
+   * Its longest round trip while it stayed slow from the controller's start, and the heartbeats that it needs to recover
+   * from that. Slowness after the controller has had a working link changes neither.
+   */
+  fromStart: { readonly roundTrip: Micros; heartbeatsLeft: number } | null;
   /** The number of heartbeats that were sent and have arrived while it worked, since it was last slow. */
   heartbeats: number;
   /** The true time one round trip after it last broke while it stayed slow, or 0. */
@@ -66,7 +69,7 @@ export class SlowLinks {
         isUsed: false,
         slowFor: 0,
         roundTrip: 0,
-        staysSlow: false,
+        fromStart: null,
         heartbeats: 0,
         extendedUntil: 0,
       };
@@ -82,9 +85,9 @@ export class SlowLinks {
     // One that was sent before the link worked again is still a sample of its slowness.
     if (condition !== 'works' || sentAt < since) return;
     link.heartbeats += 1;
+    if (link.fromStart !== null && --link.fromStart.heartbeatsLeft === 0) link.fromStart = null;
     if (link.heartbeats === HEARTBEATS_TO_WORK) this.hasWorked[to] = true;
-    if (link.heartbeats === HEARTBEATS_TO_RECOVER)
-      Object.assign(link, { slowFor: 0, roundTrip: 0, staysSlow: false });
+    if (link.heartbeats === HEARTBEATS_TO_RECOVER) Object.assign(link, { slowFor: 0, roundTrip: 0 });
   }
 
   /** Reads all links, after the connections have been refreshed. */
@@ -102,9 +105,11 @@ export class SlowLinks {
     const { view } = this;
     if (link.isSlow && link.isUsed) link.slowFor += view.now - this.refreshedAt;
     const { condition } = this.connections.between(node, peer);
-    link.staysSlow ||= link.slowFor >= (this.hasWorked[node] === true ? STAYS_SLOW : STAYS_SLOW_FROM_START);
-    if (link.staysSlow && link.isConnected && condition === 'broken')
-      link.extendedUntil = Math.max(link.extendedUntil, view.now + link.roundTrip);
+    if (link.isSlow && this.hasWorked[node] !== true && link.slowFor >= STAYS_SLOW_FROM_START)
+      link.fromStart = { roundTrip: link.roundTrip, heartbeatsLeft: HEARTBEATS_TO_RECOVER };
+    const extension = link.slowFor >= STAYS_SLOW ? link.roundTrip : link.fromStart?.roundTrip;
+    if (extension !== undefined && link.isConnected && condition === 'broken')
+      link.extendedUntil = Math.max(link.extendedUntil, view.now + extension);
     link.isConnected = condition !== 'broken';
     const roundTrip =
       condition === 'degraded' ? view.link(node, peer).latency[1] + view.link(peer, node).latency[1] : 0;

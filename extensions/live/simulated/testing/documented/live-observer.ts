@@ -155,7 +155,7 @@ export class LiveObserver implements Observation {
     for (const [node, { list }] of this.latest)
       for (const { id } of list)
         if (id !== node && this.connection(id, node).condition !== 'broken')
-          this.conditions.slowLinks.onHeartbeat(id, node);
+          this.conditions.slowLinks.onHeartbeat(id, node, this.now);
     this.at(this.now + HEARTBEAT, () => this.countHeartbeats());
   }
 
