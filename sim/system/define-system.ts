@@ -8,7 +8,6 @@ import { isPlannedOperation } from '../consensus/operations.ts';
 import { afterCustomGenerator } from '../consensus/plans/cluster-inputs.ts';
 import { isOwnRequest } from '../consensus/plans/declared-requests.ts';
 import { withConsensusHeadlines } from '../consensus/properties/headlines.ts';
-import { mapNodes, nodesOfFault } from '../faults/map-nodes.ts';
 import type { Calibration, ProgramProfile } from '../runs/input/calibration.ts';
 import {
   drawnFaults,
@@ -52,6 +51,7 @@ import { withDeployment } from './generate/generate-deployment.ts';
 import { withEpisodes } from './generate/generate-episodes.ts';
 import { generateInput } from './generate/generate-input.ts';
 import { laggingReplicaFaults } from './generate/lagging-replica.ts';
+import { faultsAmong, restrictToNodes } from './generate/present-nodes.ts';
 import { serviceFaultsOf } from './generate/service-faults.ts';
 import { SLOWEST_DATA_CENTER, afterStartup, asService } from './generate/service-input.ts';
 import type { Pattern } from '../runs/input/drawn-faults.ts';
@@ -215,15 +215,11 @@ export function defineSystem(
         ? faulty
         : generator.withStartupFaults(afterStartup(faulty, calibration), ofService);
     const whole = generator.withBlackhole(generator.withWindows?.(started, ofService) ?? started, ofService);
-    const exists = (node: string): boolean => isAmong(nodes, node);
     const profile = { ...withNetwork(whole.profile, network), ...(programs.length > 0 && { diskModel }) };
     const input = {
       ...whole,
       // The profiled run may have had other settings, and so nodes that this one lacks.
-      plan: {
-        ...whole.plan,
-        faults: whole.plan.faults.filter(({ fault }) => nodesOfFault(fault).every(exists)),
-      },
+      plan: { ...whole.plan, faults: faultsAmong(whole.plan.faults, nodes) },
       profile,
       ...(definition.settings !== undefined && { settings: values }),
       ...(objectives !== undefined && { objectives }),
@@ -475,22 +471,6 @@ function findingsObserver(
       return findings.length === 0 ? {} : { findings };
     },
   };
-}
-
-/** Whether a reference is one of these nodes, or a symbol that the run resolves. */
-function isAmong(names: readonly string[], reference: string): boolean {
-  return names.includes(reference) || reference.startsWith('@');
-}
-
-/** Returns the input without the faults and requests of nodes that are not in `names`. */
-function restrictToNodes(input: SystemInput, names: readonly string[]): SystemInput {
-  const node = (name: string): string | null => (isAmong(names, name) ? name : null);
-  const faults = input.plan.faults.flatMap((timed) => {
-    const fault = mapNodes(timed.fault, { node });
-    return fault === null ? [] : [{ ...timed, fault }];
-  });
-  const requests = input.plan.requests.filter((request) => node(request.node) !== null);
-  return { ...input, plan: { ...input.plan, faults, requests } };
 }
 
 /**
