@@ -3,7 +3,7 @@
 name: term-decreases
 summary: a member saves a newer term, and then overwrites it with an older one
 system: ../system.ts
-seed: 4
+seed: 46
 network: { latency: 50ms..200ms, order: fifo }
 disk: { latency: 1ms }
 diskModel: linux
