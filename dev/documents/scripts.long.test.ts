@@ -6,11 +6,12 @@ import { ROOT, pages } from './testing/readme.ts';
 /** The project's scripts that measure for minutes, with the options that shorten them. */
 const SHORT = [
   ['npm run bench', ['--quick', '--rounds', '1'], / {2}|: /],
+  ['npm run bench:shrinking', ['no-prevote'], /^1 of 1 failures shrink /m],
   ['npm run -s compare', ['--seeds', '1..1'], /^\| as built /m],
 ] as const;
 
 const commands = [...new Set(commandsOf(pages).others)].flatMap((command) =>
-  SHORT.filter(([script]) => command.startsWith(script)).map(([, options, output]) => {
+  SHORT.filter(([script]) => `${command} `.startsWith(`${script} `)).map(([, options, output]) => {
     const line = command.includes(' -- ') ? command : `${command} --`;
     return { command, words: [...line.split(' '), ...options], output };
   }),
