@@ -33,8 +33,8 @@ export const CONVERGES_IN_3S: DeclaredProperty = {
  *
  * RULE
  * 1. Once everything that decides a member's {@link TrueStatus} has been constant for 3 s, `list controllers` shows
- *    that status, and keeps showing it. They also restart if a broken link comes back to a node that has led within the
- *    last 3 s, because it may deliver that node's view.
+ *    that status, and keeps showing it. The 3 s also restart if a broken link comes back to a node that has led within
+ *    the last 3 s, because it may deliver that node's view.
  * 2. The list has a row for each member that the controller has last logged in `members.changed`. A leader lists
  *    itself as the incarnation that is on its disk, so wrong incarnations cannot take rows out of rule 1.
  * 3. After the same 3 s, `/members` shows the member as connected exactly if the list's local status is online.

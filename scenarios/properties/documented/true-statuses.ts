@@ -30,7 +30,7 @@ interface StatusListener {
   onListed?(truth: TrueStatus): void;
 }
 
-/** The max timeout, unless a link stays slow. A view in an older heartbeat is ignored, however late that arrives. */
+/** No timeout is longer, unless a link stays slow. So a view in an older heartbeat is ignored when it arrives. */
 const MAX_VIEW_AGE: Micros = 3_000_000;
 
 const instances = new WeakMap<Observation, TrueStatuses>();
@@ -53,7 +53,7 @@ export class TrueStatuses {
   private readonly elected = new Set<number>();
   /** The nodes whose view of the statuses may be in use, each with the true time until which it has led, or Infinity. */
   private readonly ledUntil = new Map<number, Micros>();
-  /** By observer: the recent leaders from which only a broken link parts it. */
+  /** By observer: the current and recent leaders whose connection to it broke while they ran. */
   private readonly cutOffLeaders: Set<number>[];
 
   private constructor(world: Observation) {
