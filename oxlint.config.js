@@ -325,7 +325,6 @@ export default defineConfig({
   categories: { correctness: 'off' },
   options: { typeAware: true, respectEslintDisableDirectives: false },
   ignorePatterns: [
-    'dev/released/**/declarations.d.ts',
     'dev/released/*/project/',
     // These programs import packages that the project does not install.
     'extensions/programs/compatibility/libraries/*.ts',

@@ -30,7 +30,6 @@ const TOOLING = [
     'dev/bundle/without-comments.mjs',
     'dev/debugger/debug-session.mjs',
     'dev/debugger/debugged-systems.mjs',
-    'dev/released/open-unions.mjs',
     ...MODULES.map((module) => `${module}/tsconfig.json`),
   ],
 ];
