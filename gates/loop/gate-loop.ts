@@ -12,6 +12,7 @@ import type { GateSeeds } from './seeds-of-gate.ts';
 import type { GateSubject } from './subject.ts';
 import { awaited } from './task.ts';
 import type { Task } from './task.ts';
+import { withCurrentIds } from '../../sim/checks/property/property-selection.ts';
 
 /** Which runs a gate makes, and what it demands of them. */
 export interface GateTerms extends GateSeeds {
@@ -38,6 +39,8 @@ export interface GateOutcome {
   readonly isDeterministic: boolean;
   readonly hashes: readonly string[];
   readonly evidence: GateEvidence;
+  /** The gate's option `exercise`, with the current id of each property. */
+  readonly exercise: GateTerms['exercise'];
   readonly elapsedMs: number;
 }
 
@@ -50,9 +53,10 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   const budget = new RunBudget({ ...bounds, runs: total });
   const evidence = new GateEvidence(location.test);
   const hashes: string[] = [];
+  let { exercise } = terms;
   const end = (problem: string | null, text?: string): GateOutcome => {
     if (problem === null && text !== undefined) console.log(text);
-    return { problem, isDeterministic: true, hashes, evidence, elapsedMs: budget.elapsedMs };
+    return { problem, isDeterministic: true, hashes, evidence, exercise, elapsedMs: budget.elapsedMs };
   };
   if (terms.replay !== null) {
     const { verdict, hash, text } = yield* awaited(subject.replay(terms.replay));
@@ -67,7 +71,9 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
     const observed = yield* awaited(subject.run(seed));
     const { result } = observed;
     hashes.push(result.hash);
-    evidence.add(observed, observed.seed ?? seed, observed.checked ?? subject.properties);
+    const checked = observed.checked ?? subject.properties;
+    evidence.add(observed, observed.seed ?? seed, checked);
+    exercise &&= withCurrentIds(exercise, checked);
     // One run that passes is repeated, and every run that fails.
     if (hashes.length === 1 || result.violation !== null) {
       const { result: second, causes } = yield* awaited(subject.repeat(seed, result));
@@ -94,7 +100,7 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   const { programs = [] } = evidence.tally.state().evidence ?? {};
   const { fails, text } = evidence.verdict({
     // Other shards may have exercised what this one has not.
-    required: shard === undefined ? (terms.exercise ?? subject.required) : [],
+    required: shard === undefined ? (exercise ?? subject.required) : [],
     isPart: shard !== undefined,
     isSingleRun: terms.isSingleRun && (terms.exercise ?? []).length === 0 && !programs.some(neverRuns),
     requiresComplete: requireComplete,

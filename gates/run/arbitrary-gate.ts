@@ -62,7 +62,9 @@ export function arbitraryGate<D, T extends ProcessTypes>(
   // This is no counterexample, and `merge` must not get a file that looks like a pass.
   if (!outcome.isDeterministic) throw new Error(outcome.problem ?? '');
   if (shard !== null && replay === null)
-    console.log(writeGeneratedShard({ ...outcome, shard, required: exercise ?? [], variables }, location));
+    console.log(
+      writeGeneratedShard({ ...outcome, shard, required: outcome.exercise ?? [], variables }, location),
+    );
   if (outcome.problem !== null) throw new Counterexample([outcome.problem], from);
   const counts = outcome.evidence.tally
     .state()

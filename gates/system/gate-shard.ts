@@ -25,6 +25,7 @@ import type { SystemSubject } from './system-subject.ts';
 import { TestMessage, testHost, textOf } from './test-host.ts';
 import type { GateTerms } from '../loop/gate-loop.ts';
 import { doubt } from '../../sim/checks/property/obligations.ts';
+import { withCurrentIds } from '../../sim/checks/property/property-selection.ts';
 
 /**
  * Runs one shard of a gate with the runner's campaign, as `--shard` does, and writes the file for `merge`. A shard
@@ -70,10 +71,11 @@ async function runCampaignShard(
   const { scenario, open, gate } = await subject.campaign(from);
   const opened = (path: string, changes: ScenarioChanges): OpenScenario => {
     const all = open(path, changes);
-    const unknown = exercise?.find((id) => !all.properties.some((each) => each.id === id));
+    const required = exercise && withCurrentIds(exercise, all.properties);
+    const unknown = required?.find((id) => !all.properties.some((each) => each.id === id));
     if (unknown !== undefined)
       throw new CommandError('usage', `exercise names '${unknown}', which is no property of ${all.name}`);
-    return { ...all, required: exercise ?? all.required };
+    return { ...all, required: required ?? all.required };
   };
   const message = new TestMessage();
   const { file, test, id = '' } = location;

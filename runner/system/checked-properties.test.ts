@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { testHost } from '../../gates/system/test-host.ts';
 import { isObjective } from '../../sim/index.ts';
 import { createBackend } from '../create-backend.ts';
+import { propertyChoice } from './checked-properties.ts';
 
 const MEASURED = './dev/released/413a96f4/project/measured.yaml';
 
@@ -30,4 +31,10 @@ it.each([
   [['lemma', 'not lemma'], 'excludes every property'],
 ])('rejects %j', (items, message) => {
   expect(() => open(items, 'swarm')).toThrow(message);
+});
+
+it('the id of a deleted property selects and requires the one that implies it', () => {
+  const form = { propertiesOf: () => [{ id: 'implying', formerIds: ['deleted'] }, { id: 'other' }] };
+  expect(propertyChoice(['deleted'], {}, form)).toMatchObject({ ids: ['implying'], required: ['implying'] });
+  expect(propertyChoice(['not deleted'], {}, form).ids).toEqual(['other']);
 });

@@ -1,7 +1,12 @@
 import { BUILT_IN, REQUESTS_DELIVERED, isObjective } from '../../sim/index.ts';
 import type { AnyForm, CommonScenario, PropertyInfo } from '../../sim/index.ts';
 import { selectProperties } from '../../sim/checks/property/headline.ts';
-import { isExclusion, nameIn, selectedBy } from '../../sim/checks/property/property-selection.ts';
+import {
+  isExclusion,
+  nameIn,
+  selectedBy,
+  withCurrentIds,
+} from '../../sim/checks/property/property-selection.ts';
 
 /** Returns the ids of the properties to check, or null for all. `requests-delivered` is always included. */
 export function selectedOf(
@@ -40,11 +45,12 @@ interface PropertyChoice {
 
 /** Expands the groups and exclusions of `--properties`. Exclusions alone start from the properties of the scenario. */
 export function propertyChoice(
-  items: readonly string[],
+  given: readonly string[],
   scenario: CommonScenario,
   form: AnyForm,
 ): PropertyChoice {
   const all = form.propertiesOf(scenario);
+  const items = withCurrentIds(given, all);
   const ids = all.map(({ id }) => id);
   const implied = all.filter(isUsual);
   const membersOf = (name: string): readonly string[] =>

@@ -12,6 +12,7 @@ import { isSystemConfiguration } from './plain-form.ts';
 import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 import { withUserErrors } from './user-errors.ts';
+import { currentId, withCurrentIds } from '../../sim/checks/property/property-selection.ts';
 
 /**
  * Opens the trace of a system. `opened` says which known bug the system has, and whether its code has
@@ -63,9 +64,9 @@ export function openSystemTrace(
 /** Returns the obligations of a trace's run. A failure is not fixed by removing or renaming its property. */
 function obligationsIn({ header, footer }: Trace, checked: readonly PropertyInfo[]): Obligations {
   const { obligations = { required: [] } } = header;
-  const violated = footer.violation?.property;
-  if (violated === undefined || checked.some(({ id }) => id === violated)) return obligations;
-  return { ...obligations, required: [...new Set([...obligations.required, violated])] };
+  const violated = footer.violation && currentId(footer.violation.property, checked);
+  const unchecked = violated === null || checked.some(({ id }) => id === violated) ? [] : [violated];
+  return { ...obligations, required: withCurrentIds([...obligations.required, ...unchecked], checked) };
 }
 
 /** Returns the failure that a trace has recorded, or null if it has none, or if no nearby run can show it. */
@@ -76,7 +77,8 @@ function failureIn(
   host: Host,
 ): StoredFailure | null {
   const { input, properties } = recipe;
-  const property = properties.find(({ id }) => id === footer.violation?.property);
+  const violated = footer.violation && currentId(footer.violation.property, properties);
+  const property = properties.find(({ id }) => id === violated);
   if (property === undefined || input.order !== undefined) return null;
   const { configuration, codeDigest, nearby: before, origin } = header;
   const go = isSystemConfiguration(configuration) ? otherGo(configuration.go, loaded.go) : undefined;

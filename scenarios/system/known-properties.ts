@@ -66,6 +66,7 @@ const CONTROLLER_PROPERTIES: readonly string[] = idsWith({ controller: DEFAULTS.
 export const VOCABULARY: Vocabulary = {
   properties: ALL_PROPERTIES.map(({ id }) => id),
   ofControllers: CONTROLLER_PROPERTIES,
+  successors: ALL_PROPERTIES.filter(({ formerIds }) => formerIds !== undefined),
 };
 
 /**

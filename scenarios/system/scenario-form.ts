@@ -27,11 +27,18 @@ import { validateRequests } from '../input/trace/plan-requests.ts';
 import { configurationOf, runInputOf } from '../input/trace/run-input.ts';
 import { configurationFiles } from './configuration-files.ts';
 import { reviewConfiguration } from './review-configuration.ts';
-import { VOCABULARY, propertiesOf, subjectOf, validatePropertyIds } from './known-properties.ts';
+import {
+  ALL_PROPERTIES,
+  VOCABULARY,
+  propertiesOf,
+  subjectOf,
+  validatePropertyIds,
+} from './known-properties.ts';
 import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
 import { requiredBy } from '../input/file/exercise.ts';
+import { withCurrentIds } from '../../sim/checks/property/property-selection.ts';
 
 /** See `ScenarioForm.editing`. */
 const SYNONYMS = {
@@ -200,8 +207,13 @@ function readTraceHeader(
   if (typeof found === 'string') return found;
   const planError = validateRequests(header.plan.requests);
   if (planError !== null) return `the header's plan cannot be executed: ${planError}`;
-  const { generated, selected } = found;
-  const checked = selected ?? generated.properties ?? [];
+  const { properties, named } = found.generated;
+  const generated = {
+    ...found.generated,
+    ...(properties && { properties: withCurrentIds(properties, ALL_PROPERTIES) }),
+    ...(named && { named: withCurrentIds(named, ALL_PROPERTIES) }),
+  };
+  const checked = withCurrentIds(found.selected ?? properties ?? [], ALL_PROPERTIES);
   // A scenario with `system: either` may name properties that do not apply to the generated system.
   const propertyError = validatePropertyIds(checked, 'either', generated.objectives, userProperties);
   if (propertyError !== null) return propertyError;

@@ -32,6 +32,8 @@ import { systemSchema } from './scenario-schema.ts';
 import { chaosSchema, clusterSchema, networkSchema, workloadSchema } from './section-schemas.ts';
 import type { ClusterSettings, WorkloadSettings } from './section-schemas.ts';
 import { isRequiredId } from './exercise.ts';
+import { currentId } from '../../../sim/checks/property/property-selection.ts';
+import type { PropertyNames } from '../../../sim/checks/property/property-selection.ts';
 
 /** The keys and list indexes that lead to a value, as the file spells them. */
 type Path = readonly (string | number)[];
@@ -101,6 +103,7 @@ function knownNames(
     clients: workload === UNREADABLE ? null : names(clients(workload), clientName),
     regions: network === UNREADABLE ? null : regionNames(network),
     properties: [...vocabulary.properties, ...objectives.map(({ id }) => id)],
+    successors: vocabulary.successors ?? [],
     foreign: system === 'controllers' || system === 'either' ? [] : (vocabulary.ofControllers ?? []),
   };
 }
@@ -121,6 +124,7 @@ interface KnownNames {
   readonly clients: readonly string[] | null;
   readonly regions: readonly string[] | null;
   readonly properties: readonly string[];
+  readonly successors: readonly PropertyNames[];
   /** The properties that exist, but not for this system. */
   readonly foreign: readonly string[];
 }
@@ -128,14 +132,15 @@ interface KnownNames {
 function checkReferences(references: readonly NameReference[], known: KnownNames): void {
   for (const { of, name, node, place: location } of references) {
     if (of === 'property') {
-      if (known.foreign.includes(name)) {
+      const id = currentId(name, known.successors);
+      if (known.foreign.includes(id)) {
         location.report(node, {
           found: `${name}, a property of controllers`,
           expected: 'a property of plain Raft members, or system: controllers',
         });
         continue;
       }
-      if (known.properties.includes(name)) continue;
+      if (known.properties.includes(id)) continue;
       const nearest = closestMatch(name, known.properties);
       location.report(node, {
         found: `the unknown property ${name}`,
@@ -472,4 +477,6 @@ export interface Vocabulary {
   readonly properties: readonly string[];
   /** The ids of the properties that apply only to controllers, and not to plain Raft members. */
   readonly ofControllers?: readonly string[];
+  /** The properties that have former ids. */
+  readonly successors?: readonly PropertyNames[];
 }

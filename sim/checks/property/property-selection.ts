@@ -1,3 +1,5 @@
+import type { PropertyInfo } from './property.ts';
+
 /** The prefix of an item that takes a property or a group out of a list. */
 export const NOT = 'not ';
 
@@ -19,4 +21,22 @@ export function isExclusion(item: string): boolean {
 /** The property or the group that an item names. */
 export function nameIn(item: string): string {
   return isExclusion(item) ? item.slice(NOT.length) : item;
+}
+
+/** The ids by which a property can be named. */
+export type PropertyNames = Pick<PropertyInfo, 'id' | 'formerIds'>;
+
+/** Returns the id of the property that has `name` among its former ids, or else `name` itself. */
+export function currentId(name: string, properties: readonly PropertyNames[]): string {
+  return properties.find(({ formerIds }) => formerIds?.includes(name) === true)?.id ?? name;
+}
+
+/** Applies {@link currentId} to a list of properties, groups and exclusions, and drops the items that then repeat. */
+export function withCurrentIds(
+  items: readonly string[],
+  properties: readonly PropertyNames[],
+): readonly string[] {
+  const current = (item: string): string =>
+    (isExclusion(item) ? NOT : '') + currentId(nameIn(item), properties);
+  return [...new Set(items.map(current))];
 }

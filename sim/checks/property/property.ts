@@ -30,6 +30,8 @@ export type PropertyTier = 'documented' | 'guarantee' | 'lemma' | 'conformance';
 export interface PropertyInfo {
   /** Id in kebab case, unique within a scenario. */
   readonly id: string;
+  /** The ids of deleted properties that this one implies. Each of them selects it. Set by Lockstep. */
+  readonly formerIds?: readonly string[];
   /** One sentence that is true of a correct system. */
   readonly sentence: string;
   /** What a run needs in order to exercise it, such as `a read after a write`, unless its sentence says that. */
