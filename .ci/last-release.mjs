@@ -9,7 +9,7 @@ import { shardOf } from './shard.mjs';
  * `node .ci/last-release.mjs build` builds the last release from the repository's history. With a commit after
  * `build`, it builds that release in `build/release-COMMIT` instead.
  *
- * `node .ci/last-release.mjs SHARD` gives the release's examples and `dev/found/` to both versions. What the release fails
+ * `node .ci/last-release.mjs SHARD` gives the release's examples and today's `dev/found/` to both versions. What the release fails
  * must not pass today: neither the campaign, nor a replay that still has the events of the release's failure. A seed may
  * generate another run today, so a replay that diverges earlier proves nothing.
  */
@@ -68,8 +68,8 @@ function examples() {
 
 /** @returns {Subject[]} */
 function foundBugs() {
-  return readdirSync(join(RELEASE, 'dev/found')).flatMap((name) => {
-    const source = join(RELEASE, 'dev/found', name);
+  return readdirSync(join(TODAY, 'dev/found')).flatMap((name) => {
+    const source = join(TODAY, 'dev/found', name);
     if (!existsSync(join(source, 'package.json'))) return [];
     const { bug } = JSON.parse(readFileSync(join(source, 'package.json'), 'utf8'));
     const cwd = join(RELEASE, 'build/found', name);

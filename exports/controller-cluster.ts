@@ -3,6 +3,7 @@ import { DEFAULT_SCENARIO, ONE_CLUSTER_SCENARIO } from '../scenarios/system/defa
 import { withOwnProperties } from '../scenarios/system/own-properties.ts';
 import type { ClusterProperty, ControllerCluster } from '../scenarios/system/own-properties.ts';
 import { builtInScenario } from './built-in-scenario.ts';
+import { expectKnown } from '../sim/primitives/values/expect-known.ts';
 
 /** The options of {@link controllerCluster}. */
 export interface ControllerClusterOptions {
@@ -24,12 +25,9 @@ export interface ControllerClusterOptions {
  * @throws {TypeError} if the scenario is not one of controllers, or a property has the id of another
  */
 export function controllerCluster(options: ControllerClusterOptions): ControllerCluster {
-  const { properties, scenario = DEFAULT_SCENARIO, features = false, ...others } = { ...options };
-  const [unknown] = Object.keys(others).sort();
-  if (unknown !== undefined)
-    throw new TypeError(
-      `controllerCluster: there is no option '${unknown}'; available: properties, scenario, features`,
-    );
+  const given = { ...options };
+  expectKnown('controllerCluster', given, ['properties', 'scenario', 'features']);
+  const { properties, scenario = DEFAULT_SCENARIO, features = false } = given;
   if (!Array.isArray(properties)) throw new TypeError('controllerCluster: properties must be an array');
   if (typeof features !== 'boolean') throw new TypeError('controllerCluster: features must be true or false');
   if (features && scenario !== DEFAULT_SCENARIO)

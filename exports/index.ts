@@ -44,7 +44,6 @@ export type {
 // Systems and invariants.
 export { always, defineSystem } from '../sim/index.ts';
 export type {
-  AnsweredRequest,
   RequestWithResponse,
   Consensus,
   ConsensusOperations,
@@ -71,7 +70,6 @@ export type {
   Stream as RandomSource,
   SystemInput,
   ReportFormatters,
-  SystemWords,
   Subsystem,
   StateFields,
   ClockFormat,
@@ -108,7 +106,7 @@ export type { RedisOptions } from '../extensions/programs/databases/redis/redis.
 // Mock services.
 export { httpService } from '../extensions/programs/services/http-service.ts';
 export type { HttpServiceOptions } from '../extensions/programs/services/http-service.ts';
-export type { Mishap, ServiceFault } from '../extensions/programs/services/service-faults.ts';
+export type { ServiceFault } from '../extensions/programs/services/service-faults.ts';
 export type { ServiceAnswer, ServiceRequest } from '../extensions/programs/services/routes.ts';
 export type { OpenApiState } from '../extensions/programs/services/openapi/operations.ts';
 export { paymentService } from '../extensions/programs/services/payments/payment-service.ts';

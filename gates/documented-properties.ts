@@ -25,6 +25,7 @@ import type {
 import type { ConfiguredScenario } from '../runner/files/configuration-loader.ts';
 import { faultPlans } from './plan/fault-plans.ts';
 import { shrunkBy } from './shrink/shrunk-by.ts';
+import { expectKnown } from '../sim/primitives/values/expect-known.ts';
 
 const NO_PLAN: FaultPlan = { faults: [], requests: [] };
 
@@ -60,12 +61,15 @@ export function documentedProperties(
   options: DocumentedPropertiesOptions = {},
 ): Gate<DocumentedInput, ProcessTypes> {
   checkPeer(PEERS.arbitraries);
-  const { config, nodes, runs = 16, conformance = false, acceptance = true, shrinkFor, ...others } = options;
-  const [unknown] = Object.keys(others).sort();
-  if (unknown !== undefined)
-    throw new TypeError(
-      `documentedProperties: there is no option '${unknown}'; available: acceptance, config, conformance, nodes, runs, shrinkFor`,
-    );
+  const { config, nodes, runs = 16, conformance = false, acceptance = true, shrinkFor } = options;
+  expectKnown('documentedProperties', options, [
+    'acceptance',
+    'config',
+    'conformance',
+    'nodes',
+    'runs',
+    'shrinkFor',
+  ]);
   if (nodes !== undefined && (!Number.isInteger(nodes) || nodes < 3 || nodes > 9))
     throw new TypeError('documentedProperties: nodes must be an integer from 3 to 9');
   if (typeof acceptance !== 'boolean')

@@ -165,7 +165,7 @@ const node = (size) => ({
 export default defineSystem({
   settings: { size: { kind: 'count', default: [1, 4], from: 1, summary: 'The number of nodes.' } },
   nodes: ({ size }) => Object.fromEntries(['a', 'b', 'c', 'd'].slice(0, size).map((name) => [name, node(size)])),
-  chaos: 2000000,
+  duration: 2000000,
   recovery: 1000000,
   faults: [],
   generate: (random) => ({ faults: [{ at: 1000, fault: { kind: 'pause', node: 'a', for: random.int(300000, 1900000) } }] }),

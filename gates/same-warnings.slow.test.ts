@@ -18,7 +18,7 @@ export default defineSystem({
   nodes: { app: program('./server.mjs', { restart: '1s' }), ann: httpClient() },
   requests: { ann: [{ url: 'http://app:8080/' }] },
   faults: [],
-  chaos: 15 * SECOND,
+  duration: 15 * SECOND,
   properties: [always('it holds', ({ now }) => now >= 0)],
 });`;
 

@@ -54,7 +54,7 @@ it.each<[string, DefinedSystem, object]>([
     checking(always('p', { initial: 0, remember() {}, holds: (_world, max) => max !== 2 })),
     {},
   ],
-  ['chaos is only 60 µs', systemWith({ chaos: 60, faults: [] }), {}],
+  ['duration is only 60 µs', systemWith({ duration: 60, faults: [] }), {}],
   [
     'no run had a request',
     systemWith({ nodes: { a: silent, ann: { process: silent, group: 'client' } }, requests: {} }),
@@ -63,8 +63,6 @@ it.each<[string, DefinedSystem, object]>([
   ['span is only 60 µs', counterSystem, drawing({ span: 60 })],
   ['covers only the first 60', counterSystem, drawing({ span: 60_000 })],
   ['timeout is only 200 µs', counterSystem, drawing({ timeout: 200 })],
-  ['Did you mean atMost?', counterSystem, drawing({ atmost: 3 })],
-  ['Did you mean latency?', counterSystem, { of: fc.record({ profile: worldProfiles({ latncy: 5 }) }) }],
   ['always empty', counterSystem, drawing({ kinds: [] })],
   ['runs is NaN', counterSystem, { runs: NaN }],
 ])('a gate says "%s", and fails only if completeness is required', async (text, system, options) => {
@@ -90,9 +88,14 @@ it('arbitraries may share one object of options', async () => {
   expect(await messageOf(counterSystem, { ...STRICT, of })).toBeNull();
 });
 
-it('a timeout in place of the options still runs the gate, with a warning', async () => {
-  expect(await messageOf(counterSystem, 60_000)).toBeNull();
-  expect(logged.join()).toContain('its options are a number');
+it('a timeout in place of the options is an error', async () => {
+  await expect(messageOf(counterSystem, 60_000)).rejects.toThrow('the options must be an object');
+});
+
+it('an unknown option of a gate or of an arbitrary is an error', async () => {
+  await expect(messageOf(counterSystem, { run: 3 })).rejects.toThrow("gate: there is no option 'run'");
+  expect(() => drawing({ atmost: 3 })).toThrow("faultPlans: there is no option 'atmost'");
+  expect(() => worldProfiles({ latncy: 5 })).toThrow("the profile: there is no option 'latncy'");
 });
 
 it('a drawn profile must not have an unknown key', async () => {
@@ -155,7 +158,8 @@ const OF_SEEDS = {
 };
 
 it.each<[string, unknown[]]>([
-  ['ignores its second argument', [OF_SEEDS, { runs: 100 }]],
+  ['takes no second argument', [OF_SEEDS, { runs: 100 }]],
+  ["no option 'run'", [{ ...OF_SEEDS, run: 3 }]],
   ['takes a name and a system', [counterSystem, { runs: 100 }]],
   ['cannot be async', [{ ...OF_SEEDS, spec: (seed: number) => Promise.resolve(OF_SEEDS.spec(seed)) }]],
   ['a duration with its unit', [{ ...OF_SEEDS, budget: 30 }]],

@@ -20,7 +20,6 @@ import type { Process, ProcessTypes } from '../exports/index.ts';
 
 /** The spellings of each option's default. Options without one, such as `nodes`, are in `WITHOUT_DEFAULT`. */
 const DEFAULTS: Record<string, readonly unknown[]> = {
-  chaos: [MINUTE, '1m'],
   duration: [MINUTE, '60s'],
   recovery: ['auto', 10 * SECOND, '10s'],
   defaultProperties: ['auto'],

@@ -213,10 +213,12 @@ describe('simulate', () => {
     await expect(simulate(1, script, { properties })).rejects.toThrow('it-ends-well');
   });
 
-  it.each([
-    [{ property: [] }, "no option 'property'"],
-    [{ properties: [always('p', () => null)] }, 'p was never exercised'],
-  ])('logs that it is incomplete, and rejects if that is required (%#)', async (options, message) => {
+  it('rejects an unknown option', async () => {
+    await expect(simulate(1, script, { property: [] })).rejects.toThrow("no option 'property'");
+  });
+
+  it('logs that it is incomplete, and rejects if that is required', async () => {
+    const [options, message] = [{ properties: [always('p', () => null)] }, 'p was never exercised'];
     expect(await simulate(1, script, options)).toMatchObject({ verdict: 'passed', complete: false });
     expect(logged.join()).toContain(message);
     await expect(simulate(1, script, { ...options, requireComplete: true })).rejects.toThrow(message);

@@ -22,7 +22,6 @@ export type {
   HostOutbox,
   PeerCondition,
   ProgramTiming,
-  ToldAction,
   TracedAction,
 } from './primitives/process/host-outbox.ts';
 export type {
@@ -44,7 +43,6 @@ export type {
   MicrosRange,
   NodeRef,
   SkippedItem,
-  StrikePoint,
   TimedFault,
   TimedRequest,
 } from './primitives/plan/fault-plan.ts';
@@ -58,8 +56,7 @@ export type { FaultKey } from './faults/descriptor/fault-key.ts';
 export type { Calibration, WriteGap } from './runs/input/calibration.ts';
 export type { Clue } from './primitives/process/clue.ts';
 export { faultKey, phaseOf } from './faults/descriptor/fault-key.ts';
-export { faultName, faultWord } from './faults/released-names.ts';
-export type { FaultName, FaultWord } from './faults/released-names.ts';
+export type { FaultName } from './faults/fault-name.ts';
 export {
   FAULTS,
   FAULT_KEYS,
@@ -122,20 +119,11 @@ export { TrialWatch } from './debugging/explain/trial-watch.ts';
 export type { Variation } from './debugging/explain/variation.ts';
 
 // The service that clients received in a run.
-export {
-  ANY_CLIENT,
-  ClientWaits,
-  joined,
-  lengthOf,
-  outagesIn,
-  overlapOf,
-  waitedIn,
-} from './checks/service/client-waits.ts';
+export { ANY_CLIENT, lengthOf } from './checks/service/client-waits.ts';
 export { FaultPeriods } from './checks/service/fault-periods.ts';
 export { withoutRestarts } from './primitives/plan/later-restarts.ts';
 export type { LaterRestarts } from './primitives/plan/later-restarts.ts';
 export { clientObserver } from './checks/service/client-observer.ts';
-export { formatOutageFault } from './checks/service/outage-fault.ts';
 export type { ClientTerms, Span } from './checks/service/client-waits.ts';
 export type { ClientWait } from './runs/results/client-wait.ts';
 
@@ -165,25 +153,24 @@ export type { Objectives, StatedObjectives } from './checks/service/objectives.t
 // User-defined systems.
 export { always, conditionMonitor, propertyIdOf } from './checks/invariants/always.ts';
 export { PROGRAM_ENDED, SLOW_RECOVERY, UNDECIDED, UNENDED_OUTAGE } from './runs/results/finding.ts';
-export type { ProgramHabits, ProgramProfile } from './runs/input/calibration.ts';
+export type { ProgramProfile } from './runs/input/calibration.ts';
 export type { FaultSelection } from './runs/input/drawn-faults.ts';
 export type { FaultLimits } from './world/spec/fault-limits.ts';
 export type { EventOrder, OrderedStep } from './primitives/plan/event-order.ts';
 export type { Bound, SearchBounds, SearchDefaults, SearchSubject } from './search/search-subject.ts';
 export type { InvariantDetails, InvariantView, InvariantWithMemory } from './checks/invariants/always.ts';
-export type { AnsweredRequest, RequestWithResponse } from './checks/invariants/responses.ts';
+export type { RequestWithResponse } from './checks/invariants/responses.ts';
 export { withKnownHooks } from './checks/invariants/known-hooks.ts';
 export type { StateView } from './checks/invariants/state-view.ts';
 export { lookAlikeIn } from './runs/trace/look-alikes.ts';
 export { isFrozenWrite } from './primitives/values/deep-freeze.ts';
 export { strictly } from './system/definition/strict-run.ts';
-export type { ImpureCall, StepObserver } from './system/definition/strict-run.ts';
+export type { ImpureCall } from './system/definition/strict-run.ts';
 export { LocatedError } from './primitives/process/located-error.ts';
 export { ImpureProcessError } from './primitives/process/impure-process-error.ts';
 export { defineSystem, isDefinedSystem } from './system/define-system.ts';
 export type {
   DefinedSystem,
-  Given,
   NodeDefinition,
   RunFinder,
   SystemDefinition,
@@ -196,7 +183,6 @@ export type {
   CommonScenario,
   InputReduction,
   ScenarioForm,
-  SystemWithForm,
 } from './system/definition/scenario-form.ts';
 export { drawnFrom } from './runs/input/settings.ts';
 export type { Setting, SettingValues, Settings, StatedSettings } from './runs/input/settings.ts';
@@ -224,44 +210,30 @@ export type { InputParts } from './runs/input/input-parts.ts';
 export type { SystemInput } from './runs/input/system-input.ts';
 export type {
   CatalogueEntry,
-  FileMistake,
   FileDiagnostic,
   KnownBugs,
   NodeConfiguration,
   NodeSettings,
   ReadFile,
   Reading,
-  Reduction,
   ScenarioCatalogue,
   ScenarioChoices,
   ServerStart,
   SettingLine,
-  SystemModule,
-  SystemScenario,
   Variables,
 } from './system/definition/system-module.ts';
 export type { ProgramRecord, SystemRun, RunFindings, RunObserver } from './runs/results/system-run.ts';
 export { AttemptCounter } from './runs/results/attempts.ts';
-export type { AlikeAttempts, AttemptKind, Attempts, FailedAttempts } from './runs/results/attempts.ts';
-export type { Activity, ExpectedService, Features, ServedCount } from './runs/results/activity.ts';
+export type { AlikeAttempts, AttemptKind, Attempts } from './runs/results/attempts.ts';
+export type { Activity, ExpectedService, ServedCount } from './runs/results/activity.ts';
 export type { Finding, FindingSection, RunAccount, RunCounts } from './runs/results/finding.ts';
-export type {
-  Attention,
-  NonMember,
-  RefusedRequest,
-  Remark,
-  UnservedOperations,
-} from './runs/results/attention.ts';
-export type { Outage, Recovery } from './runs/results/outage.ts';
+export type { Outage } from './runs/results/outage.ts';
 export type {
   Absence,
   DownServers,
   RunFacts,
-  ServedClient,
   ServedOperations,
   ServiceLevel,
-  SlowestOperation,
-  WorstClients,
 } from './runs/results/service-level.ts';
 export type { Cell, Column, Ink, Paint, ReportLayout, ReportText } from './runs/results/report-text.ts';
 export type {
@@ -269,7 +241,6 @@ export type {
   ReportFormatters,
   Narrator,
   StoryEntry,
-  SystemWords,
 } from './checks/property/report-formatters.ts';
 export { inputShrinker } from './debugging/shrink/simplify-input.ts';
 export type { ClockFormat, StateFields, Subsystem } from './checks/property/subsystem.ts';
@@ -291,8 +262,8 @@ export { continuedDigest, digestOfText, digestWith } from './primitives/values/r
 export { isShare, shareOf } from './checks/property/measure.ts';
 export type { Measure, Share, Summary } from './checks/property/measure.ts';
 export { parseFigure } from './checks/property/figure.ts';
-export { propertiesUnder, withHeadlines } from './checks/property/headline.ts';
-export type { Headline, HeadlineRole } from './checks/property/headline.ts';
+export { withHeadlines } from './checks/property/headline.ts';
+export type { Headline } from './checks/property/headline.ts';
 export { counterOf } from './checks/property/property.ts';
 export type {
   Counter,
@@ -306,25 +277,18 @@ export type {
   ViolationDetail,
 } from './checks/property/property.ts';
 export { summarise } from './checks/property/summary.ts';
-export { BUILT_IN, NO_CRASH, NO_STORM } from './checks/property/built-in.ts';
-export { WORLD_FIDELITY, worldFidelity } from './checks/fidelity/world-fidelity.ts';
+export { BUILT_IN } from './checks/property/built-in.ts';
+export { worldFidelity } from './checks/fidelity/world-fidelity.ts';
 
 // Traces.
 export { parseInSlices, parseTrace } from './runs/trace/trace-parser.ts';
 export { TraceError } from './runs/trace/trace-error.ts';
 export { TRACE_SCHEMA } from './runs/trace/trace-format.ts';
-export type {
-  FailureRate,
-  Trace,
-  TraceEvents,
-  TraceFooter,
-  TraceHeader,
-  TraceText,
-} from './runs/trace/trace-format.ts';
+export type { FailureRate, Trace, TraceHeader, TraceText } from './runs/trace/trace-format.ts';
 export { TraceWriter } from './runs/trace/trace-writer.ts';
 export { traceLine } from './primitives/values/trace-line.ts';
 export { beginReplay, replayTrace } from './runs/trace/replay.ts';
-export type { Divergence, Replay, ReplayInProgress } from './runs/trace/replay.ts';
+export type { Replay } from './runs/trace/replay.ts';
 
 // Runs that branch off from another run.
 export type { Branch } from './debugging/branch/branched-run.ts';
@@ -340,15 +304,8 @@ export { StateLog, VeiledTrial } from './debugging/witness/veiled-trial.ts';
 export { witnessSearch } from './debugging/witness/witness-search.ts';
 
 // Shrinking: the search for a smaller input that fails in the same way.
-export type { Failing, Pass, Search } from './debugging/shrink/shrink-search.ts';
-export {
-  eachTried,
-  firstOf,
-  followedBy,
-  inTurn,
-  redrawn,
-  repeated,
-} from './debugging/shrink/shrink-search.ts';
+export type { Failing, Pass } from './debugging/shrink/shrink-search.ts';
+export { eachTried, inTurn, redrawn, repeated } from './debugging/shrink/shrink-search.ts';
 export { calmerProfiles } from './debugging/shrink/calmer-profile.ts';
 export { farFewerItems, fewerItems } from './debugging/shrink/shrink-list.ts';
 export type { ListOf } from './debugging/shrink/shrink-list.ts';
@@ -361,7 +318,7 @@ export { intervalsOf, prolonged, retimed, roundDuration, withIntervals } from '.
 export { isShrunk, shrunkTitle } from './debugging/shrink/shrunk-title.ts';
 export { signatureOf, withCause } from './checks/property/signature.ts';
 export { simplerFaults, simplerWaits } from './debugging/shrink/simpler-fault.ts';
-export { rounderTimes, smallerNumbers } from './primitives/plan/simpler-number.ts';
+export { rounderTimes } from './primitives/plan/simpler-number.ts';
 
 // Linearizability of operation histories.
 export { atOnce } from './primitives/values/sliced.ts';
@@ -373,20 +330,16 @@ export type {
   LinearizabilityVerdict,
 } from './checks/linearizability/check-linearizability.ts';
 export { LinearizabilityWatch } from './checks/linearizability/linearizability-watch.ts';
-export type { WatchOptions } from './checks/linearizability/linearizability-watch.ts';
 export type { BadWindow } from './checks/linearizability/window.ts';
 export { HistoryError } from './checks/linearizability/spec/history.ts';
 export type { History, HistoryEvent, Operation, ProcessName } from './checks/linearizability/spec/history.ts';
 export type { SequentialModel } from './checks/linearizability/spec/sequential-model.ts';
 export { register } from './checks/linearizability/models/register.ts';
-export type { RegisterInput, RegisterOutput } from './checks/linearizability/models/register.ts';
+export type { RegisterInput } from './checks/linearizability/models/register.ts';
 export { compareAndSetRegister } from './checks/linearizability/models/compare-and-set-register.ts';
-export type {
-  CompareAndSetInput,
-  CompareAndSetOutput,
-} from './checks/linearizability/models/compare-and-set-register.ts';
+export type { CompareAndSetInput } from './checks/linearizability/models/compare-and-set-register.ts';
 export { keyValueStore } from './checks/linearizability/models/key-value-store.ts';
-export type { KeyValueInput, KeyValueOutput } from './checks/linearizability/models/key-value-store.ts';
+export type { KeyValueInput } from './checks/linearizability/models/key-value-store.ts';
 export { ANYTHING } from './checks/linearizability/models/scalar.ts';
 export type { Scalar, ScalarState } from './checks/linearizability/models/scalar.ts';
 
@@ -395,11 +348,11 @@ export { OrderSearch } from './search/order-search.ts';
 export { CoverageSet, missedBy } from './search/coverage.ts';
 export type { Coverage } from './search/coverage.ts';
 export type { BoundName } from './search/search-subject.ts';
-export type { SearchCourse, SearchParameters, SearchProgress } from './search/order-search.ts';
+export type { SearchParameters, SearchProgress } from './search/order-search.ts';
 export { SearchError } from './search/search-error.ts';
-export { boundsOf, complaintAboutBounds, validateBounds } from './search/search-subject.ts';
+export { boundsOf, validateBounds } from './search/search-subject.ts';
 export { SearchWorker } from './search/search-worker.ts';
-export type { SearchSetup, SearchTask, TaskAnswer, SearchTaskResponse } from './search/search-worker.ts';
+export type { SearchSetup, SearchTask, SearchTaskResponse } from './search/search-worker.ts';
 export { wordsWithin } from './search/seen-states.ts';
 export { shortened } from './search/shortened.ts';
 

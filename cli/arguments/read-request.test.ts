@@ -123,7 +123,7 @@ describe('the options of a campaign', () => {
     forMs: null,
     jobs: null,
     resume: false,
-    untilCovered: false,
+    untilReached: false,
     scenario: 'chaos',
     nodes: null,
     durationMicros: null,
@@ -155,13 +155,13 @@ describe('the options of a campaign', () => {
     expect(request('--seeds', '1..9', '--resume')).toEqual({ ...campaign, to: 9, resume: true });
   });
 
-  it('take --until-covered, with a bound', () => {
-    const covering = { ...campaign, untilCovered: true };
+  it('take --until-reached, with a bound', () => {
+    const covering = { ...campaign, untilReached: true };
     expect(request('--until-reached')).toEqual({ ...covering, to: 1000 });
-    expect(request('--until-covered')).toEqual({ ...covering, to: 1000 });
-    expect(request('--until-covered', '--seeds', '3..9')).toEqual({ ...covering, from: 3, to: 9 });
-    expect(request('--until-covered', '--for', '10m')).toEqual({ ...covering, forMs: 600_000 });
-    expect(request('--until-covered', '--resume')).toEqual({ ...covering, to: 1000, resume: true });
+    expect(request('--until-reached')).toEqual({ ...covering, to: 1000 });
+    expect(request('--until-reached', '--seeds', '3..9')).toEqual({ ...covering, from: 3, to: 9 });
+    expect(request('--until-reached', '--for', '10m')).toEqual({ ...covering, forMs: 600_000 });
+    expect(request('--until-reached', '--resume')).toEqual({ ...covering, to: 1000, resume: true });
   });
 
   it('take --until-failure, with a bound', () => {
@@ -361,11 +361,11 @@ describe('an invalid option gives one clear sentence with the closest valid name
     [['--scenario', ''], /^--scenario takes a path/],
     [['--seed', '1', '--seeds', '1..2'], /^--seed is for one run and --seeds for a campaign: use only one$/],
     [['--seed', '--for', '10m'], /^--seed is for one run and --for for a campaign/],
-    [['--seed', '1', '--until-covered'], /^--seed is for one run and --until-covered for a campaign/],
+    [['--seed', '1', '--until-reached'], /^--seed is for one run and --until-reached for a campaign/],
     [['--until-sure', '1/9', '--until-failure'], /^--until-sure chooses the seeds: omit --until-failure$/],
-    [['--until-covered', '--trace'], /^--trace is for one run, not for --until-covered/],
-    [['mutants', '--until-covered'], /^--until-covered cannot be used with mutants$/],
-    [['replay', 'x.jsonl', '--until-covered'], /^--until-covered cannot be used with replay$/],
+    [['--until-reached', '--trace'], /^--trace is for one run, not for --until-reached/],
+    [['mutants', '--until-reached'], /^--until-reached cannot be used with mutants$/],
+    [['replay', 'x.jsonl', '--until-reached'], /^--until-reached cannot be used with replay$/],
     [['--seed', '1', '--resume'], /^--resume requires a campaign: add its --seeds or --for$/],
     [['--seeds', '1..2', '--trace'], /^--trace is for one run, not for --seeds/],
     [['--for', '1m', '--trace'], /^--trace is for one run, not for --for/],

@@ -21,7 +21,6 @@ export interface RawOptions {
   readonly jobs?: string;
   readonly resume?: true;
   readonly untilReached?: true;
-  readonly untilCovered?: true;
   readonly untilFailure?: true;
   readonly untilSure?: string;
   readonly scenario?: string;
@@ -43,8 +42,6 @@ export interface RawOptions {
   readonly shrinkFor?: string;
   readonly keep?: true;
   readonly nearby?: string;
-  readonly explain?: true;
-  readonly explainFor?: string;
   readonly junit?: string;
   readonly requireComplete?: true;
   readonly json?: true;
@@ -83,8 +80,8 @@ export function shrinkTimeOf({ shrink, shrinkFor }: RawOptions): number | null {
 }
 
 /** Parses the time limit for explaining clients' waits, in milliseconds. */
-export function explainTimeOf(given: string | undefined, option = '--explain-for'): number {
-  return given === undefined ? DEFAULT_EXPLAIN_MS : durationValue(option, given) / 1000;
+export function explainTimeOf({ for: given }: RawOptions): number {
+  return given === undefined ? DEFAULT_EXPLAIN_MS : durationValue('--for', given) / 1000;
 }
 
 /** The folder where traces and reports go. */

@@ -77,7 +77,6 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         '--until-reached',
         `a campaign that ends once every coverage state is seen (default: --seeds ${DEFAULT_SEEDS})`,
       ),
-      new Option('--until-covered', 'deprecated: the same as --until-reached'),
       new Option(
         '--until-sure <K/N>',
         'a campaign that shows with 95 % confidence whether a failure seen in K of N seeds is fixed',
@@ -105,9 +104,6 @@ function optionsByHeading(): Readonly<Record<string, readonly Option[]>> {
         '--nearby <N>',
         `runs with other seeds and timings if a stored failure passes (default: ${NEARBY_RUNS}, fewer if they are long)`,
       ),
-      // The command `explain` replaces these two.
-      new Option('--explain', 'find the faults that made clients wait (see explain)').hideHelp(),
-      new Option('--explain-for <TIME>', 'time limit for --explain (default: 30s)').hideHelp(),
     ],
     'Options for output:': [
       new Option('--out <DIR>', `folder for traces and reports (default: ${DEFAULT_OUT})`),

@@ -7,15 +7,7 @@ import { DEFAULT_SYSTEM } from '../../runner/built-in/default-system.ts';
 import type { RunOptions } from '../../runner/backend/run-request.ts';
 import type { CampaignCommand, JunitOptions, RunCommand, ShowOptions } from './command-request.ts';
 import { keysOf } from './key-values.ts';
-import {
-  explainTimeOf,
-  jobsOf,
-  junitOf,
-  nearbyOf,
-  outOf,
-  showOptionsOf,
-  shrinkTimeOf,
-} from './raw-options.ts';
+import { jobsOf, junitOf, nearbyOf, outOf, showOptionsOf, shrinkTimeOf } from './raw-options.ts';
 import type { RawOptions } from './raw-options.ts';
 import {
   integerValue,
@@ -43,8 +35,6 @@ export const DEFAULT_SEEDS = '1..1000';
  */
 export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
   const options = sharedOptionsOf(raw);
-  if (raw.explainFor !== undefined && raw.explain !== true)
-    throw new CommandError('usage', '--explain-for requires --explain');
   if (raw.keep === true && raw.shrink === false)
     throw new CommandError('usage', '--keep cannot be used with --no-shrink: the test stores the shrunk run');
   const jobs = jobsOf(raw);
@@ -66,12 +56,9 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
       ...(jobs !== null && { jobs }),
       ...nearbyOf(raw),
       ...(raw.report === true ? { page: true } : {}),
-      ...(raw.explain === true ? { explainMs: explainTimeOf(raw.explainFor) } : {}),
       ...options,
     };
   }
-  if (raw.explain === true)
-    throw new CommandError('usage', '--explain requires a single run, not a campaign: use --seed');
   if (raw.nearby !== undefined)
     throw new CommandError('usage', '--nearby requires a single run, not a campaign');
   const campaign = raw.seeds === undefined ? String(openEnd) : '--seeds';
@@ -94,7 +81,7 @@ export function runOrCampaign(raw: RawOptions): RunCommand | CampaignCommand {
     forMs,
     jobs,
     resume: raw.resume === true,
-    untilCovered: raw.untilReached === true || raw.untilCovered === true,
+    untilReached: raw.untilReached === true,
     ...(raw.untilFailure === true ? { untilFailure: true } : {}),
     ...(raw.report === true ? { page: true } : {}),
     ...options,
@@ -126,7 +113,6 @@ export function sharedOptionsOf(raw: RawOptions): RunOptions & ShowOptions & Jun
 function openEndOf(raw: RawOptions): string | undefined {
   if (raw.for !== undefined) return '--for';
   if (raw.untilReached === true) return '--until-reached';
-  if (raw.untilCovered === true) return '--until-covered';
   return raw.untilFailure === true ? '--until-failure' : undefined;
 }
 

@@ -16,7 +16,7 @@ it.each([
   [['--until-sure', '5/4'], "such as 5/200, not '5/4'"],
   [['--until-sure', '0/4'], "such as 5/200, not '0/4'"],
   [['--until-sure', '1/4', '--seeds', '1..9'], '--until-sure chooses the seeds: omit --seeds'],
-  [['--until-sure', '1/4', '--until-covered'], 'omit --until-covered'],
+  [['--until-sure', '1/4', '--until-reached'], 'omit --until-reached'],
 ])('--until-sure rejects the invalid options %j with an explanation', (argv, message) => {
   expect(() => read(...argv)).toThrow(message);
 });

@@ -10,7 +10,7 @@ export default defineSystem({
     workers: { kind: 'count', from: 1, to: 9, default: 1, summary: 'They share the work.' },
     label: { kind: 'text', default: 'queue', summary: 'A name.' },
   },
-  chaos: 10 * SECOND,
+  duration: 10 * SECOND,
   faults: [],
   nodes: ({ delay, workers }) => {
     const next = (out) => out.setTimer(0, Math.round(delay / workers), Math.round(delay / workers) + 100_000);

@@ -6,7 +6,7 @@ export function applicationSystem(nodes) {
     nodes,
     faults: [],
     generate: (_random, { network }) => ({ network: { ...network, latency: [100, MILLISECOND], loss: 0 } }),
-    chaos: 20 * SECOND,
+    duration: 20 * SECOND,
     properties: [
       always('the application keeps running', (world) => world.state('app')?.exitCode === undefined),
     ],

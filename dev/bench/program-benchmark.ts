@@ -50,7 +50,7 @@ function lockService(...properties: PropertyFamily<ProcessTypes>[]): DefinedSyst
       bob: program(file('lock-client.ts'), { args: ['bob'] }),
     },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0), ...properties],
-    chaos: 25 * SECOND,
+    duration: 25 * SECOND,
     recovery: 5 * SECOND,
   });
 }

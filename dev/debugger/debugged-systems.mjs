@@ -6,7 +6,7 @@ interface Counter {
   readonly count: number;
 }
 export default defineSystem({
-  chaos: 10 * SECOND,
+  duration: 10 * SECOND,
   faults: [],
   nodes: {
     counter: {

@@ -1,22 +1,5 @@
 /** @import { DummyRuleMap } from 'oxlint' */
 
-/** The earlier names that Lockstep keeps for compatibility. */
-const ALIASES = [
-  'AnsweredRequest',
-  'FileMistake',
-  'Mishap',
-  'ProgramHabits',
-  'SearchCourse',
-  'StrikePoint',
-  'SystemWords',
-  'TaskAnswer',
-  'ToldAction',
-  'chaos',
-  'complaintAboutBounds',
-  'mishaps',
-  'quiet',
-];
-
 /**
  * The rules for TypeScript files that need no type information.
  *
@@ -66,8 +49,7 @@ export const TYPE_AWARE_RULES = {
   'typescript/consistent-type-exports': 'error',
   'typescript/no-array-delete': 'error',
   'typescript/no-base-to-string': 'error',
-  // Our own aliases are deprecated for users. We still have to export, read and test them.
-  'typescript/no-deprecated': ['error', { allow: ALIASES }],
+  'typescript/no-deprecated': 'error',
   'typescript/no-duplicate-type-constituents': 'error',
   'typescript/no-floating-promises': 'error',
   'typescript/no-for-in-array': 'error',

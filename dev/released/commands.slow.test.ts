@@ -47,8 +47,6 @@ it('the package has every entry point, and the command', () => {
     './assert': 'exports/assert',
     './controllers': 'exports/controllers',
     './raft': 'exports/raft',
-    './sim/index.ts': 'sim/index',
-    './gates/index.ts': 'gates/index',
   };
   const commonJs: Record<string, string | undefined> = { '.': 'index', './assert': 'assert' };
   for (const [path, module] of Object.entries(modules)) {

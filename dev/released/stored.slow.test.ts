@@ -113,10 +113,10 @@ describe('a trace', () => {
   });
 });
 
-it('a campaign that was interrupted by Ctrl-C resumes', async () => {
+it('a campaign that was interrupted by Ctrl-C is read, and is not resumed with other code', async () => {
   const name = readdirSync(join(sandbox.directory, 'stored')).find((each) => each.endsWith('.record')) ?? '';
   const [, content] = linesOf(sandbox, `stored/${name}`);
-  const { code, state } = content as { readonly code: string; readonly state: { readonly done: number } };
+  const { code } = content as { readonly code: string };
   const campaign = [
     '--seeds',
     '1..12',
@@ -125,18 +125,8 @@ it('a campaign that was interrupted by Ctrl-C resumes', async () => {
     '--properties',
     'linearizable,log-matching',
   ];
-  const resumed = (...options: string[]): Promise<number> =>
-    run(...campaign, '--jobs', '1', '--out', 'stored', '--resume', ...options);
-
-  expect(await resumed()).toBe(2);
+  expect(await run(...campaign, '--jobs', '1', '--out', 'stored', '--resume')).toBe(2);
   expect(sandbox.stderr).toContain(`the code of Lockstep has changed (it was ${code}`);
-  sandbox.codeDigest = code;
-  expect(await resumed('--json')).toBe(0);
-  expect(sandbox.stderr).toContain(`after ${state.done} runs with seed ${state.done + 1}`);
-  expect(JSON.parse(sandbox.stdout)).toMatchObject({
-    seeds: { from: 1, to: 12, done: 12 },
-    verdict: 'passed',
-  });
 });
 
 it('the shards of a campaign are merged', async () => {

@@ -6,5 +6,5 @@ import { SECOND, always, defineSystem } from 'lockstep';
  */
 export function systemOf(nodes, requests) {
   const properties = [always('the run goes on', () => true)];
-  return defineSystem({ nodes, requests, properties, chaos: 12 * SECOND, recovery: 8 * SECOND });
+  return defineSystem({ nodes, requests, properties, duration: 12 * SECOND, recovery: 8 * SECOND });
 }

@@ -5,7 +5,7 @@ import { doubt } from '../../sim/checks/property/obligations.ts';
 import { printNow } from '../announce-failure.ts';
 import type { TestLocation } from '../test-location.ts';
 import { GateEvidence } from './gate-evidence.ts';
-import { THE_GATE } from './option-doubts.ts';
+import { THE_GATE } from './check-options.ts';
 import { RunBudget } from './run-budget.ts';
 import type { Bounds } from './run-budget.ts';
 import type { GateSeeds } from './seeds-of-gate.ts';
@@ -97,7 +97,7 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   const isShort = !budget.wasCut && total !== null && hashes.length < total;
   const recheck = yield* awaited(subject.recheck?.());
   if (typeof recheck === 'string') return end(recheck);
-  const { programs = [] } = evidence.tally.state().evidence ?? {};
+  const { programs } = evidence.tally.state().evidence;
   const { fails, text } = evidence.verdict({
     // Other shards may have exercised what this one has not.
     required: shard === undefined ? (exercise ?? subject.required) : [],

@@ -2,7 +2,7 @@ import type * as fc from 'fast-check';
 import type { Micros, ObligationResult, RunSpan } from '../../sim/index.ts';
 import { formatDuration } from '../../sim/index.ts';
 import { doubt, unitDoubts, unitHint } from '../../sim/checks/property/obligations.ts';
-import { unknownOptions } from '../loop/option-doubts.ts';
+import { expectKnown } from '../../sim/primitives/values/expect-known.ts';
 import { drawnValues } from '../shrink/drawn-values.ts';
 
 /** The options of all arbitraries, because users pass one object to several of them. */
@@ -45,16 +45,20 @@ export function spanDoubts(plan: object | undefined, { chaos }: RunSpan): readon
   return [doubt('faultPlans', reason, unitHint(span))];
 }
 
-/** Marks an arbitrary that ignores or misreads one of its options. `name` is the function that has made it. */
+/**
+ * Marks an arbitrary whose durations may be in the wrong unit. `name` is the function that has made it.
+ *
+ * @throws {TypeError} if an option is unknown
+ */
 export function withOptionDoubts<A>(
   name: string,
   options: object,
   arbitrary: fc.Arbitrary<A>,
 ): fc.Arbitrary<A> {
-  const doubts = [
-    ...unknownOptions(name, options, OPTIONS),
-    ...['span', 'timeout'].flatMap((key) => unitDoubts(name, key, Number(Reflect.get(options, key)))),
-  ];
+  expectKnown(name, options, OPTIONS);
+  const doubts = ['span', 'timeout'].flatMap((key) =>
+    unitDoubts(name, key, Number(Reflect.get(options, key))),
+  );
   if (doubts.length === 0) return arbitrary;
   hasAnyDoubt = true;
   return arbitrary.map((value) => {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MILLISECOND, SECOND, createWorld, faultName, nodesOfFault } from '../../sim/index.ts';
+import { MILLISECOND, SECOND, createWorld, faultKey, nodesOfFault } from '../../sim/index.ts';
 import type { Fault, FaultPlan } from '../../sim/index.ts';
 import { NAMES, ringSpec } from '../testing/ring-protocol.ts';
 import { FAULT_KINDS } from '../index.ts';
@@ -72,9 +72,9 @@ describe('generated fault plans', () => {
 
   it('suspend machines only on request', () => {
     const asked = faultsOf(drawn({ kinds: ['suspend'] }));
-    expect(new Set(asked.map(faultName))).toEqual(new Set(['suspend']));
+    expect(new Set(asked.map(faultKey))).toEqual(new Set(['suspend']));
     const usual = fc.sample(faultPlans({ nodes: NAMES, span: SECOND }), { numRuns: 300, seed: 1 });
-    expect(faultsOf(usual).map(faultName)).not.toContain('suspend');
+    expect(faultsOf(usual).map(faultKey)).not.toContain('suspend');
   });
 
   it('use every crash trigger, and every form of isolation, partition and flapping', () => {

@@ -7,7 +7,7 @@ import { repeatLater } from '../../runner/system/repeat-later.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { announceFailure } from '../announce-failure.ts';
 import { drawingSeed } from '../environment-overrides.ts';
-import { optionDoubts } from '../loop/option-doubts.ts';
+import { checkOptions, runsDoubts } from '../loop/check-options.ts';
 import { shrinkMsOf } from '../loop/run-budget.ts';
 import type { GateSubject } from '../loop/subject.ts';
 import { arbitraryDoubts } from '../plan/arbitrary-doubts.ts';
@@ -36,6 +36,7 @@ export function generatedSubject<D, T extends ProcessTypes>(
   location: TestLocation,
   rerun: string,
 ): GateSubject {
+  checkOptions(given, OWN_OPTIONS);
   const spec = (input: D): RunSpec<T> => ({ accept: given.accept ?? [], ...given.spec(input) });
   const vocabulary = given.vocabulary === undefined ? {} : { vocabulary: given.vocabulary };
   const shrinkMs = shrinkMsOf(given) ?? Infinity;
@@ -44,7 +45,7 @@ export function generatedSubject<D, T extends ProcessTypes>(
   return {
     properties: [],
     required: [],
-    doubts: [...optionDoubts(given, OWN_OPTIONS), ...arbitraryDoubts(given.of), ...doubtsOf(given)],
+    doubts: [...runsDoubts(given), ...arbitraryDoubts(given.of), ...doubtsOf(given)],
     run(seed) {
       const input = valueOf(seed).value;
       const built = spec(inputUse.watched(input));

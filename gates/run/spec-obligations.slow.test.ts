@@ -35,7 +35,6 @@ it('a gate fails if none of its properties was exercised, and names the lost req
 it.each([
   ['one idle run', { ...IDLE, runs: 1 }, 'VACUOUS'],
   ['no runs', { ...BUSY, runs: 0 }, 'its option runs is 0'],
-  ['a misspelt option', { ...BUSY, exercize: [] }, 'Did you mean exercise?'],
 ])('a gate with %s warns, and fails only if completeness is required', (_name, options, text) => {
   gate(options);
   expect(log.mock.calls.join()).toContain(text);

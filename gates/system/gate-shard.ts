@@ -88,7 +88,7 @@ async function runCampaignShard(
     forMs: null,
     jobs: 1,
     resume: false,
-    untilCovered: false,
+    untilReached: false,
     ...DEFAULT_OPTIONS,
     shrinkMs,
     out: directoryOf(location),

@@ -17,7 +17,7 @@ const logger = (milliseconds: number) => `import { appendFileSync } from 'node:f
     return (brokenUntil = 0);
   }`;
 
-const PARTS = { requests: { app: [{ call: 'log' }] }, faults: [], chaos: 10 * SECOND };
+const PARTS = { requests: { app: [{ call: 'log' }] }, faults: [], duration: 10 * SECOND };
 const PLAN = {
   faults: [
     { at: 2 * SECOND, fault: { kind: 'diskFull', node: 'app', for: 3 * SECOND } },

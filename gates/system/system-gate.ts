@@ -10,7 +10,7 @@ import type { EnvironmentOverrides } from '../environment-overrides.ts';
 import { definedSubject } from './defined-subject.ts';
 import { seedsOfGate } from '../loop/seeds-of-gate.ts';
 import type { GateTest } from './system-subject.ts';
-import { optionDoubts } from '../loop/option-doubts.ts';
+import { checkOptions, runsDoubts } from '../loop/check-options.ts';
 import { gateLoop } from '../loop/gate-loop.ts';
 import { runLater } from '../loop/task.ts';
 import { textOf } from './test-host.ts';
@@ -88,6 +88,7 @@ async function runGateSeeds(
   overrides: EnvironmentOverrides,
   location: TestLocation,
 ): Promise<string | null> {
+  checkOptions(options, ['nearbyRuns', 'of']);
   const test = { location, failure: failureOptionsOf(options) };
   // Only a gate with this option needs fast-check.
   const { of } = options as { readonly of?: unknown };
@@ -96,7 +97,7 @@ async function runGateSeeds(
     typeof system === 'string'
       ? await (await import('./scenario-subject.ts')).scenarioSubject(system, test)
       : await definedSubject(system, test, drawn);
-  const subject = { ...opened, doubts: [...optionDoubts(options, ['nearbyRuns', 'of']), ...opened.doubts] };
+  const subject = { ...opened, doubts: [...runsDoubts(options), ...opened.doubts] };
   // Once its bug is fixed, a shrunk scenario may no longer exercise the property.
   const isSingleRun = typeof system === 'string' && options.runs === 1;
   const seeds = seedsOfGate(subject, options, overrides, isSingleRun);

@@ -62,11 +62,11 @@ export interface CampaignProperty {
   readonly runs: number;
   /** The number of runs that ended before the property could be decided. Absent if there are none. */
   readonly undecidedRuns?: number;
-  /** The first of those runs. Results of older releases lack it. */
+  /** The first of those runs. */
   readonly firstUndecided?: UndecidedCheck;
   /** The checks that were exempt or undecided, by cause. Absent if there were none. */
   readonly excused?: readonly ExcusedChecks[];
-  /** By cause: the first seed with such an exempt check. Results of older releases lack it. */
+  /** By cause: the first seed with such an exempt check. */
   readonly firstExempt?: Readonly<Record<string, Seed>>;
   /** The settings that rule out what the property promises, if no run has exercised it. */
   readonly exemption?: string;

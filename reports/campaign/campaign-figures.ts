@@ -25,8 +25,6 @@ export interface CountedRun extends RunEvidence {
 interface Figure<V> {
   /** The value before the first run. */
   readonly initial: V;
-  /** The value for a stored state that lacks it, such as one of an older release. Default: `initial`. */
-  readonly ifAbsent?: V;
   ofRun(run: CountedRun): V;
   /** Adds the value of the next runs. */
   add(before: V, next: V): V;
@@ -36,16 +34,7 @@ function sum(ofRun: (run: CountedRun) => number): Figure<number> {
   return { initial: 0, ofRun, add: (before, next) => before + next };
 }
 
-/** Returns a figure that becomes null, instead of a partial sum, as soon as a state lacks it. */
-function unlessUnknown<V>(figure: Figure<V>): Figure<V | null> {
-  return {
-    ...figure,
-    ifAbsent: null,
-    add: (before, next) => (before === null || next === null ? null : figure.add(before, next)),
-  };
-}
-
-/** A new figure needs only an entry here. The tally then counts, stores, restores and merges it. */
+/** The tally counts, stores and merges each entry. A new one also needs a value in the migration of progress files. */
 const FIGURES = {
   done: sum(() => 1),
   events: sum(({ result }) => result.events),
@@ -59,12 +48,16 @@ const FIGURES = {
     ofRun: (run) => attentionOf(run.seed, findingsOf(run), run.counts),
     add: mergeAttention,
   } as Figure<AttentionSummary>,
-  injected: unlessUnknown<Injected>({ initial: { faults: {} }, ofRun: runInjected, add: addInjected }),
-  totals: unlessUnknown<RunTotals>({
+  injected: {
+    initial: { faults: {} },
+    ofRun: runInjected,
+    add: (before, next) => before && next && addInjected(before, next),
+  } as Figure<Injected | null>,
+  totals: {
     initial: NO_TOTALS,
     ofRun: (run) => withSeed(totalsOf(run), run.seed),
     add: addTotals,
-  }),
+  } as Figure<RunTotals>,
   accepted: {
     initial: null,
     ofRun: ({ result, seed }) => acceptedOf(result, seed),
@@ -76,9 +69,6 @@ type FigureName = keyof typeof FIGURES;
 
 /** The figures of some runs. */
 export type Figures = { readonly [K in FigureName]: (typeof FIGURES)[K]['initial'] };
-
-/** The figures as a campaign's state has them: without those that are null. */
-export type StoredFigures = { readonly [K in FigureName]?: NonNullable<Figures[K]> };
 
 function mapFigures(valueOf: (figure: Figure<unknown>, name: FigureName) => unknown): Figures {
   const names = Object.keys(FIGURES) as FigureName[];
@@ -96,16 +86,6 @@ export function figuresOf(run: CountedRun): Figures {
 /** Adds the figures of the next runs. */
 export function addFigures(before: Figures, next: Figures): Figures {
   return mapFigures((figure, name) => figure.add(before[name], next[name]));
-}
-
-/** Converts figures for a campaign's state. */
-export function storeFigures(figures: Figures): StoredFigures {
-  return Object.fromEntries(Object.entries(figures).filter(([, value]) => value !== null));
-}
-
-/** Reads the figures of a campaign's state. */
-export function restoreFigures(stored: StoredFigures): Figures {
-  return mapFigures(({ initial, ifAbsent = initial }, name) => stored[name] ?? ifAbsent);
 }
 
 /** Returns a run's findings, preceded by an extra one if the run passed without testing anything. */

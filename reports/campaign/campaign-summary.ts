@@ -46,11 +46,8 @@ export interface CampaignSummary {
   readonly virtualPerReal: number;
   readonly properties: readonly CampaignProperty[];
   readonly checklist: Checklist;
-  /**
-   * The injected faults of all runs. Null if some runs come from an older release, which did not count them.
-   */
+  /** The injected faults of all runs, or null if they were not counted. */
   readonly injected: Injected | null;
-  /** Empty if some runs come from an older release. */
   readonly totals: RunTotals;
   readonly sentences: ReadonlyMap<string, string>;
   /** By id: the sentence of each property, with what a run needs in order to exercise it. */
@@ -64,7 +61,7 @@ export interface CampaignSummary {
   /** The accepted failures. Null if the system has no option `accept`. */
   readonly accepted: AcceptedSummary | null;
   readonly measures: Readonly<Record<string, Measure>>;
-  /** By measure: the first run that had its maximum. It is unknown for the runs of an older release. */
+  /** By measure: the first run that had its maximum. */
   readonly seedsOfMax: Readonly<Record<string, Seed>>;
   /**
    * The distribution of each measure that a property in the summary bounds, such as the failover time, keyed
@@ -82,7 +79,7 @@ export interface CampaignSummary {
   readonly isRoutine: boolean;
   readonly coverage: Coverage;
   /** Whether the campaign was set to stop as soon as all coverage goals were reached. */
-  readonly untilCovered: boolean;
+  readonly untilReached: boolean;
   /**
    * Whether the campaign was set to stop at the first failure, in which case the failure rate is unknown.
    * Default: false.

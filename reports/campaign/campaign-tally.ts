@@ -7,8 +7,8 @@ import type { Checklist } from '../checklist/checklist.ts';
 import type { FailureFiles } from '../run/run-report.ts';
 import type { Seed } from '../seed.ts';
 import { onlyAccepted } from './accepted-tally.ts';
-import { NO_FIGURES, addFigures, figuresOf, restoreFigures, storeFigures } from './campaign-figures.ts';
-import type { CountedRun, StoredFigures } from './campaign-figures.ts';
+import { NO_FIGURES, addFigures, figuresOf } from './campaign-figures.ts';
+import type { CountedRun, Figures } from './campaign-figures.ts';
 import type { Coverage } from './campaign-coverage.ts';
 import { coverageOf, statesSeenIn } from './campaign-coverage.ts';
 import type { CampaignEnd, CampaignProgress, CampaignSummary } from './campaign-summary.ts';
@@ -20,7 +20,6 @@ import { nothingTested } from './nothing-tested.ts';
 import type { PooledState } from './pooled-measure.ts';
 import { PooledMeasure } from './pooled-measure.ts';
 import { substituteOf } from '../text/scenario-title.ts';
-import { NO_TOTALS } from './run-totals.ts';
 import { campaignResult } from '../verdict/campaign-verdict.ts';
 import { PropertyTallies } from './property-tallies.ts';
 import { breaksRule, hasPromises } from './rule-failures.ts';
@@ -57,21 +56,19 @@ export interface CampaignSettings {
    * Whether the campaign stops as soon as all coverage goals are reached (see {@link coverageOf}). Default:
    * false.
    */
-  readonly untilCovered?: boolean;
+  readonly untilReached?: boolean;
   /** Whether the campaign stops at the first failed run. Default: false. */
   readonly untilFailure?: boolean;
 }
 
 /** The serialisable state of a campaign's tally. Its size does not grow with the number of runs. */
-export interface CampaignState extends StoredFigures {
-  readonly done: number;
+export interface CampaignState extends Figures {
   readonly hash: string;
   readonly properties: PropertyTallies['state'];
   readonly measures: readonly (readonly [string, PooledState])[];
   readonly shares: readonly (readonly [string, { readonly right: number; readonly n: number }])[];
   readonly failures: FailureListState;
-  /** Records of older releases lack this field. */
-  readonly evidence?: Evidence;
+  readonly evidence: Evidence;
 }
 
 /**
@@ -104,12 +101,12 @@ export class CampaignTally {
   static from(frame: CampaignSettings, state: CampaignState): CampaignTally {
     const tally = new CampaignTally(frame);
     tally.hash = state.hash;
-    tally.figures = restoreFigures(state);
+    tally.figures = addFigures(NO_FIGURES, state);
     tally.byProperty.append(state.properties);
     for (const [name, pooled] of state.measures) tally.observations.set(name, PooledMeasure.from(pooled));
     for (const [name, share] of state.shares) tally.shares.set(name, share);
     tally.failed = FailureList.from(state.failures);
-    if (state.evidence !== undefined) tally.evidence.append(state.evidence);
+    tally.evidence.append(state.evidence);
     return tally;
   }
 
@@ -124,18 +121,18 @@ export class CampaignTally {
     adopt: (failure: CampaignFailure) => CampaignFailure,
   ): void {
     for (const hash of hashes) this.link(hash);
-    this.figures = addFigures(this.figures, restoreFigures(state));
+    this.figures = addFigures(this.figures, state);
     this.byProperty.append(state.properties);
     for (const [name, pooled] of state.measures) this.pooledMeasureOf(name).append(pooled);
     for (const [name, { right, n }] of state.shares) this.addShare(name, right, n);
     this.failed.append(state.failures, adopt);
-    if (state.evidence !== undefined) this.evidence.append(state.evidence);
+    this.evidence.append(state.evidence);
   }
 
   /** Returns the state from which {@link CampaignTally.from} restores the tally. */
   state(): CampaignState {
     return {
-      ...storeFigures(this.figures),
+      ...this.figures,
       done: this.runs,
       hash: this.hash,
       properties: this.byProperty.state,
@@ -279,7 +276,7 @@ export class CampaignTally {
       virtualPerReal: virtualMicros / 1_000_000 / seconds,
       checklist,
       injected,
-      totals: totals ?? NO_TOTALS,
+      totals,
       sentences: new Map(this.frame.properties.map(({ id, sentence }) => [id, sentence])),
       preconditions: new Map(this.frame.properties.map((info) => [info.id, formatPrecondition(info)])),
       failures,
@@ -292,7 +289,7 @@ export class CampaignTally {
       skipped: { items: skippedItems, runs: skippedRuns },
       isRoutine: routineRuns === done,
       coverage: coverageOf(properties),
-      untilCovered: this.frame.untilCovered === true,
+      untilReached: this.frame.untilReached === true,
       ...(this.frame.untilFailure === true ? { untilFailure: true } : {}),
     };
   }

@@ -44,7 +44,7 @@ it('combines the requests that never succeeded over all runs, provided that each
   tally.add({ attempts: requests({ 'GET /': 1 }, { 'POST /a': 3, 'POST /b': 3 }) });
   tally.add({ attempts: requests({ 'POST /a': 1 }, {}) });
   expect(describeNeverSucceeded(tally.evidence)).toEqual(['POST /b never succeeded: 3 × 409 (first: sold)']);
-  // An older record counts them all together: POST /b may have succeeded there.
+  // This run counts them all together: POST /b may have succeeded there.
   tally.add({ attempts: [{ kind: 'requests', tried: 1, succeeded: 1, failures: [] }] });
   expect(describeNeverSucceeded(tally.evidence)).toEqual([]);
 });

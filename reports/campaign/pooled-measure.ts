@@ -15,12 +15,11 @@ const FINEST_GRID = 2 ** -10;
 /** The serialisable state of a {@link PooledMeasure}. */
 export interface PooledState {
   readonly n: number;
-  readonly sum: number;
-  /** The partial sums whose exact total is the sum. Records of older releases lack this field. */
-  readonly sumParts?: readonly number[];
+  /** The partial sums whose exact total is the sum. */
+  readonly sumParts: readonly number[];
   readonly min: number;
   readonly max: number;
-  /** The first run that had the maximum. Records of older releases lack this field. */
+  /** The first run that had the maximum. */
   readonly seedOfMax?: Seed;
   /**
    * The width of the intervals ("cells") into which values are rounded down for counting, or 0 if each
@@ -53,7 +52,7 @@ export class PooledMeasure {
   private counts = new Map<number, number>();
 
   /** Restores a measure from its saved state. */
-  static from({ n, sum, sumParts = [sum], min, max, seedOfMax, grid, counts }: PooledState): PooledMeasure {
+  static from({ n, sumParts, min, max, seedOfMax, grid, counts }: PooledState): PooledMeasure {
     const pooled = new PooledMeasure();
     Object.assign(pooled, { n, min, max, seedOfMax, grid, counts: new Map(counts) });
     for (const part of sumParts) pooled.sum.add(part);
@@ -74,7 +73,7 @@ export class PooledMeasure {
   }
 
   /** Merges the observations from another measure's state. */
-  append({ n, sum, sumParts = [sum], min, max, seedOfMax, grid, counts }: PooledState): void {
+  append({ n, sumParts, min, max, seedOfMax, grid, counts }: PooledState): void {
     this.n += n;
     for (const part of sumParts) this.sum.add(part);
     this.min = Math.min(this.min, min);
@@ -110,7 +109,6 @@ export class PooledMeasure {
     const { n, sum, min, max, seedOfMax, grid } = this;
     return {
       n,
-      sum: sum.value(),
       sumParts: sum.parts(),
       min,
       max,

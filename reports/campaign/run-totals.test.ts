@@ -100,13 +100,6 @@ describe('the totals of a campaign', () => {
     for (const run of [FIRST, SECOND]) merged.append(stored(tallyOf(run)), [run.result.hash], (each) => each);
     expect(merged.summary(1)).toMatchObject({ totals: summary.totals, seedsOfMax: summary.seedsOfMax });
   });
-
-  it('are omitted if the record of an older release lacks some runs', () => {
-    const older = { ...stored(tallyOf(FIRST)), totals: undefined };
-    const resumed = CampaignTally.from(FRAME, older);
-    resumed.add(SECOND);
-    expect(resumed.summary(1).totals).toEqual({ features: [], activity: [] });
-  });
 });
 
 it('a run with generated faults has a summary of at most 15 lines, and its features in the full report', () => {

@@ -7,7 +7,7 @@ function shownOf(state: object): ReturnType<typeof finalNodeStates> {
   const system = defineSystem({
     nodes: { a: { timers: [], start: () => state, step: () => state } },
     properties: [always('all is well', () => true)],
-    chaos: SECOND,
+    duration: SECOND,
     faults: [],
   });
   const world = createWorld(system.build(system.generate(1)));

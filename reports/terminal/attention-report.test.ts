@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { CampaignState, TalliedRun } from '../campaign/campaign-tally.ts';
+import type { TalliedRun } from '../campaign/campaign-tally.ts';
 import { CampaignTally } from '../campaign/campaign-tally.ts';
 import { campaignDocument } from '../json/campaign-document.ts';
 import { runDocument } from '../json/run-document.ts';
@@ -123,13 +123,5 @@ describe('the warnings of a campaign', () => {
       { kind: 'single-voter', text: 'ctrl1 after 12 s', runs: 3, firstSeed: 1 },
     ]);
     expect(campaignAttentionLines(summary.attention)).toEqual(['ctrl1 after 12 s (3 runs, e.g. seed 1)']);
-  });
-
-  it('are empty for a record of an older release, which did not count them', () => {
-    const written = JSON.stringify(tally.state(), (name, value: unknown) => {
-      return name === 'attention' ? undefined : value;
-    });
-    const old = JSON.parse(written) as CampaignState;
-    expect(CampaignTally.from(frame, old).summary(1).attention).toEqual({ refused: [], nonMembers: [] });
   });
 });

@@ -138,7 +138,7 @@ describe('the sections of the report', () => {
     ['interrupted', ['x', 'y'], ['Up to seed 2, of 3 target states 1 was seen.', 'not seen yet x, y']],
   ] as const)('describes a search for states that has %s without %j', (end, missing, expected) => {
     const coverage = { wanted: 3, seen: 3 - missing.length, missing };
-    const summary = { ...sampleCampaign('..'), untilCovered: true, end, coverage };
+    const summary = { ...sampleCampaign('..'), untilReached: true, end, coverage };
     expect(linesOf(summary, /target|not seen/)).toEqual(expected);
     expect(campaignVerdictLine(summary, plainPaint)).toContain(
       `, ${['all', 2, 1][missing.length]} of 3 seen`,

@@ -38,7 +38,7 @@ export function campaignTables(summary: CampaignSummary, rerun: Rerun, paint: Pa
     ...propertyTable(summary, paint),
     ...coverageTable(summary, paint),
     ...featureLines(summary),
-    ...untilCoveredLines(summary, paint),
+    ...untilReachedLines(summary, paint),
     ...vacuousTables(summary),
     ...undecidedTable(summary),
     ...acceptedTable(summary),
@@ -96,7 +96,7 @@ export function campaignVerdictLine(summary: CampaignSummary, paint: Paint): str
   const acceptedRuns = formatAcceptedRuns(summary.accepted);
   const none = acceptedRuns === '' ? 'no failure' : 'no new failure';
   const failures = (failed === 0 ? none : formatCount(failed, 'failure')) + acceptedRuns;
-  const seen = summary.untilCovered ? `, ${formatSeen(summary.coverage)}` : '';
+  const seen = summary.untilReached ? `, ${formatSeen(summary.coverage)}` : '';
   const shown = `${failures}, ${duration(virtualMs)} of virtual time${seen}`;
   const label = paint.bold(verdictLabel(summary, paint));
   if (summary.end !== 'ended') return `${label}  ${scenario}: ${describeInterruption(summary)}: ${shown}`;
@@ -283,8 +283,8 @@ function row({ id, exercised, runs, required }: CampaignProperty, ended: boolean
 }
 
 /** The result of a campaign that was to continue until every state was seen. */
-function untilCoveredLines({ coverage, untilCovered, seeds, end }: CampaignSummary, paint: Paint): string[] {
-  if (!untilCovered || seeds.done === 0) return [];
+function untilReachedLines({ coverage, untilReached, seeds, end }: CampaignSummary, paint: Paint): string[] {
+  if (!untilReached || seeds.done === 0) return [];
   const { wanted, seen, missing } = coverage;
   const last = seeds.from + seeds.done - 1;
   if (missing.length === 0) {

@@ -234,9 +234,9 @@ const MIN_RUNS_FOR_RATES = 20;
  * Lists the coverage goals that were missed or rarely exercised. It lists nothing for an unfinished campaign.
  */
 function missedGoalLines(summary: CampaignSummary): string[] {
-  const { end, untilCovered, coverage, properties, preconditions } = summary;
+  const { end, untilReached, coverage, properties, preconditions } = summary;
   if (end !== 'ended') return [];
-  if (untilCovered) return missedLines('not seen', coverage.missing);
+  if (untilReached) return missedLines('not seen', coverage.missing);
   // A violation ends its run before much else can be exercised.
   if (summary.failed > 0) return [];
   const idle = properties.filter(({ required, runs }) => required && runs === 0);

@@ -8,6 +8,7 @@ const MIXED = {
     served: 10,
     excluded: { queueFull: 1, pending: 7 },
     failures: [{ reason: 'BUSY', times: 2, firstSeed: 4 }],
+    causes: [{ cause: '× BUSY', times: 2, firstSeed: 4 }],
   },
   inOutages: { asked: 9, served: 1, excluded: { queueFull: 5, pending: 1 } },
 };

@@ -1,6 +1,6 @@
 import { count, formatCount } from '../../sim/format/text/number-format.ts';
 import type { ExpectedService, ServedCount } from '../../sim/index.ts';
-import type { ExclusionCause, ExplainedRequests } from '../../sim/runs/results/activity.ts';
+import type { ExclusionCause } from '../../sim/runs/results/activity.ts';
 import { NO_MAJORITY, PENDING_AT_END } from '../../sim/checks/service/request-excuses.ts';
 import { seedText } from '../seed.ts';
 
@@ -8,7 +8,6 @@ import { seedText } from '../seed.ts';
 const CAUSES: readonly (readonly [ExclusionCause, string])[] = [
   ['pending', PENDING_AT_END.cause],
   ['queueFull', 'at a full queue behind those'],
-  ['neverArrived', 'before reaching a server'],
 ];
 
 /** Says how many of all requests were served, and then what became of the others. */
@@ -42,8 +41,8 @@ export function formatExpectedServiceBriefly(service: ExpectedService): string[]
   return [phrases.join(', ')];
 }
 
-function formatMainCause(expected: ServedCount, failed: number): string {
-  const [main] = explained(expected).toSorted((a, b) => b.times - a.times);
+function formatMainCause({ causes = [] }: ServedCount, failed: number): string {
+  const [main] = causes.toSorted((a, b) => b.times - a.times);
   return main === undefined
     ? ''
     : ` (${main.times === failed && !main.cause.startsWith('×') ? '' : `${count(main.times)} `}${main.cause})`;
@@ -70,17 +69,8 @@ function failedIn({ asked, served, excluded = {} }: ServedCount): number {
   return CAUSES.reduce((rest, [cause]) => rest - (excluded[cause] ?? 0), asked - served);
 }
 
-/** Results of earlier releases have only the errors, so a merged campaign may lack some causes. */
-function explained({ failures = [], causes = [] }: ServedCount): readonly ExplainedRequests[] {
-  const total = (groups: readonly { readonly times: number }[]): number =>
-    groups.reduce((sum, { times }) => sum + times, 0);
-  return total(causes) === total(failures)
-    ? causes
-    : failures.map((each) => ({ ...each, cause: `× ${each.reason}` }));
-}
-
-function formatFailures(expected: ServedCount): string[] {
-  return explained(expected).map(({ cause, setting, times, firstSeed }) => {
+function formatFailures({ causes = [] }: ServedCount): string[] {
+  return causes.map(({ cause, setting, times, firstSeed }) => {
     const notes = [setting ?? [], firstSeed === undefined ? [] : `seed ${seedText(firstSeed)}`].flat();
     return `${count(times)} ${cause}${notes.length === 0 ? '' : ` (${notes.join(', ')})`}`;
   });

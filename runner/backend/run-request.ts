@@ -81,7 +81,7 @@ export interface CampaignRequest extends RunOptions {
   /** Whether to resume an interrupted campaign with the same options. */
   readonly resume: boolean;
   /** Whether to stop as soon as all coverage goals are reached. */
-  readonly untilCovered: boolean;
+  readonly untilReached: boolean;
   /** Whether to stop at the first failed run. Default: false. */
   readonly untilFailure?: boolean;
   /** Whether to write an HTML report of the whole campaign. Default: false. */

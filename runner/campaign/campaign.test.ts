@@ -49,7 +49,7 @@ function campaigns(scenario = {}) {
 
 it.each([
   [{}, 7, false],
-  [{ untilCovered: true }, 5, true],
+  [{ untilReached: true }, 5, true],
   [{ untilFailure: true }, 6, true],
 ])('with %j, Ctrl-C cuts a campaign short only before seed %i', async (changes, last, atMost) => {
   const run = campaigns();
@@ -76,9 +76,9 @@ it('resumes a queued campaign by itself, and starts over if its scenario has cha
   expect(notes[0]).toMatch(/^starting over: the content .*\.old$/);
 });
 
-it('needs a coverage goal only for --until-covered', async () => {
+it('needs a coverage goal only for --until-reached', async () => {
   const run = campaigns({ required: [] });
-  await expect(run({ untilCovered: true })).rejects.toThrow('has no required property');
+  await expect(run({ untilReached: true })).rejects.toThrow('has no required property');
   expect((await run({ to: 3 })).summary).not.toHaveProperty('page');
 });
 

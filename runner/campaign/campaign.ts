@@ -28,7 +28,7 @@ import type { Interrupt } from '../host/interrupt.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { writeCampaignPage } from './campaign-page-file.ts';
 import { CampaignRecord } from './record/campaign-record.ts';
-import type { CampaignProgressFile } from './record/progress-file.ts';
+import type { CampaignProgressFile } from './record/campaign-progress.ts';
 import type { RunningCampaign, RunSource } from './run-source.ts';
 import { sampleOf } from './sample-run.ts';
 import type { SampleRun } from './sample-run.ts';
@@ -111,7 +111,7 @@ async function executeCampaign(
     // A single shard need not exercise every required property.
     required: shard === undefined ? scenario.required : [],
     isPart: shard !== undefined,
-    untilCovered: request.untilCovered,
+    untilReached: request.untilReached,
     untilFailure: request.untilFailure === true,
   };
   expectSomethingToCover(request, new CampaignTally(frame));
@@ -153,13 +153,13 @@ async function executeCampaign(
   const start = host.clock() - (before?.elapsedMs ?? 0);
   const elapsed = (): number => host.clock() - start;
   const isSatisfied = (): boolean =>
-    (request.untilCovered && tally.coverage.missing.length === 0) ||
+    (request.untilReached && tally.coverage.missing.length === 0) ||
     (request.untilFailure === true && tally.hasFinalFailure);
   const progress = host.progress.work({
     total: to === null ? null : to - from + 1,
     forMs: request.forMs,
     what: 'runs',
-    atMost: request.untilCovered || request.untilFailure === true,
+    atMost: request.untilReached || request.untilFailure === true,
   });
   const source = await sourceFor({
     request,
@@ -270,10 +270,10 @@ async function sampleOfShard(seed: number, here: Pick<WorkerPool, 'runs'>): Prom
 
 /** Rejects `--until-reached` for a scenario without coverage goals, since that campaign would never end. */
 function expectSomethingToCover(
-  { untilCovered, scenario }: CampaignRequest,
+  { untilReached, scenario }: CampaignRequest,
   { coverage }: CampaignTally,
 ): void {
-  if (!untilCovered || coverage.wanted > 0) return;
+  if (!untilReached || coverage.wanted > 0) return;
   throw new CommandError(
     'usage',
     `--until-reached: ${scenario} has no required property and no coverage state`,

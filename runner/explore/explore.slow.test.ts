@@ -35,7 +35,7 @@ async function explored(
     nodes: { a: counter, b: counter },
     requests: { a: ['add'], b: ['add'] },
     faults: [],
-    chaos: 5 * SECOND,
+    duration: 5 * SECOND,
     recovery: SECOND,
     properties: [always<number>('small', (world) => (world.state('a') ?? 0) <= limit)],
     ...definition,

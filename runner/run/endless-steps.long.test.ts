@@ -19,7 +19,7 @@ function command(statement: string, nodes: string, ...argv: string[]) {
         start: (_self, _disk, _incarnation, _now, out) => timed(out, 0),
         step: ({ n }, _input, _now, out) => timed(out, n === 3 ? fourth(n, out) : n + 1),
       };
-      export default defineSystem({ nodes: { ${nodes} }, faults: [], chaos: 1e7, properties: [always('true', () => true)] });`,
+      export default defineSystem({ nodes: { ${nodes} }, faults: [], duration: 1e7, properties: [always('true', () => true)] });`,
   });
   const env = { ...process.env, LOCKSTEP_STEP_LIMIT: '0.5' };
   const options = { cwd, env, encoding: 'utf8', timeout: 100_000, killSignal: 'SIGKILL' } as const;

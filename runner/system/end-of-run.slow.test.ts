@@ -19,7 +19,7 @@ async function command(app: string, parts: string, ...argv: string[]) {
     'app.mjs': app,
     'system.mjs': `import { answersInTheEnd, defineSystem, httpClient, program } from 'lockstep';
       const app = program('./app.mjs');
-      export default defineSystem({ nodes: { app }, faults: [], chaos: 1e6, ${parts} });`,
+      export default defineSystem({ nodes: { app }, faults: [], duration: 1e6, ${parts} });`,
   });
   const code = await sandbox.run(createBackend(sandbox.host()), '--system', './system.mjs', ...argv);
   return { code, output: sandbox.stdout, directory: sandbox.directory };

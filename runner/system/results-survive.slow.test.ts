@@ -10,7 +10,7 @@ async function command(files: Record<string, string>, parts: string, ...argv: st
   writeTree(sandbox.directory, {
     ...files,
     'system.mjs': `import { always, defineSystem, program } from 'lockstep';
-      export default defineSystem({ nodes: { app: program('./app.mjs', { restart: '1s' }) }, faults: [], chaos: 1e7, ${parts} });`,
+      export default defineSystem({ nodes: { app: program('./app.mjs', { restart: '1s' }) }, faults: [], duration: 1e7, ${parts} });`,
   });
   const code = await sandbox.run(
     createBackend(sandbox.host()),

@@ -160,10 +160,7 @@ export function openSystem(
   const statedInput = (seed: number | string, quick?: boolean): SystemInput =>
     drawn?.inputOf(seed) ?? form.inputOf(edited, seed, changes, quick);
   const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
-  const content =
-    loaded.isShipped === true
-      ? JSON.stringify(scenario, asFirstReleased('duration'))
-      : JSON.stringify([loaded.digest, stated], asFirstReleased('duration', 'loss', 'duplicate', 'drift'));
+  const content = JSON.stringify(loaded.isShipped === true ? scenario : [loaded.digest, stated]);
   const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
   const failure = storedFailure(scenario);
   const isHandWritten = original !== null && !generated.includes('faults') && failure === null;
@@ -254,13 +251,4 @@ export function openSystem(
     ...opened(statedInput, { origin, ...(before && { nearby: before }) }),
     stored: { property: property.id, ...versions, ...(before && { before }), ...runs },
   };
-}
-
-/**
- * Returns a JSON replacer that writes a one-value range as that value. The first release did so, and the
- * digests in its records must still match.
- */
-function asFirstReleased(...keys: readonly string[]): (key: string, value: unknown) => unknown {
-  return (key, value) =>
-    keys.includes(key) && Array.isArray(value) && value[0] === value[1] ? (value[0] as unknown) : value;
 }

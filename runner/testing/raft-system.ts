@@ -44,7 +44,7 @@ export function raftSystem(args: readonly string[]): DefinedSystem {
       log: ({ log }: Member) => log,
     },
     network: { latency: '1ms..20ms' },
-    chaos: 20 * SECOND,
+    duration: 20 * SECOND,
     recovery: 3 * SECOND,
     properties: [linearizableStore({ write: 'set', read: 'get' })],
   });

@@ -19,7 +19,7 @@ export const CAMPAIGN: CampaignRequest = {
   forMs: null,
   jobs: 1,
   resume: false,
-  untilCovered: false,
+  untilReached: false,
 };
 
 /** A sandbox whose clock stands still, and which is removed when the current test finishes. */

@@ -9,7 +9,7 @@ import { clog, cut, duplicate, flap, isolate, lossy, partition, slow } from './k
 import { crash, downgrade, drift, pause, suspend, upgrade } from './kinds/node-faults.ts';
 import { abandon, blackhole, dns, kill, reset, terminate } from './kinds/program-faults.ts';
 import { heal, restart, start } from './kinds/repairs.ts';
-import type { FaultName } from './released-names.ts';
+import type { FaultName } from './fault-name.ts';
 
 /** The descriptor of each kind of fault, in the order in which reports list them. */
 export const FAULTS: Readonly<Record<FaultKey, Descriptor>> = {

@@ -223,6 +223,3 @@ export class OrderSearch {
     return Math.floor(dueWalks / WALKS_PER_TASK);
   }
 }
-
-/** @deprecated Use `SearchParameters`, which is the same. */
-export type SearchCourse = SearchParameters;

@@ -108,6 +108,3 @@ export function validateBounds(bounds: SearchBounds, timers: readonly string[]):
 export function isCount(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value >= 0;
 }
-
-/** @deprecated Use `validateBounds`, which is the same. */
-export const complaintAboutBounds = validateBounds;

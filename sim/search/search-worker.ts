@@ -153,6 +153,3 @@ export class SearchWorker {
     };
   }
 }
-
-/** @deprecated Use `SearchTaskResponse`, which is the same. */
-export type TaskAnswer = SearchTaskResponse;

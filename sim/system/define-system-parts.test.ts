@@ -15,7 +15,7 @@ import type { ServiceChoices } from './generate/service-faults.ts';
 const pure = scriptedProcess({});
 const fine = always('fine', () => true);
 const define = (parts: object) =>
-  defineSystem({ nodes: { a: pure }, properties: [fine], chaos: SECOND, ...parts });
+  defineSystem({ nodes: { a: pure }, properties: [fine], duration: SECOND, ...parts });
 const added = (system: object, to: object) =>
   Object.keys(system)
     .filter((key) => !(key in to))
@@ -182,7 +182,7 @@ it('gives a run with a lagging replica no other faults', () => {
   const [program, replicas, faults] = [scriptedProgram(), ['a', 'b', 'c'], ['pause'] as const];
   const system = define({
     faults,
-    chaos: 9 * SECOND,
+    duration: 9 * SECOND,
     nodes: { a: program, b: program, c: program, d: program },
   });
   system.learn?.({ delays: [], syncing: replicas });

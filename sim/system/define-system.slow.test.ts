@@ -16,7 +16,7 @@ const echo: Process<Echo> = {
 };
 
 const fine = always('all is well', () => true);
-const quiet = { faults: [], chaos: SECOND, recovery: 0 } as const;
+const quiet = { faults: [], duration: SECOND, recovery: 0 } as const;
 
 describe('the input that a seed generates', () => {
   const system = defineSystem({

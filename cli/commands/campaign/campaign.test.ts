@@ -228,7 +228,7 @@ describe('a campaign', () => {
     [['--seeds', '1..1000']],
     [['--seeds', '1..1000', '--resume']],
     [['--for', '10m']],
-    [['--until-covered']],
+    [['--until-reached']],
   ])('%j has no verdict if Ctrl-C comes before the end of its first run, exit code 130', async (argv) => {
     sandbox.onYield = () => {
       sandbox.pressCtrlC();

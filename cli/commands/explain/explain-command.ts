@@ -70,7 +70,6 @@ export const EXPLAIN: Subcommand<ExplainRequest> = {
     'mutant',
     'upgradeFrom',
     'for',
-    'explainFor',
     'out',
     'report',
     ...OUTPUT_OPTIONS,
@@ -106,14 +105,14 @@ with only these faults the wait recurs, and without them it does not.
         'usage',
         '--out cannot be used with a trace: the HTML report is written next to it',
       );
-    const { for: given, explainFor, report, ...options } = raw;
+    const { for: _for, report, ...options } = raw;
     const run = runOrCampaign(target === undefined || isTrace ? options : { ...options, scenario: target });
     if (run.command !== 'run') throw new Error('the options describe a campaign');
     return {
       trace: isTrace ? pathValue('explain', target) : null,
       run,
       mutant: run.mutant,
-      forMs: given === undefined ? explainTimeOf(explainFor) : explainTimeOf(given, '--for'),
+      forMs: explainTimeOf(raw),
       page: report === true,
     };
   },

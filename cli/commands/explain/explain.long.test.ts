@@ -170,14 +170,14 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
     expect(await run('explain', 'swarm', '--seed', '1')).toBe(130);
     expect(sandbox.stdout).toMatch(/not served for [^]*; interrupted\n$/);
     turns = 0;
-    expect(await run('--scenario', 'swarm', '--seed', '1', '--explain')).toBe(130);
+    expect(await run('explain', 'swarm', '--seed', '1', '--report')).toBe(130);
     expect(sandbox.stdout).toMatch(/^PASSED[^]*; interrupted\n$/);
   });
 
   it('respects its time limit even if every run is short', async () => {
     const file = scenario(SHORT);
     sandbox.tickMs = 10;
-    expect(await run('explain', file, '--seed', '1', '--explain-for', '300ms', '--json')).toBe(0);
+    expect(await run('explain', file, '--seed', '1', '--for', '300ms', '--json')).toBe(0);
     const { ending, realMs } = JSON.parse(sandbox.stdout) as { ending: string; realMs: number };
     expect(ending).toBe('time');
     // The clock advances whenever it is read.
@@ -192,12 +192,12 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
 
   it("is included in a run's report on request", async () => {
     const file = scenario(SHORT);
-    expect(await run('--scenario', file, '--seed', '13', '--explain', '--report')).toBe(0);
+    expect(await run('explain', file, '--seed', '13', '--report')).toBe(0);
     expect(sandbox.stdout).toMatch(/^PASSED[^]*\n\nEXPLAINED {2}1 of 1 wait[^]*crash ctrl1, back after 8 s/);
     expect(readFileSync(join(sandbox.directory, 'reports/out/mine-13/report.html'), 'utf8')).toContain(
       'data-waits',
     );
-    expect(await run('--scenario', file, '--seed', '13', '--explain', '--json')).toBe(0);
+    expect(await run('explain', file, '--seed', '13', '--report', '--json')).toBe(0);
     expect(JSON.parse(sandbox.stdout)).toMatchObject({
       verdict: 'passed',
       explanation: { ending: 'complete' },
@@ -207,8 +207,6 @@ faults: [{ at: 90s, crash: ctrl1, for: 20s }, { at: 90s, crash: ctrl2, for: 20s 
   it.each([
     [['explain', 'x.jsonl', '--seed', '1'], '--seed cannot be used with a trace'],
     [['explain', 'calm', '--scenario', 'chaos'], 'explain takes one run'],
-    [['--seeds', '1..5', '--explain'], '--explain requires a single run'],
-    [['--seed', '1', '--explain-for', '5s'], '--explain-for requires --explain'],
   ])('rejects the arguments %j with exit code 2', async (argv, message) => {
     expect(await run(...argv)).toBe(2);
     expect(sandbox.stderr).toContain(message);

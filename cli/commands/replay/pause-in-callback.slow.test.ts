@@ -21,7 +21,7 @@ const SYSTEM = `import { SECOND, defineSystem, program } from 'lockstep';
 export default defineSystem({
   nodes: { app: program('./app.mjs') },
   requests: { app: [{ call: 'nextTick' }] },
-  chaos: 20 * SECOND,
+  duration: 20 * SECOND,
 });`;
 
 const FOLDER = 'reports/out/ticker-3';

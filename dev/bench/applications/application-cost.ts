@@ -40,7 +40,7 @@ const system = defineSystem({
     client: program(join(cwd, 'client.mjs'), { env: { BASE_URL: `http://app:${PORT}` } }),
   },
   faults: [],
-  chaos: 20 * SECOND,
+  duration: 20 * SECOND,
 });
 
 function totalCpuMs(): number {

@@ -4,7 +4,7 @@ const worker = program('./app.ts', { machine: 'host', restart: '1s' });
 
 export default defineSystem({
   nodes: { ann: worker, bob: worker },
-  chaos: 5 * SECOND,
+  duration: 5 * SECOND,
   faults: [],
   properties: [oneOwner({ ask: 'work' })],
 });

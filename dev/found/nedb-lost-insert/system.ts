@@ -2,7 +2,7 @@ import { SECOND, confirmedIsKept, defineSystem, program } from 'lockstep';
 
 export default defineSystem({
   nodes: { app: program('./app.ts') },
-  chaos: 20 * SECOND,
+  duration: 20 * SECOND,
   faults: ['diskFull'],
   properties: [confirmedIsKept({ write: 'set', read: 'get' })],
 });

@@ -4,7 +4,7 @@ const worker = program('./app.ts', { machine: 'host', restart: '1s' });
 
 export default defineSystem({
   nodes: { ann: worker, bob: worker, eve: worker },
-  chaos: 60 * SECOND,
+  duration: 60 * SECOND,
   faults: [],
   properties: [oneOwner({ ask: 'work' })],
 });

@@ -2,7 +2,7 @@ import { SECOND, confirmedIsKept, defineSystem, program } from 'lockstep';
 
 export default defineSystem({
   nodes: { app: program('./app.ts') },
-  chaos: 5 * SECOND,
+  duration: 5 * SECOND,
   faults: [],
   properties: [confirmedIsKept({ write: 'set', read: 'get' })],
 });

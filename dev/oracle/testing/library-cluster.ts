@@ -40,7 +40,7 @@ export async function runLibrary<M extends Monitor<ProcessTypes>>(
     });
   const system = defineSystem({
     nodes: Object.fromEntries(names.map((name) => [name, member(name)])),
-    chaos: duration,
+    duration: duration,
     recovery: 0,
     faults: [],
     generate: () => ({ network: { latency, loss: 0, duplicate: 0, order: 'fifo' } }),

@@ -196,7 +196,6 @@ const code = (text: string): string => (text.includes('`') ? `\`\` ${text} \`\``
 /** Converts a doc comment to Markdown, with one line for each paragraph. */
 function prose(comment: string, link: Linker): string {
   return comment
-    .replace('@deprecated', '**Deprecated.**')
     .split(/(^```[^]*?^```)/m)
     .map((part) =>
       part.startsWith('```')

@@ -42,7 +42,7 @@ it(
 
 it('charges once through stripe even if responses are lost', async () => {
   await simulate(1, async (world) => {
-    await world.start('payments', paymentService({ mishaps: [] }));
+    await world.start('payments', paymentService({ faults: [] }));
     await world.start('shop', program(join(INSTALLED, 'libraries/stripe-payment.mjs')));
     for (const [at, fault] of ['lostAnswer', 'lostAnswer', 'error', 'lostAnswer'].entries()) {
       await world.call('payments', 'mishap', fault);

@@ -42,7 +42,7 @@ describe('a program with a next version', () => {
       nodes: { server: counter({ env }), ann: httpClient() },
       requests: { ann: [{ url: 'http://server:8080' }] },
       faults: [],
-      chaos: 10 * SECOND,
+      duration: 10 * SECOND,
       properties: [
         always<unknown, { body?: string }>('no number is given twice', ({ responses }) => {
           const numbers = responses.flatMap(({ response }) => response.body?.split(' ')[1] ?? []);

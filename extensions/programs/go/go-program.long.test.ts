@@ -60,7 +60,9 @@ describe('a Go program', () => {
   it('gets the requests of a ready-made property that have only a path', async () => {
     const nodes = { one: probe('serve'), two: probe('serve') };
     const properties = [converges({ read: { url: '/owner' } })];
-    const { responses } = await observedRun(defineSystem({ nodes, faults: [], chaos: SECOND, properties }));
+    const { responses } = await observedRun(
+      defineSystem({ nodes, faults: [], duration: SECOND, properties }),
+    );
 
     expect(responses).toMatchObject([{ body: 'GET /owner ' }, { body: 'GET /owner ' }]);
   });
@@ -78,7 +80,7 @@ describe('a Go program', () => {
         'main.go': `package main\n\nimport "${sdk}/assert"\n\nfunc main() { assert.Always(false, "it holds", nil) }\n`,
       });
       execFileSync('go', ['mod', 'tidy'], { cwd: folder, stdio: 'ignore' });
-      const system = defineSystem({ nodes: { app: goProgram(folder) }, faults: [], chaos: SECOND });
+      const system = defineSystem({ nodes: { app: goProgram(folder) }, faults: [], duration: SECOND });
 
       expect((await observedRun(system)).violation?.property).toBe('assertions-hold');
     },
@@ -208,7 +210,7 @@ describe('a Go program', () => {
   it('gets the errors of a write and of a sync', async () => {
     let state: unknown;
     const seen = always('the state is recorded', (world) => (state = world.state('app')) !== null);
-    const system = defineSystem({ nodes: { app: probe('fill') }, properties: [seen], chaos: 3 * SECOND });
+    const system = defineSystem({ nodes: { app: probe('fill') }, properties: [seen], duration: 3 * SECOND });
     await observedRun(system, { faults: [{ at: SECOND, fault: { kind: 'diskFull', node: 'app' } }] });
 
     expect(state).toEqual({ isFull: true, closed: true });
@@ -230,7 +232,7 @@ describe('a Go program', () => {
   });
 
   it('fails the run when it panics, and the report names the Go function', async () => {
-    const system = defineSystem({ nodes: { app: probe('panic') }, faults: [], chaos: 5 * SECOND });
+    const system = defineSystem({ nodes: { app: probe('panic') }, faults: [], duration: 5 * SECOND });
     const result = await observedRun(system);
     const { violation } = result;
 
@@ -261,7 +263,7 @@ describe('a Go program', () => {
   });
 
   it('fails the run if it can never start again', async () => {
-    const system = defineSystem({ nodes: { app: probe('once', { restart: '1s' }) }, chaos: 5 * SECOND });
+    const system = defineSystem({ nodes: { app: probe('once', { restart: '1s' }) }, duration: 5 * SECOND });
     const { violation } = await observedRun(system, {
       faults: [{ at: 3 * SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGKILL' } }],
     });
@@ -283,7 +285,7 @@ describe('a Go program', () => {
   it('runs its files for Linux, with time zones, the default dialer and signal handlers', async () => {
     let state: unknown;
     const seen = always('the state is recorded', (world) => (state = world.state('app')) !== null);
-    const system = defineSystem({ nodes: { app: probe('linux') }, properties: [seen], chaos: 3 * SECOND });
+    const system = defineSystem({ nodes: { app: probe('linux') }, properties: [seen], duration: 3 * SECOND });
     await observedRun(system, {
       faults: [{ at: SECOND, fault: { kind: 'crash', node: 'app', signal: 'SIGTERM' } }],
     });
@@ -292,7 +294,7 @@ describe('a Go program', () => {
   });
 
   it('gets ENOSYS for a system call that is not simulated, and the report names the call', async () => {
-    const system = defineSystem({ nodes: { app: probe('unsimulated') }, faults: [], chaos: SECOND });
+    const system = defineSystem({ nodes: { app: probe('unsimulated') }, faults: [], duration: SECOND });
     const text = JSON.stringify(await observedRun(system));
 
     expect(text).toContain('app used the system call inotify_init1, which is not simulated');
@@ -300,7 +302,7 @@ describe('a Go program', () => {
   });
 
   it('ends the run without a verdict if a recursion is too deep for WebAssembly', async () => {
-    const system = defineSystem({ nodes: { app: probe('recurse') }, faults: [], chaos: SECOND });
+    const system = defineSystem({ nodes: { app: probe('recurse') }, faults: [], duration: SECOND });
 
     await expect(observedRun(system)).rejects.toThrow(/a recursion of thousands of calls in Go/);
   });
@@ -312,7 +314,7 @@ describe('a Go program', () => {
         (world) => world.state('app')?.isDone === true,
       );
       const app = probe('', { args: ['deadlock', ...args] });
-      return observedRun(defineSystem({ nodes: { app }, faults: [], chaos: SECOND, properties: [done] }));
+      return observedRun(defineSystem({ nodes: { app }, faults: [], duration: SECOND, properties: [done] }));
     };
 
     expect((await run()).violation).toBeNull();
@@ -328,7 +330,7 @@ describe('a Go program', () => {
         defineSystem({
           nodes: { app },
           faults: [],
-          chaos: SECOND,
+          duration: SECOND,
           properties: [linearizable(keyValueStore)],
         }),
       );

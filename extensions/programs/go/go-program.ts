@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { programsRestart } from '../properties/programs-restart.ts';
-import { expectKnown } from '../runtime/expect-known.ts';
+import { expectKnown } from '../../../sim/primitives/values/expect-known.ts';
 import type { FolderOf, ProgramProcess } from '../../../platform/programs/loadable-process.ts';
 import type { Code } from '../runtime/modules/code.ts';
 import { pathOf } from '../runtime/program-options.ts';

@@ -82,11 +82,11 @@ describe('answersInTheEnd', () => {
     ['5min', '20min'],
   ] as const)(
     'is violated by a function that starts to return false, and its hint suggests a longer quiet period than %s',
-    async (quiet, longer) => {
+    async (recoversWithin, longer) => {
       const system = defineSystem({
         nodes: { app: programWith('let calls = 0; export const ask = () => (calls += 1) === 1;') },
         faults: [],
-        properties: [answersInTheEnd({ ask: 'ask', quiet })],
+        properties: [answersInTheEnd({ ask: 'ask', recoversWithin })],
       });
       const { violation } = await observedRun(system);
       expect(violation?.message).toBe('A request that succeeded before no longer succeeds.');
@@ -99,7 +99,7 @@ describe('answersInTheEnd', () => {
     ['confirmedIsKept', () => confirmedIsKept({ write: { url: 'http://app/{value}' }, read: ASK })],
   ])("%s names the option timeout if a final request exceeds the request's own", async (_name, property) => {
     const slowsDown = serving('setTimeout(() => response.end(), performance.now() < 20_000 ? 0 : 8000);');
-    const system = defineSystem({ ...slowsDown, chaos: 10 * SECOND, properties: [property()] });
+    const system = defineSystem({ ...slowsDown, duration: 10 * SECOND, properties: [property()] });
     const { violation } = await observedRun(system);
     expect(violation?.seen).toContain('no answer within 5000 ms');
     expect(violation?.remedy).toContain("timeout: '15s'");

@@ -20,7 +20,7 @@ function throwing(...errors: readonly string[]) {
     setInterval(() => { if (error) throw new Error(error); }, 2000);`,
     { restart: '1s', tolerate: ['disk full'] },
   );
-  return observedRun(defineSystem({ nodes: { app }, faults: [], chaos: 10 * SECOND, properties }));
+  return observedRun(defineSystem({ nodes: { app }, faults: [], duration: 10 * SECOND, properties }));
 }
 
 testExcuse(DECLARED_EXIT, {
@@ -45,7 +45,7 @@ function restartedBeforeItsDatabase(handler: string, onError = 'throw error') {
   const system = defineSystem({
     nodes: { db, app, ann: httpClient() },
     requests: { ann: [body] },
-    chaos: 30 * SECOND,
+    duration: 30 * SECOND,
     properties,
   });
   return observedRun(system, {

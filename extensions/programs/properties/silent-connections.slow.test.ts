@@ -39,7 +39,7 @@ function systemWith(guard: string, parts: Partial<SystemParts> = {}): DefinedSys
   return defineSystem({
     nodes: { hub: programWith(HUB), meter: programWith(meter(guard)) },
     requests: { meter: [{ call: 'measure' }] },
-    chaos: 20 * SECOND,
+    duration: 20 * SECOND,
     ...parts,
   });
 }

@@ -29,7 +29,7 @@ it('only the properties of steps get a tick if a system does nothing but start',
   );
   const system = defineSystem({
     nodes: { a: idle, b: idle },
-    chaos: SECOND,
+    duration: SECOND,
     faults: ['blackhole'],
     objectives: { outage: '5s' },
     properties: [
@@ -71,7 +71,7 @@ it('a check that finds nothing to inspect gets no tick, and does not make a camp
   const system = defineSystem({
     nodes: { app, ann: httpClient() },
     requests: { ann: [{ url: 'http://app/' }] },
-    chaos: SECOND,
+    duration: SECOND,
     properties: [noServerErrors(), noLeaks()],
   });
   const result = await observedRun(system, {
@@ -99,7 +99,7 @@ it('a server that is never ready gives no-server-errors nothing to check', async
   const system = defineSystem({
     nodes: { app, ann: httpClient() },
     requests: { ann: [{ url: 'http://app/' }] },
-    chaos: SECOND,
+    duration: SECOND,
     faults: [],
     properties: [noServerErrors()],
   });

@@ -75,7 +75,7 @@ it('serves every request of a service that listens only after many round trips',
     },
     requests: { ann: [{ url: 'http://app/' }] },
     faults: [],
-    chaos: 2 * SECOND,
+    duration: 2 * SECOND,
   });
   for (const seed of [1, 2, 3]) {
     const { attempts } = await observedRun(system, { seed });
@@ -96,7 +96,7 @@ it('calibration does not count a program as ready while the server that it conne
     },
     requests: { customer: [{ call: 'visit' }] },
     faults: [],
-    chaos: 2 * SECOND,
+    duration: 2 * SECOND,
   });
   const { attempts } = await observedRun(system);
   expect(attempts?.[0]?.failures).toEqual([]);

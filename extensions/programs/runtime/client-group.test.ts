@@ -10,7 +10,7 @@ it('a program in the group client reaches a member over TCP', async () => {
   const system = defineSystem({
     nodes: { server, ann: { process, group: 'client' } },
     faults: [],
-    chaos: 2 * SECOND,
+    duration: 2 * SECOND,
   });
   const { violation, responses } = await observedRun(system, {
     requests: [{ at: SECOND, node: 'ann', body: { call: 'ask' } }],

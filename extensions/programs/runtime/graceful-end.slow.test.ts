@@ -11,7 +11,7 @@ it("closes a server's idle connections in the same order in every run", async ()
       client: program('../testing/keep-alive-client.ts'),
     },
     properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
-    chaos: 5_000_000,
+    duration: 5_000_000,
   });
   await loadPrograms(system);
   const input = system.generate(1);

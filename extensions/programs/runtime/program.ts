@@ -14,7 +14,7 @@ import { restartOptionsOf } from './restart.ts';
 import type { RunningProgram } from './running-program.ts';
 import { programsRestart } from '../properties/programs-restart.ts';
 import { program as current } from './current.ts';
-import { expectKnown } from './expect-known.ts';
+import { expectKnown } from '../../../sim/primitives/values/expect-known.ts';
 import { validateSessionOptions, httpSessionOf } from './requests/http-session.ts';
 import type { HttpRequest } from './requests/request-types.ts';
 import type { ProgramOptions } from './program-options.ts';

@@ -12,7 +12,7 @@ const SYSTEM = `
     nodes: { app: program('./app.mjs'), ann: httpClient() },
     requests: { ann: [{ url: 'http://app/' }] },
     faults: [],
-    chaos: 5_000_000,
+    duration: 5_000_000,
   });`;
 
 /** Creates a project with a server whose request handler, on line 2, runs the given code. */

@@ -1,11 +1,5 @@
 import { DEFAULT_DISK_MODEL, microsOfText } from '../../../sim/index.ts';
-import type {
-  DiskModel,
-  ProcessTypes,
-  PropertyFamily,
-  Duration,
-  ObligationResult,
-} from '../../../sim/index.ts';
+import type { DiskModel, ProcessTypes, PropertyFamily, Duration } from '../../../sim/index.ts';
 import { isRunning } from '../runtime/current.ts';
 import { withNeutralLocale } from '../../../platform/locale/neutral-locale.ts';
 import { ProgramDriver } from '../runtime/settle.ts';
@@ -15,7 +9,7 @@ import { RecordedEvents } from './recorded-events.ts';
 import { RunningScript } from './running-script.ts';
 import { ScriptRun } from './script-run.ts';
 import type { ScriptWorld } from './script-world.ts';
-import { doubt } from '../../../sim/checks/property/obligations.ts';
+import { expectKnown } from '../../../sim/primitives/values/expect-known.ts';
 import { allAudits, auditOf, withAudit } from '../../../sim/runs/results/audit.ts';
 import { judged } from '../runtime/judged-run.ts';
 import type { JudgedResult } from '../runtime/judged-run.ts';
@@ -69,6 +63,7 @@ async function runScript(
   options: SimulateOptions,
   calledAt: Error,
 ): Promise<JudgedResult> {
+  expectKnown('simulate', options, OPTIONS);
   const { properties = [], timeout = '10min', diskModel = DEFAULT_DISK_MODEL } = options;
   const limit = microsOfText('simulate: timeout', timeout, 1);
   const trace = new RecordedEvents();
@@ -96,7 +91,7 @@ async function runScript(
   const { failure } = outcome;
   const result = run.result(failure === null);
   if (failure === null && result.violation === null) {
-    const audit = allAudits([auditOf([...unknownOptions(options), ...run.doubts]), run.audit]);
+    const audit = allAudits([auditOf(run.doubts), run.audit]);
     const required = properties.flatMap((family) => family.properties.map(({ id }) => id));
     return reported(judged(result, withAudit({}, audit, result), required), options, calledAt);
   }
@@ -107,15 +102,6 @@ async function runScript(
     labels: run.system.words ?? {},
     calledAt,
   });
-}
-
-/** Earlier releases have accepted an unknown option, so it is no error. */
-function unknownOptions(options: SimulateOptions): readonly ObligationResult[] {
-  return Object.keys(options)
-    .filter((name) => !OPTIONS.some((known) => known === name))
-    .map((name) =>
-      doubt('the script', `because simulate has no option '${name}'; available: ${OPTIONS.join(', ')}`),
-    );
 }
 
 /** Logs what speaks against a script's pass, or throws it if completeness is required. */

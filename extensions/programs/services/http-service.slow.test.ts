@@ -28,7 +28,7 @@ const mail = (options: HttpServiceOptions<{ sent: unknown[] }> = {}) =>
       'GET /messages/latest': () => ({ body: 'none' }),
     },
     webhooks: 'http://shop:8080/',
-    ...(!('mishaps' in options) && { faults: [] }),
+    faults: [],
     ...options,
   });
 
@@ -118,9 +118,9 @@ describe('a service', () => {
   it.each([
     [{ routes: { '/messages': () => ({}) } }, "a route is named as 'POST /orders/{id}', and not '/messages'"],
     [{ host: 'https://api.example' }, "host must be a name such as 'api.example.com'"],
-    [{ mishaps: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
     [{ faults: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
-    [{ faults: [], mishaps: [] }, 'mishaps is another name for faults'],
+    [{ faults: ['lost'] }, "there is no fault 'lost'; available: rateLimit,"],
+    [{ mishaps: [] }, "there is no option 'mishaps'"],
     [{ quota: { requests: 5, per: 1000 } }, 'quota.per must be a duration'],
     [{ webhook: '' }, "there is no option 'webhook'"],
   ])('rejects the invalid options %j', (options, message) => {
@@ -177,13 +177,13 @@ describe('webhooks', () => {
 describe('the seeds of a system with a mock service', () => {
   /** Returns the service faults of several runs, and whether any occurred after the fault phase. */
   async function drawn(
-    mishaps: readonly ServiceFault[],
+    faults: readonly ServiceFault[],
   ): Promise<{ kinds: Set<ServiceFault>; isLate: boolean }> {
     const system = defineSystem({
-      nodes: { api: mail({ mishaps }), shop: caller },
+      nodes: { api: mail({ faults }), shop: caller },
       requests: { shop: [{ url: URL, json: 1 }] },
       faults: [],
-      chaos: 4 * SECOND,
+      duration: 4 * SECOND,
       recovery: 4 * SECOND,
       properties: [always('there are nodes', ({ nodes }) => nodes.length > 0)],
     });

@@ -26,8 +26,6 @@ export interface CommonServiceOptions {
   readonly host?: string | readonly string[];
   /** The faults that seeds may inject. Default: all. */
   readonly faults?: readonly ServiceFault[];
-  /** @deprecated Use `faults`, which is the same. */
-  readonly mishaps?: readonly ServiceFault[];
   /** Rate limit: further requests get 429 with `Retry-After`. Default: none. */
   readonly quota?: { readonly requests: number; readonly per: Duration };
 }
@@ -57,7 +55,7 @@ export interface HttpServiceOptions<State extends object = object> extends Commo
 }
 
 /** The keys of {@link CommonServiceOptions}, for validating options. */
-export const COMMON_OPTIONS = ['host', 'faults', 'mishaps', 'quota'];
+export const COMMON_OPTIONS = ['host', 'faults', 'quota'];
 
 const OPTIONS = ['state', 'routes', 'openapi', 'idempotencyKey', 'webhooks', 'webhookHeaders', 'refusal'];
 
@@ -180,7 +178,7 @@ function definitionOf<State extends object>(
     state = {} as State,
     routes,
     openapi,
-    faults = options.mishaps ?? SERVICE_FAULTS,
+    faults = SERVICE_FAULTS,
     quota,
     idempotencyKey = false,
     webhooks,
@@ -188,8 +186,6 @@ function definitionOf<State extends object>(
   if (routes === undefined && openapi === undefined)
     throw new TypeError('it needs routes, or a file as openapi');
   if (typeof state !== 'object' || Array.isArray(state)) throw new TypeError('state must be an object');
-  if (options.faults !== undefined && options.mishaps !== undefined)
-    throw new TypeError('mishaps is another name for faults: give only one of them');
   if (!Array.isArray(faults))
     throw new TypeError(`faults must be a list of some of ${SERVICE_FAULTS.join(', ')}`);
   faults.forEach(expectServiceFault);

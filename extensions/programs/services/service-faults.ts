@@ -12,9 +12,6 @@ export const WEBHOOK_FAULTS = ['lateWebhook', 'repeatedWebhook', 'reorderedWebho
  */
 export type ServiceFault = (typeof REQUEST_FAULTS)[number] | (typeof WEBHOOK_FAULTS)[number];
 
-/** @deprecated Use `ServiceFault`, which is the same. */
-export type Mishap = ServiceFault;
-
 /** Every fault of a mock service. */
 export const SERVICE_FAULTS: readonly ServiceFault[] = [...REQUEST_FAULTS, ...WEBHOOK_FAULTS];
 

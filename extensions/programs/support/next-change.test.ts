@@ -14,7 +14,7 @@ it.each([
     const system = defineSystem({
       nodes: { app: program('../testing/late-writer.ts') },
       properties: [always('true', () => true)],
-      chaos: SECOND,
+      duration: SECOND,
       recovery: 0,
     });
     await loadPrograms(system);

@@ -11,7 +11,7 @@ export default defineSystem({
       state: ({ found }: { found: object }) => ({ found, at: opening.getHours() }),
     }),
   },
-  chaos: 2 * SECOND,
+  duration: 2 * SECOND,
   recovery: SECOND,
   generate() {
     drawn.push((1234.5).toLocaleString());

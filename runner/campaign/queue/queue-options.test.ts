@@ -27,7 +27,7 @@ it.each([
   [['worker', '--queue', QUEUE, '--seeds', '1..9'], '--seeds cannot be used with worker'],
   [['--queue', QUEUE], '--queue needs --seeds'],
   [['--queue', QUEUE, '--seeds', '1..9', '--for', '1m'], '--queue cannot be used with --for'],
-  [['--queue', QUEUE, '--seeds', '1..9', '--until-covered'], '--queue cannot be used with --until-covered'],
+  [['--queue', QUEUE, '--seeds', '1..9', '--until-reached'], '--queue cannot be used with --until-reached'],
   [['--queue', QUEUE, '--seeds', '1..9', '--shard', '1/2'], '--queue cannot be used with --shard'],
   [['--queue', QUEUE, '--seeds', '1..9', '--jobs', '2'], 'pass it to the workers'],
   [['--queue', `amqp://:${SECRET}@host`, '--seeds', '1..9'], 'such as redis://localhost:6379'],

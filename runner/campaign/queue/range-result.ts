@@ -1,5 +1,5 @@
 import { constants, gunzipSync, gzipSync } from 'node:zlib';
-import type { CountedRuns } from '../record/progress-file.ts';
+import type { CountedRuns } from '../record/campaign-progress.ts';
 import type { SampleRun } from '../sample-run.ts';
 import type { SerializedError } from '../../threads/serialized-error.ts';
 

@@ -250,7 +250,7 @@ describe('a record', () => {
     new CampaignRecord({ ...CAMPAIGN, ...changes }, bench.open('chaos', CAMPAIGN), sandbox.host());
 
   it.each([
-    [{ untilCovered: true }, '--until-covered was given'],
+    [{ untilReached: true }, '--until-reached was given'],
     [{ untilFailure: true }, '--until-failure was given'],
     [{ upgradeFrom: 'v1' }, '--upgrade-from was v1'],
     [{ shard: { number: 1, of: 2 } }, '--shard was 1/2'],

@@ -13,7 +13,7 @@ import { isSystemPath } from '../../files/system-path.ts';
 import type { OpenScenario } from '../../backend/simulation-backend.ts';
 import { differenceFrom } from '../sample-run.ts';
 import type { WorkerPool } from '../workers/worker-pool.ts';
-import type { CampaignProgressFile } from './progress-file.ts';
+import type { CampaignProgressFile } from './campaign-progress.ts';
 import { parseProgress, serializeProgress } from './progress-file.ts';
 import { formatKeyValue } from '../../backend/key-value.ts';
 
@@ -94,16 +94,14 @@ export class CampaignRecord {
       this.rejectOtherCampaigns();
       return null;
     }
-    const { code, scenario } = this.known;
     const input = changedInput(content.inputs ?? {}, this.opened);
     const changed =
-      content.code !== code
-        ? `the code of Lockstep has changed (it was ${content.code}, and is ${code})`
-        : content.scenario !== scenario
-          ? `${this.named} has changed`
-          : input !== null
-            ? `${input}, which ${this.scenario} reads, has changed`
-            : null;
+      this.codeChange(content) ??
+      (content.scenario !== this.known.scenario
+        ? `${this.named} has changed`
+        : input !== null
+          ? `${input}, which ${this.scenario} reads, has changed`
+          : null);
     if (changed !== null) throw this.changeError(changed);
     this.writtenAt = content.elapsedMs;
     return content;
@@ -169,13 +167,20 @@ export class CampaignRecord {
     for (const { name } of records) {
       const shown = joinPath(this.out, name);
       const other = readRecord(joinPath(this.directory, name), shown);
-      if (other !== null && !areSiblingShards(other.options, this.known.options))
-        throw this.mismatchError(shown, differences(other.options, this.known.options));
+      if (other === null || areSiblingShards(other.options, this.known.options)) continue;
+      const change = this.codeChange(other);
+      if (change !== null) throw this.changeError(change, shown);
+      throw this.mismatchError(shown, differences(other.options, this.known.options));
     }
   }
 
-  private changeError(change: string): CommandError {
-    return new CommandError('usage', `--resume: ${change} since ${this.shown} was written`, {
+  private codeChange({ code }: CampaignProgressFile): string | null {
+    const now = this.known.code;
+    return code === now ? null : `the code of Lockstep has changed (it was ${code}, and is ${now})`;
+  }
+
+  private changeError(change: string, shown = this.shown): CommandError {
+    return new CommandError('usage', `--resume: ${change} since ${shown} was written`, {
       notes: ['Earlier and new runs would not be comparable: omit --resume to start over.'],
     });
   }
@@ -197,7 +202,7 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
     to,
     shard,
     forMs,
-    untilCovered,
+    untilReached,
     untilFailure,
     nodes,
     durationMicros,
@@ -212,7 +217,7 @@ export function optionsOf(request: CampaignRequest): Record<string, string> {
     // lacks.
     ...(shard === undefined ? {} : { '--shard': `${shard.number}/${shard.of}` }),
     '--for': forMs === null ? 'not given' : `${forMs} ms`,
-    '--until-covered': untilCovered ? 'given' : 'not given',
+    '--until-reached': untilReached ? 'given' : 'not given',
     ...(untilFailure === true ? { '--until-failure': 'given' } : {}),
     '--nodes': optionText(nodes),
     '--duration': durationMicros === null ? 'not given' : `${durationMicros / 1000} ms`,

@@ -1,56 +1,28 @@
 import { createHash } from 'node:crypto';
-import type { CampaignState, PointCounts, SlowSeed } from '../../../reports/index.ts';
-import type { SampleRun } from '../sample-run.ts';
-import type { ExternalInputs } from '../../../platform/external-inputs.ts';
-
-/**
- * The tallied results of consecutive runs of a campaign: all runs so far, one shard, or one worker's range.
- */
-export interface CountedRuns {
-  readonly state: CampaignState;
-  /** The hashes of the runs. Absent if no other part will be merged with this one. */
-  readonly hashes?: readonly string[];
-  /** The slowest runs, the slowest first, if they are still known. */
-  readonly slowest?: readonly SlowSeed[];
-  /** The external inputs that a user's system has read, if any are known. */
-  readonly inputs?: ExternalInputs;
-}
-
-/** The saved progress of a campaign or a shard, which a later command reads. */
-export interface CampaignProgressFile extends CountedRuns {
-  /** Digest of the code that has made the runs. */
-  readonly code: string;
-  /** A digest of the scenario's content, including a user's configuration. */
-  readonly scenario: string;
-  /** The options that define the campaign, by flag. */
-  readonly options: Readonly<Record<string, string>>;
-  /** The wall-clock time that the campaign has taken so far, in milliseconds. */
-  readonly elapsedMs: number;
-  /** The run of the whole campaign's first seed. Absent if it is unknown, and in shards of the built-in system. */
-  readonly sample?: SampleRun;
-  /** The code that the runs have reached. Absent without `--coverage`. */
-  readonly pointCounts?: PointCounts;
-}
+import type { CampaignProgressFile } from './campaign-progress.ts';
+import { migrateProgress } from './migrate-progress.ts';
+import type { ProgressOfVersion1 } from './migrate-progress.ts';
 
 /** `campaign` is a record for `--resume`, and `shard` is a result for `merge`. */
 type FileKind = 'campaign' | 'shard';
 
-/** The version of the file format. Files with another version are rejected. */
-const SCHEMA = 1;
+/** The version of the file format. */
+const SCHEMA = 2;
 
 /** Serialises a progress file as two lines: a header with its kind and a digest, and the content. */
 export function serializeProgress(kind: FileKind, content: CampaignProgressFile): string {
   const body = JSON.stringify(content);
-  return `${headOf(kind, body)}\n${body}\n`;
+  return `${headOf(kind, SCHEMA, body)}\n${body}\n`;
 }
 
 /** Parses a progress file. Returns null if it is of another kind or is corrupt. */
 export function parseProgress(text: string, kind: FileKind): CampaignProgressFile | null {
   const [head = '', body = ''] = text.split('\n');
-  return head === headOf(kind, body) ? (JSON.parse(body) as CampaignProgressFile) : null;
+  if (head === headOf(kind, SCHEMA, body)) return JSON.parse(body) as CampaignProgressFile;
+  return head === headOf(kind, 1, body) ? migrateProgress(JSON.parse(body) as ProgressOfVersion1) : null;
 }
 
-function headOf(kind: FileKind, body: string): string {
+function headOf(kind: FileKind, schema: number, body: string): string {
   const digest = createHash('sha256').update(body).digest('hex').slice(0, 16);
-  return JSON.stringify({ record: kind, schema: SCHEMA, digest });
+  return JSON.stringify({ record: kind, schema, digest });
 }

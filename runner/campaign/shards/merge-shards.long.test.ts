@@ -120,7 +120,7 @@ describe('merge', () => {
   it.each([
     [['--shard', '1/2'], '--shard needs --seeds'],
     [['--shard', '1/2', '--seeds', '1..9', '--for', '1m'], '--shard cannot be used with --for'],
-    [['--shard', '1/2', '--seeds', '1..9', '--until-covered'], '--shard cannot be used with --until-covered'],
+    [['--shard', '1/2', '--seeds', '1..9', '--until-reached'], '--shard cannot be used with --until-reached'],
     [['--shard', '3/2', '--seeds', '1..9'], "such as 3/16, from 1/1 to 1000/1000, not '3/2'"],
     [['--shard', '1/16', '--seeds', '1..9'], 'more shards than there are seeds: 9'],
   ])('rejects invalid options with an explanation: %s', async (argv, message) => {

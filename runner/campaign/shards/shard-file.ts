@@ -12,7 +12,7 @@ import { CommandError, messageOf } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import { optionsOf } from '../record/campaign-record.ts';
 import { parseProgress, serializeProgress } from '../record/progress-file.ts';
-import type { CampaignProgressFile } from '../record/progress-file.ts';
+import type { CampaignProgressFile } from '../record/campaign-progress.ts';
 import type { Shard } from '../../backend/shard.ts';
 
 /** The content of a shard file: one shard's results, with everything that merging needs. */

@@ -100,7 +100,7 @@ export default defineSystem({
   nodes: { server: program('${server}'), ann: httpClient(), ${more} },
   requests: { ann: [{ url: 'http://server:8080' }] },
   faults: [],
-  chaos: 5 * SECOND,
+  duration: 5 * SECOND,
   recovery: 4 * SECOND,
   properties: [
     always('no number is given twice', ({ responses }) => {

@@ -68,6 +68,3 @@ export class ResponseLog {
     };
   }
 }
-
-/** @deprecated Use `RequestWithResponse`, which is the same. */
-export type AnsweredRequest<Response = unknown> = RequestWithResponse<Response>;

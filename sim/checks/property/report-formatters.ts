@@ -117,6 +117,3 @@ export interface StoryEntry {
 
 /** A node's responses to an operator: `{ 'health check': '200', 'list controllers': { ctrl1: 'leader, online' } }`. */
 export type OperatorAnswers = Readonly<Record<string, string | Readonly<Record<string, string>>>>;
-
-/** @deprecated Use `ReportFormatters`, which is the same. */
-export type SystemWords = ReportFormatters;

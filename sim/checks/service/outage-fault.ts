@@ -47,11 +47,6 @@ export function formatSecond(at: Micros): string {
   return moment(at).replace(/\..*/, '');
 }
 
-/** Formats a fault with its time: `crash stock at 0:05`. */
-export function formatOutageFault({ name, at }: Pick<OutageFault, 'name' | 'at'>): string {
-  return `${name} at ${formatSecond(at)}`;
-}
-
 /**
  * Returns a warning if any outage continued long after all faults had ended. The warning describes the worst one. It names
  * no fault, because the latest need not be the cause.

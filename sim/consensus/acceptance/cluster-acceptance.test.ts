@@ -29,7 +29,7 @@ function specOf(
     requests: Object.fromEntries(NAMES.map((name) => [name, [WRITE]])),
     network: { latency: '5ms', loss: 0 },
     consensus: { ...BASIC, electionTimeout: SECOND, ...declared },
-    chaos: 4 * SECOND,
+    duration: 4 * SECOND,
     recovery: SECOND,
     properties,
   });

@@ -10,7 +10,7 @@ it('records each change of role in the trace, without changing the run', () => {
     nodes: Object.fromEntries(namesOf(3).map((name) => [name, smallRaft(3)])),
     consensus: BASIC,
     network: { latency: '1ms', loss: 0 },
-    chaos: 3 * SECOND,
+    duration: 3 * SECOND,
     faults: [],
   });
   const spec = system.build(system.generate(1));

@@ -71,7 +71,7 @@ export function runCluster(
       timelines.map((timeline, at) => ['abcde'.charAt(at), scriptedMember(timeline)]),
     ),
     consensus: BY_NAME,
-    chaos: 20 * SECOND,
+    duration: 20 * SECOND,
     network: { latency: '1ms', loss: 0, duplicate: 0 },
     generate: () => ({ faults, requests, clocks: { driftPpm: 0 } }),
     ...parts,

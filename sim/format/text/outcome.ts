@@ -3,7 +3,6 @@
  * `refused`. A request without a response may still have been executed.
  */
 export function outcomeOf(code: string): string {
-  // Stored campaigns of earlier releases have this code for a request that never left its client.
   if (code === 'CLIENT_QUEUE_FULL') return 'not sent';
   return code === 'TIMEOUT' || code === 'NO_ANSWER' ? 'without a response' : 'refused';
 }

@@ -211,6 +211,3 @@ export interface SkippedItem {
    */
   readonly why: 'absent' | 'late';
 }
-
-/** @deprecated Use `FaultTrigger`, which is the same. */
-export type StrikePoint = FaultTrigger;

@@ -168,6 +168,3 @@ export interface TracedAction {
   /** The code behind the step, innermost first. Each frame has the form `name (file:line)`. */
   readonly stack?: readonly string[];
 }
-
-/** @deprecated Use `TracedAction`, which is the same. */
-export type ToldAction = TracedAction;

@@ -57,6 +57,3 @@ export interface WriteGap {
   readonly at: Micros;
   readonly times: number;
 }
-
-/** @deprecated Use `ProgramProfile`, which is the same. */
-export type ProgramHabits = ProgramProfile;

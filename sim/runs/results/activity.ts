@@ -31,7 +31,7 @@ export interface ServedCount {
   readonly excluded?: Readonly<Partial<Record<ExclusionCause, number>>>;
   /** The other unserved requests, by their error. Absent if there are none. */
   readonly failures?: readonly FailedRequests[];
-  /** The same requests, by what has held them up. Absent if there are none, and in results of earlier releases. */
+  /** The same requests, by what has held them up. Absent if there are none. */
   readonly causes?: readonly ExplainedRequests[];
 }
 
@@ -60,9 +60,8 @@ export interface FailedRequests {
  *
  * - `pending`: the run ended before the request's timeout.
  * - `queueFull`: the client's own queue refused it, behind a request that is `pending`.
- * - `neverArrived`: it timed out before any attempt had reached a server. Only results of earlier releases have it.
  */
-export type ExclusionCause = 'pending' | 'queueFull' | 'neverArrived';
+export type ExclusionCause = 'pending' | 'queueFull';
 
 /** The clients' requests, divided by whether the faults left the system able to serve them. */
 export interface ExpectedService {

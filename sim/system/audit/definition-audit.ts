@@ -45,7 +45,6 @@ const OBLIGATIONS: { readonly [K in keyof Required<SystemTemplate>]: OptionOblig
   isRecovering: A_LIMIT,
   explore: ONLY_IN_COMMANDS,
   duration: durationAudit,
-  chaos: { noneBecause: 'It is another name for duration.' },
   recovery: recoveryAudit,
   generate: IN_EVERY_RUN,
   simplify: ONLY_IN_COMMANDS,
@@ -98,7 +97,7 @@ function unitAudit({ definition, system, input }: AuditedRun): Audit {
   return auditOf(
     definition.bareDurations.flatMap(({ option, micros }) => {
       const text = micros < MILLISECOND ? `${micros} µs` : formatDuration(micros);
-      const isDuration = option === 'duration' || option === 'chaos';
+      const isDuration = option === 'duration';
       if (isDuration && !hasOwnDuration) return [];
       // Most faults of programs need a second, but a state machine can do much in less.
       return isDuration && (micros < MILLISECOND || system.programs.length > 0)

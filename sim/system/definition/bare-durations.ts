@@ -18,7 +18,7 @@ const MIN_OBJECTIVE = 10 * MILLISECOND;
 export function bareDurationsIn(parts: SystemParts): readonly BareDuration[] {
   const { measures = {}, ...objectives } = parts.objectives ?? {};
   return [
-    ...(['duration', 'chaos', 'recovery'] as const).flatMap((option) => below(SECOND, option, parts[option])),
+    ...(['duration', 'recovery'] as const).flatMap((option) => below(SECOND, option, parts[option])),
     ...(['outage', 'recovery', 'p50', 'p95', 'p99'] as const).flatMap((key) =>
       below(MIN_OBJECTIVE, `objectives.${key}`, objectives[key]),
     ),

@@ -48,7 +48,6 @@ const PARTS: Readonly<Record<keyof SystemTemplate, true>> = {
   isRecovering: true,
   explore: true,
   duration: true,
-  chaos: true,
   recovery: true,
   generate: true,
   simplify: true,
@@ -104,8 +103,6 @@ function validateOptions(definition: StatedDefinition): string | null {
   if (!['expected', 'none'].includes(responses)) return "responses must be 'expected' or 'none'";
   if (responses === 'none' && definition.isServed !== undefined)
     return "isServed has nothing to judge with responses: 'none': give only one of them";
-  if ((['duration', 'chaos'] as const).every((name) => definition[name] !== undefined))
-    return 'chaos is another name for duration: give only one of them';
   return (
     (settings === undefined ? null : validateSettings(settings, SCENARIO_KEYS)) ??
     (consensus === undefined ? null : validateConsensus(consensus)) ??

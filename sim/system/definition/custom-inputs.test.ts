@@ -26,7 +26,7 @@ const sum: Process<Sum> = {
 const definition: SystemDefinition = {
   nodes: { a: sum, b: sum },
   properties: [always<Sum['State']>('a stays below 100', (world) => (world.state('a') ?? 0) < 100)],
-  chaos: 10 * SECOND,
+  duration: 10 * SECOND,
 };
 
 const request = (at: number, amount: number): InputParts['requests'][number] => ({
@@ -80,7 +80,11 @@ describe('a custom generator', () => {
     ['no parts', () => [], 'generate must return parts of the input, such as { faults: [] }'],
     ['a Promise', async () => Promise.resolve({}), 'generate must return parts of the input'],
     ['an unknown part', () => ({ request: [] }), "generate returns 'request', which is not part of an input"],
-    ['another length', () => ({ chaos: 1 }), 'generate cannot change chaos: it is an option of defineSystem'],
+    [
+      'another length',
+      () => ({ chaos: 1 }),
+      'generate cannot change chaos: it is the option duration of defineSystem',
+    ],
     [
       'a date',
       () => ({ requests: [{ ...request(0, 1), body: { on: [new Date(0)] } }] }),

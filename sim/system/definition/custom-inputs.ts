@@ -84,7 +84,7 @@ function validateParts(returned: unknown, { span, settings }: SystemInput): stri
     return `must return parts of the input, such as { faults: [] }`;
   for (const [name, part] of entriesAsWritten<unknown>({ ...returned })) {
     if (name === 'chaos') {
-      if (part !== span.chaos) return 'cannot change chaos: it is an option of defineSystem';
+      if (part !== span.chaos) return 'cannot change chaos: it is the option duration of defineSystem';
       continue;
     }
     if (name === 'settings' && settings !== undefined) continue;

@@ -54,9 +54,7 @@ interface Parsed {
  * A definition in which each option has a value, and each value has one spelling. Only {@link normalize} sees what the
  * user has written, so nothing else can depend on whether a default was stated.
  */
-export type NormalDefinition = Required<
-  Omit<SystemTemplate, keyof Parsed | Optional | 'chaos' | 'responses'>
-> &
+export type NormalDefinition = Required<Omit<SystemTemplate, keyof Parsed | Optional | 'responses'>> &
   Pick<SystemTemplate, 'responses'> & {
     readonly [K in Optional]: SystemTemplate[K] | undefined;
   } & Parsed & {
@@ -77,7 +75,6 @@ export function normalize(stated: SystemParts<DeclaredSettings>): NormalDefiniti
   const { faults = {}, recovery = 'auto', atMost = {}, consensus } = parts;
   const objectives = readObjectives(parts.objectives ?? {});
   if (typeof objectives === 'string') throw new TypeError(`defineSystem: ${objectives}`);
-  const durationKey = parts.chaos === undefined ? 'duration' : 'chaos';
   return {
     nodes: parts.nodes,
     properties: parts.properties ?? [],
@@ -94,7 +91,7 @@ export function normalize(stated: SystemParts<DeclaredSettings>): NormalDefiniti
     atMost: unlessEmpty(atMost),
     isRecovering: parts.isRecovering,
     explore: parts.explore ?? {},
-    duration: microsOf(`defineSystem: ${durationKey}`, parts[durationKey] ?? DEFAULT_DURATION),
+    duration: microsOf('defineSystem: duration', parts.duration ?? DEFAULT_DURATION),
     recovery: recovery === 'auto' ? recovery : microsOf('defineSystem: recovery', recovery),
     generate: parts.generate?.bind(parts),
     simplify: parts.simplify?.bind(parts),

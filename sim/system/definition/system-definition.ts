@@ -2,7 +2,7 @@ import type { ObligationResult, DefinitionScope } from '../../checks/property/ob
 import type { Micros } from '../../primitives/clock/micros.ts';
 import type { Consensus } from '../../consensus/declaration.ts';
 import type { Variation } from '../../debugging/explain/variation.ts';
-import type { FaultName } from '../../faults/released-names.ts';
+import type { FaultName } from '../../faults/fault-name.ts';
 import type { Calibration } from '../../runs/input/calibration.ts';
 import type { InputParts } from '../../runs/input/input-parts.ts';
 import type { DeclaredSettings, SettingValues, Settings, StatedSettings } from '../../runs/input/settings.ts';
@@ -109,8 +109,6 @@ export interface SystemTemplate<S extends DeclaredSettings = Settings> {
   readonly explore?: SearchDefaults;
   /** The time in which faults are injected. A number is in microseconds. Default: `'1m'`. */
   readonly duration?: Duration | Micros;
-  /** @deprecated Use `duration`, which means the same. */
-  readonly chaos?: Duration | Micros;
   /**
    * The time without faults at the end, within which the system must recover. A number is in microseconds. The default,
    * `'auto'`, is 10 s or what the properties need, and lets a final check wait for programs that are still recovering.

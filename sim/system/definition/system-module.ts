@@ -1,39 +1,4 @@
 import type { Micros } from '../../primitives/clock/micros.ts';
-import type { ProcessTypes } from '../../primitives/process/process.ts';
-import type { PropertyInfo } from '../../checks/property/property.ts';
-import type { Failing } from '../../debugging/shrink/shrink-search.ts';
-import type { Shrinker } from '../../debugging/shrink/shrinker.ts';
-import type { TraceHeader } from '../../runs/trace/trace-format.ts';
-import type { RunSpec } from '../../world/spec/run-spec.ts';
-import type { SystemRun } from '../../runs/results/system-run.ts';
-import type { Violation } from '../../checks/property/violation.ts';
-
-/**
- * A system with its own scenario format, as earlier releases of the command accepted it. The type remains for
- * programs that refer to it. Create systems with `defineSystem` instead.
- */
-export interface SystemModule<T extends ProcessTypes, S, C> {
-  /** All properties of the system. */
-  readonly properties: readonly PropertyInfo[];
-  readonly catalogue: ScenarioCatalogue;
-  /** The system's known bugs, if it has any. */
-  readonly knownBugs?: KnownBugs;
-  /** The handling of the nodes' configuration files, if the system has any. */
-  readonly configuration?: NodeConfiguration<S>;
-  /** Parses the text of a scenario file. `file` is its name, for error messages. */
-  readScenario(file: string, text: string): Reading<S>;
-  /**
-   * Prepares a scenario with the user's options. Returns an error message if they do not fit the scenario.
-   */
-  open(scenario: S, changes: ScenarioChoices): SystemScenario<T, C> | string;
-  /** Validates a trace's header. Returns an error message if it describes no valid run, or else null. */
-  complaintAbout(header: TraceHeader): string | null;
-  /**
-   * Reconstructs the run from a trace's header. Returns an error message if its plan or properties do not fit
-   * the system.
-   */
-  runOf(header: TraceHeader): SystemRun<T> | string;
-}
 
 /** The scenarios that come with a system. */
 export interface ScenarioCatalogue {
@@ -167,39 +132,3 @@ export interface ScenarioChoices {
   /** Ids of the properties to check. */
   readonly properties: readonly string[] | null;
 }
-
-/** A prepared scenario, from which runs can be generated. */
-export interface SystemScenario<T extends ProcessTypes, C> {
-  readonly name: string;
-  /** The properties that are checked. */
-  readonly properties: readonly PropertyInfo[];
-  /** The ids of the properties that a campaign must exercise. */
-  readonly required: readonly string[];
-  /** The seeds that the scenario specifies, if any. A single run uses the first. */
-  readonly seeds?: readonly (number | string)[];
-  /** Generates the run for a seed. */
-  generate(seed: number | string): SystemRun<T>;
-  /** Returns the means to shrink the failed run of a seed. */
-  reduce(seed: number | string, violation: Violation): Reduction<T, C>;
-}
-
-/** The means to shrink a failed run: its candidates, their runs, and their scenario files. */
-export interface Reduction<T extends ProcessTypes, C> {
-  /** The original run, as a candidate. */
-  readonly start: C;
-  /**
-   * Returns the specification of a candidate's run.
-   *
-   * @throws {SpecError} if the candidate is not runnable
-   */
-  specOf(candidate: C): RunSpec<T>;
-  runOf(candidate: C): SystemRun<T>;
-  /** Whether a violation is of the same kind as the original one. */
-  isSame(violation: Violation): boolean;
-  search(failing: Failing<C, Violation>): Shrinker<C, Violation>;
-  /** Returns the text of the candidate's scenario file, or null if parsing it would not give the same run. */
-  fileOf(candidate: C): string | null;
-}
-
-/** @deprecated Use `FileDiagnostic`, which is the same. */
-export type FileMistake = FileDiagnostic;

@@ -5,7 +5,7 @@ export default defineSystem({
   nodes: { one: program('./journal.ts'), two: program('./journal.ts'), ann: httpClient() },
   requests: { ann: [{ method: 'POST', url: 'http://one:8080' }, { method: 'POST', url: 'http://two:8080' }] },
   faults: ['powerOutage'],
-  chaos: 5 * SECOND,
+  duration: 5 * SECOND,
   recovery: 5 * SECOND,
   properties: [
     inTheEnd<unknown, HttpResponse<number>>('no entry is lost', ({ responses }) => {

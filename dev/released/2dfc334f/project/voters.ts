@@ -64,7 +64,7 @@ export function voters(savesChoice: boolean) {
       vote: (state) => NAMES[state.choice ?? -1] ?? null,
     },
     network: { latency: '5ms..20ms' },
-    chaos: 10 * SECOND,
+    duration: 10 * SECOND,
     properties: [],
   });
 }

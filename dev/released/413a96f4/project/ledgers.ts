@@ -5,7 +5,7 @@ export default defineSystem({
   nodes: { ledger: program('./ledger.ts'), ann: httpClient() },
   requests: { ann: [{ method: 'POST', url: 'http://ledger:8080' }] },
   faults: ['crash'],
-  chaos: 5 * SECOND,
+  duration: 5 * SECOND,
   diskModel: 'posix',
   properties: [
     inTheEnd<unknown, HttpResponse<number>>('no line is lost', ({ responses }) => {

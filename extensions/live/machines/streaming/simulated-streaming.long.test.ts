@@ -63,7 +63,7 @@ it('streaming machines converge on the same state despite crashes, power losses 
       ),
     ],
     faults: ['crash', 'isolate', 'pause', 'diskSlow'],
-    chaos: 40 * SECOND,
+    duration: 40 * SECOND,
     recovery: 40 * SECOND,
   });
   let withSnapshots = 0;

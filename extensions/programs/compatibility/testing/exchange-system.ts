@@ -28,9 +28,9 @@ const DEPENDENCIES = {
   REDIS_URL: { value: 'rediss://:secret@redis', nodes: { redis: redis() } },
   STRIPE_SECRET_KEY: {
     value: 'sk_test_lockstep',
-    nodes: { payments: paymentService({ webhooks: 'http://server:8080', mishaps: [] }) },
+    nodes: { payments: paymentService({ webhooks: 'http://server:8080', faults: [] }) },
   },
-  AWS_REGION: { value: 'eu-central-1', nodes: { s3: storageService({ mishaps: [] }) } },
+  AWS_REGION: { value: 'eu-central-1', nodes: { s3: storageService({ faults: [] }) } },
 };
 
 const PROPERTY_ID = 'the-client-is-answered';
@@ -77,7 +77,7 @@ export function exchangeSystem(file: string): DefinedSystem {
     faults: [],
     // This tests the library rather than its timeouts, and the first lost packet would cost a second.
     generate: (_random, { network }) => ({ network: { ...network, loss: 0 } }),
-    chaos: 10 * SECOND,
+    duration: 10 * SECOND,
     properties: [clientGetsResponse],
   });
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ToldAction } from '../../../../sim/index.ts';
+import type { TracedAction } from '../../../../sim/index.ts';
 import { Conversation } from './conversation.ts';
 import { encodePacket, encodeQuery } from './protocol.ts';
 import { errorPacket, okPacket, packets, resultSet } from './testing/packets.ts';
@@ -7,7 +7,7 @@ import { errorPacket, okPacket, packets, resultSet } from './testing/packets.ts'
 it('traces a DDL statement after the transaction that it implicitly commits', () => {
   const conversation = new Conversation(() => 1);
   conversation.isLoggedIn = true;
-  const told: ToldAction[] = [];
+  const told: TracedAction[] = [];
   const exchange = (statement: string, isInTransaction: boolean): void => {
     conversation.fromClient(encodeQuery(statement));
     const done = encodePacket({ sequence: 1, body: Buffer.of(0, 0, 0, Number(isInTransaction), 0, 0, 0) });
@@ -31,7 +31,7 @@ it("traces the text of a write that has waited, and that it is outside its clien
     () => true,
   );
   conversation.isLoggedIn = true;
-  const told: ToldAction[] = [];
+  const told: TracedAction[] = [];
   conversation.fromClient(encodeQuery('drop table a'));
 
   for (const bytes of [Buffer.alloc(0), okPacket()])
@@ -51,7 +51,7 @@ it('follows transactions through errors, waits and prepared statements', () => {
     expect(conversation.fromClient(request.subarray(0, 3))).toEqual({ passed: nothing });
     expect(conversation.fromClient(request.subarray(3))).toEqual({ passed: request });
     const { statement } = conversation;
-    const trace = (action: () => ToldAction) => {
+    const trace = (action: () => TracedAction) => {
       const { did, of } = action();
       actions.push([did.result ?? 'waits', of, did.then].filter(Boolean).join(', '));
     };

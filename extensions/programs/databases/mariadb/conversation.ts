@@ -1,4 +1,4 @@
-import type { ToldAction } from '../../../../sim/index.ts';
+import type { TracedAction } from '../../../../sim/index.ts';
 import { statementAction, lockWaitAction } from '../shared/statement-action.ts';
 import {
   CAPABILITY,
@@ -107,7 +107,7 @@ export class Conversation {
    * Processes bytes from the server, traces the statement that they complete, and returns the bytes to
    * forward. `data` may be empty.
    */
-  fromServer(data: Buffer, trace: (action: () => ToldAction) => void): Buffer {
+  fromServer(data: Buffer, trace: (action: () => TracedAction) => void): Buffer {
     if (!this.isLoggedIn)
       return Buffer.concat(
         parsePackets(data).packets.map((packet) => encodePacket(this.rewriteHandshake(packet))),

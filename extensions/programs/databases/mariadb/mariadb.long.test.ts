@@ -174,7 +174,7 @@ function bank(locks: boolean) {
   return defineSystem({
     nodes: { db: mariadb({ ...OPTIONS, invariants }), ann: client, bob: client },
     requests: { ann: transfer, bob: transfer },
-    chaos: 20 * SECOND,
+    duration: 20 * SECOND,
   });
 }
 

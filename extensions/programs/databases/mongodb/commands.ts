@@ -1,4 +1,4 @@
-import type { ToldAction } from '../../../../sim/index.ts';
+import type { TracedAction } from '../../../../sim/index.ts';
 import type { StatementAction } from '../shared/statement-action.ts';
 import { parseMessage } from './protocol.ts';
 import type { Document } from './protocol.ts';
@@ -78,7 +78,7 @@ export function commandAction(
   command: Document,
   response: Document,
   transaction?: number,
-): ToldAction | null {
+): TracedAction | null {
   const name = nameOf(command);
   if (!READS.has(name) && !WRITES.has(name) && !ENDS.has(name)) return null;
   const result = formatResponse(response);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { ToldAction } from '../../../../sim/index.ts';
+import type { TracedAction } from '../../../../sim/index.ts';
 import { failingQueries } from '../shared/query-outcomes.ts';
 import type { StatementAction } from '../shared/statement-action.ts';
 import { AdminClient } from './admin-client.ts';
@@ -11,7 +11,7 @@ function member(watched: object) {
   const [server, notes, actions] = [
     new MockServer(),
     [] as unknown[],
-    [] as (ToldAction & { did: StatementAction })[],
+    [] as (TracedAction & { did: StatementAction })[],
   ];
   const kernel = { now: 0, nodes: [], note: (note: unknown) => notes.push(note) };
   const files = { disk: { trace: (action: () => unknown) => actions.push(action()) } };

@@ -68,7 +68,7 @@ function signUps(isUnique: boolean) {
   return defineSystem({
     nodes: { docs, ann: client, bob: client },
     requests: { ann: requests, bob: requests },
-    chaos: 10 * SECOND,
+    duration: 10 * SECOND,
     recovery: 5 * SECOND,
   });
 }
@@ -109,7 +109,7 @@ it(
       ],
       nodes: { m1: member, m2: member, m3: member, ann: clientOf('mongodb://m1,m2,m3/shop') },
       requests: { ann: [{ call: 'append' }] },
-      chaos: 25 * SECOND,
+      duration: 25 * SECOND,
       recovery: 5 * SECOND,
       generate: () => ({
         faults: [{ at: 5 * SECOND, fault: { kind: 'crash', node: 'm1', for: 18 * SECOND } }],

@@ -1,4 +1,4 @@
-import type { ToldAction } from '../../../../sim/index.ts';
+import type { TracedAction } from '../../../../sim/index.ts';
 import type { StatementAction } from '../shared/statement-action.ts';
 import type { CommandTable } from './commands.ts';
 import type { CompletedCommand } from './conversation.ts';
@@ -9,7 +9,7 @@ import type { Value } from './protocol.ts';
 export function commandAction(
   { command, reply: response }: CompletedCommand,
   commands: CommandTable,
-): ToldAction {
+): TracedAction {
   const { reads, changes } = commands.keysIn(command);
   const did = {
     kind: 'statement',

@@ -1,4 +1,4 @@
-import type { ToldAction } from '../../../../sim/index.ts';
+import type { TracedAction } from '../../../../sim/index.ts';
 import { shorten } from '../../runtime/labels/short-text.ts';
 import { MessageReader, parseStartupPacket } from '../postgres/messages.ts';
 import type { Message } from '../postgres/messages.ts';
@@ -59,7 +59,7 @@ export function statementAction(
   statement: string,
   result: string,
   { isPrepared = false, hasWaited = false, hasOtherTransaction = false, ...within }: StatementContext = {},
-): ToldAction {
+): TracedAction {
   const touched = touchedBy(statement);
   const effectiveAccess = ({ reads, changes }: typeof touched.rows): typeof touched.rows =>
     UNCHANGED.test(result)
@@ -79,12 +79,12 @@ export function statementAction(
   return { did, ...partOf(within), ...(within.then !== 'ends' && effectiveAccess(touched.rows)) };
 }
 
-function partOf({ transaction }: TransactionContext): Pick<ToldAction, 'of'> {
+function partOf({ transaction }: TransactionContext): Pick<TracedAction, 'of'> {
   return transaction === undefined ? {} : { of: `transaction ${transaction}` };
 }
 
 /** Returns the trace action for a statement that waits for another transaction's lock. */
-export function lockWaitAction(transaction: number | null): ToldAction {
+export function lockWaitAction(transaction: number | null): TracedAction {
   const of = transaction === null ? {} : { transaction };
   return {
     did: {

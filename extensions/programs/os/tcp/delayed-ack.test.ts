@@ -26,7 +26,7 @@ const CLIENT = `import { once } from 'node:events';
 async function outcomeOf(earlier: readonly number[], bytes: number, crashAfterMs: number): Promise<unknown> {
   const system = defineSystem({
     nodes: { server: programWith(SERVER), client: programWith(CLIENT), ann: httpClient() },
-    chaos: 5 * SECOND,
+    duration: 5 * SECOND,
     properties: [always('true', () => true)],
   });
   const requests = [...earlier, '500'.padEnd(bytes)].map((line, index) => ({

@@ -8,7 +8,7 @@ it('reads a request completely even if the connection closes together with it', 
   const system = defineSystem({
     nodes: { server: program('../../testing/reads-body.ts'), ann: httpClient() },
     requests: { ann: [{ url: 'http://server/', method: 'POST', body: 'all of it' }] },
-    chaos: SECOND,
+    duration: SECOND,
     generate: (random) => ({
       network: { latency: [1000, 50_000] as const, loss: 0, duplicate: 0, order: 'any' as const },
       faults: Array.from({ length: 10 }, (_, at) => ({

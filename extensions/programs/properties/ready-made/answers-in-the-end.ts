@@ -1,12 +1,12 @@
 import type { PropertyWithWorkload, Workload } from '../../../../sim/index.ts';
-import { expectKnown } from '../../runtime/expect-known.ts';
+import { expectKnown } from '../../../../sim/primitives/values/expect-known.ts';
 import { ANSWERS_IN_THE_END as ID } from '../responses.ts';
 import { AnswersMonitor, TRIES } from './answers-monitor.ts';
 import { kindOf } from './operations.ts';
 import { repeatedRequest } from './repeated-request.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { QuietPeriod, REQUEST_WINDOW, DEADLINE_OPTIONS } from './timing.ts';
+import { QuietPeriod, REQUEST_WINDOW } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 
 /** Options of {@link answersInTheEnd}. */
@@ -32,7 +32,7 @@ export interface AnswersOptions extends QuietOptions {
  * @throws {TypeError} if the options are invalid
  */
 export function answersInTheEnd(options: AnswersOptions = {}): PropertyWithWorkload {
-  expectKnown('answersInTheEnd', options, ['ask', 'at', 'mayWait', ...DEADLINE_OPTIONS]);
+  expectKnown('answersInTheEnd', options, ['ask', 'at', 'mayWait', 'recoversWithin']);
   const { ask, at, mayWait = [] } = options;
   if (!isListOfStrings(mayWait))
     throw new TypeError("answersInTheEnd: mayWait must be a list of names, such as ['poll']");

@@ -20,7 +20,7 @@ import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
-import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { recordFinding } from '../recovery/recovery-findings.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
@@ -78,7 +78,7 @@ function wasRead(reading: Operation): boolean {
  * @throws {TypeError} if the options are invalid
  */
 export function confirmedIsKept(options: ConfirmedIsKeptOptions): PropertyWithWorkload {
-  expectKnown('confirmedIsKept', options, ['write', 'read', 'at', ...DEADLINE_OPTIONS, 'inOrder', 'mayLose']);
+  expectKnown('confirmedIsKept', options, ['write', 'read', 'at', 'recoversWithin', 'inOrder', 'mayLose']);
   const mayLose =
     options.mayLose === undefined ? null : microsOfText('confirmedIsKept: mayLose', options.mayLose);
   const write = new RequestTemplate('confirmedIsKept: write', options.write, ['key', 'value']).expect(

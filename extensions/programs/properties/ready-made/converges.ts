@@ -25,7 +25,7 @@ import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
 import { storeWorkload } from './store-workload.ts';
 import type { StoreWorkloadOptions } from './store-workload.ts';
-import { QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
+import { QuietPeriod, QuietTimer } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
@@ -68,7 +68,7 @@ const RETRIES = 2;
  * @throws {TypeError} if the options are invalid
  */
 export function converges(options: ConvergesOptions = {}): PropertyWithWorkload {
-  expectKnown('converges', options, ['write', 'read', 'at', ...DEADLINE_OPTIONS]);
+  expectKnown('converges', options, ['write', 'read', 'at', 'recoversWithin']);
   const { at } = options;
   if (options.write !== undefined && options.read === undefined)
     throw new TypeError('converges: write needs a read');

@@ -13,7 +13,7 @@ import {
 import type { Operation } from './operations.ts';
 import { RequestTemplate } from './request-template.ts';
 import type { Ask } from './request-template.ts';
-import { QuietPeriod, QuietTimer, bursts, DEADLINE_OPTIONS } from './timing.ts';
+import { QuietPeriod, QuietTimer, bursts } from './timing.ts';
 import type { QuietOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import { unexplainedFirst } from '../silent-connections.ts';
@@ -57,7 +57,7 @@ function jobWorkload(submit: RequestTemplate, at: readonly string[] | undefined)
  */
 export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
   const id = DONE_AT_LEAST_ONCE;
-  expectKnown('doneAtLeastOnce', options, ['submit', 'at', ...DEADLINE_OPTIONS]);
+  expectKnown('doneAtLeastOnce', options, ['submit', 'at', 'recoversWithin']);
   const submit = new RequestTemplate('doneAtLeastOnce: submit', options.submit, ['job']).expect('job');
   const quiet = new QuietPeriod('doneAtLeastOnce', options);
   return {
@@ -156,7 +156,7 @@ export function doneAtLeastOnce(options: JobOptions): PropertyWithWorkload {
  */
 export function doneAtMostOnce(options: Partial<JobOptions> = {}): PropertyWithWorkload {
   const id = 'done-at-most-once';
-  expectKnown('doneAtMostOnce', options, ['submit', 'at', ...DEADLINE_OPTIONS]);
+  expectKnown('doneAtMostOnce', options, ['submit', 'at', 'recoversWithin']);
   const submit =
     options.submit === undefined
       ? undefined

@@ -2,7 +2,7 @@ import { NOT_MADE } from '../../../../sim/format/text/measure-name.ts';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { PropertyWithWorkload, TimedRequest, ViolationDetail, Workload } from '../../../../sim/index.ts';
 import { UniqueWritesWatch } from '../../../../sim/checks/linearizability/unique-writes-watch.ts';
-import { expectKnown } from '../../runtime/expect-known.ts';
+import { expectKnown } from '../../../../sim/primitives/values/expect-known.ts';
 import type { HttpResponse } from '../../runtime/requests/request-types.ts';
 import { responseKind } from '../responses.ts';
 import {

@@ -6,12 +6,12 @@ import type {
   Micros,
   ViolationDetail,
 } from '../../../../sim/index.ts';
-import { expectKnown } from '../../runtime/expect-known.ts';
+import { expectKnown } from '../../../../sim/primitives/values/expect-known.ts';
 import { poolsOf, socketOf } from '../../node/net/database-pools.ts';
 import { growingConnections } from '../connection-growth.ts';
 import { formatIdle, openSessions, runningPrograms } from '../running-nodes.ts';
 import type { OpenSession } from '../running-nodes.ts';
-import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer, DEADLINE_OPTIONS } from './timing.ts';
+import { DEFAULT_TIMEOUT, QuietPeriod, QuietTimer } from './timing.ts';
 import type { DeadlineOptions } from './timing.ts';
 import { RecoveryWait } from '../recovery/recovery-wait.ts';
 import type { Outstanding } from '../recovery/recovery-wait.ts';
@@ -43,7 +43,7 @@ const CONNECTION = 'no-leaked-connection';
  * @throws {TypeError} if the options are invalid
  */
 export function noLeaks(options: DeadlineOptions = {}): PropertyWithWorkload {
-  expectKnown('noLeaks', options, [...DEADLINE_OPTIONS]);
+  expectKnown('noLeaks', options, ['recoversWithin']);
   const quiet = new QuietPeriod('noLeaks', options);
   return {
     name: NO_LEAKS,

@@ -27,7 +27,7 @@ const SEEDS = 12;
  * it and one exercises it.
  */
 async function verdictOf(parts: SystemParts): Promise<string> {
-  const system = defineSystem({ chaos: 10 * SECOND, ...parts });
+  const system = defineSystem({ duration: 10 * SECOND, ...parts });
   let exercised = 0;
   for (let seed = 1; seed <= SEEDS; seed += 1) {
     const { violation, properties } = await runSystem(system, seed);
@@ -43,7 +43,7 @@ describe('linearizableStore', () => {
 
   it('passes a store with one copy', async () => {
     const nodes = { app: program('./testing/store.ts', { args: ['synced'] }) };
-    expect(await verdictOf({ nodes, faults: [], properties, chaos: SECOND })).toBe('passes');
+    expect(await verdictOf({ nodes, faults: [], properties, duration: SECOND })).toBe('passes');
   });
 
   it('finds a stale read of a replica', async () => {
@@ -189,7 +189,7 @@ describe('a test program with a lock', () => {
     const system = defineSystem({
       nodes: lock('none'),
       requests,
-      properties: [answersInTheEnd({ quiet: '1min' })],
+      properties: [answersInTheEnd({ recoversWithin: '1min' })],
     });
     const { plan, span } = system.generate(1);
     const late = plan.requests.map(({ at }) => at - span.chaos).filter((after) => after >= 0);
@@ -211,14 +211,19 @@ describe.each([
 
   it('reaches its verdict by comparing their responses to reads', async () => {
     expect(
-      await verdictOf({ ...parts, properties: [converges({ write: 'set', read: 'get', quiet: '15s' })] }),
+      await verdictOf({
+        ...parts,
+        properties: [converges({ write: 'set', read: 'get', recoversWithin: '15s' })],
+      }),
     ).toBe(verdict);
   });
 
   it('reaches its verdict by comparing their states', async () => {
     const set = (key: string) => ({ call: 'set', with: [key, 'x'] });
     const requests = { a: [...'abcdefgh'].map(set), b: [...'stuvwxyz'].map(set) };
-    expect(await verdictOf({ ...parts, requests, properties: [converges({ quiet: '15s' })] })).toBe(verdict);
+    expect(await verdictOf({ ...parts, requests, properties: [converges({ recoversWithin: '15s' })] })).toBe(
+      verdict,
+    );
   });
 });
 
@@ -237,7 +242,10 @@ describe('the options of ready-made properties', () => {
       "write must have a placeholder '{value}'",
     ],
     [() => confirmedIsKept({ write: 'set' } as never), 'read must be the name of an exported function'],
-    [() => doneAtLeastOnce({ submit: 'add', quiet: '2d' as never }), 'quiet must be a duration'],
+    [
+      () => doneAtLeastOnce({ submit: 'add', recoversWithin: '2d' as never }),
+      'recoversWithin must be a duration',
+    ],
     [() => oneOwner({ work: 'work' } as never), "there is no option 'work'; available: ask, at, atMost"],
     [() => converges({ write: 'set' }), 'write needs a read'],
     [

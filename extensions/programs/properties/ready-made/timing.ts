@@ -21,15 +21,10 @@ export interface QuietOptions {
    * 30 s, and then waits for whatever can still expire.
    */
   readonly recoversWithin?: Duration;
-  /** @deprecated Use `recoversWithin`, which means the same. */
-  readonly quiet?: Duration;
 }
 
-/** The two names of a property's deadline. */
-export type DeadlineOptions = Pick<QuietOptions, 'recoversWithin' | 'quiet'>;
-
-/** The keys of {@link DeadlineOptions}. */
-export const DEADLINE_OPTIONS = ['recoversWithin', 'quiet'];
+/** The option that sets a property's deadline. */
+export type DeadlineOptions = Pick<QuietOptions, 'recoversWithin'>;
 
 /** The time over which the final requests of a run are spread, in microseconds. */
 export const REQUEST_WINDOW = 5 * SECOND;
@@ -55,16 +50,10 @@ export class QuietPeriod {
    *
    * @throws {TypeError} if it is not a duration
    */
-  constructor(property: string, { recoversWithin, quiet }: DeadlineOptions = {}) {
-    if (recoversWithin !== undefined && quiet !== undefined)
-      throw new TypeError(`${property}: quiet is another name for recoversWithin: give only one of them`);
-    const stated = recoversWithin ?? quiet;
-    this.isStated = stated !== undefined;
-    this.label = stated ?? '30s';
-    this.length = microsOfText(
-      `${property}: ${quiet === undefined ? 'recoversWithin' : 'quiet'}`,
-      this.label,
-    );
+  constructor(property: string, { recoversWithin }: DeadlineOptions = {}) {
+    this.isStated = recoversWithin !== undefined;
+    this.label = recoversWithin ?? '30s';
+    this.length = microsOfText(`${property}: recoversWithin`, this.label);
   }
 
   /**

@@ -17,7 +17,7 @@ import { MAY_HAVE_EXPIRED } from './expiry-probe.ts';
 const CHAOS = 2 * SECOND;
 
 async function runOf(parts: SystemParts, options: Parameters<typeof observedRun>[1] = {}) {
-  const run = await observedRun(defineSystem({ faults: [], chaos: CHAOS, ...parts }), options);
+  const run = await observedRun(defineSystem({ faults: [], duration: CHAOS, ...parts }), options);
   return { ...run, warnings: (run.findings ?? []).map(({ text }) => text) };
 }
 
@@ -59,7 +59,7 @@ describe('a deadline in data', () => {
   });
 
   it.each<[string, Partial<SystemParts>, Parameters<typeof runOf>[1]?]>([
-    ['a quiet period', { properties: [answersInTheEnd({ ask: 'ask', quiet: '40s' })] }],
+    ['a quiet period', { properties: [answersInTheEnd({ ask: 'ask', recoversWithin: '40s' })] }],
     ['a recovery', { recovery: 70 * SECOND }],
     [
       'the span of an older scenario',

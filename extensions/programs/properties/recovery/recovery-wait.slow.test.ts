@@ -20,7 +20,7 @@ const CHAOS = 2 * SECOND;
 
 /** Runs a system without faults. `outcome` is the result of its first property. */
 async function runOf(parts: SystemParts, options: Parameters<typeof observedRun>[1] = {}) {
-  const system = defineSystem({ faults: [], chaos: CHAOS, ...parts });
+  const system = defineSystem({ faults: [], duration: CHAOS, ...parts });
   const run = await observedRun(system, options);
   const first = run.properties.find(({ id }) => id === system.properties[0]?.id);
   const outcome = first?.undecided === undefined ? first?.status : 'undecided';
@@ -203,7 +203,7 @@ describe('an HTTP handler', () => {
     const parts = serving(`response.writeHead(works() ? 200 : ${status}).end();`);
     const { warnings } = await runOf({
       ...parts,
-      chaos: 20 * SECOND,
+      duration: 20 * SECOND,
       properties: [always('true', () => true)],
     });
     expect(warnings.includes('unended-outage')).toBe(isOutage);

@@ -44,7 +44,7 @@ function service(parts: Partial<SystemParts> = {}) {
     nodes: { app, ann: httpClient() },
     requests: { ann: [GET] },
     properties: [stays],
-    chaos: 4 * SECOND,
+    duration: 4 * SECOND,
     ...parts,
   });
 }

@@ -27,7 +27,7 @@ it('the first even seeds kill a program in each gap between the writes of a time
     }, 25_000);`);
   const system = defineSystem({
     nodes: { cache: redis({ state: { keys: 'DBSIZE' } }), app },
-    chaos: 26 * SECOND,
+    duration: 26 * SECOND,
     properties: [
       always<{ keys: number }>(
         'all or nothing',
@@ -45,7 +45,7 @@ it('a cancel request ends a slow statement and aborts its transaction, but misse
   const base = defineSystem({
     nodes: { db: postgres(), app: program('./testing/canceling.mjs') },
     faults: [],
-    chaos: 3 * SECOND,
+    duration: 3 * SECOND,
     properties,
   });
   const requests = [{ at: SECOND, node: 'app', body: { call: 'cancelEach' } }];
@@ -92,7 +92,7 @@ it.each([
     const system = defineSystem({
       nodes,
       faults: [],
-      chaos: 15 * SECOND,
+      duration: 15 * SECOND,
       recovery: 0,
       properties: [oneOwner({ ask: 'work' })],
     });

@@ -21,7 +21,7 @@ function written(content: string | Buffer, name = 'api.yaml'): string {
 }
 
 it('responds with examples adapted to the request, and records the calls that it has executed', async () => {
-  await withService(httpService({ openapi: '../testing/parcels.yaml', mishaps: [] }), async (ask, world) => {
+  await withService(httpService({ openapi: '../testing/parcels.yaml', faults: [] }), async (ask, world) => {
     const first = post({ to: 'ann' }, { 'X-Idempotency-Key': 'k' });
     for (let times = 0; times < 2; times += 1)
       expect(await ask(URL, first)).toMatchObject({
@@ -45,7 +45,7 @@ it('responds with examples adapted to the request, and records the calls that it
 it('responds from the schema if there is no example, and from a route if there is one', async () => {
   const json = JSON.stringify((readPlainData(TEXT) as { value: unknown }).value);
   const routes = { 'POST /v2/parcels': () => ({ status: 402 }) };
-  await withService(httpService({ openapi: written(json, 'api.json'), routes, mishaps: [] }), async (ask) => {
+  await withService(httpService({ openapi: written(json, 'api.json'), routes, faults: [] }), async (ask) => {
     expect((await ask(`${URL}/p7`)).body).toEqual({
       id: 'p7',
       made: '2026-01-01T12:00:00Z',

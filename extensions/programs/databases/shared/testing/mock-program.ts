@@ -1,5 +1,5 @@
 import { EventEmitter } from 'node:events';
-import type { ToldAction } from '../../../../../sim/index.ts';
+import type { TracedAction } from '../../../../../sim/index.ts';
 import { hasPendingRealWork, onRealWorkDone } from '../../../runtime/real-work.ts';
 
 interface MockTimer {
@@ -14,7 +14,7 @@ interface MockTimer {
 export class MockProgram {
   readonly name = 'db';
   readonly notes: unknown[] = [];
-  readonly actions: ToldAction[] = [];
+  readonly actions: TracedAction[] = [];
   readonly exitCodes: number[] = [];
   readonly process = new EventEmitter();
   readonly kernel = {
@@ -41,7 +41,7 @@ export class MockProgram {
     disk: {
       isFull: false,
       syncMicros: (): number => 0,
-      trace: (action: () => ToldAction): void => void this.actions.push(action()),
+      trace: (action: () => TracedAction): void => void this.actions.push(action()),
     },
   };
   readonly termination = {

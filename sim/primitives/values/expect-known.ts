@@ -4,7 +4,9 @@
  * @throws {TypeError} naming the option and listing the valid ones
  */
 export function expectKnown(caller: string, options: object, names: readonly string[]): void {
-  const unknown = Object.keys(options).find((name) => !names.includes(name));
+  const unknown = Object.keys(options)
+    .sort()
+    .find((name) => !names.includes(name));
   if (unknown !== undefined)
     throw new TypeError(`${caller}: there is no option '${unknown}'; available: ${names.join(', ')}`);
 }

@@ -18,7 +18,7 @@ afterEach(() => {
   sandbox.remove();
 });
 
-const run = (...argv: string[]): Promise<number> => sandbox.run(bench, '--until-covered', ...argv);
+const run = (...argv: string[]): Promise<number> => sandbox.run(bench, '--until-reached', ...argv);
 const document = (): ReturnType<typeof campaignDocumentSchema.parse> =>
   campaignDocumentSchema.parse(JSON.parse(sandbox.stdout));
 
@@ -32,7 +32,7 @@ const seenFrom =
       Number(seed) >= first ? 1 : 0,
     );
 
-describe('a campaign with --until-covered', () => {
+describe('a campaign with --until-reached', () => {
   it('ends with the first seed after which every state was seen', async () => {
     bench.outcome = seenFrom(7);
     expect(await run('--seeds', '3..50')).toBe(0);
@@ -147,7 +147,7 @@ describe('a campaign with --until-covered', () => {
     expect(await run('--seeds', '1..20', '--json')).toBe(130);
     sandbox.onYield = () => undefined;
     expect(await sandbox.run(bench, '--seeds', '1..20', '--resume')).toBe(2);
-    expect(sandbox.stderr).toContain('--until-covered was given, and is not given');
+    expect(sandbox.stderr).toContain('--until-reached was given, and is not given');
   });
 
   it('ends with the same seed with any number of workers, in any order', async () => {
