@@ -79,7 +79,7 @@ const LONG_TESTS = {
   table: ['extensions/programs/compatibility/'],
   found: ['dev/found/', 'extensions/programs/databases/sqlite/'],
   'first-screen': ['dev/bench/first-screen/'],
-  installed: ['dev/bundle/installed.'],
+  installed: ['dev/bundle/installed.', 'dev/released/installed.'],
   benchmarks: ['dev/documents/scripts.'],
   search: ['cli/commands/explore/'],
   scenarios: ['scenarios/'],

@@ -86,3 +86,24 @@ it('check --in-place accepts the stored id, and otherwise reports it with every 
   expect(missingOutput('documents/check-disposable.json', disposable.stdout)).toEqual([]);
   expect(disposable.code).toBe(1);
 });
+
+it('the recording, the accepted cause and the kept experiment of de7332eb still work', async () => {
+  const later = join(sandbox.directory, 'service-de7332eb');
+  symlinkSync(inRepository('node_modules'), join(later, 'node_modules'));
+  const checked = await lockstep(later, 'check', '--jobs', '1', '--json');
+  expect(JSON.parse(checked.stdout)).toMatchObject({
+    source: 'recording',
+    findings: [],
+    accepted: [FINDING],
+  });
+  const kept = await lockstep(
+    later,
+    '--system',
+    `lockstep/experiments/${NAME}.mjs`,
+    '--seed',
+    '1',
+    '--no-shrink',
+    '--json',
+  );
+  expect(JSON.parse(kept.stdout)).toMatchObject({ violation: { property: 'no-race' } });
+});

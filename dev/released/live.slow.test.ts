@@ -11,6 +11,7 @@ import { WebClient } from '../../extensions/live/testing/web-client.ts';
 import { streamingStore } from './ac490a1c/project/streaming-store.ts';
 import { store } from './project/store.ts';
 import { releasedProject, releasedText } from './testing/released-project.ts';
+import { MEMBERS } from './testing/stored-files.ts';
 
 const running: { stop(): Promise<unknown> }[] = [];
 let sandbox: Sandbox;
@@ -52,14 +53,7 @@ async function expectKeys(
   return member.voters.toSorted();
 }
 
-it.each([
-  { version: 1, folder: 'stored/members', machine: 'plain', keys: 7 },
-  { version: 2, folder: 'stored/members/180d21c3', machine: 'plain', keys: 14 },
-  { version: 3, folder: 'stored/members/2052be90', machine: 'streaming', keys: 14 },
-  { version: 3, folder: 'stored/members/ac490a1c', machine: 'streaming', keys: 14 },
-  { version: 3, folder: 'stored/members/e56089d0', machine: 'streaming', keys: 14 },
-  { version: 3, folder: 'stored/members/543b9a78', machine: 'streaming', keys: 14 },
-])('members start from $folder (version $version) with all of their data', async (stored) => {
+it.each(MEMBERS)('members start from $folder (version $version) with all of their data', async (stored) => {
   const members = await membersIn(stored.folder);
   const voters = await Promise.all(members.map((each) => expectKeys(each, stored.machine, stored.keys)));
   expect(voters).toEqual([NAMES, NAMES, NAMES]);
@@ -71,6 +65,7 @@ it.each([
   { version: 2, commit: 'ac490a1c', machine: 'streaming' },
   { version: 2, commit: 'e56089d0', machine: 'streaming' },
   { version: 2, commit: '543b9a78', machine: 'streaming' },
+  { version: 2, commit: 'de7332eb', machine: 'streaming' },
 ])('the backup of $commit (version $version) is restored with all of its data', async (stored) => {
   const [settings] = (await membersIn('restored')) as [Required<RecoverySettings>];
   await restoreMember(settings, file(`stored/members/${stored.commit}/members.backup`), () => true);

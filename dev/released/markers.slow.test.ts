@@ -5,27 +5,33 @@ import { expect, it } from 'vitest';
 import { LocalMembers, eventually } from '../../extensions/live/member/testing/local-members.ts';
 import { store } from './project/store.ts';
 
-/* The folders that `543b9a78/project/marked-members.ts` has written. */
+/** The folders that `543b9a78/project/marked-members.ts` has written with two releases. */
 const STORED = join(import.meta.dirname, '543b9a78/project/stored/marked-members');
+const LATER = join(import.meta.dirname, 'de7332eb/project/stored/marked-de7332eb');
 
-async function withFolders(folders: Readonly<Record<string, string>>): Promise<LocalMembers> {
+async function withFolders(folders: Readonly<Record<string, string>>, from = STORED): Promise<LocalMembers> {
   const local = await LocalMembers.named('a', 'b');
   for (const [name, stored] of Object.entries(folders))
-    cpSync(join(STORED, stored), local.path(name), { recursive: true });
+    cpSync(join(from, stored), local.path(name), { recursive: true });
   return local;
 }
 
-it.each([
+const MARKERS = [
   ['lost-entries', 'lacks writes that it has acknowledged'],
   ['last-save', 'lacks writes that it has acknowledged'],
   ['second-cluster', 'holds a second cluster'],
   ['replaced', 'has replaced'],
-])('the marker %s keeps a member from starting, until it is recovered', async (stored, reason) => {
-  const local = await withFolders({ b: stored });
-  await expect(local.start('b')).rejects.toThrow(reason);
-  await recoverMember(local.settings('b'), () => true);
-  expect((await local.start('b', { machine: store })).voters).toEqual(['b']);
-});
+];
+
+it.each([STORED, LATER].flatMap((from) => MARKERS.map((each) => [...each, from])))(
+  'the marker %s keeps a member from starting, until it is recovered (%#)',
+  async (stored, reason, from) => {
+    const local = await withFolders({ b: stored }, from);
+    await expect(local.start('b')).rejects.toThrow(reason);
+    await recoverMember(local.settings('b'), () => true);
+    expect((await local.start('b', { machine: store })).voters).toEqual(['b']);
+  },
+);
 
 it('a recovery by the release still stops the folder that it has replaced', async () => {
   const local = await withFolders({ a: 'recovered', b: 'unmarked' });

@@ -7,6 +7,7 @@ import { MergedTrace, readRecording } from '../../extensions/live/index.ts';
 import { missingOutput } from './testing/missing-output.ts';
 import { releasedProject, releasedText, unpacked } from './testing/released-project.ts';
 import { expectReplayed, expectSamePlan, expectShownWhole, linesOf } from './testing/stored-trace.ts';
+import { SCENARIOS, SHARDS, TRACES, mergedResultIn } from './testing/stored-files.ts';
 
 let sandbox: Sandbox;
 beforeEach(() => {
@@ -24,22 +25,14 @@ async function documentOf(...argv: string[]): Promise<Record<string, unknown>> {
 }
 
 describe('a scenario file', () => {
-  it.each([
-    ['raft.yaml', 'stored/raft-plan.json'],
-    ['controllers.yaml', 'stored/controllers.jsonl.gz'],
-    ['stored/tickets/scenario.yaml', 'stored/tickets/shrunk.jsonl'],
-    ['stored/server/scenario.yaml', 'stored/server/trace.jsonl'],
-    ['stored/chaos/scenario.yaml', 'stored/chaos/trace.jsonl'],
-    ['regressions/no-entry-is-lost-bb8702.yaml', 'stored/journals.jsonl.gz'],
-    ['regressions/no-line-is-lost-82eaf4.yaml', 'stored/ledgers.jsonl.gz'],
-    ['regressions/one-vote-per-term-bf1266.yaml', 'stored/voters/shrunk/trace.jsonl'],
-    ['after-election.yaml', 'stored/after-election.jsonl.gz'],
-    ['after-join.yaml', 'stored/after-join.jsonl.gz'],
-    ['regressions/no-number-is-given-twice-bab61c.yaml', 'stored/numbers/shrunk/trace.jsonl'],
-    ['two-removals.yaml', 'stored/two-removals.jsonl.gz'],
-    ['works-after-isolation.yaml', 'stored/works-after-isolation.jsonl.gz'],
-    ['two-regions.yaml', 'stored/two-regions.jsonl.gz'],
-  ])('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
+  it.each(SCENARIOS)('%s has the same plan', (file, trace) => expectSamePlan(sandbox, file, trace));
+
+  it.each(['no-majority.yaml', 'undecided.yaml', 'balanced.yaml', 'outage.yaml', 'measured.yaml'])(
+    '%s still runs',
+    async (file) => {
+      expect(await documentOf('--scenario', `./${file}`, '--seed', '1')).toHaveProperty('verdict');
+    },
+  );
 
   it('from a search takes the same steps to the same violation', async () => {
     const [, ...events] = linesOf(sandbox, 'stored/explored/trace.jsonl.gz');
@@ -65,24 +58,6 @@ it.each([
   expect(Object.values(meaning)).not.toContain(undefined);
   expect(await documentOf(...argv)).toMatchObject(meaning);
 });
-
-/** One trace of each kind that can be replayed. */
-const TRACES = [
-  'stored/controllers.jsonl.gz',
-  'stored/chaos/trace.jsonl',
-  'stored/tickets/trace.jsonl',
-  'stored/tickets/shrunk.jsonl',
-  'stored/server/trace.jsonl',
-  'stored/explored/trace.jsonl.gz',
-  'stored/voters/trace.jsonl',
-  'stored/voters/shrunk/trace.jsonl',
-  'stored/after-join.jsonl.gz',
-  'stored/balanced.jsonl.gz',
-  'stored/numbers/shrunk/trace.jsonl',
-  'stored/two-removals.jsonl.gz',
-  'stored/works-after-isolation.jsonl.gz',
-  'stored/two-regions.jsonl.gz',
-];
 
 describe('a trace', () => {
   it.each(TRACES)('%s: its plan is run again, and gives a verdict', (name) =>
@@ -129,17 +104,8 @@ it('a campaign that was interrupted by Ctrl-C is read, and is not resumed with o
   expect(sandbox.stderr).toContain(`the code of Lockstep has changed (it was ${code}`);
 });
 
-it('the shards of a campaign are merged', async () => {
-  const { hash, seeds, properties, failures, distinct } = JSON.parse(
-    releasedText('documents/merge.json'),
-  ) as Record<string, unknown>;
-  expect(await documentOf('merge', 'stored/shards')).toMatchObject({
-    hash,
-    seeds,
-    properties,
-    failures,
-    distinct,
-  });
+it.each(SHARDS)('the shards in %s are merged', async (folder, document) => {
+  expect(await documentOf('merge', folder)).toMatchObject(mergedResultIn(document));
 });
 
 /** An effect of a step. A sent message includes its fields. */

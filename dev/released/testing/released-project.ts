@@ -15,6 +15,7 @@ const PROJECTS = [
   '2dfc334f',
   'e56089d0',
   '543b9a78',
+  'de7332eb',
 ].map((release) => fileURLToPath(new URL(`../${release}/project`, import.meta.url)));
 
 /** Returns a sandbox with a copy of the project folder in which the releases stored their files. */

@@ -1,9 +1,10 @@
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { createBackend } from '../../../runner/create-backend.ts';
 import type { Sandbox } from '../../../cli/testing/sandbox.ts';
 import { unpacked } from './released-project.ts';
+import { projectOf } from './stored-files.ts';
 
 interface Header {
   readonly scenario: string;
@@ -27,6 +28,11 @@ export function linesOf(sandbox: Sandbox, name: string): unknown[] {
 const run = (sandbox: Sandbox, ...argv: string[]): Promise<number> =>
   sandbox.run(createBackend(sandbox.host()), ...argv);
 
+/** A trace names its system from the folder in which it was recorded, so this copies that folder to the top. */
+function enterProjectOf({ directory }: Sandbox, trace: string): void {
+  if (projectOf(trace) !== '.') cpSync(join(directory, projectOf(trace)), directory, { recursive: true });
+}
+
 /** Checks that a scenario file gives the plan of the trace that a release wrote with it. */
 export async function expectSamePlan(sandbox: Sandbox, file: string, trace: string): Promise<void> {
   const [{ seed, scenario, plan }] = linesOf(sandbox, trace) as [Header];
@@ -40,6 +46,7 @@ export async function expectSamePlan(sandbox: Sandbox, file: string, trace: stri
 export async function expectReplayed(sandbox: Sandbox, trace: string, isFixed = false): Promise<void> {
   const [{ scenario, seed, plan }, ...events] = linesOf(sandbox, trace) as [Header, ...unknown[]];
   const { verdict, violation } = isFixed ? { verdict: 'passed', violation: null } : (events.at(-1) as Footer);
+  enterProjectOf(sandbox, trace);
   await run(sandbox, 'replay', unpacked(sandbox, trace), '--json', '--nearby', '1');
   expect(JSON.parse(sandbox.stdout)).toMatchObject({
     scenario,
@@ -58,6 +65,7 @@ function shownTime(micros: number): string {
 
 /** Checks that `show` prints every event of a trace, and writes its page and every export. */
 export async function expectShownWhole(sandbox: Sandbox, trace: string): Promise<void> {
+  enterProjectOf(sandbox, trace);
   const path = unpacked(sandbox, trace);
   const events = linesOf(sandbox, path).slice(1, -1) as { readonly t: number }[];
   expect(await run(sandbox, 'show', path, '--text')).toBe(0);

@@ -1,0 +1,28 @@
+export {
+  HistoryError, LinearizabilityWatch, MILLISECOND, MINUTE, SECOND, SpecError, always, answersInTheEnd,
+  checkLinearizability, compareAndSetRegister, confirmedIsKept, converges, defineSystem, doneAtLeastOnce,
+  doneAtMostOnce, experiment, goProgram, haproxy, httpClient, httpService, inTheEnd, keyValueStore,
+  linearizable, linearizableStore, mariadb, migration, mongodb, noLeaks, noServerErrors, oneOwner,
+  paymentService, pgbouncer, postgres, program, redis, redisSentinel, register, run, runSystem, sharedDisk,
+  simulate, smtpService, sometimes, storageService, timeOfDay,
+} from 'lockstep';
+export type {
+  AcceptedFailure, AcceptedResult, AnswersOptions, Ask, AwaitedState, ClockFormat, ClockProfile,
+  ConfirmedIsKeptOptions, Consensus, ConsensusOperations, ConvergesOptions, DefinedSystem, DeploymentSteps,
+  Disk, DiskModel, DiskProfile, Duration, EventOrder, Fault, FaultLimits, FaultName, FaultPlan,
+  FaultSelection, FetchOptions, Finding, Flow, FlowRequestOptions, FlowResponse, GoProgramOptions,
+  HaproxyOptions, Headline, History, HistoryEvent, HttpAnswer, HttpClientOptions, HttpResponse,
+  HttpServiceOptions, Input, InputParts, InvariantDetails, InvariantView, InvariantWithMemory, JobOptions,
+  JudgedResult, LinearizabilityOptions, LinearizabilityResult, LinearizabilityVerdict,
+  LinearizableStoreOptions, LinkRef, MailMessage, MariadbOptions, Micros, MicrosRange, MigrateCommand,
+  MigrationOptions, MongodbOptions, MongodbQuery, Monitor, NetworkProfile, NodeDefinition, NodeIndex, NodeRef,
+  NodeSpec, Objectives, OneOwnerOptions, OpenApiState, Operation, OrderedStep, Outbox, PaymentServiceOptions,
+  PaymentState, PgbouncerOptions, PostgresOptions, PostgresReplicaOptions, Process, ProcessTypes, ProgramNode,
+  ProgramOptions, ProgramRequest, PropertyFamily, PropertyInfo, PropertyKind, PropertyResult, PropertyTier,
+  RandomSource, RedisOptions, RedisSentinelOptions, ReportFormatters, Reporter, RequestWithResponse,
+  RunFinder, RunResult, RunSpan, RunSpec, ScriptWorld, SearchBounds, SearchDefaults, SequentialModel,
+  ServiceAnswer, ServiceFault, ServiceRequest, Setting, SettingValues, Settings, SharedDiskOptions,
+  SimulateOptions, SmtpServiceOptions, SmtpState, StateFields, StateView, StatedNetwork, StatedObjectives,
+  StorageServiceOptions, StorageState, Subsystem, System, SystemDefinition, SystemInput, SystemParts,
+  TimedFault, TimedRequest, Violation, ViolationDetail, WorldProfile, WorldView,
+} from 'lockstep';
