@@ -14,7 +14,6 @@ const ALLOWED_IMPORTS = {
     packages: [
       'acorn',
       'bson',
-      'dotenv',
       'esbuild',
       'http-parser-js',
       'oxc-parser',
@@ -30,7 +29,7 @@ const ALLOWED_IMPORTS = {
   'extensions/live': { modules: ['core', 'sim', 'sim/format'], packages: ['prom-client'], node: true },
   platform: {
     modules: ['sim', 'reports'],
-    packages: ['acorn', 'esbuild', 'oxc-parser', 'oxc-resolver', 'oxc-transform'],
+    packages: ['acorn', 'dotenv', 'esbuild', 'oxc-parser', 'oxc-resolver', 'oxc-transform', 'yaml'],
     node: true,
   },
   'extensions/programs/commands': {

@@ -14,6 +14,7 @@ import { Printer } from './output/printer.ts';
 import { terminalProgress } from './progress/terminal-progress.ts';
 import { setOutputPaths } from '../platform/programs/output-paths.ts';
 import type { Extension } from './extension.ts';
+import { useSecretsOf } from '../platform/secrets/secrets.ts';
 
 /** Executes the request in the arguments, prints the result, and returns the exit code. Never throws. */
 export async function command(
@@ -22,6 +23,7 @@ export async function command(
   backend: SimulationBackend,
   extensions: readonly Extension[] = [],
 ): Promise<ExitCode> {
+  useSecretsOf(host.directory);
   // Until the options are parsed, only the presence of --json decides how an error is shown.
   let show = new Printer({ json: argv.includes('--json'), quiet: false }, host);
   try {

@@ -11,12 +11,14 @@ import { command } from './command.ts';
 import { endWithoutLeftovers } from './leftovers.ts';
 import { processHost } from './process-host.ts';
 import { EXTENSIONS } from './extension-list.ts';
+import { maskStream } from './output/masked-streams.ts';
 
 // A system and the texts of its properties must not depend on the machine's locale.
 useNeutralLocale();
 const host = processHost(import.meta.url);
 const backend = createBackend(host);
 if (isMainThread) {
+  for (const stream of [process.stdout, process.stderr]) maskStream(stream);
   process.exitCode = await command(process.argv.slice(2), host, backend, EXTENSIONS);
   endWithoutLeftovers();
 }

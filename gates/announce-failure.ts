@@ -2,12 +2,15 @@ import { writeSync } from 'node:fs';
 import { printable } from '../reports/index.ts';
 import type { Seed } from '../reports/index.ts';
 import type { TestLocation } from './test-location.ts';
+import { knownSecrets, maskText } from '../platform/secrets/secrets.ts';
 
 const STDERR = 2;
 
 /** Prints lines at once. A test runner holds back the output of `console` while a test keeps its thread busy. */
 export function printNow(...lines: readonly string[]): void {
-  const bytes = Buffer.from(lines.map((line) => `${printable(line)}\n`).join(''));
+  // A test may have loaded an env file since the gate was declared.
+  knownSecrets().readEnvironment();
+  const bytes = Buffer.from(lines.map((line) => `${printable(maskText(line))}\n`).join(''));
   try {
     writeSync(STDERR, bytes);
   } catch {

@@ -1,8 +1,10 @@
+import { maskText } from '../platform/secrets/secrets.ts';
+
 /** Thrown when a gate or a search finds a violation. The message is the whole report. */
 export class Counterexample extends Error {
   /** @param from the function that the test called; the stack trace starts at its call site */
   constructor(lines: readonly string[], from: (...values: never[]) => unknown) {
-    super(lines.join('\n'));
+    super(maskText(lines.join('\n')));
     this.name = 'Counterexample';
     Error.captureStackTrace(this, from);
   }
@@ -10,7 +12,7 @@ export class Counterexample extends Error {
   /** Replaces the message, keeping the stack trace. */
   saying(lines: readonly string[]): this {
     const [, ...places] = (this.stack ?? '').split('\n    at ');
-    this.message = lines.join('\n');
+    this.message = maskText(lines.join('\n'));
     this.stack = [`${this.name}: ${this.message}`, ...places].join('\n    at ');
     return this;
   }

@@ -6,6 +6,7 @@ import type { Gate, GateSummary } from './run/gate-options.ts';
 import { systemGate } from './runners/vitest.ts';
 import type { SystemGate } from './system/system-gate.ts';
 import type { DrawnParts } from './system/drawn-inputs.ts';
+import { maskError } from '../platform/secrets/secrets.ts';
 
 /** Options of a {@link gate} over a system, in whose runs fast-check draws and shrinks some parts. */
 export interface DrawnGate extends SystemGate {
@@ -41,6 +42,8 @@ export function gate<D, T extends ProcessTypes>(
     const end = useNeutralLocale();
     try {
       return arbitraryGate(given, system, gate);
+    } catch (error) {
+      throw maskError(error);
     } finally {
       end();
     }

@@ -20,6 +20,7 @@ import { checkedConfiguration, configuredScenario } from './files/configuration-
 import { loadScenario } from './files/scenario-loader.ts';
 import { backendFor, openSystem } from './system/system-backend.ts';
 import { openSystemTrace } from './system/system-trace.ts';
+import { expectSecretsOfHeader } from './replay/masked-trace.ts';
 
 /** Creates the backend that runs both the built-in system and users' systems. */
 export function createBackend(host: Host): SimulationBackend {
@@ -76,6 +77,8 @@ async function openTraceOfModule(
   const from = upgradeFrom === undefined ? undefined : { ref: upgradeFrom, host };
   const { loadSystem } = await import('./system/load-system.ts');
   const loaded = await loadSystem(module, host.directory, mutant, from).catch((error: unknown) => {
+    // A module that reads a missing secret itself may fail in any way.
+    expectSecretsOfHeader(trace, file);
     const note = `${file} is the trace of a run of ${module}, relative to the directory where it was recorded.`;
     throw error instanceof CommandError ? error.withNote(note) : error;
   });

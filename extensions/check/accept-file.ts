@@ -6,6 +6,7 @@ import { CommandError } from '../../runner/host/command-error.ts';
 import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { invalidFileError, readInputText } from '../../runner/files/scenario-loader.ts';
 import { loadYaml } from '../../sim/format/yaml/load-yaml.ts';
+import { unmaskText } from '../../platform/secrets/secrets.ts';
 
 const KEYS = ['accept', 'ignore', 'prefix', 'requireComplete'] as const;
 
@@ -42,7 +43,7 @@ export function readAcceptFile(file: string, directory: string): Accepted {
   if (unknown !== undefined) throw fault(`unknown key '${unknown}'; available: ${KEYS.join(', ')}`);
   const listOf = (key: (typeof KEYS)[number]): readonly string[] => {
     const list = values[key] ?? [];
-    if (Array.isArray(list) && list.every((item) => typeof item === 'string')) return list;
+    if (Array.isArray(list) && list.every((item) => typeof item === 'string')) return list.map(unmaskText);
     throw fault(`${key} must be a list of strings; put quotes around one that contains ': '`);
   };
   const { prefix = null, requireComplete = false } = values;

@@ -29,6 +29,7 @@ import { proveFindings } from './search/prove-findings.ts';
 import { Search } from './search/search.ts';
 import type { CheckShard } from './shard.ts';
 import { setUpService, suggestInPlace } from './setup/set-up-service.ts';
+import { knownSecrets } from '../../platform/secrets/secrets.ts';
 
 /** The arguments of the `check` command. */
 export interface CheckRequest {
@@ -64,6 +65,7 @@ interface Source {
 /** Finds races and half-finished requests in a service. */
 export async function check(request: CheckRequest, host: Host): Promise<CheckReport> {
   const path = request.system ?? USUAL_SYSTEM;
+  knownSecrets().addFolder(host.directory);
   const accepted = readAcceptFile(acceptFileOf(path), host.directory);
   expectWritable(resolve(host.directory, request.out));
   const { inPlace } = request;

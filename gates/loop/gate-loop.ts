@@ -13,6 +13,7 @@ import type { GateSubject } from './subject.ts';
 import { awaited } from './task.ts';
 import type { Task } from './task.ts';
 import { withCurrentIds } from '../../sim/checks/property/property-selection.ts';
+import { maskText } from '../../platform/secrets/secrets.ts';
 
 /** Which runs a gate makes, and what it demands of them. */
 export interface GateTerms extends GateSeeds {
@@ -55,7 +56,7 @@ export function* gateLoop(subject: GateSubject, terms: GateTerms): Task<GateOutc
   const hashes: string[] = [];
   let { exercise } = terms;
   const end = (problem: string | null, text?: string): GateOutcome => {
-    if (problem === null && text !== undefined) console.log(text);
+    if (problem === null && text !== undefined) console.log(maskText(text));
     return { problem, isDeterministic: true, hashes, evidence, exercise, elapsedMs: budget.elapsedMs };
   };
   if (terms.replay !== null) {

@@ -3,7 +3,7 @@ import { formatCount, printable, printableFile } from '../../reports/index.ts';
 import { joinPath } from '../../reports/paths.ts';
 import { setAside } from '../../runner/files/earlier-output.ts';
 import { ProtectedFiles } from '../../runner/files/inputs.ts';
-import { OutputFile, writeFileWhole } from '../../runner/files/output-file.ts';
+import { writeFileWhole } from '../../runner/files/output-file.ts';
 import { readTrace } from '../../runner/replay/trace-file.ts';
 import type { ProcessTypes, RunSpec } from '../../sim/index.ts';
 import { commandOf } from '../test-location.ts';
@@ -15,6 +15,7 @@ import { reportedRun } from './reported-run.ts';
 import type { ReportOptions, ReportedRun } from './reported-run.ts';
 import type { ShrinkOutcome } from './input-shrinker.ts';
 import { differenceOf, isSameRun } from '../../runner/run/nondeterminism.ts';
+import { TraceOutput } from '../../runner/files/trace-output.ts';
 
 /** A shrunk counterexample. */
 export interface FoundCounterexample<D> extends ShrinkOutcome<D> {
@@ -41,12 +42,10 @@ export function reportCounterexample<D, T extends ProcessTypes>(
   const files = { trace: joinPath(directory, 'trace.jsonl'), report: joinPath(directory, 'report.txt') };
   const { input, result } = found.best;
   const replay = commandOf(location, { LOCKSTEP_REPLAY: files.trace });
-  const trace = new OutputFile(resolve(HERE, files.trace));
+  const trace = new TraceOutput(resolve(HERE, files.trace));
   let reported: ReportedRun;
   try {
-    const writer = gateTrace(location, input, spec(input), (line) => {
-      trace.write(`${line}\n`);
-    });
+    const writer = gateTrace(location, input, spec(input), trace.line);
     reported = reportedRun(spec(input), { ...reportOptions, name: location.test, files, replay }, writer);
     if (!isSameRun(result, reported.result)) throw new Error(differenceOf('a run', result, reported.result));
     writer.finish(reported.result);

@@ -10,6 +10,7 @@ import type { ReportOptions } from './reported-run.ts';
 import { THE_FIX, formatUndecided, printable, runVerdict } from '../../reports/index.ts';
 import { doubt } from '../../sim/checks/property/obligations.ts';
 import type { GateReplay } from '../loop/subject.ts';
+import { expectSecretsOfHeader } from '../../runner/replay/masked-trace.ts';
 
 /** The gate's input is opaque, so no run near it can be generated. */
 const NO_NEARBY_RUNS = doubt(
@@ -35,6 +36,7 @@ export function replayOf<D, T extends ProcessTypes>(
   if (found === null || scenario !== location.test) {
     throw new Error(`LOCKSTEP_REPLAY: ${file} is a trace of "${scenario}", and this is "${location.test}"`);
   }
+  expectSecretsOfHeader(trace, file);
   showNextRun();
   const { divergence, result } = replayGateTrace(trace, spec);
   const replay = commandOf(location, { LOCKSTEP_REPLAY: file });

@@ -9,6 +9,7 @@ import { readOverrides } from '../environment-overrides.ts';
 import { directoryOf } from '../run/counterexample-files.ts';
 import type { TestLocation } from '../test-location.ts';
 import { TestMessage, testHost, textOf } from './test-host.ts';
+import { maskError } from '../../platform/secrets/secrets.ts';
 
 /** Options of {@link explore}, the same as those of the command `explore`. */
 export interface ExploreOptions extends SearchBounds {
@@ -61,7 +62,9 @@ export async function explore(system: DefinedSystem, options: ExploreOptions = {
     throw called.saying(outcome.split('\n'));
   } catch (error) {
     // The error for an invalid system needs no stack trace.
-    throw error instanceof CommandError && error.kind !== 'internal' ? called.saying([textOf(error)]) : error;
+    throw error instanceof CommandError && error.kind !== 'internal'
+      ? called.saying([textOf(error)])
+      : maskError(error);
   }
 }
 

@@ -14,6 +14,7 @@ import { checkOptions, runsDoubts } from '../loop/check-options.ts';
 import { gateLoop } from '../loop/gate-loop.ts';
 import { runLater } from '../loop/task.ts';
 import { textOf } from './test-host.ts';
+import { maskError } from '../../platform/secrets/secrets.ts';
 
 /** Options of a {@link gate} over a system or a scenario. */
 export interface SystemGate {
@@ -67,7 +68,7 @@ export function runGate(...gate: Parameters<typeof runGateSeeds>): Promise<strin
   return withNeutralLocale(() => runGateSeeds(...gate)).catch((error: unknown) => {
     // The error for an invalid system needs no stack trace.
     if (error instanceof CommandError && error.position !== null) return textOf(error);
-    throw error;
+    throw maskError(error);
   });
 }
 

@@ -320,6 +320,8 @@ export interface OpenTrace {
   readonly mutant?: string;
   /** The path of the user's system module, if its code has changed since the trace was written. */
   readonly changed?: string;
+  /** The variables whose values the trace does not hold, and which may have changed since. Absent if there are none. */
+  readonly secrets?: readonly string[];
   /** The failure that the trace has recorded. Absent if it has none, or if the order of its events is fixed. */
   readonly stored?: StoredFailure;
   /** Set to false if the command can only display the trace, and cannot repeat its run. */

@@ -4,12 +4,13 @@ import { explainCommand, waitsOfPage, withWaits } from '../../reports/index.ts';
 import type { Explanation, RunReport } from '../../reports/index.ts';
 import { objectiveProperties } from '../../sim/index.ts';
 import type { RunRequest } from '../backend/run-request.ts';
-import { writeFileWhole } from '../files/output-file.ts';
+import { contentLike, writeFileWhole } from '../files/output-file.ts';
 import type { Host } from '../host/host.ts';
 import type { Interrupt } from '../host/interrupt.ts';
 import type { ExecutedRun } from '../run/execute.ts';
 import { rerunOptions } from '../run/rerun-options.ts';
 import { explainWithProgress, isDisturbed } from './explain-waits.ts';
+import { maskJson } from '../../platform/secrets/secrets.ts';
 
 /**
  * Runs with more events are not repeated unless the user asks. A time limit instead would make the summary
@@ -24,7 +25,11 @@ export function showOnPage(
   { directory }: Pick<Host, 'directory'>,
 ): void {
   const path = resolve(directory, page);
-  writeFileWhole(path, withWaits(readFileSync(path, 'utf8'), waitsOfPage(explanation)));
+  writeFileWhole(
+    path,
+    withWaits(readFileSync(path, 'utf8'), waitsOfPage(explanation), maskJson),
+    contentLike(path, 'masked'),
+  );
 }
 
 /**

@@ -9,20 +9,47 @@ import {
   statSync,
   writeSync,
 } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, extname } from 'node:path';
 import { CommandError, reasonOf } from '../host/command-error.ts';
+import { knownSecrets, maskInput, maskJson, maskText, maskYaml } from '../../platform/secrets/secrets.ts';
 
 /** Characters buffered before a write. */
 const BUFFER_CHARACTERS = 1 << 16;
 
 /**
+ * What a file holds, which decides how it is protected:
+ *
+ * - `public`: a text whose secrets are replaced with their names, in the way that fits the file's extension.
+ * - `masked`: a text whose secrets the caller has replaced, because it has a digest or compressed parts.
+ * - `private`: credentials or real data, which stay as they are. Only the owner can read the file.
+ */
+export type Content = 'public' | 'masked' | 'private';
+
+/** The mode of a file that only its owner can read. */
+export const PRIVATE_MODE = 0o600;
+
+/** Returns `private` for a file that is made from one which only its owner can read, and else `content`. */
+export function contentLike(source: string, content: Content): Content {
+  const mode = statSync(source, { throwIfNoEntry: false })?.mode;
+  return mode !== undefined && (mode & 0o077) === 0 ? 'private' : content;
+}
+
+function maskFor(path: string): (text: string) => string {
+  const extension = extname(path);
+  if (/^\.jsonl?$/.test(extension)) return (text) => maskJson(text);
+  if (/^\.ya?ml$/.test(extension)) return maskYaml;
+  return /^\.(?:[cm]?[jt]s|sql)$/.test(extension) ? maskInput : maskText;
+}
+
+/**
  * A file that is written atomically: it appears under its name only once it is complete. Missing directories
- * are created.
+ * are created. Every report, trace and kept file is one, so that none has a secret.
  */
 export class OutputFile {
   private readonly path: string;
   private readonly unfinished: string;
   private readonly descriptor: number;
+  private readonly mask: ((text: string) => string) | null;
   private buffered = '';
   /**
    * Whether the descriptor is closed. It must be closed only once, because another file may reuse its number.
@@ -34,18 +61,20 @@ export class OutputFile {
    *
    * @throws {CommandError} of kind `output`
    */
-  constructor(path: string) {
+  constructor(path: string, content: Content = 'public') {
+    knownSecrets().readEnvironment();
+    this.mask = content === 'public' ? maskFor(path) : null;
     this.path = path;
     this.unfinished = `${path}.${process.pid}.tmp`;
     this.descriptor = attempt(path, [], () => {
       makeDirectory(dirname(path));
-      return openSync(this.unfinished, 'w');
+      return openSync(this.unfinished, 'w', content === 'private' ? PRIVATE_MODE : undefined);
     });
   }
 
-  /** Adds text at the end. */
+  /** Adds whole lines at the end. */
   write(text: string): void {
-    this.buffered += text;
+    this.buffered += this.mask?.(text) ?? text;
     if (this.buffered.length >= BUFFER_CHARACTERS) this.flush();
   }
 
@@ -99,10 +128,10 @@ function makeDirectory(directory: string): void {
 }
 
 /** Writes a file atomically. */
-export function writeFileWhole(path: string, content: string): void {
-  const file = new OutputFile(path);
+export function writeFileWhole(path: string, text: string, content: Content = 'public'): void {
+  const file = new OutputFile(path, content);
   try {
-    file.write(content);
+    file.write(text);
     file.finish();
   } catch (error) {
     file.abandon();

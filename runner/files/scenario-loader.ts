@@ -5,6 +5,7 @@ import type { AnyForm, CommonScenario, FileDiagnostic, ScenarioCatalogue } from 
 import { CommandError } from '../host/command-error.ts';
 import { MAX_YAML_BYTES, UnreadableFile, readInputFile } from './input-file.ts';
 import { isScenarioPath } from './inputs.ts';
+import { unmaskYaml } from '../../platform/secrets/secrets.ts';
 
 /**
  * Reads a scenario by name, or by path if it has a slash or the ending of a YAML file.
@@ -19,7 +20,7 @@ export function loadScenario(
 ): CommonScenario {
   if (isScenarioPath(nameOrPath)) {
     const text = readInputText('scenario', nameOrPath, resolve(directory, nameOrPath));
-    const reading = form.read(nameOrPath, text);
+    const reading = form.read(nameOrPath, withSecrets(nameOrPath, text));
     if ('value' in reading) return reading.value;
     const error = invalidFileError('scenario', nameOrPath, reading.mistakes);
     // An unknown top-level key is probably a setting of a user's system, which the built-in system does not
@@ -45,9 +46,20 @@ export function loadScenario(
  * @throws {CommandError} of kind `scenario`, with all errors of the file
  */
 export function scenarioIn(file: string, text: string, form: AnyForm): CommonScenario {
-  const reading = form.read(file, text);
+  const reading = form.read(file, withSecrets(file, text));
   if ('value' in reading) return reading.value;
   throw invalidFileError('scenario', file, reading.mistakes);
+}
+
+/**
+ * Gives the markers in a scenario the current values of their secrets.
+ *
+ * @throws {CommandError} of kind `scenario`, with the names of the variables that are missing
+ */
+export function withSecrets(file: string, masked: string): string {
+  const { text, missing } = unmaskYaml(masked);
+  if (missing !== null) throw new CommandError('scenario', missing, { position: { file } });
+  return text;
 }
 
 /** A finding or an error. It names its `file` if the configuration has several. */

@@ -4,6 +4,7 @@ import { printable } from '../../reports/index.ts';
 import { reasonOf } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import { ProtectedFiles } from './inputs.ts';
+import { maskText } from '../../platform/secrets/secrets.ts';
 
 /** The environment variable that names the file of a GitHub Actions step summary. */
 const VARIABLE = 'GITHUB_STEP_SUMMARY';
@@ -28,7 +29,7 @@ export function addStepSummary(lines: readonly string[], host: Host, inputs: rea
 
 /** Wraps lines in a Markdown code fence that is longer than any run of backticks in them. */
 function markdownOf(lines: readonly string[]): string {
-  const text = printable(lines.join('\n'));
+  const text = printable(maskText(lines.join('\n')));
   const longest = Math.max(2, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length));
   const fence = '`'.repeat(longest + 1);
   return `### Lockstep\n\n${fence}text\n${text}\n${fence}\n\n`;

@@ -15,6 +15,7 @@ import { canBeAdded } from '../../sim/debugging/shrink/added-fault.ts';
 import type { LengthRange } from '../../sim/debugging/shrink/fault-lengths.ts';
 import { fromPortable, toPortable } from '../../sim/primitives/values/portable-json.ts';
 import { parseYaml } from '../../sim/format/yaml/load-yaml.ts';
+import { maskInput, maskJson, missingSecrets, unmaskJson } from '../../platform/secrets/secrets.ts';
 
 /** A run, as the header of its trace describes it. */
 export type RecordedRun = Pick<TraceHeader, 'scenario' | 'seed' | 'plan' | 'configuration'>;
@@ -92,7 +93,7 @@ export function responseShareIn({ requests, responses }: WorldCounts): number {
 
 /** Encodes an origin as one line: JSON, compressed with zlib and in Base64, because a plan can have thousands of requests. */
 export function encodeOrigin(origin: Origin): string {
-  return deflateSync(JSON.stringify(toPortable(origin))).toString('base64');
+  return deflateSync(maskJson(JSON.stringify(toPortable(origin)), maskInput)).toString('base64');
 }
 
 /** An origin, with the input of its run. */
@@ -105,7 +106,11 @@ export interface DecodedOrigin extends ChosenInput<SystemInput> {
 /** Decodes an origin from a user's file. Returns the reason if it describes no run of the system. */
 export function decodeOrigin(text: string, form: Pick<AnyForm, 'inputIn'>): DecodedOrigin | string {
   try {
-    const json = inflateSync(Buffer.from(text, 'base64'), { maxOutputLength: MAX_BYTES }).toString();
+    const json = unmaskJson(
+      inflateSync(Buffer.from(text, 'base64'), { maxOutputLength: MAX_BYTES }).toString(),
+    );
+    const missing = missingSecrets(json);
+    if (missing !== null) return missing;
     const origin = fromPortable(JSON.parse(json) as ReturnType<typeof toPortable>) as Origin;
     const read = (run: RecordedRun): ChosenInput<SystemInput> | string =>
       form.inputIn({ ...run, schema: TRACE_SCHEMA, lockstep: '', codeDigest: '' });

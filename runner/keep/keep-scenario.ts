@@ -20,6 +20,7 @@ import { SHRUNK_WITH_LINES } from '../fix/origin.ts';
 import { testConventionOf } from './project-tests.ts';
 import type { TestConvention, TestRunner } from './project-tests.ts';
 import { parseYaml } from '../../sim/format/yaml/load-yaml.ts';
+import { maskYaml } from '../../platform/secrets/secrets.ts';
 
 /** A shrunk scenario that is to become a regression test. */
 export interface KeptFailure {
@@ -70,7 +71,7 @@ export function keepScenario({ scenario, text, property }: KeptFailure, director
       : text.slice(0, system.start) +
         yamlPath(pathFrom(resolve(directory, folder), system.path, directory)) +
         text.slice(system.end);
-  const name = `${property.slice(0, MAX_NAME_LENGTH)}-${digestOf(keptText)}`;
+  const name = `${property.slice(0, MAX_NAME_LENGTH)}-${digestOf(maskYaml(keptText))}`;
   const keptScenario = joinPath(folder, `${name}.yaml`);
 
   const convention: TestConvention = isCheckout

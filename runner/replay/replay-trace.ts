@@ -38,6 +38,7 @@ import type { YieldNow } from '../host/slices.ts';
 import type { ExecutedRun } from '../run/execute.ts';
 import { recheck } from '../fix/recheck.ts';
 import type { Recheck } from '../fix/recheck.ts';
+import { describeMissing } from '../../platform/secrets/secrets.ts';
 
 /** The result of a replay. */
 export interface ReplayResult extends Pick<ExecutedRun, 'report' | 'context'> {
@@ -115,7 +116,12 @@ async function replayOpened(
     isKnown(trace, host.codeDigest) && trace.codeDigest === host.codeDigest && trace.changed === undefined;
   // Changed code may legitimately diverge, but never in the header: a difference there means that the file
   // was edited.
-  if (divergence !== null && (sameCode || divergence.line === 1)) throw divergenceError(file, divergence);
+  // So may a run whose secrets have other values.
+  const { secrets } = trace;
+  if (divergence !== null && ((sameCode && secrets === undefined) || divergence.line === 1))
+    throw divergenceError(file, divergence);
+  const missing = divergence === null ? null : describeMissing(secrets ?? []);
+  if (missing !== null) throw new CommandError('trace', missing, { position: { file } });
 
   const { prepared } = trace;
   const { result } = own;
@@ -197,16 +203,18 @@ function comparisonOf(
   ours: string,
   isRechecked: boolean,
 ): string {
-  const { codeDigest: theirs, changed } = trace;
+  const { codeDigest: theirs, changed, secrets } = trace;
   const known = isKnown(trace, ours);
-  if (changed === undefined && (known ? theirs === ours : divergence === null))
-    return 'Reproduced: every event matches the trace.';
+  const isSameCode = changed === undefined && (!known || theirs === ours);
+  if (isSameCode && divergence === null) return 'Reproduced: every event matches the trace.';
   const other =
-    changed === undefined
-      ? !known
-        ? 'The code has changed since the trace was written.'
-        : `The trace was written by other code or with another --mutant (digest ${theirs}; this is ${ours}).`
-      : `The code has changed since the trace was written: ${changed} or a file that it uses is different now.`;
+    isSameCode && secrets !== undefined
+      ? `The trace does not hold the value of ${secrets.join(', ')}, which may have changed since.`
+      : changed === undefined
+        ? !known
+          ? 'The code has changed since the trace was written.'
+          : `The trace was written by other code or with another --mutant (digest ${theirs}; this is ${ours}).`
+        : `The code has changed since the trace was written: ${changed} or a file that it uses is different now.`;
   if (divergence === null) return `${other} Every event still matches the trace.`;
   const stillFails = trace.stored !== undefined && result.violation?.property === trace.stored.property;
   const verdict = stillFails ? 'The run still fails:' : 'Current verdict:';

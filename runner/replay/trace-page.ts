@@ -15,13 +15,14 @@ import { SpecError, isShrunk } from '../../sim/index.ts';
 import type { Trace, TraceEvent } from '../../sim/index.ts';
 import type { TraceRequest } from '../backend/run-request.ts';
 import type { OpenTrace } from '../backend/simulation-backend.ts';
-import { writeFileWhole } from '../files/output-file.ts';
+import { contentLike, writeFileWhole } from '../files/output-file.ts';
 import { buildName } from '../host/build-name.ts';
 import { CommandError } from '../host/command-error.ts';
 import type { Host } from '../host/host.ts';
 import type { YieldNow } from '../host/slices.ts';
 import { viewerCode } from '../run/viewer-code.ts';
 import { besideTrace } from './beside-trace.ts';
+import { maskJson } from '../../platform/secrets/secrets.ts';
 
 /** The number of events between yields, so that Ctrl-C is noticed. */
 const EVENTS_PER_YIELD = 2_000;
@@ -69,8 +70,17 @@ export async function writeTracePage(
     'found',
   );
   const path = besideTrace(file, 'html', host.directory);
-  const text = pageFile(await viewerCode(), curve === undefined ? run : { ...run, curve }, recorded);
-  writeFileWhole(resolve(host.directory, path), withBuild(text, buildName(host)));
+  const text = pageFile(
+    await viewerCode(),
+    curve === undefined ? run : { ...run, curve },
+    recorded,
+    maskJson,
+  );
+  writeFileWhole(
+    resolve(host.directory, path),
+    withBuild(text, buildName(host)),
+    contentLike(resolve(host.directory, file), 'masked'),
+  );
   return { path, replay };
 }
 

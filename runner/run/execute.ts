@@ -34,12 +34,14 @@ import { CommandError, messageOf } from '../host/command-error.ts';
 import { setAside } from '../files/earlier-output.ts';
 import type { ProtectedFiles } from '../files/inputs.ts';
 import { differenceOf, isSameRun } from './nondeterminism.ts';
-import { OutputFile, writeFileWhole } from '../files/output-file.ts';
+import { writeFileWhole } from '../files/output-file.ts';
 import type { YieldNow } from '../host/slices.ts';
 import type { Host } from '../host/host.ts';
 import type { Outcome, PreparedRun, TracedOutcome } from '../backend/simulation-backend.ts';
 import { viewerCode } from './viewer-code.ts';
 import { endsWorse } from './without-restarts.ts';
+import { TraceOutput } from '../files/trace-output.ts';
+import { maskJson } from '../../platform/secrets/secrets.ts';
 
 const BRIEF_NOTE =
   'This report is brief. Run the seed alone for the whole causal chain and its source lines.';
@@ -279,9 +281,9 @@ async function writePage(
       : paged;
   const text =
     joins === undefined || !existsSync(path)
-      ? withBuild(pageFile(await viewerCode(), run, recorded), buildName(host))
-      : withRun(readFileSync(path, 'utf8'), run, recorded);
-  writeFileWhole(path, text);
+      ? withBuild(pageFile(await viewerCode(), run, recorded, maskJson), buildName(host))
+      : withRun(readFileSync(path, 'utf8'), run, recorded, maskJson);
+  writeFileWhole(path, text, 'masked');
   return { page };
 }
 
@@ -318,18 +320,15 @@ async function tracedRun(
   before?: RunResult,
 ): Promise<TracedRun> {
   const path = fileOf(prepared, execution, 'trace.jsonl');
-  const file = new OutputFile(resolve(execution.host.directory, path));
+  const file = new TraceOutput(resolve(execution.host.directory, path), prepared.system.kind !== 'built-in');
   try {
     const timeline = new FailureTimeline(prepared.vocabulary, prepared.plan);
-    const onLine = (line: string): void => {
-      file.write(`${line}\n`);
-    };
     const onEvent = (event: TraceEvent): void => {
       timeline.add(event);
     };
     const brief = execution.isBrief === true ? (before?.violation ?? undefined) : undefined;
     const outcome = await guarded(execution, () =>
-      prepared.trace(onLine, onEvent, execution.yieldNow, true, execution.explainMs, brief),
+      prepared.trace(file.line, onEvent, execution.yieldNow, true, execution.explainMs, brief),
     );
     if (before !== undefined) {
       await expectSame(execution, before, outcome.result, () => causesOfNondeterminism(prepared));

@@ -31,6 +31,7 @@ import { SHIPPED } from '../files/system-path.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
 import { loadPrograms } from './load-programs.ts';
 import { PROGRAM_SUPPORT } from '../../exports/program-support.ts';
+import { knownSecrets } from '../../platform/secrets/secrets.ts';
 
 /**
  * The modules that a user's system gets when it imports Lockstep. They are the running code itself, so that
@@ -65,6 +66,7 @@ export async function loadSystem(
   if (!existsSync(file)) throw systemError(`there is no such file (looked for ${file})`, { file: path });
   if (statSync(file).isDirectory())
     throw systemError('it is a folder: name the file of the module', { file: path });
+  for (const folder of [directory, dirname(file)]) knownSecrets().addFolder(folder);
   const changed = mutant === null ? new Map<string, string>() : await patchedFiles(path, directory, mutant);
   const plain = await bundledModule(file, path, changed);
   const measured = coverage ? await instrumentModule(path, directory, changed) : undefined;
@@ -75,6 +77,8 @@ export async function loadSystem(
     evaluateModule(code, { file, path, places, inputs, probes: measured?.probes });
   const { system, flow } = load();
   inputs.finishLoading();
+  // The module may have loaded an env file.
+  knownSecrets().readEnvironment();
   const release = from === undefined ? undefined : await Release.of(from, dirname(file));
   const folderOf: FolderOf = (error) => {
     const [place] = places.stackOf(error);

@@ -8,7 +8,7 @@ import { searchableOf } from './searchable.ts';
 import type { Host } from '../host/host.ts';
 import { isScenarioPath } from '../files/inputs.ts';
 import { expectBundledWith } from '../backend/expect-mutants.ts';
-import { scenarioIn, readInputText } from '../files/scenario-loader.ts';
+import { scenarioIn, readInputText, withSecrets } from '../files/scenario-loader.ts';
 import { otherGo } from '../fix/recheck.ts';
 import type { OpenScenario, ScenarioChanges, SimulationBackend } from '../backend/simulation-backend.ts';
 import type { LoadedSystem } from '../backend/loaded-system.ts';
@@ -102,6 +102,8 @@ async function openedSystem(
     return { loaded, scenario: scenarioIn(nameOrPath, text, formOf(loaded, host)) };
   } catch (error) {
     if (!(error instanceof CommandError) || error.kind === 'scenario') throw error;
+    // A module that reads a missing secret itself may fail in any way.
+    withSecrets(nameOrPath, text);
     throw error.withNote(`${nameOrPath} names it: system: ${module}`);
   }
 }

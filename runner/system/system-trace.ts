@@ -13,6 +13,8 @@ import { formOf, observerOf, specOf, systemRun } from './system-run.ts';
 import type { RunRecipe } from './system-run.ts';
 import { withUserErrors } from './user-errors.ts';
 import { currentId, withCurrentIds } from '../../sim/checks/property/property-selection.ts';
+import { expectSecretsOfHeader } from '../replay/masked-trace.ts';
+import type { StoredTrace } from '../replay/masked-trace.ts';
 
 /**
  * Opens the trace of a system. `opened` says which known bug the system has, and whether its code has
@@ -22,13 +24,14 @@ import { currentId, withCurrentIds } from '../../sim/checks/property/property-se
  *   edited
  */
 export function openSystemTrace(
-  trace: Trace,
+  trace: StoredTrace,
   loaded: LoadedSystem,
   file: string,
   host: Host,
   opened: Pick<OpenTrace, 'mutant' | 'changed'> = {},
 ): OpenTrace {
-  const { header } = trace;
+  expectSecretsOfHeader(trace, file);
+  const { header, secrets } = trace;
   const { scenario, codeDigest } = header;
   const form = formOf(loaded, host);
   const chosen = form.inputIn(header);
@@ -48,6 +51,7 @@ export function openSystemTrace(
     prepared: systemRun(loaded, recipe, host),
     codeDigest,
     ...opened,
+    ...(secrets && { secrets }),
     ...(stored && { stored }),
     async replay(yieldNow, beforeEvent) {
       const observer = observerOf(loaded, chosen.input, true, recipe);

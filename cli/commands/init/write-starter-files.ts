@@ -79,7 +79,7 @@ export function init(
       notes: ['Move it, or run init in another folder.'],
     });
   }
-  for (const { path, text } of files) writeFileWhole(resolve(directory, path), text);
+  for (const { path, text } of files) writeFileWhole(resolve(directory, path), text, 'masked');
   if (show.json) {
     show.document({ schema: 1, files: files.map(({ path }) => path) });
     return EXIT.passed;

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { parseEnvFile } from '../../programs/api/project.ts';
+import { parseEnvFile } from '../../../platform/secrets/env-files.ts';
 import { readProjectFile } from './text-file.ts';
 
 /** Environment variables by name. */

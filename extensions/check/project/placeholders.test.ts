@@ -1,7 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
-import { generatedSecret, hidingPlaceholders, isExampleFile } from './placeholders.ts';
+import { generatedSecret, hidingPlaceholders } from './placeholders.ts';
+import { isExampleFile } from '../../../platform/secrets/env-files.ts';
 
 it('tells templates from private env files', () => {
   const templates = [

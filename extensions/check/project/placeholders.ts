@@ -1,14 +1,7 @@
-import { basename } from 'node:path';
 import { readEnvFile } from './env-file.ts';
 import type { Variables } from './env-file.ts';
 import { serverVariable } from './server-variables.ts';
-
-const EXAMPLE = /^\.?(?:env.*(?:example|sample|template|dist|defaults?).*|(?:example|sample)[._-]env)$/;
-
-/** Whether an env file is a template, whose values are public. */
-export function isExampleFile(path: string): boolean {
-  return EXAMPLE.test(basename(path));
-}
+import { isExampleFile } from '../../../platform/secrets/env-files.ts';
 
 /** The value for a secret that an example file leaves empty. It is long enough for libraries that require 32 characters. */
 export function generatedSecret(name: string): string {

@@ -20,6 +20,7 @@ import { hidingPlaceholders } from '../project/placeholders.ts';
 import { ignoreFolderOf, readTestRecording, recordingPathOf, writeTestRecording } from './recording-file.ts';
 import type { RecordedRequest, TestRecording } from './test-recording.ts';
 import { UNATTENDED, inTestSandbox } from './test-sandbox.ts';
+import { knownSecrets, maskText } from '../../../platform/secrets/secrets.ts';
 
 const TIMEOUT_MS = 30 * 60_000;
 const START_TIMEOUT_MS = 5 * 60_000;
@@ -110,7 +111,8 @@ export async function recordTests(
           (first, _, { length }) => `the recording lacks ${formatCount(length, 'request')}, such as ${first}`,
         );
         ignoreFolderOf(logPath);
-        writeFileWhole(logPath, stripVTControlCharacters(log));
+        for (const file of envFiles()) knownSecrets().addFile(file);
+        writeFileWhole(logPath, maskText(stripVTControlCharacters(log)), 'private');
         const isInterrupted = interrupt.signal.aborted;
         // An interrupted recording does not replace a complete one.
         if (outcome === null || (isInterrupted && (requests.length === 0 || existsSync(path))))

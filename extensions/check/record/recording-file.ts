@@ -41,7 +41,7 @@ export function ignoreFolderOf(path: string): void {
 /** Writes a recording, and a `.gitignore` for its folder. */
 export function writeTestRecording(path: string, { requests, ...rest }: TestRecording): void {
   ignoreFolderOf(path);
-  const file = new OutputFile(path);
+  const file = new OutputFile(path, 'private');
   const line = (value: object): void => file.write(`${JSON.stringify(value)}\n`);
   const numbers = new Map<RecordedState, number>();
   let last: RecordedState = {};

@@ -12,6 +12,7 @@ import { loadSystem } from '../../../runner/system/load-system.ts';
 import { openSystem } from '../../../runner/system/system-backend.ts';
 import { pathFrom } from '../../../runner/files/system-path.ts';
 import type { Tasks } from './tasks.ts';
+import { maskInput, maskJson } from '../../../platform/secrets/secrets.ts';
 
 const MAX_LINE_LENGTH = 120;
 
@@ -34,11 +35,11 @@ function formatData(value: unknown, indent = ''): string {
 export function writeExperiment(file: string, system: string, data: ExperimentData, host: Host): void {
   const path = resolve(host.directory, file);
   const lines = [
-    '// Written by `lockstep check`. It holds the requests, their credentials, and the data before them.',
+    '// Written by `lockstep check`. It holds the requests, and the data before them.',
     "import { experiment } from 'lockstep';",
     `import system from ${JSON.stringify(pathFrom(dirname(path), system, host.directory))};`,
     '',
-    `export default experiment(system, ${formatData(data)});`,
+    `export default experiment(system, ${formatData(JSON.parse(maskJson(JSON.stringify(data), maskInput)))});`,
   ];
   writeFileWhole(path, `${lines.join('\n')}\n`);
 }

@@ -88,7 +88,7 @@ it('keeps an experiment beside the system, with one row in each line', async () 
     ) as unknown,
   });
   expect(read(files.experiment)).toMatchInlineSnapshot(`
-    "// Written by \`lockstep check\`. It holds the requests, their credentials, and the data before them.
+    "// Written by \`lockstep check\`. It holds the requests, and the data before them.
     import { experiment } from 'lockstep';
     import system from "../system.ts";
 

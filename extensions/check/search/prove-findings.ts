@@ -12,6 +12,7 @@ import type { CheckReport, ProvenFinding, ReportedFinding } from '../check-repor
 import { reported } from './results.ts';
 import type { Candidate } from './results.ts';
 import type { Search } from './search.ts';
+import { maskText } from '../../../platform/secrets/secrets.ts';
 
 /** The maximum number of examples of a finding that are tried in a fresh simulation. */
 const MAX_ATTEMPTS = 2;
@@ -37,7 +38,7 @@ export async function proveFindings(
 ): Promise<Pick<CheckReport, 'findings' | 'unproven' | 'unprovenRoutes'>> {
   const proven = new Map<CheckFinding, ReportedFinding & Pick<ProvenFinding, 'files'>>();
   const prove = async ({ finding, probe }: Candidate, state: Snapshot): Promise<boolean> => {
-    const name = nameOf(finding.id);
+    const name = nameOf(maskText(finding.id));
     const directory = joinPath(out, 'check', name);
     const file = joinPath(directory, 'experiment.mjs');
     const { kind, subjects, instances = 1, timing, ignore, read } = probe;

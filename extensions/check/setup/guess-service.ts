@@ -4,7 +4,6 @@ import { CommandError, messageOf } from '../../../runner/host/command-error.ts';
 import { composeFiles, developmentServices } from '../project/compose-file.ts';
 import { readEnvFile } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
-import { isExampleFile } from '../project/placeholders.ts';
 import { PORTS, serverVariable } from '../project/server-variables.ts';
 import type { ServerRole, SqlRole } from '../project/server-variables.ts';
 import { readProjectFile } from '../project/text-file.ts';
@@ -22,6 +21,7 @@ import {
   isNamedIn,
   variablesInSources,
 } from './guess-variables.ts';
+import { isExampleFile } from '../../../platform/secrets/env-files.ts';
 
 const CLIENTS: Readonly<Record<ServerRole, RegExp>> = {
   postgres:

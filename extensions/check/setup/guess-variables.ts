@@ -2,11 +2,12 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expand } from '../project/env-file.ts';
 import type { Variables } from '../project/env-file.ts';
-import { generatedSecret, isExampleFile } from '../project/placeholders.ts';
+import { generatedSecret } from '../project/placeholders.ts';
 import { PORTS, serverVariable } from '../project/server-variables.ts';
 import type { ServerRole, ServerVariable, SqlRole } from '../project/server-variables.ts';
 import { readProjectFile } from '../project/text-file.ts';
 import { NODE_NAMES } from './guess.ts';
+import { isExampleFile } from '../../../platform/secrets/env-files.ts';
 
 /** Matches the names of the variable that holds the service's own port. */
 export const PORT_VARIABLE = /^(?:(?:APP|API|SERVER|HTTP|NODE|BACKEND)_)?PORT$/;

@@ -1,21 +1,20 @@
 import type { Variables } from '../project/env-file.ts';
+import { MIN_SECRET_LENGTH, partsOf } from '../../../platform/secrets/recognise.ts';
 
 /** The file beside the system that holds the variables which must not be committed. */
 export const LOCAL_ENV_FILE = 'local.env';
 
 /** The temporary servers accept any password. */
 const PLACEHOLDER = 'app';
-const SECRET_NAME = /SECRET|PASS|_PWD?$|KEY|TOKEN|CREDENTIAL|SALT|DSN/i;
 const URL_PASSWORD = /^(\w+(?:\+\w+)?:\/\/[^:/]*:)([^/]+)(?=@)/;
 const SERVER_URL = /^(?:postgres(?:ql)?|mysql2?|mariadb|rediss?|smtps?):\/\//;
-/** Shorter values, such as `true`, occur in other variables by chance. */
-const MIN_SECRET_LENGTH = 5;
 
-/** The secrets among the variables of a file that is not meant to be committed. */
+/** The secrets among the variables of a file that is not meant to be committed, even those that are too common to mask. */
 export function secretsIn(variables: Variables): readonly string[] {
   return Object.entries(variables)
-    .flatMap(([name, value]) => URL_PASSWORD.exec(value)?.[2] ?? (SECRET_NAME.test(name) ? value : []))
-    .filter((secret) => secret.length >= MIN_SECRET_LENGTH);
+    .flatMap(([name, value]) => partsOf(name, value))
+    .filter(({ value, isNamedSecret }) => isNamedSecret && value.length >= MIN_SECRET_LENGTH)
+    .map(({ value }) => value);
 }
 
 /** Divides variables into those that can be written into the system's module, and those that hold one of the secrets. */
@@ -29,10 +28,11 @@ export function withoutSecrets(
       return { name, value, isSecret: secrets.some((secret) => value.includes(secret)) };
     // The name of a user or a database is no secret, even if it equals the password.
     const replaced = secrets.some((secret) => password.includes(secret));
+    const query = value.split('?')[1] ?? '';
     return {
       name,
       value: replaced ? value.replace(URL_PASSWORD, `$1${PLACEHOLDER}`) : value,
-      isSecret: false,
+      isSecret: secrets.some((secret) => query.includes(secret)),
     };
   });
   const select = (wanted: boolean): Variables =>

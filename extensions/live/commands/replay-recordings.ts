@@ -115,7 +115,7 @@ async function writeTrace(
 ): Promise<void> {
   const nodes = Object.fromEntries(recordings.map(({ node, name }) => [node, name]));
   const configuration: RecordedConfiguration = { system: RECORDED, nodes };
-  const output = new OutputFile(resolve(host.directory, path));
+  const output = new OutputFile(resolve(host.directory, path), 'private');
   try {
     const header = {
       schema: TRACE_SCHEMA,

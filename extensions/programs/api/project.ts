@@ -1,6 +1,5 @@
-/* Reads a user's project as `program()` does: its layout, its env files and its start command. */
+/* Reads a user's project as `program()` does: its layout and its start command. */
 
-export { parseEnvFile } from '../runtime/env-file.ts';
 export { ancestorsOf, packageRootOf } from '../runtime/modules/project-layout.ts';
 export { ProgramError } from '../../../platform/programs/program-error.ts';
 export { pathOf } from '../runtime/program-options.ts';

@@ -1,5 +1,4 @@
-import { parseEnvFile } from './env-file.ts';
-import { isEnvFile } from './modules/project-files.ts';
+import { isEnvFile, parseEnvFile } from '../../../platform/secrets/env-files.ts';
 import type { ProjectFile, ProjectView } from './modules/project-files.ts';
 import type { MachineInput, RecordedInputs } from '../../../platform/programs/recorded-inputs.ts';
 import type { Invocation } from './simulated-process.ts';

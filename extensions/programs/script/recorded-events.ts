@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { TRACE_SCHEMA, TraceWriter } from '../../../sim/index.ts';
 import type { RunResult, TraceEvent, TraceSink } from '../../../sim/index.ts';
+import { maskJson } from '../../../platform/secrets/secrets.ts';
 
 /** The number of most recent events that are kept, which is enough to explain a run. */
 const MAX_EVENTS = 100_000;
@@ -36,7 +37,7 @@ export class RecordedEvents implements TraceSink {
       configuration: { system: 'script', place },
       codeDigest: 'unbundled',
     } as const;
-    const writer = new TraceWriter(header, (line) => lines.push(line));
+    const writer = new TraceWriter(header, (line) => lines.push(maskJson(line)));
     for (const event of this.events) writer.event(event);
     writer.finish(result);
     mkdirSync(dirname(file), { recursive: true });

@@ -13,6 +13,7 @@ import { expectKnown } from '../../../sim/primitives/values/expect-known.ts';
 import { allAudits, auditOf, withAudit } from '../../../sim/runs/results/audit.ts';
 import { judged } from '../runtime/judged-run.ts';
 import type { JudgedResult } from '../runtime/judged-run.ts';
+import { maskError, maskText } from '../../../platform/secrets/secrets.ts';
 
 /** Options of {@link simulate}. */
 export interface SimulateOptions {
@@ -54,7 +55,9 @@ export function simulate(
   if (isRunning()) return Promise.reject(new Error('a script cannot simulate another one'));
   const result = last.then(() => withNeutralLocale(() => runScript(seed, script, options, calledAt)));
   last = result.catch(() => {});
-  return result;
+  return result.catch((error: unknown) => {
+    throw maskError(error);
+  });
 }
 
 async function runScript(
@@ -122,6 +125,6 @@ function reported(
     error.stack = calledAt.stack?.replace(calledAt.message, () => text) ?? text;
     throw error;
   }
-  if (lines.length > 0) console.warn(text);
+  if (lines.length > 0) console.warn(maskText(text));
   return result;
 }

@@ -1,6 +1,6 @@
 import type { Job } from 'bullmq';
 import { formatCount } from '../../../reports/index.ts';
-import { asCommandError } from '../../host/command-error.ts';
+import { asCommandError, messageOf } from '../../host/command-error.ts';
 import type { Host } from '../../host/host.ts';
 import type { Interrupt } from '../../host/interrupt.ts';
 import type { CampaignThreads, SeedRange, ShrinkTask } from '../workers/worker-pool.ts';
@@ -11,6 +11,7 @@ import { jobOf } from './shared-seeds.ts';
 import { withCleanupTimeout, pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
 import { QueueRefusal } from './server-errors.ts';
+import { maskJson, maskText, unmaskData } from '../../../platform/secrets/secrets.ts';
 
 /** The interval at which a worker checks whether the campaign is still running. */
 const POLL_MS = 1_000;
@@ -59,7 +60,7 @@ export async function joinCampaign(campaign: QueuedCampaign, context: WorkerCont
       if (!state.isOver) {
         state.error = error;
         // What the server refuses is no fault of the job, which keeps its attempts.
-        if (!(error instanceof QueueRefusal)) throw error;
+        if (!(error instanceof QueueRefusal)) throw new Error(maskText(messageOf(error)));
       }
     } finally {
       state.underWay -= 1;
@@ -96,9 +97,9 @@ async function resultOf(
   completed: { runs: number; shrunk: number },
 ): Promise<string> {
   if (name === 'shrink') {
-    const smallest = await pool.smallest(data as ShrinkTask);
+    const smallest = await pool.smallest(unmaskData(data) as ShrinkTask);
     completed.shrunk += 1;
-    return JSON.stringify(smallest);
+    return maskJson(JSON.stringify(smallest));
   }
   const { from, to } = data as SeedRange;
   const { runs, hasFault, text } = await pool.part({ from, to });

@@ -2,6 +2,7 @@ import { constants, gunzipSync, gzipSync } from 'node:zlib';
 import type { CountedRuns } from '../record/campaign-progress.ts';
 import type { SampleRun } from '../sample-run.ts';
 import type { SerializedError } from '../../threads/serialized-error.ts';
+import { maskJson, unmaskJson } from '../../../platform/secrets/secrets.ts';
 
 /** A worker's result for a range of seeds. */
 export interface RangeResult extends Required<CountedRuns> {
@@ -18,10 +19,10 @@ export interface RangeResult extends Required<CountedRuns> {
  */
 export function packResult(result: RangeResult): string {
   const options = { level: constants.Z_BEST_SPEED };
-  return gzipSync(JSON.stringify(result), options).toString('base64');
+  return gzipSync(maskJson(JSON.stringify(result)), options).toString('base64');
 }
 
 /** Restores a result from its compressed string. */
 export function unpackResult(text: string): RangeResult {
-  return JSON.parse(gunzipSync(Buffer.from(text, 'base64')).toString('utf8')) as RangeResult;
+  return JSON.parse(unmaskJson(gunzipSync(Buffer.from(text, 'base64')).toString('utf8'))) as RangeResult;
 }

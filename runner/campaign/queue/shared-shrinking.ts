@@ -22,6 +22,7 @@ import { queueOf } from './queued-campaign.ts';
 import type { QueuedCampaign } from './queued-campaign.ts';
 import { pause } from './until-pressed.ts';
 import type { UntilPressed } from './until-pressed.ts';
+import { maskJson, unmaskJson } from '../../../platform/secrets/secrets.ts';
 
 /** The interval at which a shrinking job is polled. */
 const POLL_MS = 200;
@@ -122,7 +123,7 @@ export class SharedShrinking {
       if (job === null) return undefined;
       if (job.finishedOn !== undefined)
         return typeof job.returnvalue === 'string'
-          ? (JSON.parse(job.returnvalue) as SmallestRun | NotShrunk)
+          ? (JSON.parse(unmaskJson(job.returnvalue)) as SmallestRun | NotShrunk)
           : undefined;
       // If the server does not say how many workers there are, there may be none.
       if ((await this.queue.getWorkersCount().catch(() => 0)) === 0) return undefined;
@@ -134,7 +135,11 @@ export class SharedShrinking {
 function jobOf({ seed, violation }: CampaignFailure, { request, scenario }: ShrinkContext): NewJob {
   const directory = shrunkDirectory(scenario.name, seed, request);
   const data: ShrinkTask = { seed, violation, shrinkMs: request.shrinkMs, directory };
-  return { name: 'shrink', data, opts: { jobId: idOf(seed), priority: LOW_PRIORITY } };
+  return {
+    name: 'shrink',
+    data: JSON.parse(maskJson(JSON.stringify(data))) as unknown,
+    opts: { jobId: idOf(seed), priority: LOW_PRIORITY },
+  };
 }
 
 function idOf(seed: CampaignFailure['seed']): string {

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { CampaignProgressFile } from './campaign-progress.ts';
 import { migrateProgress } from './migrate-progress.ts';
 import type { ProgressOfVersion1 } from './migrate-progress.ts';
+import { maskJson, unmaskJson } from '../../../platform/secrets/secrets.ts';
 
 /** `campaign` is a record for `--resume`, and `shard` is a result for `merge`. */
 type FileKind = 'campaign' | 'shard';
@@ -11,14 +12,14 @@ const SCHEMA = 2;
 
 /** Serialises a progress file as two lines: a header with its kind and a digest, and the content. */
 export function serializeProgress(kind: FileKind, content: CampaignProgressFile): string {
-  const body = JSON.stringify(content);
+  const body = maskJson(JSON.stringify(content));
   return `${headOf(kind, SCHEMA, body)}\n${body}\n`;
 }
 
 /** Parses a progress file. Returns null if it is of another kind or is corrupt. */
 export function parseProgress(text: string, kind: FileKind): CampaignProgressFile | null {
   const [head = '', body = ''] = text.split('\n');
-  if (head === headOf(kind, SCHEMA, body)) return JSON.parse(body) as CampaignProgressFile;
+  if (head === headOf(kind, SCHEMA, body)) return JSON.parse(unmaskJson(body)) as CampaignProgressFile;
   return head === headOf(kind, 1, body) ? migrateProgress(JSON.parse(body) as ProgressOfVersion1) : null;
 }
 

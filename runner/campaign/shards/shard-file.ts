@@ -56,7 +56,7 @@ export function writeShard(content: ShardContent, out: string, { directory }: Ho
   const digest = createHash('sha256').update(identity).digest('hex').slice(0, 8);
   const part = `${shard.number}-of-${shard.of}`;
   const path = joinPath(out, `${runDirectory(frame.scenario, 'shard')}-${digest}-${part}.json`);
-  writeFileWhole(resolve(directory, path), serializeProgress('shard', content));
+  writeFileWhole(resolve(directory, path), serializeProgress('shard', content), 'masked');
   return path;
 }
 

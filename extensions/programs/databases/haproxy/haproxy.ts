@@ -6,7 +6,7 @@ import { ProgramError } from '../../../../platform/programs/program-error.ts';
 import { createProgramProcess } from '../../runtime/program-process.ts';
 import { expectKnown, folderInStack } from '../../runtime/program.ts';
 import { pathOf } from '../../runtime/program-options.ts';
-import { decodeText } from '../../runtime/text-file.ts';
+import { decodeText } from '../../../../platform/source/decode-text.ts';
 import { Launcher, findExecutable } from '../shared/server/launcher.ts';
 import { ServerNodes } from '../shared/server/server-nodes.ts';
 import { nextRoundInput } from '../shared/server/server-process.ts';

@@ -2,7 +2,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { relativePath } from '../../../../reports/paths.ts';
-import { decodeText } from '../../runtime/text-file.ts';
+import { decodeText } from '../../../../platform/source/decode-text.ts';
 import type { SchemaFile } from '../shared/schema/schema-files.ts';
 
 /** The folders of a project that may have Compose files or CI workflows. */

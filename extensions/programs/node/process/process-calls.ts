@@ -4,7 +4,7 @@ import { systemError } from '../../os/disk/system-error.ts';
 import { notify } from '../../os/processes/notify.ts';
 import { loadAddon } from '../../runtime/addons/load-addon.ts';
 import { ExitError, program } from '../../runtime/current.ts';
-import { parseEnvFile } from '../../runtime/env-file.ts';
+import { parseEnvFile } from '../../../../platform/secrets/env-files.ts';
 import { log } from '../../runtime/log.ts';
 import {
   NON_TERMINATING_SIGNALS,

@@ -159,8 +159,11 @@ export class Files {
     into.set(found);
     if (this.isInCall) this.transferred += found.length;
     if (position === null) file.position += found.length;
-    // The final empty read at EOF is not traced.
-    if (found.length > 0 || node.size === 0) this.report('read', file.path, () => contentOf(found));
+    // The final empty read at EOF is not traced. Neither is the content of a real file, which may be a key or settings.
+    if (found.length > 0 || node.size === 0)
+      this.report('read', file.path, () =>
+        node.projectPath === undefined ? contentOf(found) : { size: found.length },
+      );
     return found.length;
   }
 

@@ -2,6 +2,7 @@ import { existsSync, readFileSync, readdirSync, realpathSync, statSync } from 'n
 import { isLockstepOutput } from './lockstep-output.ts';
 import { isWithin } from './project-layout.ts';
 import type { ProjectLayout } from './project-layout.ts';
+import { isEnvFile } from '../../../../platform/secrets/env-files.ts';
 
 /** A file's content, or the marker for a folder. */
 export type ProjectFile = Buffer | 'folder';
@@ -18,11 +19,6 @@ export interface ProjectView {
 
 /** The folders that directory listings omit because they are large. Their contents can still be read. */
 const UNLISTED: ReadonlySet<string> = new Set(['node_modules', '.git']);
-
-/** Whether a path has the usual name of a file with environment variables. */
-export function isEnvFile(path: string): boolean {
-  return /\/\.env\.[^/]*$|\.env$/.test(path);
-}
 
 /**
  * The files of a program's project, as its simulated disk shows them. Nothing outside of the project and its packages can be read, and

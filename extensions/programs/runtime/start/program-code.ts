@@ -9,6 +9,7 @@ import { pathOf } from '../program-options.ts';
 import type { ProgramOptions } from '../program-options.ts';
 import { resolveStart } from './start-command.ts';
 import { withSkippedSteps } from './skipped-steps.ts';
+import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
 
 /** Whether a string is a command rather than a path: it has several words, and no such file exists. */
 export function isCommand(text: string, folder: string | undefined): boolean {
@@ -20,7 +21,19 @@ export function isCommand(text: string, folder: string | undefined): boolean {
  * Loads the code for `program(entry, options)`, including its next version or earlier release. `folder` is
  * the folder of the module that calls `program`.
  */
-export async function programCode(
+export async function programCode(...call: Parameters<typeof loadVersions>): Promise<Code> {
+  const [, { envFile = [] }, folder = ''] = call;
+  const secrets = knownSecrets();
+  secrets.addFolder(packageRootOf(resolve(folder)));
+  const code = await loadVersions(...call);
+  for (const name of [envFile, code.command?.envFiles ?? []].flat()) {
+    const file = code.project?.fileAt(posix.resolve(code.directory ?? '/', name));
+    if (typeof file === 'string') secrets.addFile(file);
+  }
+  return code;
+}
+
+async function loadVersions(
   entry: string,
   options: ProgramOptions,
   folder: string | undefined,

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import { unescape } from 'node:querystring';
 import { positionOfPath, readPlainData } from '../../../../sim/format/yaml/plain-data.ts';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
-import { decodeText } from '../../runtime/text-file.ts';
+import { decodeText } from '../../../../platform/source/decode-text.ts';
 
 interface Source {
   readonly file: string;

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { parseEnvFile } from '../../../runtime/env-file.ts';
+import { parseEnvFile } from '../../../../../platform/secrets/env-files.ts';
 import type { EarlierRelease } from '../../../../../platform/programs/loadable-process.ts';
 import { packageRootOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
@@ -8,6 +8,7 @@ import { pathOf } from '../../../runtime/program-options.ts';
 import { expectKnown } from '../../../runtime/program.ts';
 import { isCommand } from '../../../runtime/start/program-code.ts';
 import { bundleScript } from './script.ts';
+import { knownSecrets } from '../../../../../platform/secrets/secrets.ts';
 
 /** A shell command that creates the tables, with its environment. */
 export interface MigrateCommand {
@@ -78,9 +79,9 @@ export async function resolveMigration(
   if (statSync(cwd, { throwIfNoEntry: false })?.isDirectory() !== true)
     throw new ProgramError('there is no such folder', { file: cwd });
   // Read these from the working tree, because an earlier release has no untracked files.
-  const fromFiles = [options.envFile ?? []]
-    .flat()
-    .map((file) => parseEnvFile(readFileSync(expectFile(resolve(current, file)))));
+  const files = [options.envFile ?? []].flat().map((file) => expectFile(resolve(current, file)));
+  for (const file of files) knownSecrets().addFile(file);
+  const fromFiles = files.map((file) => parseEnvFile(readFileSync(file)));
   const env = Object.assign({}, ...fromFiles, options.env) as Record<string, string>;
   return { kind: 'command', command: options.command, cwd, env };
 }

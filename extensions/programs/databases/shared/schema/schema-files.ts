@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
-import { decodeText } from '../../../runtime/text-file.ts';
+import { decodeText } from '../../../../../platform/source/decode-text.ts';
 import { migrationsIn } from './tools.ts';
 
 /** An SQL file of a schema. */

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
-import { decodeText } from '../../../runtime/text-file.ts';
+import { decodeText } from '../../../../../platform/source/decode-text.ts';
 import { flyway } from './flyway.ts';
 import { expectListed, readFolder, migrationError } from './migration-folder.ts';
 import type { MigrationFolder, Migrations, MigrationTool } from './migration-folder.ts';

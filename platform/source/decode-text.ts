@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { utf8Of } from '../../../platform/source/text-encoding.ts';
+import { utf8Of } from './text-encoding.ts';
 
 /** Decodes a user's text file: UTF-8, UTF-16, or else Windows-1252. Lines end in `\n`. */
 export function decodeText(bytes: Buffer): string {

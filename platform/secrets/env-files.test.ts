@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseEnvFile } from './env-file.ts';
+import { parseEnvFile } from './env-files.ts';
 
 const LINES = [
   'PRICE=5 €',

@@ -1,0 +1,93 @@
+import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
+import type { Dirent } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { parse } from 'dotenv';
+import { decodeText } from '../source/decode-text.ts';
+
+const ENV_FILE = /^\.env(?:rc|[._-].*)?$|\.env(?:\.local)?$|^\.dev\.vars$/;
+const SOURCE_FILE = /\.(?:[cm]?[jt]sx?|go|sql|prisma)$|^package\.json$/;
+const EXAMPLE = /^\.?(?:env.*(?:example|sample|template|dist|defaults?).*|(?:example|sample)[._-]env)$/;
+
+/** Matches the folders that hold no settings of the project. */
+const SKIPPED =
+  /^(?:\.(?!config$|env|secrets?$|devcontainer$).*|node_modules|vendor|dist|build|coverage|reports)$/;
+
+/** The limits of a search, which may begin in a home folder. */
+const MAX_FOLDERS = 1000;
+const MAX_DEPTH = 4;
+const MAX_FILE_BYTES = 1 << 20;
+
+/**
+ * Returns the variables of a `.env` file, as dotenv reads them. Node's own parser is not used, because its
+ * versions disagree: Node 20 loses the variable that follows a line of spaces, for example.
+ */
+export function parseEnvFile(bytes: Buffer): Record<string, string> {
+  return parse(decodeText(bytes));
+}
+
+/** Whether a path has the usual name of a file with environment variables. */
+export function isEnvFile(path: string): boolean {
+  return ENV_FILE.test(basename(path)) && !SOURCE_FILE.test(path);
+}
+
+/** Whether an env file is a template, whose values are public. */
+export function isExampleFile(path: string): boolean {
+  return EXAMPLE.test(basename(path));
+}
+
+/** Returns the content of a small regular file, or no bytes. What Lockstep cannot read, no program that it runs can. */
+export function smallFile(path: string): Buffer {
+  try {
+    const stats = statSync(path);
+    return stats.isFile() && stats.size <= MAX_FILE_BYTES ? readFileSync(path) : Buffer.alloc(0);
+  } catch {
+    return Buffer.alloc(0);
+  }
+}
+
+function entriesOf(folder: string): readonly Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true });
+  } catch {
+    return [];
+  }
+}
+
+function filesBelow(root: string, maxDepth: number, isWanted: (name: string) => boolean): string[] {
+  const files: string[] = [];
+  const folders = [{ folder: root, depth: 0 }];
+  for (const { folder, depth } of folders)
+    for (const entry of entriesOf(folder)) {
+      const { name } = entry;
+      if (!entry.isDirectory()) {
+        if (isWanted(name)) files.push(join(folder, name));
+      } else if (depth < maxDepth && folders.length < MAX_FOLDERS && !SKIPPED.test(name))
+        folders.push({ folder: join(folder, name), depth: depth + 1 });
+    }
+  return files;
+}
+
+/** Returns the env files in one folder. */
+export function envFilesIn(folder: string): readonly string[] {
+  return filesBelow(folder, 0, isEnvFile);
+}
+
+/** Returns the env files in and below a folder, and those in its parents up to the root of its repository. */
+export function envFilesAround(folder: string): readonly string[] {
+  const parents: string[] = [];
+  let current = folder;
+  for (; !existsSync(join(current, '.git')) && dirname(current) !== current; current = dirname(current))
+    parents.push(dirname(current));
+  const isInRepository = dirname(current) !== current;
+  // Without a repository, the root of a workspace is usually two levels above its packages.
+  const above = isInRepository ? parents : parents.slice(0, 2);
+  return [...filesBelow(folder, MAX_DEPTH, isEnvFile), ...above.flatMap(envFilesIn)];
+}
+
+/** Whether the source code in or below a folder has a word, which consists of letters. */
+export function isWordOfProject(word: string, folder: string): boolean {
+  const pattern = new RegExp(`\\b${word}\\b`);
+  return filesBelow(folder, MAX_DEPTH, (name) => SOURCE_FILE.test(name)).some((file) =>
+    pattern.test(smallFile(file).toString('latin1')),
+  );
+}

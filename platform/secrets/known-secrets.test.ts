@@ -1,0 +1,133 @@
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { temporaryProject } from '../testing/temporary-project.ts';
+import { KnownSecrets } from './known-secrets.ts';
+import type { ProjectTree } from '../testing/temporary-project.ts';
+
+function secretsOf(tree: ProjectTree, environment = {}) {
+  const folder = temporaryProject({ '.git/HEAD': '', ...tree });
+  const known = new KnownSecrets(folder, () => environment);
+  known.addFolder(folder);
+  return Object.assign(known, { folder });
+}
+
+const listed = (known: KnownSecrets) =>
+  Object.fromEntries(known.all().map(({ name, value }) => [name, value]));
+
+it.each([
+  ['API_KEY=hunter2', { API_KEY: 'hunter2' }],
+  ['DB_PWD=sunshine', { DB_PWD: 'sunshine' }],
+  ['PIN_SECRET=471108', { PIN_SECRET: '471108' }],
+  ['DB=postgres://ann:p%40ss-1@db/shop', { 'DB.password': 'p@ss-1', 'DB.password.escaped': 'p%40ss-1' }],
+  ['DB=postgres://ann:pa/ss-1@db/shop', { 'DB.password': 'pa/ss-1' }],
+  ['CACHE=redis://:hunter2@cache:6379', { 'CACHE.password': 'hunter2' }],
+  ['DB=postgres://db/shop?user=ann&password=hunter2&sslmode=require', { 'DB.password': 'hunter2' }],
+  ['DB=Server=db;User Id=ann;Pwd=hunter2;', { 'DB.Pwd': 'hunter2' }],
+  ['SENTRY_DSN=https://a1b2c3d4e5@errors.invalid/7', { 'SENTRY_DSN.user': 'a1b2c3d4e5' }],
+  [
+    'CHAT_WEBHOOK=https://chat.invalid/services/QwErTyUiOpAsDfGhJk',
+    { 'CHAT_WEBHOOK.path2': 'QwErTyUiOpAsDfGhJk' },
+  ],
+  ['MAILER=9f2Kq7Zx4Lm1Wb8Rt3', { MAILER: '9f2Kq7Zx4Lm1Wb8Rt3' }],
+  ['ACCOUNT={"id":"shop","private_key":"first\\u0021second"}', { 'ACCOUNT.private_key': 'first!second' }],
+  [
+    'KEYS=first-key-1,other-key-2',
+    { KEYS: 'first-key-1,other-key-2', 'KEYS.1': 'first-key-1', 'KEYS.2': 'other-key-2' },
+  ],
+])('finds the secrets in %s', (line, secrets) => {
+  expect(listed(secretsOf({ '.env': line }))).toEqual(secrets);
+});
+
+it.each([
+  'POSTGRES_PASSWORD=postgres',
+  'API_KEY=1234',
+  'TOKEN_TTL=86400000000',
+  'REFRESH_TOKEN=3600000',
+  'KEY_FILE=/etc/shop/key.pem',
+  'API_KEY_HEADER=x-api-key',
+  'TOKEN_URL=https://login.invalid/oauth/token',
+  'DB=postgres://shop_dev:shop_dev@db/shop',
+  'DB=postgres://ann:${DB_PASSWORD}@db/shop',
+  'DB_HOST=ec2-1a-2b-3c.eu-west-1.compute.invalid',
+  'API=https://api.invalid:8443/users/ann@example.invalid',
+  'DB_PASSWORD=orders',
+  'JWT_SECRET=as-in-the-example',
+])('takes nothing in %s for a secret', (line) => {
+  const known = secretsOf({
+    '.env': line,
+    '.env.example': 'JWT_SECRET=as-in-the-example',
+    'db/schema.sql': 'create table orders ()',
+  });
+  expect(listed(known)).toEqual({});
+});
+
+it('takes only named and issued credentials from the environment', () => {
+  const environment = {
+    SHOP_TOKEN: 'hunter2',
+    PAY: 'sk_live_abcdef',
+    COMMIT: '9f2a7c4e1b8d3f6a0c5e',
+    PWD: '/home/ann',
+    OLDPWD: '/home/ann',
+  };
+  expect(listed(secretsOf({}, environment))).toEqual({ SHOP_TOKEN: 'hunter2', PAY: 'sk_live_abcdef' });
+});
+
+it('finds env files in subfolders, but not in packages', () => {
+  const known = secretsOf({
+    'apps/api/.env.local': 'A_KEY=first-1',
+    'config/prod.env': 'B_KEY=second-2',
+    'node_modules/x/.env': 'C_KEY=third-3',
+  });
+  expect(listed(known)).toEqual({ A_KEY: 'first-1', B_KEY: 'second-2' });
+});
+
+it('finds the env file at the root of a workspace', () => {
+  const root = temporaryProject({ '.git/HEAD': '', '.env': 'A_KEY=first-1', 'a/b/c/package.json': {} });
+  const known = new KnownSecrets(join(root, 'a/b/c'), () => ({}));
+  known.addFolder(join(root, 'a/b/c'));
+  expect(listed(known)).toEqual({ A_KEY: 'first-1' });
+});
+
+it('reads a file of any name that a program loads, and prefers its values', () => {
+  const known = secretsOf({ 'settings.conf': 'A_KEY=of-the-file' }, { A_KEY: 'of-the-shell' });
+  known.addFile('settings.conf');
+  expect(known.valueOf('A_KEY')).toBe('of-the-file');
+});
+
+it('names a file that no search finds, so that a later command can read it', () => {
+  const known = secretsOf({ 'settings.conf': 'A_KEY=of-the-file' });
+  known.addFile('settings.conf');
+  expect(listed(known)).toEqual({ 'A_KEY@settings.conf': 'of-the-file' });
+  expect(new KnownSecrets(known.folder, () => ({})).valueOf('A_KEY@settings.conf')).toBe('of-the-file');
+});
+
+it('takes the content of a key file for the secret, and not its path', () => {
+  const tree = {
+    '.env': 'DB_PASSWORD_FILE=keys/db\nTLS_KEY=./keys/tls.pem',
+    'keys/db': 'hunter2\n',
+    'keys/tls.pem': 'hunter3',
+  };
+  expect(listed(secretsOf(tree))).toEqual({
+    'DB_PASSWORD_FILE.content': 'hunter2',
+    'TLS_KEY.content': 'hunter3',
+  });
+});
+
+it('tells the values of one name apart by their source', () => {
+  const known = secretsOf({ '.env': 'A_KEY=first-1', '.env.test': 'A_KEY=second-2' }, { A_KEY: 'third-3' });
+  expect(listed(known)).toEqual({
+    'A_KEY@.env': 'first-1',
+    'A_KEY@.env.test': 'second-2',
+    'A_KEY@environment': 'third-3',
+  });
+  for (const { name, value } of known.all()) expect(known.valueOf(name)).toBe(value);
+});
+
+it('resolves a name on a machine that has it elsewhere, or has only a public value', () => {
+  const known = secretsOf(
+    { '.env.example': 'A_KEY=example' },
+    { B_KEY: 'of-the-job', DB: 'postgres://ann:postgres@db' },
+  );
+  const names = ['A_KEY', 'B_KEY@.env.test', 'DB.password.escaped', 'C_KEY'];
+  expect(names.map((name) => known.valueOf(name))).toEqual(['example', 'of-the-job', 'postgres', undefined]);
+});

@@ -1,0 +1,159 @@
+import { FORMS } from './forms.ts';
+
+/** A value that must not be written, and the name that stands for it. */
+export interface Secret {
+  readonly name: string;
+  readonly value: string;
+}
+
+/** A secret in one of its {@link FORMS}. */
+interface EncodedSecret {
+  readonly name: string;
+  readonly form: string;
+  readonly text: string;
+  /** The length of the shortest fragment that is replaced. */
+  readonly minFragment: number;
+  /** The number of its characters for each character of the secret. */
+  readonly expansion: number;
+}
+
+/** A secret, or a fragment of it, in a text. */
+export interface Occurrence {
+  readonly secret: EncodedSecret;
+  readonly start: number;
+  readonly end: number;
+  /** The position in the secret at which the fragment begins. */
+  readonly offset: number;
+}
+
+/**
+ * Where a text may have been cut in the middle of a secret. `ellipses`: only at an ellipsis. `edges`: also where it
+ * begins or ends, as a TCP segment does, and where a line or a quotation does.
+ */
+export type Cuts = 'ellipses' | 'edges';
+
+/** The number of characters by which the index finds candidates. */
+const GRAM = 4;
+const BUCKETS = 1 << 16;
+
+const MIN_FRAGMENT = 6;
+/** Most lines begin and end with ordinary words, which a secret may have too. */
+const MIN_FRAGMENT_OF_LINE = 10;
+
+/** A fragment of this length is no chance, wherever it is. Neither is a shorter one that is unlike a word. */
+const MIN_FRAGMENT_ANYWHERE = 16;
+const UNLIKE_A_WORD = /[A-Za-z]\d+[A-Za-z]|\d[A-Za-z]+\d|[A-Z][a-z]?[A-Z]+[a-z]/;
+
+const ELLIPSIS_BEFORE = /(?:…|\.\.\.) ?$/;
+const ELLIPSIS_AFTER = /^['"]? ?(?:…|\.\.\.)/;
+const LINE_BEFORE = /(?:[\r\n"']|  |\p{Cc}\[\d+m)$/u;
+const LINE_AFTER = /^(?:=?[\r\n]|["']|\p{Cc}\[)/u;
+
+const nextHash = (hash: number, text: string, at: number): number =>
+  ((hash << 4) ^ text.charCodeAt(at)) & (BUCKETS - 1);
+
+/** Finds secrets in texts, in a time that does not depend on the number of secrets. */
+export class SecretFinder {
+  /** The positions in all encoded secrets, by the hash of the {@link GRAM} characters there. */
+  private readonly index = new Map<number, (readonly [EncodedSecret, number])[]>();
+  private readonly isUsed = new Uint8Array(BUCKETS);
+
+  /** If two secrets have the same text, the first counts. */
+  constructor(secrets: readonly Secret[]) {
+    const seen = new Set<string>();
+    for (const [form, encode] of FORMS)
+      for (const { name, value } of secrets) {
+        const text = encode(value);
+        if (seen.has(text)) continue;
+        seen.add(text);
+        // Of a short secret in two pieces, the longer piece is still replaced.
+        const expansion = text.length / value.length;
+        const characters = Math.min(MIN_FRAGMENT, value.length / 2);
+        const minFragment = Math.max(GRAM, Math.ceil(characters * expansion));
+        this.add({ name, form, text, minFragment, expansion });
+      }
+  }
+
+  private add(secret: EncodedSecret): void {
+    const { text } = secret;
+    for (let at = 0, hash = 0; at < text.length; at += 1) {
+      hash = nextHash(hash, text, at);
+      if (at < GRAM - 1) continue;
+      const positions = this.index.get(hash) ?? [];
+      positions.push([secret, at + 1 - GRAM]);
+      this.index.set(hash, positions);
+      this.isUsed[hash] = 1;
+    }
+  }
+
+  /** Returns the first occurrence from a position on, and the longest of those that begin there. */
+  next(text: string, from: number, cuts: Cuts): Occurrence | null {
+    for (let at = from, hash = 0; at < text.length; at += 1) {
+      hash = nextHash(hash, text, at);
+      if (this.isUsed[hash] === 0 || at < from + GRAM - 1) continue;
+      let best: Occurrence | null = null;
+      const start = at + 1 - GRAM;
+      for (const [secret, offset] of this.index.get(hash) ?? []) {
+        // An occurrence that could begin earlier has been refused there.
+        if (
+          offset > 0 &&
+          start > from &&
+          text[start - 1] === secret.text[offset - 1] &&
+          text[start - 1] !== ' '
+        )
+          continue;
+        let length = 0;
+        while (offset + length < secret.text.length && text[start + length] === secret.text[offset + length])
+          length += 1;
+        const found = { secret, start, end: start + length, offset };
+        if (
+          length >= secret.minFragment &&
+          isBetter(found, best) &&
+          (isWhole(found) || isCut(found, text, cuts) || (cuts === 'edges' && isDistinctive(found, text)))
+        )
+          best = found;
+      }
+      if (best !== null) return best;
+    }
+    return null;
+  }
+}
+
+/** Whether an occurrence is more than a fragment. */
+export function isWhole({ secret, start, end }: Occurrence): boolean {
+  return end - start === secret.text.length;
+}
+
+function isBetter(found: Occurrence, best: Occurrence | null): boolean {
+  return (
+    best === null || found.end > best.end || (found.end === best.end && isWhole(found) && !isWhole(best))
+  );
+}
+
+/** Whether a fragment needs no sign of a cut, as in the description of a TCP segment, or between unknown escapes. */
+function isDistinctive({ secret, start, end }: Occurrence, text: string): boolean {
+  const characters = (end - start) / secret.expansion;
+  return (
+    characters >= MIN_FRAGMENT_ANYWHERE ||
+    (end - start > MIN_FRAGMENT && UNLIKE_A_WORD.test(text.slice(start, end)))
+  );
+}
+
+/** Whether the rest of a secret is missing because the text was cut. Otherwise the likeness is chance. */
+function isCut({ secret, start, end, offset }: Occurrence, text: string, cuts: Cuts): boolean {
+  const [before, after] = [text.slice(Math.max(0, start - 6), start), text.slice(end, end + 6)];
+  // A text that is one word is a name, such as the kind of an event.
+  const hasEdges = cuts === 'edges' && !/^[a-z]{1,12}$/i.test(text);
+  const hasLines = cuts === 'edges' && end - start >= MIN_FRAGMENT_OF_LINE;
+  const beginsAtCut =
+    offset === 0 ||
+    ELLIPSIS_BEFORE.test(before) ||
+    (hasEdges && before === '') ||
+    (hasLines && LINE_BEFORE.test(before));
+  const endsAtCut =
+    offset + end - start === secret.text.length ||
+    ELLIPSIS_AFTER.test(after) ||
+    (hasEdges && after === '') ||
+    (hasLines && LINE_AFTER.test(after));
+  return beginsAtCut && endsAtCut;
+}

@@ -1,0 +1,98 @@
+import { mapJsonStrings } from './json-strings.ts';
+import { KnownSecrets } from './known-secrets.ts';
+import { MARKER_START, unmask, variablesNamedIn } from './markers.ts';
+import { mapYamlStrings } from './yaml-strings.ts';
+import { fromPortable, toPortable } from '../../sim/primitives/values/portable-json.ts';
+import type { Json } from '../../sim/primitives/values/portable-json.ts';
+
+/** The secrets of this thread. They belong to the process, as its terminal and its environment do. */
+let known: KnownSecrets | null = null;
+
+/** Returns the secrets that this thread knows, to which a caller adds the folders and files of the user's code. */
+export function knownSecrets(): KnownSecrets {
+  return (known ??= new KnownSecrets(process.cwd(), () => process.env));
+}
+
+/** Forgets all secrets, and begins with those of the environment and of a command's folder. */
+export function useSecretsOf(directory: string): void {
+  known = new KnownSecrets(directory, () => process.env);
+}
+
+/** Replaces the secrets in a text that has come out of a run, and the fragments that cutting it has left. */
+export function maskText(text: string): string {
+  return knownSecrets().masker.mask(text, 'edges');
+}
+
+/** Replaces the secrets in a value that later runs take as input. Its other content must survive a rotation. */
+export function maskInput(text: string): string {
+  return knownSecrets().masker.mask(text, 'ellipses');
+}
+
+/** Replaces the secrets in the strings of JSON or JSON Lines. */
+export function maskJson(json: string, mask = maskText): string {
+  return mapJsonStrings(json, mask);
+}
+
+/** Replaces the secrets in a YAML file that later runs take as input. */
+export function maskYaml(yaml: string): string {
+  // The second pass is for comments.
+  return maskInput(mapYamlStrings(yaml, maskInput));
+}
+
+/** Replaces the secrets in an error that a test runner will print, and in its causes. Returns the same error. */
+export function maskError<T>(error: T): T {
+  if (!(error instanceof Error)) return error;
+  knownSecrets().readEnvironment();
+  // An assertion's error also has the values that were compared.
+  for (const name of ['message', 'stack', 'actual', 'expected']) {
+    const text: unknown = Reflect.get(error, name);
+    if (typeof text === 'string' && maskText(text) !== text)
+      Object.defineProperty(error, name, { value: maskText(text), writable: true, configurable: true });
+  }
+  if (error.cause !== error) maskError(error.cause);
+  return error;
+}
+
+/** Gives each marker the current value of its secret. A marker stays if its variable is not set. */
+export function unmaskText(text: string): string {
+  return unmask(text, (name) => knownSecrets().valueOf(name));
+}
+
+/** Applies {@link unmaskText} to the strings of JSON or JSON Lines. */
+export function unmaskJson(json: string): string {
+  return json.includes(MARKER_START) ? mapJsonStrings(json, unmaskText) : json;
+}
+
+/** Applies {@link unmaskText} to the strings of a value that a trace can hold. */
+export function unmaskData<T>(data: T): T {
+  const json = JSON.stringify(toPortable(data));
+  return json.includes(MARKER_START) ? (fromPortable(JSON.parse(unmaskJson(json)) as Json) as T) : data;
+}
+
+/** Applies {@link unmaskText} to the strings of a YAML file, except for its `summary`, which only describes it. */
+export function unmaskYaml(yaml: string): { readonly text: string; readonly missing: string | null } {
+  if (!yaml.includes(MARKER_START)) return { text: yaml, missing: null };
+  const values: string[] = [];
+  const text = mapYamlStrings(yaml, (value, key) => {
+    if (key === 'summary') return value;
+    values.push(unmaskText(value));
+    return values.at(-1) ?? value;
+  });
+  return { text, missing: missingSecrets(values.join('\n')) };
+}
+
+/** Says which of these variables are not set. Returns null if all are. */
+export function describeMissing(variables: readonly string[]): string | null {
+  return needs(variables.filter((name) => knownSecrets().valueOf(name) === undefined));
+}
+
+/** Says which variables a text still lacks after it has been unmasked. Returns null if it lacks none. */
+export function missingSecrets(unmasked: string): string | null {
+  return needs(variablesNamedIn(unmasked));
+}
+
+function needs(names: readonly string[]): string | null {
+  if (names.length === 0) return null;
+  const [what, them] = names.length === 1 ? ['secret', 'it'] : ['secrets', 'them'];
+  return `it needs the ${what} ${names.join(', ')}: set ${them} in the environment or in an env file of the project`;
+}
