@@ -1,7 +1,7 @@
 import type { ChildProcess } from 'node:child_process';
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -36,6 +36,14 @@ export class RedisServer {
   /** Returns the number of jobs that are locked by a live worker. */
   async locks(): Promise<number> {
     return (await this.execute('KEYS', '*:lock')).split('\n').filter((line) => line.endsWith(':lock')).length;
+  }
+
+  /** Returns the text of all commands that have changed the server's data. */
+  appendedCommands(): string {
+    const folder = join(this.directory, 'appendonlydir');
+    return readdirSync(folder)
+      .map((name) => readFileSync(join(folder, name), 'utf8'))
+      .join('');
   }
 
   /** Deletes all data of the server. */
