@@ -34,8 +34,8 @@ export interface ControllerSettings {
   /** Whether this controller should lead in preference to others (OpenZiti's `preferredLeader`). */
   readonly preferredLeader: boolean;
   readonly preference: PreferredSettings;
-  /** Whether a follower forwards its clients' requests to the leader. By default, it refuses them. */
-  readonly forwarding?: boolean;
+  /** Whether a follower forwards its clients' requests to the leader, instead of refusing them. */
+  readonly forwarding: boolean;
   /** The version that this controller reports. */
   readonly version: string;
 }

@@ -62,7 +62,7 @@ describe('a stored failure that needs different timings with the current simulat
     const { files, shrunk } = await documentOf(RACE_SCENARIO);
     expect(await run('replay', files.trace ?? '')).toBe(1);
     const file = shrunk?.scenario ?? '';
-    const record = `shrunkWith:\n  simulator: ${sandbox.codeDigest}\n  property: no-race\n  nearby: `;
+    const record = `shrunkWith:\n  version: 2\n  simulator: ${sandbox.codeDigest}\n  property: no-race\n  nearby: `;
     expect(readFileSync(join(sandbox.directory, file), 'utf8')).toContain(record);
     expect(await run('--scenario', file, '--json')).toBe(1);
     expect(JSON.parse(sandbox.stdout)).not.toHaveProperty('recheck');

@@ -31,6 +31,12 @@ function read(keys: object) {
   return 'value' in reading ? reading.value : expect.unreachable(JSON.stringify(reading));
 }
 
+function readFor(other: object, keys: object) {
+  const names = { system: other, properties: ['holds'] };
+  const scenario = parseSystemScenario('own.yaml', JSON.stringify({ ...TITLE, ...keys }), names);
+  return 'problems' in scenario ? expect.unreachable(JSON.stringify(scenario)) : scenario;
+}
+
 const NETWORK = { clientLatency: '3ms..4ms', loss: '5%', duplicate: '2%', order: 'fifo' };
 const OPTIONAL = {
   clocks: { drift: '50ppm' },
@@ -185,8 +191,8 @@ it.each([
   [{}, true, 1],
 ])('prolongs only an old shrunk scenario of programs: %j, %j', (keys, programs, seconds) => {
   expect(
-    inputOf(read({ ...keys, duration: '1s' }), 1, { ...system, ...(programs && { programs: [] }) }).span
-      .chaos,
+    inputOf(readFor({ ...system, ...(programs && { programs: [] }) }, { ...keys, duration: '1s' }), 1, system)
+      .span.chaos,
   ).toBe(seconds * SECOND);
 });
 
@@ -265,7 +271,7 @@ it.each([undefined, 'c0de00000000c0de'])(
     expect(form.read('shrunk.yaml', text)).toMatchObject({
       value: { seed: 7, system: '../own.ts', properties: ['holds'] },
     });
-    expect(text.includes('shrunkWith')).toBe(simulator !== undefined);
+    expect(text.includes('simulator')).toBe(simulator !== undefined);
     for (const request of [
       { at: 0, node: 'none', body: 1 },
       { at: 0, node: 'a', body: new Date(0) },
@@ -286,7 +292,8 @@ it.each([
   ['a handwritten one with a similar name', { name: 'own-shrunk' }, 'posix'],
   ['an older one that was renamed', { ...OLD_SHRUNK, name: 'issue-7' }, undefined],
 ])('chooses the disk model of %s', (_name, keys, model) => {
-  expect(inputOf(read(keys), 1, { ...system, diskModel: 'posix' }).profile.diskModel).toBe(model);
+  const withPrograms = { ...system, programs: [], diskModel: 'posix' };
+  expect(inputOf(readFor(withPrograms, keys), 1, withPrograms).profile.diskModel).toBe(model);
 });
 
 it.each([

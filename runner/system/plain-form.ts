@@ -32,6 +32,7 @@ import { generates, jsonSchemaOf, parseSystemScenario, printSystemScenario } fro
 import type { SystemScenario } from './system-scenario.ts';
 import { WHOLE_DEFINITION } from '../../sim/checks/property/obligations.ts';
 import { scenarioScope } from './scenario-scope.ts';
+import { shrunkWithOf } from '../../sim/format/scenario/shrunk-with.ts';
 
 /**
  * Returns the scenario form of an ordinary user's system: the keys that every system has, plus its own
@@ -113,9 +114,7 @@ export function plainForm(
         system: pathFrom(folder, path, directory),
         ...upgraded,
         properties: [violation.property],
-        ...(simulator !== undefined && {
-          shrunkWith: { simulator, property: violation.property, ...builtWith },
-        }),
+        shrunkWith: { ...shrunkWithOf(violation.property, simulator), ...builtWith },
       };
       const kindOf = (failure: Violation): string =>
         kindOfFailure(withCause(failure), system.build(input, true));
@@ -138,8 +137,11 @@ export function plainForm(
             (candidate, start) => missed === undefined || keepsStated(scenario, candidate, start),
           ),
         fileOf(candidate, nearby) {
-          const measured = title.shrunkWith && nearby && { shrunkWith: { ...title.shrunkWith, nearby } };
-          const text = printSystemScenario(scenarioOf({ ...title, ...measured }, candidate), system);
+          const measured = nearby && { shrunkWith: { ...title.shrunkWith, nearby } };
+          const text = printSystemScenario(
+            scenarioOf({ ...title, ...measured }, candidate, system.programs !== undefined),
+            system,
+          );
           const read = parseSystemScenario('shrunk.yaml', text, { system, properties: title.properties });
           if ('problems' in read || read.seed === undefined) return null;
           return isDeepStrictEqual(inputOf(read, read.seed, system), candidate) ? text : null;

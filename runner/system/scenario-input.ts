@@ -1,12 +1,10 @@
 import { SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import { statedValue } from '../../sim/format/scenario/setting-schema.ts';
-import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import type { Seed } from '../../sim/format/seed.ts';
 import { ifDefined } from '../../sim/format/yaml/if-defined.ts';
 import type { Range } from '../../sim/format/yaml/quantity.ts';
 import type { Plain } from '../../sim/format/yaml/schema.ts';
 import {
-  SECOND,
   drawnFrom,
   isPlannedOperation,
   objectivesOf,
@@ -15,7 +13,6 @@ import {
 } from '../../sim/index.ts';
 import type {
   DefinedSystem,
-  DiskModel,
   Objectives,
   ProgramTiming,
   StatedSettings,
@@ -23,7 +20,7 @@ import type {
   TimedRequest,
 } from '../../sim/index.ts';
 import type { TimedOperation } from './operation-schema.ts';
-import { ALL, generates, statedIn, withoutSettings } from './system-scenario.ts';
+import { ALL, UNNAMED_MODEL, generates, statedIn, withoutSettings } from './system-scenario.ts';
 import type { GENERATED, SystemScenario } from './system-scenario.ts';
 
 /** Generates an input whose plan depends on neither the system's speed nor the release. */
@@ -54,21 +51,6 @@ export function objectivesIn(scenario: SystemScenario, system: DefinedSystem): O
   return objectivesOf(system.objectives, scenario.objectives, scenario.properties);
 }
 
-/**
- * Returns the extra duration for an old shrunk scenario of programs. Such a file ends at the moment of its
- * failure. If it has no seed, it comes from a release in which file operations took no time, so the failure
- * now comes later.
- */
-function extraDurationOf(scenario: SystemScenario, { programs }: DefinedSystem): number {
-  return programs !== undefined && storedFailure(scenario)?.possibleSeeds !== undefined ? SECOND : 0;
-}
-
-/** A shrunk scenario that names no disk model is older than the models, and keeps the rules that it was shrunk with. */
-function diskModelOf(scenario: SystemScenario, system: DefinedSystem): DiskModel | undefined {
-  const wasShrunk = storedFailure(scenario) !== null;
-  return scenario.diskModel ?? (wasShrunk ? undefined : system.diskModel);
-}
-
 /** A scenario, as its file states it or as `--set` has changed it. */
 export interface EditedScenario extends SystemScenario {
   /**
@@ -82,6 +64,7 @@ export interface EditedScenario extends SystemScenario {
 export function inputOf(withSettings: EditedScenario, seed: Seed, system: DefinedSystem): SystemInput {
   const scenario = withoutSettings(withSettings, system);
   const { network = {}, disk = {}, clocks = {}, faults = [], requests = [], generate = [] } = scenario;
+  const { diskModel = system.diskModel } = scenario;
   const random = streams(seed);
   const drawn = (key: string, ends: Range | undefined, kind?: 'share'): number =>
     ends === undefined ? 0 : drawnFrom(ends, random.stream(`generate/scenario/${key}`), kind);
@@ -111,7 +94,7 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
     profile: {
       ...timingOf(whole?.profile ?? {}),
       ...timingOf(scenario),
-      ...ifDefined('diskModel', diskModelOf(scenario, system)),
+      ...ifDefined('diskModel', diskModel === UNNAMED_MODEL ? undefined : diskModel),
       network: {
         latency: system.network?.latency ?? SCENARIO_DEFAULTS.latency,
         loss: 0,
@@ -146,7 +129,7 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
     },
     span: {
       ...(hasSystemSpan && scenario.recovery === undefined ? whole?.span : undefined),
-      chaos: (whole?.span.chaos ?? chaos ?? SCENARIO_DEFAULTS.duration) + extraDurationOf(scenario, system),
+      chaos: whole?.span.chaos ?? chaos ?? SCENARIO_DEFAULTS.duration,
       recovery:
         scenario.recovery ?? (hasSystemSpan ? whole?.span.recovery : undefined) ?? SCENARIO_DEFAULTS.recovery,
       ...ifDefined('maxRecovery', scenario.maxRecovery),
@@ -166,7 +149,7 @@ function timingOf({
   handlerLatency,
   ackDelay,
   maxOpenCalls,
-}: ProgramTiming): ProgramTiming {
+}: Omit<ProgramTiming, 'diskModel'>): Omit<ProgramTiming, 'diskModel'> {
   return {
     ...ifDefined('statementLatency', statementLatency),
     ...ifDefined('handlerLatency', handlerLatency),
@@ -196,6 +179,7 @@ function singleValueRange(value: number): Range {
 export function scenarioOf(
   title: Pick<SystemScenario, 'name' | 'summary' | 'system' | 'upgradeFrom' | 'properties' | 'shrunkWith'>,
   { seed, profile, plan, span, settings = {}, objectives, order, acceptanceSteps }: SystemInput,
+  hasPrograms = false,
 ): SystemScenario {
   const { network, disk, clocks } = profile;
   const { name, summary, system, upgradeFrom, properties, shrunkWith } = title;
@@ -225,7 +209,7 @@ export function scenarioOf(
     disk: { latency: disk.latency },
     ...(clocks.driftPpm === 0 ? {} : { clocks: { drift: singleValueRange(clocks.driftPpm) } }),
     ...timingOf(profile),
-    ...ifDefined('diskModel', profile.diskModel),
+    ...ifDefined('diskModel', profile.diskModel ?? (hasPrograms ? UNNAMED_MODEL : undefined)),
     duration: singleValueRange(span.chaos),
     recovery: span.recovery,
     ...ifDefined('maxRecovery', span.maxRecovery),

@@ -1,4 +1,3 @@
-import { storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import type { DefinedSystem, ObligationResult } from '../../sim/index.ts';
 import { warning } from '../../sim/checks/property/obligations.ts';
 import type { DefinitionScope } from '../../sim/checks/property/obligations.ts';
@@ -10,7 +9,7 @@ import type { SystemScenario } from './system-scenario.ts';
  * failure does not need, so the definition imposes nothing on it.
  */
 export function scenarioScope(scenario: SystemScenario, system: DefinedSystem): DefinitionScope | undefined {
-  if (storedFailure(scenario) !== null || scenario.steps !== undefined) return undefined;
+  if (scenario.shrunkWith !== undefined || scenario.steps !== undefined) return undefined;
   const doubts = [...replacedNetwork(scenario, system), ...olderFaults(scenario, system)];
   const isListed = scenario.requests !== undefined || scenario.operations !== undefined;
   return {

@@ -14,6 +14,7 @@ import { inputOf, scenarioOf } from './scenario-input.ts';
 import { printSystemScenario } from './system-scenario.ts';
 import type { SystemScenario } from './system-scenario.ts';
 import { locateLoopsWith, stoppableSearch } from '../run/endless-steps.ts';
+import { shrunkWithOf } from '../../sim/format/scenario/shrunk-with.ts';
 
 /** The seed, input and properties that a scenario fixes for a search. */
 interface SearchedRun {
@@ -80,10 +81,7 @@ export function searchableOf(
           .slice(0, 300),
         system: pathFrom(folder, loaded.path, host.directory),
         properties: selected,
-        shrunkWith: {
-          simulator: host.computeCodeDigest?.() ?? host.codeDigest,
-          property: violation.property,
-        },
+        shrunkWith: shrunkWithOf(violation.property, host.computeCodeDigest?.() ?? host.codeDigest),
       });
       const checked = properties.filter(({ id }) => ['no-crash', 'no-storm', ...selected].includes(id));
       const chosen = {

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { resolve } from 'node:path';
-import { seedsOfScenario, storedFailure } from '../../sim/format/scenario/stored-failure.ts';
 import { isObjective, withoutRestarts } from '../../sim/index.ts';
 import type { CommonScenario, SystemInput } from '../../sim/index.ts';
 import { CommandError } from '../host/command-error.ts';
@@ -164,7 +163,7 @@ export function openSystem(
   const simulator = host.computeCodeDigest ?? ((): string => host.codeDigest);
   const content = JSON.stringify(loaded.isShipped === true ? scenario : [loaded.digest, stated]);
   const generated = 'generate' in scenario && Array.isArray(scenario.generate) ? scenario.generate : [];
-  const failure = storedFailure(scenario);
+  const failure = scenario.shrunkWith ?? null;
   const isHandWritten = original !== null && !generated.includes('faults') && failure === null;
   // Faults that a user has written, drawn or stored are run as they are.
   const isUpToSeed = stated === null || (generated.includes('all') && !('faults' in scenario));
@@ -186,7 +185,7 @@ export function openSystem(
     properties,
     ...(loaded.probes && { codePoints: loaded.probes.points }),
     required: obligations.required,
-    ...(stated === null ? {} : { seeds: seedsOfScenario(stated) }),
+    ...(stated === null ? {} : { seeds: stated.seed === undefined ? (failure?.seeds ?? []) : [stated.seed] }),
     isShrunk: failure !== null,
     prepare(seed, quick) {
       loaded.probes?.prepareRun();
@@ -248,7 +247,7 @@ export function openSystem(
         origin,
       }),
   );
-  const versions = { recordedSimulator: stored.simulator, simulator: simulator(), ...(go && { go }) };
+  const versions = { recordedSimulator: stored.simulator ?? null, simulator: simulator(), ...(go && { go }) };
   return {
     ...opened(statedInput, { origin, ...(before && { nearby: before }) }),
     stored: { property: property.id, ...versions, ...(before && { before }), ...runs },

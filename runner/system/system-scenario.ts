@@ -2,7 +2,7 @@ import { isMap, isScalar } from 'yaml';
 import { groupsOf, nodeSchema } from '../../sim/format/faults/node-name-schemas.ts';
 import { afterField } from '../../sim/format/faults/after-field.ts';
 import { faultVariants } from '../../sim/format/faults/fault-schemas.ts';
-import { MAX_RUN } from '../../sim/format/scenario-defaults.ts';
+import { MAX_RUN, SCENARIO_DEFAULTS } from '../../sim/format/scenario-defaults.ts';
 import {
   MACHINE_FIELDS,
   NETWORK_DOC,
@@ -37,10 +37,15 @@ import {
   nodesOfFault,
   objectiveProperties,
   objectivesOf,
+  SECOND,
 } from '../../sim/index.ts';
 import type { DefinedSystem, Settings, StatedSettings, TimedFault } from '../../sim/index.ts';
 import { isSystemPath } from '../files/system-path.ts';
 import { operationSchema } from './operation-schema.ts';
+import { migrateShrunk } from '../../sim/format/scenario/migrate-shrunk.ts';
+
+/** The `diskModel` of a scenario whose runs have none in their profile. */
+export const UNNAMED_MODEL = 'unnamed' as const;
 
 const DOCUMENT = { noun: 'scenario', expected: 'a scenario: at least name, summary and system' };
 
@@ -105,8 +110,8 @@ const FIELDS = [
   ),
   optional(
     'diskModel',
-    oneOf(DISK_MODELS),
-    "What a power loss can take from the files of programs. Default: the system's, except in a shrunk scenario.",
+    oneOf([...DISK_MODELS, UNNAMED_MODEL]),
+    "What a power loss can take from the files of programs. `unnamed` has the rules of a trace that names no model. Default: the system's.",
   ),
   optional('duration', durationRange(1, MAX_RUN), 'Duration of the fault phase. Default 5m.'),
   optional(
@@ -229,7 +234,7 @@ export function parseSystemScenario(
 ): SystemScenario | { readonly problems: readonly Problem[] } {
   const { system, properties } = names;
   const schema = schemaWith(system.settings ?? {});
-  return readScenario(file, content, DOCUMENT, schema, (scenario, { root }, top) => {
+  const read = readScenario(file, content, DOCUMENT, schema, (scenario, { root }, top) => {
     const { references } = top;
     const idle = scenario?.steps === undefined ? undefined : BESIDE_STEPS.find((key) => key in scenario);
     if (idle !== undefined)
@@ -259,6 +264,21 @@ export function parseSystemScenario(
         });
       else if (!isParticipant(mention.name) || scenario?.steps !== undefined) expectKnown(mention, nodes);
   });
+  return 'problems' in read ? read : migrateShrunk(read, (shrunk) => withDefaultsOfVersion1(shrunk, system));
+}
+
+/**
+ * A shrunk scenario of version 1 that names no disk model is older than the models. If it has no seed either, file
+ * operations took no time then. It ends at the moment of its failure, which now comes later.
+ */
+function withDefaultsOfVersion1(scenario: SystemScenario, { programs }: DefinedSystem): SystemScenario {
+  if (programs === undefined) return scenario;
+  const [min, max] = scenario.duration ?? [SCENARIO_DEFAULTS.duration, SCENARIO_DEFAULTS.duration];
+  return {
+    diskModel: UNNAMED_MODEL,
+    ...scenario,
+    ...(scenario.shrunkWith?.seeds && { duration: [min + SECOND, max + SECOND] }),
+  };
 }
 
 /** Finds an operation or a step of the acceptance phase that the system or the kind of scenario does not have. */

@@ -7,7 +7,6 @@ import { parseConfiguration } from '../input/configuration/parse-configuration.t
 import { SETTING_FEATURE_NAMES } from '../input/file/scenario-keywords.ts';
 import type { Scenario } from '../input/file/scenario.ts';
 import { adjustedSettings } from '../runs/generate/adjusted-settings.ts';
-import { usesOf } from '../runs/generate/table-settings.ts';
 import { SETTINGS } from '../input/settings/table.ts';
 import { settingValues, statedIn, valueIn, withStated } from '../input/settings/values.ts';
 import { haproxyFiles, isHaproxyFile } from '../input/haproxy/haproxy-files.ts';
@@ -105,13 +104,11 @@ function shortenedInterval(
  */
 function withConfiguration(scenario: Scenario, configuration: ControllerConfiguration): Scenario {
   const { discovery = {}, ...own } = scenario.cluster?.config ?? {};
-  const uses = usesOf(scenario, 'controllers').filter((use) => use !== 'scenario');
-  // A shrunk scenario keeps the behaviour that it was written with, unless the file states another.
   const values = settingValues(
-    uses,
+    [],
     (setting) =>
       statedIn(configuration, setting) ??
-      (setting.except?.shrunk === undefined ? undefined : statedIn(own, setting)),
+      (setting.outlastsConfig === true ? statedIn(own, setting) : undefined),
   );
   const stated = SETTINGS.reduce<ControllerConfiguration>(
     (each, setting) => withStated(each, setting, valueIn(values, setting) ?? null),

@@ -38,7 +38,7 @@ import { closestMatch } from '../../sim/primitives/values/closest-match.ts';
 import { ACCEPTS_WORK } from '../properties/guarantees/recovery/accepts-work.ts';
 import { EFFECTS, MEASURES } from '../properties/measures/descriptions.ts';
 import { requiredBy } from '../input/file/exercise.ts';
-import { withCurrentIds } from '../../sim/checks/property/property-selection.ts';
+import { shrunkWithOf } from '../../sim/format/scenario/shrunk-with.ts';
 
 /** See `ScenarioForm.editing`. */
 const SYNONYMS = {
@@ -176,7 +176,7 @@ function reductionOf(
   const frozen = {
     ...freezeScenario(scenario, run, property),
     ...title,
-    ...(simulator !== undefined && { shrunkWith: { simulator, property } }),
+    shrunkWith: shrunkWithOf(property, simulator),
   };
   return {
     name: title.name,
@@ -203,17 +203,12 @@ function readTraceHeader(
   header: TraceHeader,
   userProperties: readonly PropertyInfo[],
 ): ChosenInput<GeneratedRun> | string {
-  const found = runInputOf(header);
+  const found = runInputOf(header, ALL_PROPERTIES);
   if (typeof found === 'string') return found;
   const planError = validateRequests(header.plan.requests);
   if (planError !== null) return `the header's plan cannot be executed: ${planError}`;
-  const { properties, named } = found.generated;
-  const generated = {
-    ...found.generated,
-    ...(properties && { properties: withCurrentIds(properties, ALL_PROPERTIES) }),
-    ...(named && { named: withCurrentIds(named, ALL_PROPERTIES) }),
-  };
-  const checked = withCurrentIds(found.selected ?? properties ?? [], ALL_PROPERTIES);
+  const { generated, selected } = found;
+  const checked = selected ?? generated.properties ?? [];
   // A scenario with `system: either` may name properties that do not apply to the generated system.
   const propertyError = validatePropertyIds(checked, 'either', generated.objectives, userProperties);
   if (propertyError !== null) return propertyError;

@@ -20,7 +20,7 @@ export default defineSystem({
 `;
 }
 
-/** A scenario of `race.ts` as an earlier release shrank it: it records no simulator. Its requests are 1 s apart. */
+/** A scenario of `race.ts` that is shrunk, but has no `shrunkWith`. Its requests are 1 s apart. */
 export const RACE_SCENARIO = `name: race-shrunk
 summary: 'no-race as in race, seed 3: it does not hold'
 system: ./race.ts

@@ -35,7 +35,7 @@ export function withDefaults(stated: ControllerConfiguration): CompleteConfigura
   const values = settingValues([], (setting) => statedIn(stated, setting));
   return SETTINGS.reduce((complete, setting) => {
     const value = valueIn(values, setting) ?? null;
-    const dependsOnScenario = (setting.except?.plain ?? setting.except?.shrunk) !== undefined;
+    const dependsOnScenario = setting.except?.plain !== undefined || setting.outlastsConfig === true;
     // A stated range keeps its upper end.
     return dependsOnScenario || value === statedIn(stated, setting)
       ? complete

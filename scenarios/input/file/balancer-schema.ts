@@ -58,7 +58,7 @@ export const balancerSchema = record(
     optional(
       'handshakes',
       booleanSchema,
-      'Whether a new connection to a server takes one round trip for TCP and one for TLS. If not, a check connects in one round trip, and a client in none. Default: true, except in a shrunk scenario.',
+      'Whether a new connection to a server takes one round trip for TCP and one for TLS. If not, a check connects in one round trip, and a client in none. Default: true.',
     ),
     optional(
       'check',

@@ -5,8 +5,7 @@ import type { Scenario } from './scenario.ts';
 import { SCENARIO_DOCUMENT, scenarioSchema } from './scenario-schema.ts';
 import { readScenario } from '../../../sim/format/scenario/scenario-keys.ts';
 import type { Vocabulary } from './check-scenario.ts';
-import { currentId, withCurrentIds } from '../../../sim/checks/property/property-selection.ts';
-import type { PropertyNames } from '../../../sim/checks/property/property-selection.ts';
+import { migrateScenario } from './migrate-scenario.ts';
 
 /** A parsed scenario, or all problems of its file. */
 export type ParsedScenario =
@@ -23,18 +22,5 @@ export function parseScenario(file: string, content: string, vocabulary: Vocabul
     checkScenario(scenario, source, top, vocabulary);
   });
   if ('problems' in read) return { ok: false, problems: read.problems };
-  return { ok: true, scenario: withCurrentProperties(read, vocabulary.successors ?? []) };
-}
-
-/** Replaces the id of each deleted property by that of the property that implies it. */
-function withCurrentProperties(scenario: Scenario, successors: readonly PropertyNames[]): Scenario {
-  const { properties = 'all', exercise, shrunkWith } = scenario;
-  return {
-    ...scenario,
-    ...(properties !== 'all' && { properties: withCurrentIds(properties, successors) }),
-    ...(exercise && { exercise: withCurrentIds(exercise, successors) }),
-    ...(shrunkWith && {
-      shrunkWith: { ...shrunkWith, property: currentId(shrunkWith.property, successors) },
-    }),
-  };
+  return { ok: true, scenario: migrateScenario(read, vocabulary.successors ?? []) };
 }

@@ -143,7 +143,7 @@ export const diskSchema = record('the disks: { latency, groupCommit }', [
   optional(
     'groupCommit',
     booleanSchema,
-    'Whether the inputs that are waiting when a save begins share that save, as in a real controller. Default: true for controllers, except in a shrunk scenario; otherwise false.',
+    'Whether the inputs that are waiting when a save begins share that save, as in a real controller. Default: true for controllers; otherwise false.',
   ),
 ]);
 

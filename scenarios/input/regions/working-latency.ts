@@ -1,4 +1,3 @@
-import { storedFailure } from '../../../sim/format/scenario/stored-failure.ts';
 import type { Micros } from '../../../sim/index.ts';
 import type { Scenario } from '../file/scenario.ts';
 import { DOCUMENTED_LATENCY, areTimeoutsSufficient, leadersAreSteady } from '../../properties/bounds.ts';
@@ -13,8 +12,8 @@ import { slowestNetwork } from './regions.ts';
  */
 export function workingLatencyOf(scenario: Scenario, context: ClusterContext): Micros | undefined {
   const stated = scenario.network?.workingLatency;
-  // Shrinking states the value. A stored failure without it must keep the limits that it exceeded.
-  if (stated !== undefined || storedFailure(scenario) !== null) return stated;
+  // A shrunk scenario lists the faults that were drawn, and must keep the limits that it exceeded.
+  if (stated !== undefined || scenario.shrunkWith !== undefined) return stated;
   const { profile, controller } = context;
   const withLatency = (latency: Micros): ClusterContext => ({
     ...context,

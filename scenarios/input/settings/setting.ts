@@ -40,7 +40,6 @@ export const USES = {
   real: 'in a real Lockstep controller',
   plain: 'for plain Raft members',
   scenario: "in a scenario's own config",
-  shrunk: 'in a shrunk scenario',
 } as const;
 
 /** One of {@link USES}. */
@@ -74,11 +73,10 @@ export interface Setting {
   readonly doc: string;
   /** The value of a simulated controller whose file omits the key. */
   readonly default: SettingValue | DerivedDefault;
-  /**
-   * The defaults that differ from it. If the default of a new setting changes runs, `shrunk` must keep the old
-   * behaviour, so that stored failures still fail.
-   */
+  /** The defaults that differ from it. */
   readonly except?: { readonly [Each in Use]?: SettingValue | DerivedDefault };
+  /** Set if the value that a scenario states also applies with a controller's file that omits the key. */
+  readonly outlastsConfig?: true;
   /** Set if OpenZiti reads the key too, with the same default. */
   readonly isInOpenziti?: true;
   /** What OpenZiti does instead, if it ignores the key. It continues a sentence that begins with "OpenZiti". */

@@ -92,7 +92,7 @@ describe.each(SETTINGS.map((setting) => [pathOf(setting).join('.'), setting] as 
       const property = 'one-leader-per-term';
       const frozen = {
         ...freezeScenario(scenario, generateRun(scenario, 1), property),
-        shrunkWith: { simulator: '0123456789abcdef', property },
+        shrunkWith: { version: 2, simulator: '0123456789abcdef', property },
       };
       const shrunk = valueOf(scenarioForm.read('shrunk.yaml', printScenario(frozen)));
       const real = ofRealController(file);

@@ -226,7 +226,8 @@ const TABLE = [
     type: BOOLEAN,
     doc: "Whether a follower forwards its clients' requests to the leader, instead of refusing them.",
     default: true,
-    except: { real: false, shrunk: false },
+    except: { real: false },
+    outlastsConfig: true,
     openziti: 'forwards writes',
   },
   {

@@ -1,6 +1,9 @@
 import type { TraceHeader } from '../../../sim/index.ts';
 import type { GeneratedRun } from '../../runs/generate/generated-run.ts';
 import { validateBounds } from './run-input-bounds.ts';
+import { withCurrentIds } from '../../../sim/checks/property/property-selection.ts';
+import type { PropertyNames } from '../../../sim/checks/property/property-selection.ts';
+import { migrateRun } from './migrate-run.ts';
 
 /** The input of a cluster's run, with the selected properties. */
 export interface RunInput {
@@ -34,12 +37,18 @@ export function configurationOf(
  * Extracts the run's input from a trace's header. Returns an error message if it is of another system,
  * incomplete or out of bounds.
  */
-export function runInputOf({ scenario, seed, plan, configuration }: TraceHeader): RunInput | string {
+export function runInputOf(
+  { scenario, seed, plan, configuration }: TraceHeader,
+  successors: readonly PropertyNames[] = [],
+): RunInput | string {
   if (!isConfiguration(configuration)) return `the header's configuration is not one of a ${SYSTEM}`;
   const { drawn: generated, selected } = configuration;
   const excess = validateBounds(generated);
   if (excess !== null) return `the header's configuration cannot be run: ${excess}`;
-  return { generated: { ...generated, scenario, seed, plan }, selected };
+  return {
+    generated: migrateRun({ ...generated, scenario, seed, plan }, successors),
+    selected: selected && withCurrentIds(selected, successors),
+  };
 }
 
 const RECORDS = ['options', 'profile', 'span', 'clientSettings'];

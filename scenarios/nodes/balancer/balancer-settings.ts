@@ -73,8 +73,8 @@ export interface BalancerSettings {
    */
   readonly connectTimeout?: Micros;
   /**
-   * Set if each new connection to a server begins with handshakes. Older traces and shrunk scenarios lack it: their
-   * checks connect in one round trip, and their clients in none.
+   * Set if each new connection to a server begins with handshakes. Otherwise checks connect in one round trip, and
+   * clients in none.
    */
   readonly handshakes?: true;
   /** HAProxy's `check-ssl`: whether checks use TLS. Default: all but plain checks do. */

@@ -1,4 +1,3 @@
-import { storedFailure } from '../../../sim/format/scenario/stored-failure.ts';
 import { ifDefined } from '../../../sim/format/yaml/if-defined.ts';
 import type { Streams } from '../../../sim/index.ts';
 import {
@@ -21,9 +20,7 @@ export function generateBalancer(scenario: Scenario, streams: Streams): Balancer
   const drawnProfile = stream.pick(BALANCER_PROFILE_NAMES);
   const profile = BALANCER_PROFILES[balancer.profile ?? drawnProfile];
   const mode = balancer.mode ?? stream.pick(BALANCER_MODES);
-  const { timeout, connectTimeout, fastinter, downinter, check, balance } = balancer;
-  // A shrunk scenario without the key was written for the model without handshakes.
-  const { handshakes = storedFailure(scenario) === null } = balancer;
+  const { timeout, connectTimeout, fastinter, downinter, check, balance, handshakes = true } = balancer;
   return {
     inter: statedOr(stream, balancer.inter, () => profile.inter),
     fall: statedOr(stream, balancer.fall, () => profile.fall),

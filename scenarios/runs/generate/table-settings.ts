@@ -1,20 +1,10 @@
-import { storedFailure } from '../../../sim/format/scenario/stored-failure.ts';
 import type { Range } from '../../../sim/format/yaml/quantity.ts';
 import type { Streams } from '../../../sim/index.ts';
 import type { Scenario } from '../../input/file/scenario.ts';
 import { settingAt } from '../../input/settings/paths.ts';
-import type { Setting, SettingValue, SettingValues, Use } from '../../input/settings/setting.ts';
+import type { Setting, SettingValue, SettingValues } from '../../input/settings/setting.ts';
 import { pathOf, settingValues, valueIn } from '../../input/settings/values.ts';
 import { intIn } from './random-values.ts';
-
-/** Returns the uses whose defaults apply to the keys that a scenario omits. */
-export function usesOf(scenario: Scenario, system: 'raft' | 'controllers'): readonly Use[] {
-  return [
-    ...(storedFailure(scenario) === null ? [] : ['shrunk' as const]),
-    ...(system === 'raft' ? ['plain' as const] : []),
-    'scenario',
-  ];
-}
 
 /** The parts of {@link SettingValues} that other code has chosen. */
 interface Chosen {
@@ -37,7 +27,7 @@ export function generateSettings(
     return intIn(streams.stream(`draw/setting/${setting.field}`), stated);
   };
   return settingValues(
-    usesOf(scenario, system),
+    system === 'raft' ? ['plain', 'scenario'] : ['scenario'],
     (setting) => valueIn(drawn, setting) ?? fromFile(setting) ?? valueIn(ofSwarm, setting),
   );
 }

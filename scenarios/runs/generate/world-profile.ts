@@ -1,4 +1,3 @@
-import { storedFailure } from '../../../sim/format/scenario/stored-failure.ts';
 import { MILLISECOND } from '../../../sim/index.ts';
 import type { Stream, Streams, WorldProfile } from '../../../sim/index.ts';
 import { DEFAULTS } from '../../input/file/defaults.ts';
@@ -30,8 +29,7 @@ export function generateProfile(
 ): WorldProfile {
   const swarm = scenario.chaos?.swarm === true;
   const stated = scenario.network;
-  // Shrinking states group commit, so a shrunk scenario without the key comes from a release that had none.
-  const groupCommit = scenario.disk?.groupCommit ?? (hasControllers && storedFailure(scenario) === null);
+  const groupCommit = scenario.disk?.groupCommit ?? hasControllers;
   const drift = streams.stream('draw/drift');
   const driftPpm = statedOr(drift, scenario.clocks?.drift, () => (swarm ? swarmDrift(drift, driftBound) : 0));
   return {

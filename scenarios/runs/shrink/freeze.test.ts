@@ -11,17 +11,12 @@ function scenarioOf(text: string): Scenario {
   return parsed.ok ? parsed.scenario : expect.unreachable(JSON.stringify(parsed.problems));
 }
 
-const SHRUNK_WITH = 'shrunkWith: { simulator: 4a829346e37adcd2, property: log-matching }';
-
 const frozen = (scenario: Scenario): Scenario =>
   freezeScenario(scenario, generateRun(scenario, 1), 'log-matching');
 
-it.each([
-  ['raft', {}],
-  ['controllers', { config: { controller: { forwarding: true } } }],
-])('states no default of the system %s in a frozen scenario, except forwarding', (system, always) => {
+it.each(['raft', 'controllers'])('states no default of the system %s in a frozen scenario', (system) => {
   const { cluster, workload = {} } = frozen(scenarioOf(`system: ${system}`));
-  expect(cluster).toStrictEqual({ nodes: [5, 5], ...always });
+  expect(cluster).toStrictEqual({ nodes: [5, 5] });
   expect(['queue', 'through'].filter((key) => key in workload)).toEqual([]);
   const ideal = frozen(
     scenarioOf('network: { order: any, loss: 0%, duplicate: 0% }\nclocks: { drift: 0ppm }'),
@@ -33,25 +28,12 @@ it.each([
 
 it.each([
   'config: { controller: { forwarding: false }, raft: { voteGuard: timeout, clockDriftBound: 77ppm, warnWhenLeaderlessFor: 20s } }',
-  'config: { controller: { forwarding: true, heartbeat: { dynamic_adjustment: false } } }',
-  'config: { controller: { forwarding: true }, eviction: { after: 40s }, discovery: { retry: { min: 2s } } }',
-  'config: { controller: { forwarding: true } }, perNode: { ctrl2: { raft: { preferredLeader: true, maxPending: 7 } } }',
+  'config: { controller: { heartbeat: { dynamic_adjustment: false } } }',
+  'config: { eviction: { after: 40s }, discovery: { retry: { min: 2s } } }',
+  'perNode: { ctrl2: { raft: { preferredLeader: true, maxPending: 7 } } }',
 ])('states exactly the settings that differ from their defaults: %s', (settings) => {
   const scenario = scenarioOf(`system: controllers\ncluster: { nodes: 3, ${settings} }`);
   expect(frozen(scenario).cluster).toStrictEqual(scenario.cluster);
-});
-
-it.each([
-  { file: 'a handwritten scenario', keys: '', forwarding: true },
-  { file: "an earlier release's shrunk scenario", keys: SHRUNK_WITH, forwarding: false },
-  {
-    file: 'a shrunk scenario that states it',
-    keys: `${SHRUNK_WITH}\ncluster: { config: { controller: { forwarding: true } } }`,
-    forwarding: true,
-  },
-])('has forwarding: $forwarding for $file', ({ keys, forwarding }) => {
-  const { cluster } = frozen(scenarioOf(`system: controllers\n${keys}`));
-  expect(cluster?.config?.controller).toEqual({ forwarding });
 });
 
 it("keeps the balancer's settings and the stated actions, without the initial starts", () => {

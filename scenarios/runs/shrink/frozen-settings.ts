@@ -9,18 +9,14 @@ import { SETTINGS } from '../../input/settings/table.ts';
 import { defaultOf, settingValues, valueIn, withStated } from '../../input/settings/values.ts';
 import { omitUndefined, optionalRange } from './settings.ts';
 
-/**
- * Returns the settings that a run was generated with. It omits those that equal their defaults, both in a shrunk
- * scenario and in any other.
- */
+/** Returns the settings that a run was generated with, apart from those that equal their defaults. */
 export function frozenConfiguration(run: GeneratedRun): ControllerConfiguration | undefined {
   const uses: readonly Use[] = run.controller === undefined ? ['plain', 'scenario'] : ['scenario'];
   const values = settingValues(uses, (setting) => valueIn(run, setting));
   let frozen: ControllerConfiguration | undefined;
   for (const setting of SETTINGS) {
     const value = valueIn(run, setting);
-    const defaults = [defaultOf(setting, uses, values), defaultOf(setting, ['shrunk', ...uses], values)];
-    if (value !== undefined && defaults.some((each) => each !== value))
+    if (value !== undefined && value !== defaultOf(setting, uses, values))
       frozen = withStated(frozen ?? {}, setting, value);
   }
   return frozen;

@@ -24,12 +24,16 @@ export interface CommonScenario {
   readonly properties?: 'all' | readonly string[];
   /** What shrinking has recorded about the failure that it has reduced to this scenario. */
   readonly shrunkWith?: {
-    /** The digest of the simulator. */
-    readonly simulator: string;
+    /** The version of the file format. */
+    readonly version?: number;
+    /** The digest of the simulator, if it is known. */
+    readonly simulator?: string;
     /** The id of the violated property. */
     readonly property: string;
     /** The version of Go. */
     readonly go?: string;
+    /** The seeds of which one has failed, if the scenario has no `seed`. */
+    readonly seeds?: readonly (number | string)[];
     /** How often nearby runs failed. */
     readonly nearby?: FailureRate;
     /** The encoded run that was shrunk. */

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { seedsOfScenario, storedFailure } from './stored-failure.ts';
+import { migrateShrunk } from './migrate-shrunk.ts';
+
+const migrated = (scenario: object) => migrateShrunk(scenario, (shrunk) => ({ ...shrunk, isMigrated: true }));
 
 const OLD = { name: 'a-shrunk', summary: 'safe as in a, seed 700: b: c', properties: ['safe'] };
 const FROZEN = { system: './a.ts', network: {}, disk: {}, duration: 1, recovery: 0 };
@@ -12,7 +14,10 @@ it.each([
   ['that checks all properties now', { ...OLD, properties: 'all' }],
   ['with a new summary', { ...OLD, ...FROZEN, summary: 'a race' }],
 ])('finds the failure of a file %s', (_name, scenario) => {
-  expect(storedFailure(scenario)?.property).toBe('safe');
+  expect(migrated(scenario)).toMatchObject({
+    shrunkWith: { version: 2, property: 'safe' },
+    isMigrated: true,
+  });
 });
 
 it.each([
@@ -24,16 +29,20 @@ it.each([
   { ...OLD, generate: ['faults'] },
 ])('takes %j for a handwritten file, which runs with any seed', (keys) => {
   const scenario = { name: 'mine', summary: 'mine', ...keys };
-  expect(storedFailure(scenario)).toBeNull();
-  expect(seedsOfScenario(scenario)).toEqual([]);
+  expect(migrated(scenario)).toBe(scenario);
 });
 
 it('runs a file of the first release with the original seed and the first sixty', () => {
-  expect(seedsOfScenario(OLD)).toEqual([700, ...[...Array(61).keys()].slice(1)]);
-  expect(seedsOfScenario({ ...OLD, seed: 0 })).toEqual([0]);
+  expect(migrated(OLD).shrunkWith.seeds).toEqual([700, ...[...Array(61).keys()].slice(1)]);
+  expect(migrated({ ...OLD, seed: 0 }).shrunkWith).not.toHaveProperty('seeds');
 });
 
 it('ignores the name and the summary of a file that states its failure', () => {
   const shrunkWith = { simulator: '1', property: 'other' };
-  expect(storedFailure({ ...OLD, shrunkWith })).toEqual(shrunkWith);
+  expect(migrated({ ...OLD, shrunkWith }).shrunkWith).toEqual({ ...shrunkWith, version: 2 });
+});
+
+it('leaves a file of the current version as it is', () => {
+  const scenario = { ...OLD, shrunkWith: { version: 2, property: 'safe' } };
+  expect(migrated(scenario)).toBe(scenario);
 });

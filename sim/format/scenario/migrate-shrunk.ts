@@ -1,15 +1,9 @@
 import { isShrunk } from '../../index.ts';
 import type { CommonScenario } from '../../index.ts';
 import { parseSeed } from '../seed.ts';
-import type { Seed } from '../seed.ts';
+import { SHRUNK_VERSION } from './shrunk-with.ts';
 
-/** The failure that a scenario was shrunk from. */
-export interface StoredFailure extends Omit<NonNullable<CommonScenario['shrunkWith']>, 'simulator'> {
-  /** The digest of the simulator that shrank the scenario, or null if the file does not record it. */
-  readonly simulator: string | null;
-  /** The seeds of which one has failed. Present only for a file of the first release, which did not store its seed. */
-  readonly possibleSeeds?: readonly Seed[];
-}
+type ShrunkWith = NonNullable<CommonScenario['shrunkWith']>;
 
 /** The first release tried the original seed and the seeds from 1 to this number while shrinking. */
 const LAST_SHORT_SEED = 60;
@@ -23,21 +17,21 @@ const WRITTEN_KEYS = [
   ['workload', 'faults', 'requests', 'duration', 'recovery'],
 ];
 
-/** Returns the failure that a scenario was shrunk from, or null if the shrinker did not write the scenario. */
-export function storedFailure(scenario: CommonScenario): StoredFailure | null {
-  return scenario.shrunkWith ?? failureOfOlderRelease(scenario);
-}
-
-/** Returns the seeds that a scenario must be run with, or an empty list if any seed will do. */
-export function seedsOfScenario(scenario: CommonScenario): readonly Seed[] {
-  return scenario.seed === undefined ? (storedFailure(scenario)?.possibleSeeds ?? []) : [scenario.seed];
+/**
+ * Converts a shrunk scenario of version 1, which releases up to 0.4.0 wrote, to the current version. Other scenarios stay
+ * as they are. `stateOmitted` states the keys whose absence meant something else in that version.
+ */
+export function migrateShrunk<S extends CommonScenario>(scenario: S, stateOmitted: (shrunk: S) => S): S {
+  const record = scenario.shrunkWith ?? impliedRecord(scenario);
+  if (record === null || record.version === SHRUNK_VERSION) return scenario;
+  return stateOmitted({ ...scenario, shrunkWith: { ...record, version: SHRUNK_VERSION } });
 }
 
 /**
  * Recognises a file of a release that did not write `shrunkWith`. No other code may derive a run from a name or a
  * summary. Such a file has three marks: its name, its summary and its only property. Its owner may have edited one.
  */
-function failureOfOlderRelease(scenario: CommonScenario): StoredFailure | null {
+function impliedRecord(scenario: CommonScenario): ShrunkWith | null {
   const { name, summary, properties = 'all', seed } = scenario;
   const [, named, original] = WRITTEN_SUMMARY.exec(summary) ?? [];
   const only = properties !== 'all' && properties.length === 1 ? properties[0] : undefined;
@@ -48,8 +42,8 @@ function failureOfOlderRelease(scenario: CommonScenario): StoredFailure | null {
   const property = only ?? named;
   const isGenerated = 'generate' in scenario || 'chaos' in scenario;
   if (!isWritten || isGenerated || property === undefined) return null;
-  if (seed !== undefined) return { simulator: null, property };
+  if (seed !== undefined) return { property };
   const short = Array.from({ length: LAST_SHORT_SEED }, (_, index) => index + 1);
-  const possibleSeeds = [...new Set([...(original === undefined ? [] : [parseSeed(original)]), ...short])];
-  return { simulator: null, property, possibleSeeds };
+  const seeds = [...new Set([...(original === undefined ? [] : [parseSeed(original)]), ...short])];
+  return { property, seeds };
 }
