@@ -7,7 +7,7 @@ const TESTS = ['**/*.test.ts', '**/testing/**/*.ts'];
 /** The repository's modules and what each may import besides itself. Tests may import what they need. */
 const ALLOWED_IMPORTS = {
   core: { modules: [], packages: [], node: false },
-  sim: { modules: [], packages: ['seedrandom'], node: false },
+  sim: { modules: [], packages: ['dequal', 'escape-string-regexp', 'seedrandom'], node: false },
   'sim/format': { modules: ['sim'], packages: ['yaml'], node: false },
   'extensions/programs': {
     modules: ['sim', 'sim/format', 'reports', 'platform'],
@@ -15,6 +15,7 @@ const ALLOWED_IMPORTS = {
       'acorn',
       'bson',
       'esbuild',
+      'escape-string-regexp',
       'http-parser-js',
       'oxc-parser',
       'oxc-resolver',
@@ -24,12 +25,25 @@ const ALLOWED_IMPORTS = {
     ],
     node: true,
   },
-  scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['yaml'], node: false },
-  reports: { modules: ['sim', 'sim/format'], packages: ['fast-xml-builder', 'preact'], node: true },
+  scenarios: { modules: ['core', 'sim', 'sim/format'], packages: ['dequal', 'yaml'], node: false },
+  reports: {
+    modules: ['sim', 'sim/format'],
+    packages: ['dequal', 'escape-string-regexp', 'fast-xml-builder', 'preact'],
+    node: true,
+  },
   'extensions/live': { modules: ['core', 'sim', 'sim/format'], packages: ['prom-client'], node: true },
   platform: {
     modules: ['sim', 'reports'],
-    packages: ['acorn', 'dotenv', 'esbuild', 'oxc-parser', 'oxc-resolver', 'oxc-transform', 'yaml'],
+    packages: [
+      '@exodus/bytes',
+      'acorn',
+      'dotenv',
+      'esbuild',
+      'oxc-parser',
+      'oxc-resolver',
+      'oxc-transform',
+      'yaml',
+    ],
     node: true,
   },
   'extensions/programs/commands': {
@@ -53,7 +67,7 @@ const ALLOWED_IMPORTS = {
       'extensions/programs',
       'extensions/check/experiments',
     ],
-    packages: ['esbuild', 'yaml'],
+    packages: ['esbuild', 'escape-string-regexp', 'yaml'],
     node: true,
   },
   'extensions/check/experiments': {
@@ -77,7 +91,7 @@ const ALLOWED_IMPORTS = {
   runner: {
     // The runner imports `exports` to provide this same code to a user's system as `lockstep`.
     modules: ['sim', 'sim/format', 'reports', 'platform', 'exports'],
-    packages: ['bullmq', 'esbuild', 'magic-string', 'oxc-parser', 'piscina', 'yaml'],
+    packages: ['bullmq', 'esbuild', 'escape-string-regexp', 'magic-string', 'oxc-parser', 'piscina', 'yaml'],
     node: true,
   },
   cli: {
@@ -102,7 +116,7 @@ const ALLOWED_IMPORTS = {
   },
   gates: {
     modules: ['sim', 'sim/format', 'reports', 'platform', 'runner', 'exports'],
-    packages: ['fast-check', 'pure-rand', 'vitest'],
+    packages: ['escape-string-regexp', 'fast-check', 'pure-rand', 'vitest'],
     node: true,
   },
   examples: { modules: [], packages: ['lockstep'], node: false },

@@ -19,8 +19,14 @@ export function showSourcesInStacks() {
       if (!stack.includes(each.script)) continue;
       try {
         const map = (each.map ??= mapIn(`${each.script}.map`));
-        const places = new RegExp(`${each.script.replace(/[^\w/]/g, '\\$&')}:(\\d+):(\\d+)`, 'g');
-        stack = stack.replace(places, (place, line, column) => placeOf(map, line - 1, column - 1) ?? place);
+        const [first, ...rests] = stack.split(each.script);
+        const mapped = rests.map((rest) =>
+          rest.replace(
+            /^(?::(\d+):(\d+))?/,
+            (place, line, column) => (place && placeOf(map, line - 1, column - 1)) || each.script + place,
+          ),
+        );
+        stack = first + mapped.join('');
       } catch {
         // The map is unreadable, so keep the script's own locations.
       }

@@ -1,6 +1,7 @@
 import { packageManagerFor } from '../reports/package-manager.ts';
 import { relativePath } from '../reports/paths.ts';
 import { shellQuote, withVariables } from '../reports/index.ts';
+import escapeStringRegexp from 'escape-string-regexp';
 
 /** The test that a gate is in. */
 export interface TestLocation {
@@ -39,7 +40,10 @@ export function commandOf(
   return withVariables(variables, parts.join(' '));
 }
 
-/** Escapes a text for use in a regular expression. */
+/** Escapes a test's name for a command that people read. Outside a character class, a hyphen needs no escape. */
 function escapeRegExp(text: string): string {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return text
+    .split('-')
+    .map((part) => escapeStringRegexp(part))
+    .join('-');
 }

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
+import { ancestorsOf } from './paths.ts';
 
 /** The commands of a project's package manager. */
 export interface PackageManager {
@@ -69,10 +70,10 @@ export const LOCK_FILES: ReadonlyMap<string, PackageManager['name']> = new Map([
 
 /** The fields of a `package.json`; none if it is not JSON. */
 export function manifestIn(
-  text: string,
+  bytes: Uint8Array,
 ): Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>> {
   try {
-    return Object(JSON.parse(text.replace(/^\ufeff/, ''))) as ReturnType<typeof manifestIn>;
+    return Object(JSON.parse(new TextDecoder().decode(bytes))) as ReturnType<typeof manifestIn>;
   } catch {
     return {};
   }
@@ -81,7 +82,7 @@ export function manifestIn(
 /** The `package.json` of a folder; empty if it has none that can be read. */
 export function manifestAt(folder: string): ReturnType<typeof manifestIn> {
   try {
-    return manifestIn(readFileSync(join(folder, 'package.json'), 'utf8'));
+    return manifestIn(readFileSync(join(folder, 'package.json')));
   } catch {
     return {};
   }
@@ -110,9 +111,9 @@ export function packageManagerOf(folder: string): PackageManager {
  * nearest folder above that names one or has a lock file.
  */
 export function packageManagerFor(directory = process.cwd()): PackageManager {
-  for (let folder = resolve(directory); ; folder = dirname(folder)) {
-    const isRoot = [...LOCK_FILES.keys(), '.git'].some((name) => existsSync(join(folder, name)));
-    if (isRoot || 'packageManager' in manifestAt(folder) || folder === dirname(folder))
-      return packageManagerOf(folder);
-  }
+  const folders = ancestorsOf(resolve(directory));
+  const decides = (folder: string): boolean =>
+    [...LOCK_FILES.keys(), '.git'].some((name) => existsSync(join(folder, name))) ||
+    'packageManager' in manifestAt(folder);
+  return packageManagerOf(folders.find(decides) ?? folders.at(-1) ?? directory);
 }

@@ -1,4 +1,5 @@
-import { isAbsolute, join, relative, sep } from 'node:path';
+import { dirname, isAbsolute, join, relative, sep } from 'node:path';
+import type { PlatformPath } from 'node:path';
 
 /*
  * A relative path that is printed or stored has forward slashes on every host. Windows accepts them, and so a
@@ -18,4 +19,10 @@ export function joinPath(...parts: readonly string[]): string {
 /** Like `path.relative`, with forward slashes. */
 export function relativePath(from: string, to: string): string {
   return withSlashes(relative(from, to));
+}
+
+/** Returns a folder and all its ancestors, nearest first. `paths` is `posix` for a simulated path. */
+export function ancestorsOf(folder: string, paths: Pick<PlatformPath, 'dirname'> = { dirname }): string[] {
+  const parent = paths.dirname(folder);
+  return parent === folder ? [folder] : [folder, ...ancestorsOf(parent, paths)];
 }

@@ -95,10 +95,8 @@ describe('the example gate script, docs/examples/gate.sh (C5),', () => {
     ['with CRLF line ends', Buffer.from(LIST.replaceAll('\n', '\r\n'))],
     ['with CR line ends', Buffer.from(LIST.replaceAll('\n', '\r'))],
     ['with a byte order mark', Buffer.from(`\ufeff${LIST}`)],
-    ['in Latin-1', Buffer.from(LIST, 'latin1')],
     ['in UTF-16', marked(Buffer.from(LIST.replaceAll('\n', '\r\n'), 'utf16le'), [0xff, 0xfe])],
     ['in UTF-16, big end first', marked(Buffer.from(LIST, 'utf16le').swap16(), [0xfe, 0xff])],
-    ['in UTF-16 without a mark', Buffer.from(LIST, 'utf16le')],
     ['with tabs and spaces around', Buffer.from(LIST.replaceAll(' --', '\t--').replaceAll('\n', ' \t\n'))],
   ])('performs the same runs for a list that was saved %s', (_, bytes) => {
     const file = join(directory, 'list.txt');

@@ -75,15 +75,15 @@ finish() {
   exit "$worst"
 }
 
-# The list in UTF-8, with a line feed at the end of each line, however an editor has saved it.
+# The list with a line feed at the end of each line. It is UTF-8, or UTF-16 with a byte order mark.
 plain_list() {
-  local from=
-  case $(head -c 2 "$1" | od -An -tx1 | tr -d ' \n') in
-    fffe | ??00) from=UTF-16LE ;;
-    feff | 00??) from=UTF-16BE ;;
-  esac
-  if [[ -n $from ]]; then iconv -f "$from" -t UTF-8 "$1"; else cat "$1"; fi |
-    LC_ALL=C sed -e $'1s/^\xef\xbb\xbf//' -e $'s/\r$//' | tr '\r' '\n'
+  node -e '
+    const bytes = fs.readFileSync(0);
+    const encoding = { fffe: "utf-16le", feff: "utf-16be" }[bytes.toString("hex", 0, 2)] ?? "utf-8";
+    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
+    assert(!text.includes("\0"));
+    process.stdout.write(text.replace(/\r\n?/g, "\n"));
+  ' --input-type=commonjs <"$1" 2>/dev/null
 }
 
 # refuse_line NUMBER REASON
@@ -101,7 +101,7 @@ fixed_regressions() {
     printf 'no file %s: REGRESSIONS names it, and it may be empty\n' "$regressions" >&2
     exit 2
   fi
-  list=$(plain_list "$regressions") || refuse_line 1 'the list cannot be read'
+  list=$(plain_list "$regressions") || refuse_line 1 'the list cannot be read as UTF-8'
   while IFS= read -r line <&3 || [[ -n $line ]]; do
     number=$((number + 1))
     line=$(LC_ALL=C sed -E 's/(^|[[:space:]])#.*//' <<<"$line")

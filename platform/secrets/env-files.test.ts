@@ -18,10 +18,8 @@ const utf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 const ENCODINGS: Readonly<Record<string, (text: string) => Buffer>> = {
   'UTF-8': (text) => Buffer.from(text),
   'UTF-8 with a byte order mark': (text) => Buffer.from(`\uFEFF${text}`),
-  'UTF-16LE': utf16,
   'UTF-16LE with a byte order mark': (text) => utf16(`\uFEFF${text}`),
   'UTF-16BE with a byte order mark': (text) => utf16(`\uFEFF${text}`).swap16(),
-  'Windows-1252': (text) => Buffer.from(text.replace('€', '\x80'), 'latin1'),
 };
 
 it.each(Object.entries(ENCODINGS))('reads %s with any line ending', (_name, encode) => {

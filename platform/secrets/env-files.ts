@@ -1,8 +1,9 @@
 import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
 import type { Dirent } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, join } from 'node:path';
 import { parse } from 'dotenv';
-import { decodeText } from '../source/decode-text.ts';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
+import { ancestorsOf } from '../../reports/paths.ts';
 
 const ENV_FILE = /^\.env(?:rc|[._-].*)?$|\.env(?:\.local)?$|^\.dev\.vars$/;
 const SOURCE_FILE = /\.(?:[cm]?[jt]sx?|go|sql|prisma)$|^package\.json$/;
@@ -19,10 +20,11 @@ const MAX_FILE_BYTES = 1 << 20;
 
 /**
  * Returns the variables of a `.env` file, as dotenv reads them. Node's own parser is not used, because its
- * versions disagree: Node 20 loses the variable that follows a line of spaces, for example.
+ * versions disagree: Node 20 loses the variable that follows a line of spaces, for example. Like both, it replaces
+ * invalid bytes, so that a file which is only searched for secrets is no error.
  */
 export function parseEnvFile(bytes: Buffer): Record<string, string> {
-  return parse(decodeText(bytes));
+  return parse(legacyHookDecode(bytes));
 }
 
 /** Whether a path has the usual name of a file with environment variables. */
@@ -74,13 +76,10 @@ export function envFilesIn(folder: string): readonly string[] {
 
 /** Returns the env files in and below a folder, and those in its parents up to the root of its repository. */
 export function envFilesAround(folder: string): readonly string[] {
-  const parents: string[] = [];
-  let current = folder;
-  for (; !existsSync(join(current, '.git')) && dirname(current) !== current; current = dirname(current))
-    parents.push(dirname(current));
-  const isInRepository = dirname(current) !== current;
+  const folders = ancestorsOf(folder);
+  const repository = folders.slice(0, -1).findIndex((each) => existsSync(join(each, '.git')));
   // Without a repository, the root of a workspace is usually two levels above its packages.
-  const above = isInRepository ? parents : parents.slice(0, 2);
+  const above = folders.slice(1, 1 + (repository < 0 ? 2 : repository));
   return [...filesBelow(folder, MAX_DEPTH, isEnvFile), ...above.flatMap(envFilesIn)];
 }
 

@@ -3,6 +3,7 @@ import type { NodeStep, RunSteps } from './run-steps.ts';
 import { isSameResource } from './same-resource.ts';
 import { groupsOf, usesOf } from './trace-fields.ts';
 import type { ResourceUse } from './trace-fields.ts';
+import escapeRegExp from 'escape-string-regexp';
 
 /** The maximum number of changes of resources that are candidates for a chain. */
 const MAX_HISTORY = 12;
@@ -35,7 +36,7 @@ function namesIn({ message, expected, seen }: Violation): readonly string[] {
 }
 
 function patternOf(name: string): RegExp {
-  const escaped = name.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&');
+  const escaped = escapeRegExp(name);
   return new RegExp(`(?<!\\w)${escaped.replace(/ (?=\d+$)/, 's?\\W+')}(?!\\w)`, 'i');
 }
 

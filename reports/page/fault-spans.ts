@@ -3,6 +3,7 @@ import type { Fault, FaultEffect, LinkRef, Micros, NodeRef, TraceEvent } from '.
 import { formatFault } from '../../sim/format/text/fault.ts';
 import { effectsOf } from '../failure/trace-fields.ts';
 import type { FaultSpan } from './page-data.ts';
+import { dequal } from 'dequal';
 
 /** A fault of the plan, and the event that injected or armed it. */
 interface PlannedFault {
@@ -107,7 +108,7 @@ export class FaultSpans {
   }
 
   private fire(fault: unknown, event: TraceEvent): void {
-    const planned = this.armed.find((each) => JSON.stringify(each.fault) === JSON.stringify(fault));
+    const planned = this.armed.find((each) => dequal(each.fault, fault));
     this.armed = this.armed.filter((each) => each !== planned);
     if (planned !== undefined) this.start(planned, event);
   }

@@ -26,7 +26,6 @@ const SAVED: readonly (readonly [how: string, save: (text: string) => Buffer])[]
   ['with a byte order mark', (text) => Buffer.from(`\ufeff${text}`)],
   ['in UTF-16', (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
   ['in UTF-16, big end first', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
-  ['in UTF-16 without a mark', (text) => Buffer.from(text, 'utf16le')],
   ['with carriage returns alone', (text) => Buffer.from(text.replaceAll('\n', '\r'))],
   ['with empty lines at the end', (text) => Buffer.from(`${text}\n \n\n`)],
 ];
@@ -63,11 +62,9 @@ describe.each(SAVED)('a text that was saved %s', (_, save) => {
   });
 });
 
-describe('a scenario in Latin-1', () => {
-  it('is read, since only its summary and comments can contain non-ASCII letters', () => {
-    const file = written('old.yaml', Buffer.from(`# für mich\n${SCENARIO}`, 'latin1'));
-    const { summary, ...rest } = scenarioOf(file);
-    expect(summary).toHaveLength(4);
-    expect(rest).toMatchObject({ name: 'mine', network: { loss: [0.01, 0.01] } });
-  });
+it.each([
+  ['latin1', 'line 2 is not UTF-8'],
+  ['utf16le', 'UTF-16 without a byte order mark'],
+] as const)('a scenario in %s is refused with the cause', (encoding, cause) => {
+  expect(() => scenarioOf(written('old.yaml', Buffer.from(SCENARIO, encoding)))).toThrow(cause);
 });

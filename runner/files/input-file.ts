@@ -1,6 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 import { reasonOf } from '../host/command-error.ts';
-import { utf8Of } from '../../platform/source/text-encoding.ts';
+import { ProgramError } from '../../platform/programs/program-error.ts';
+import { utf8Of } from '../../platform/source/decode-text.ts';
 import { receivedFrom } from './input-pipe.ts';
 
 const [LINE_FEED, CARRIAGE_RETURN] = [0x0a, 0x0d];
@@ -38,7 +39,20 @@ function whyUnreadable(path: string, error: unknown): UnreadableFile {
  * @throws {UnreadableFile}
  */
 export function readInputFile(path: string, maxBytes: number): Buffer {
-  return lineFeedsIn(utf8Of(readInputBytes(path, maxBytes)));
+  return textIn(readInputBytes(path, maxBytes), path);
+}
+
+/**
+ * Converts the stored bytes of a file as {@link readInputFile} does.
+ *
+ * @throws {UnreadableFile}
+ */
+export function textIn(bytes: Buffer, path: string): Buffer {
+  try {
+    return lineFeedsIn(utf8Of(bytes, path));
+  } catch (error) {
+    throw error instanceof ProgramError ? new UnreadableFile(error.message, { cause: error }) : error;
+  }
 }
 
 /** Like {@link readInputFile}, but returns the bytes as they are stored. */

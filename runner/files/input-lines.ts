@@ -6,13 +6,8 @@ const CARRIAGE_RETURN = 0x0d;
 /**
  * Splits UTF-8 bytes into lines, without trailing carriage returns. Each line is decoded on demand, because a
  * file can exceed the maximum length of a string.
- *
- * @param decode converts the bytes of a line. By default, invalid UTF-8 is replaced.
  */
-export function linesOf(
-  bytes: Buffer,
-  decode: (line: Buffer, index: number) => string = (line) => line.toString('utf8'),
-): TraceText {
+export function linesOf(bytes: Buffer): TraceText {
   const starts = [0];
   for (let at = bytes.indexOf(LINE_BREAK); at >= 0; at = bytes.indexOf(LINE_BREAK, at + 1))
     starts.push(at + 1);
@@ -20,7 +15,7 @@ export function linesOf(
     lineCount: starts.length,
     line(index) {
       const end = (starts[index + 1] ?? bytes.length + 1) - 1;
-      return decode(bytes.subarray(starts[index], bytes[end - 1] === CARRIAGE_RETURN ? end - 1 : end), index);
+      return bytes.toString('utf8', starts[index], bytes[end - 1] === CARRIAGE_RETURN ? end - 1 : end);
     },
   };
 }

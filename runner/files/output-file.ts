@@ -12,6 +12,7 @@ import {
 import { dirname, extname } from 'node:path';
 import { CommandError, reasonOf } from '../host/command-error.ts';
 import { knownSecrets, maskInput, maskJson, maskText, maskYaml } from '../../platform/secrets/secrets.ts';
+import { ancestorsOf } from '../../reports/paths.ts';
 
 /** Characters buffered before a write. */
 const BUFFER_CHARACTERS = 1 << 16;
@@ -147,10 +148,8 @@ export function writeFileWhole(path: string, text: string, content: Content = 'p
 export function expectWritable(directory: string): void {
   const notes = ['Use --out DIR to write traces and reports elsewhere.'];
   attempt(directory, notes, () => {
-    let nearest = directory;
-    while (statSync(nearest, { throwIfNoEntry: false }) === undefined && dirname(nearest) !== nearest) {
-      nearest = dirname(nearest);
-    }
+    const exists = (path: string): boolean => statSync(path, { throwIfNoEntry: false }) !== undefined;
+    const nearest = ancestorsOf(directory).find(exists) ?? directory;
     if (!statSync(nearest).isDirectory()) throw new Error(`${nearest} is not a directory`);
     accessSync(nearest, constants.W_OK | constants.X_OK);
   });

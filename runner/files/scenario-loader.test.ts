@@ -80,7 +80,7 @@ describe('an invalid scenario gives exit code 2, a position, and the closest val
 
   it.each<[string, string | Uint8Array]>([
     ['signs that would command the terminal', `${head}x\u001b[31my: 1\n`],
-    ['bytes that are no text', Uint8Array.from({ length: 600 }, (_, i) => (i * 37) % 256)],
+    ['control characters', '\u0001\u0002: \u0003'],
   ])('for %s, which are shown as code points', async (_, content) => {
     expect(await run('--scenario', file('mine.yaml', content))).toBe(2);
     expect(sandbox.stderr).toMatch(/^error: mine\.yaml:\d+:\d+: found /);

@@ -87,7 +87,7 @@ export class Release implements EarlierRelease {
     const manifests = packages.map((folder) => posix.join(folder, 'package.json'));
     const contents = await contentsOf(this.commit, manifests, this.host.environment);
     const needy = contents.findIndex((content) => {
-      const manifest = manifestIn(content.toString());
+      const manifest = manifestIn(content);
       return DEPENDENCIES.some((kind) => Object.keys(manifest[kind] ?? {}).length > 0);
     });
     if (needy < 0) return packages[0] ?? null;

@@ -131,7 +131,9 @@ describe('check-history says whether a history is linearizable', () => {
     writeFileSync(join(sandbox.directory, 'latin1.jsonl'), lines.join('\n'), 'latin1');
     const argv = ['check-history', 'latin1.jsonl', '--model', 'register'];
     expect(await sandbox.run(new FakeBackend(), ...argv)).toBe(2);
-    expect(sandbox.stderr).toBe('error: latin1.jsonl: cannot read the history: line 2 is not UTF-8\n');
+    expect(sandbox.stderr).toBe(
+      'error: latin1.jsonl: cannot read the history: line 2 is not UTF-8. Save the file as UTF-8\n',
+    );
   });
 });
 

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import type { Sliced } from '../../../sim/index.ts';
 import { CommandError } from '../../../runner/host/command-error.ts';
-import { MAX_LINES_BYTES, UnreadableFile, readInputFile } from '../../../runner/files/input-file.ts';
+import { MAX_LINES_BYTES, UnreadableFile, readInputBytes, textIn } from '../../../runner/files/input-file.ts';
 import { linesOf } from '../../../runner/files/input-lines.ts';
 import { HistorySyntaxError } from './history-syntax-error.ts';
 import { firstLineOf, formatOf } from './history-format.ts';
@@ -22,10 +22,10 @@ export function* historyInSlices(
   rules: HistoryRules,
 ): Sliced<HistoryReader> {
   try {
-    const bytes = readInputFile(resolve(directory, path), MAX_LINES_BYTES);
+    const bytes = readInputBytes(resolve(directory, path), MAX_LINES_BYTES);
     const packed = describeBinary(bytes);
     if (packed !== null) throw new UnreadableFile(packed);
-    const text = linesOf(bytes, decodeLine);
+    const text = linesOf(textIn(bytes, path));
     const firstLine = firstLineOf(text);
     const format = formatOf(text, firstLine);
     const reader = new HistoryReader(rules, format.missingValue);
@@ -64,15 +64,4 @@ function describeBinary(bytes: Buffer): string | null {
   const start = bytes.toString('latin1', 0, 6);
   const packed = PACKED.find(([first]) => start.startsWith(first));
   return packed === undefined ? null : `it is ${packed[1]}: use ${packed[2]}`;
-}
-
-const UTF_8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
-
-/** Decodes a line as strict UTF-8. Replacing invalid bytes instead could make two different values equal. */
-function decodeLine(line: Buffer, index: number): string {
-  try {
-    return UTF_8.decode(line);
-  } catch {
-    throw new UnreadableFile(`line ${index + 1} is not UTF-8`);
-  }
 }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { parseEnvFile } from '../../../platform/secrets/env-files.ts';
 import { readProjectFile } from './text-file.ts';
 
@@ -7,9 +6,7 @@ export type Variables = Readonly<Record<string, string>>;
 
 /** The variables of a `.env` file, sorted by name; none if it is missing. @throws {CommandError} if it cannot be read */
 export function readEnvFile(path: string): Variables {
-  if (readProjectFile(path) === null) return {};
-  // The parser takes the bytes, because it also knows encodings other than Unicode's.
-  const variables = Object.entries(parseEnvFile(readFileSync(path)));
+  const variables = Object.entries(parseEnvFile(Buffer.from(readProjectFile(path) ?? '')));
   return Object.fromEntries(variables.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { ancestorsOf } from '../../programs/api/project.ts';
 import type { Variables } from './env-file.ts';
 import { fieldsOf, listOf, readYamlFile } from './yaml-file.ts';
+import { ancestorsOf } from '../../../reports/paths.ts';
 
 /** The job of a GitHub workflow that runs a project's tests. */
 export interface TestJob {

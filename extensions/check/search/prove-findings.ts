@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { createHash } from 'node:crypto';
 import { dirname } from 'node:path';
 import { joinPath } from '../../../reports/paths.ts';
@@ -95,7 +96,7 @@ function statesOf({ probe: { state }, neededTables }: Candidate): readonly Snaps
     )
     .filter(([, tables]) => tables.length > 0);
   const reduced = Object.fromEntries(nodes.map(([node, tables]) => [node, Object.fromEntries(tables)]));
-  return JSON.stringify(reduced) === JSON.stringify(state) ? [state] : [reduced, state];
+  return isDeepStrictEqual(reduced, state) ? [state] : [reduced, state];
 }
 
 /**

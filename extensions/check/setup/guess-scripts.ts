@@ -2,7 +2,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { relativePath } from '../../../reports/paths.ts';
 import { ProgramError, resolveStart } from '../../programs/api/project.ts';
-import { readProjectFile } from '../project/text-file.ts';
+import { searchedText } from '../project/text-file.ts';
 import type { Guess } from './guess.ts';
 
 /** The scripts of a `package.json`, by name. */
@@ -161,7 +161,7 @@ function withNpm(command: string): string {
 /** The Node commands in the shell scripts that start the service, whichever branch they are in. */
 function commandsInShellScripts(directory: string, scripts: Scripts): readonly string[] {
   return START_SCRIPTS.flatMap((name) => scripts.get(name)?.match(/[\w./-]+\.sh\b/g) ?? [])
-    .flatMap((file) => (readProjectFile(join(directory, file)) ?? '').split(/[\n|;&]/))
+    .flatMap((file) => searchedText(join(directory, file)).split(/[\n|;&]/))
     .flatMap((line) => /^(?:exec )?((?:node|npx|tsx|ts-node|nodemon) [^$]*)$/.exec(line.trim())?.[1] ?? []);
 }
 
@@ -175,7 +175,7 @@ function automationOf(directory: string): readonly string[] {
       .map((name) => join(directory, name)),
   ];
   return files.flatMap((file) =>
-    [...(readProjectFile(file) ?? '').matchAll(/\b(?:run|yarn|pnpm) +(?:run +)?([\w:-]+)/g)].map(
+    [...searchedText(file).matchAll(/\b(?:run|yarn|pnpm) +(?:run +)?([\w:-]+)/g)].map(
       ([, name = '']) => name,
     ),
   );

@@ -5,7 +5,7 @@ import type { Variables } from '../project/env-file.ts';
 import { generatedSecret } from '../project/placeholders.ts';
 import { PORTS, serverVariable } from '../project/server-variables.ts';
 import type { ServerRole, ServerVariable, SqlRole } from '../project/server-variables.ts';
-import { readProjectFile } from '../project/text-file.ts';
+import { readProjectFile, searchedText } from '../project/text-file.ts';
 import { NODE_NAMES } from './guess.ts';
 import { isExampleFile } from '../../../platform/secrets/env-files.ts';
 
@@ -59,9 +59,7 @@ export function variablesInSources(directory: string): Variables {
       const path = join(folder, entry.name);
       if (entry.isDirectory() && !existsSync(join(path, 'package.json'))) folders.push(path);
       if (!/\.[cm]?[jt]s$/.test(entry.name) || (files += 1) > MAX_SOURCE_FILES) continue;
-      for (const [, name = ''] of (readProjectFile(path) ?? '').matchAll(
-        /process\.env(?:\.|\[['"])([A-Z][A-Z\d_]*)\b/g,
-      ))
+      for (const [, name = ''] of searchedText(path).matchAll(/process\.env(?:\.|\[['"])([A-Z][A-Z\d_]*)\b/g))
         names.add(name);
     }
   }

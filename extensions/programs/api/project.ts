@@ -1,6 +1,6 @@
 /* Reads a user's project as `program()` does: its layout and its start command. */
 
-export { ancestorsOf, packageRootOf } from '../runtime/modules/project-layout.ts';
+export { packageRootOf } from '../runtime/modules/project-layout.ts';
 export { ProgramError } from '../../../platform/programs/program-error.ts';
 export { pathOf } from '../runtime/program-options.ts';
 export type { ProgramCall } from '../runtime/program.ts';

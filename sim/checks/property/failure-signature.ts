@@ -1,5 +1,6 @@
 import type { Violation } from './violation.ts';
 import { asText, signatureOf, withCause } from './signature.ts';
+import escapeRegExp from 'escape-string-regexp';
 
 /** What a run knows about a violation, beside its fields. */
 export interface SignatureContext {
@@ -45,7 +46,7 @@ function replaceNames(text: string, replacements: ReadonlyMap<string, string>): 
   const names = [...replacements.keys()]
     .filter((name) => text.includes(name))
     .sort((a, b) => b.length - a.length)
-    .map((name) => name.replace(/[$()*+./?[\\\]^{|}]/g, '\\$&'));
+    .map((name) => escapeRegExp(name));
   if (names.length === 0) return text;
   const wholeName = new RegExp(`(?<![\\p{L}\\p{N}_])(?:${names.join('|')})(?![\\p{L}\\p{N}_])`, 'gu');
   return text.replace(wholeName, (name) => replacements.get(name) ?? name);

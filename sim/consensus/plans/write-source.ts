@@ -1,6 +1,7 @@
 import type { PropertyWithWorkload, WorkloadRun } from '../../runs/input/workload.ts';
 import type { Consensus } from '../declaration.ts';
 import { declaredRequest } from './declared-requests.ts';
+import { dequal } from 'dequal';
 
 /** Creates the requests with which a leader shows that it commits. */
 export interface WriteSource {
@@ -22,9 +23,7 @@ export interface Senders {
 /** Returns the request bodies that a system lists for each of its members. They can be sent any number of times. */
 export function commonBodies(members: readonly string[], requests: Senders['requests']): readonly unknown[] {
   const [first = [], ...others] = members.map((name) => requests[name] ?? []);
-  return first.filter((body) =>
-    others.every((listed) => listed.some((each) => JSON.stringify(each) === JSON.stringify(body))),
-  );
+  return first.filter((body) => others.every((listed) => listed.some((each) => dequal(each, body))));
 }
 
 /**

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { DataKind } from '../state/store.ts';
 import { isSameEffect } from './effects.ts';
 import type { Effect, Effects } from './effects.ts';
@@ -101,12 +102,10 @@ function nameAmong(update: Effect & { readonly kind: 'update' }, all: readonly E
     other.kind === 'update' && other.table === update.table && other.column === update.column ? other : [],
   );
   if (siblings.some(({ row }) => row !== update.row)) return update.row;
-  const values = Object.entries(update.before).map(
-    ([column, value]) => [column, JSON.stringify(value)] as const,
+  const differing = Object.entries(update.before).find(([column, value]) =>
+    siblings.some(({ before }) => !isDeepStrictEqual(before[column], value)),
   );
-  return values.find(([column, value]) =>
-    siblings.some(({ before }) => JSON.stringify(before[column]) !== value),
-  )?.[1];
+  return differing && JSON.stringify(differing[1]);
 }
 
 function insertDifference(

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { DataKind, Row } from '../state/store.ts';
 import type { TableChange } from '../state/stores.ts';
 import { GENERATED, TIME, mapLeaves } from './generated-values.ts';
@@ -142,7 +143,7 @@ function pairUpdates({ removed, added }: TableChange): {
   const inserted = [...added];
   const updated: [Row, Row][] = [];
   const countEqualColumns = (one: Row, other: Row): number =>
-    Object.keys(one).filter((column) => JSON.stringify(one[column]) === JSON.stringify(other[column])).length;
+    Object.keys(one).filter((column) => isDeepStrictEqual(one[column], other[column])).length;
   const deleted = removed.filter((before) => {
     const key = keyOf(before);
     const [after] = inserted

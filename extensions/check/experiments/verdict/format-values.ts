@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { JSON_NULL } from '../state/exact-values.ts';
 import { GENERATED, TIME } from './generated-values.ts';
 
@@ -54,9 +55,7 @@ export function focusOn(oneJson: string, otherJson: string): Focus {
   while (isLong() && isContainer(one) && isContainer(other)) {
     const [a, b] = [one, other];
     countsItems = Array.isArray(a) && Array.isArray(b) && a.length !== b.length;
-    const key = Object.keys({ ...a, ...b }).find(
-      (each) => JSON.stringify(a[each]) !== JSON.stringify(b[each]),
-    );
+    const key = Object.keys({ ...a, ...b }).find((each) => !isDeepStrictEqual(a[each], b[each]));
     if (countsItems || key === undefined) break;
     keys.push(key);
     path += Array.isArray(a) ? `[${key}]` : `.${key}`;

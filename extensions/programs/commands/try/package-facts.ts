@@ -1,7 +1,8 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { packageManagerFor } from '../../../../reports/package-manager.ts';
 import { CommandError } from '../../../../runner/host/command-error.ts';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 
 /** The facts about an installed package that its files provide. */
 export interface PackageFacts {
@@ -53,9 +54,8 @@ export function packageFacts(specifier: string, directory: string): PackageFacts
 
 /** Returns the folder in which Node would find a package, or null if there is none. */
 function findPackageFolder(name: string, directory: string): string | null {
-  const folder = join(directory, 'node_modules', name);
-  if (existsSync(join(folder, 'package.json'))) return folder;
-  return dirname(directory) === directory ? null : findPackageFolder(name, dirname(directory));
+  const folders = ancestorsOf(directory).map((each) => join(each, 'node_modules', name));
+  return folders.find((folder) => existsSync(join(folder, 'package.json'))) ?? null;
 }
 
 function declarationsIn(folder: string): readonly string[] {

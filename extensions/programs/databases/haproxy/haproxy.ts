@@ -40,7 +40,7 @@ export function haproxy(options: HaproxyOptions): ProgramProcess {
   const load = (folderOf: FolderOf = folderInStack): Promise<Code> => {
     const file = pathOf(config, folderOf(calledHere));
     if (!existsSync(file)) throw new ProgramError('there is no such file', { file });
-    const text = simulatedConfiguration(decodeText(readFileSync(file)), file);
+    const text = simulatedConfiguration(decodeText(readFileSync(file), file), file);
     const files = { ...readReferencedFiles(text, file), 'haproxy.cfg': text };
     const launcher = new Launcher({
       name: 'haproxy',

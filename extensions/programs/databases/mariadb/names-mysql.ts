@@ -59,7 +59,7 @@ function filesIn(folder: string): readonly string[] {
 
 function textOf(file: string): string {
   try {
-    return decodeText(readFileSync(file));
+    return decodeText(readFileSync(file), file);
   } catch {
     return '';
   }

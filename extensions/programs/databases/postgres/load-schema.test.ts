@@ -37,7 +37,7 @@ it.runIf(ON_LINUX)(
 
 it.runIf(ON_LINUX).each([
   [{ up: 'é' }, /^UTF8 (?!.*single)/, '\xc3\xa9'],
-  [{ up: 'é', isTransactional: true, encoding: 'LATIN1' }, /^LATIN1 .*--single-transaction/, '\xe9'],
+  [{ up: 'é', isTransactional: true }, /^UTF8 .*--single-transaction/, '\xc3\xa9'],
   [{ up: 'vacuum', isTransactional: true }, /^UTF8 (?!.*single)/, 'vacuum'],
 ])('chooses the encoding and the transaction for %j', async (schema, call, input) => {
   expect(await load(schema)).toEqual({ call: expect.stringMatching(call) as unknown, input });

@@ -84,18 +84,18 @@ function schemaError(message: string, file: string, line: number | undefined): S
 }
 
 async function loadWithPsql(psql: string, schema: SchemaFile, database: EmptyDatabase): Promise<void> {
-  const { file, up, encoding, isTransactional = false } = schema;
+  const { file, up, isTransactional = false } = schema;
   const transaction = isTransactional && allowsTransaction(up) ? ['--single-transaction'] : [];
   const options = ['-X', '-q', '-v', 'ON_ERROR_STOP=1', ...transaction, '-f', '-'];
   const running = execute(psql, [...database.psqlArguments, ...options], {
     // Included files are resolved relative to this folder.
     cwd: dirname(file),
-    env: { ...process.env, PGCLIENTENCODING: encoding ?? 'UTF8', LC_ALL: 'C' },
+    env: { ...process.env, PGCLIENTENCODING: 'UTF8', LC_ALL: 'C' },
     maxBuffer: Infinity,
     timeout: serverTimeout(BULK_WORK),
   });
   // psql stops reading its input at the first error.
-  running.child.stdin?.on('error', () => {}).end(up, encoding === undefined ? 'utf8' : 'latin1');
+  running.child.stdin?.on('error', () => {}).end(up);
   try {
     await running;
   } catch (error) {

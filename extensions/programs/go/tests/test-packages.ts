@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { PLATFORMS, listPackages } from '../compile/packages.ts';
 import type { GoPackage } from '../compile/packages.ts';
 import type { Toolchain } from '../compile/toolchain.ts';
 import { listNativePackages } from './native-tests.ts';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 
 /** Where a package's files are on the real machine. */
 export interface PackageFolders {
@@ -68,6 +69,5 @@ function rootOf(go: Toolchain, { Module }: GoPackage, folder: string): Omit<Pack
 }
 
 function repositoryOf(folder: string): string | null {
-  if (existsSync(join(folder, '.git'))) return folder;
-  return dirname(folder) === folder ? null : repositoryOf(dirname(folder));
+  return ancestorsOf(folder).find((each) => existsSync(join(each, '.git'))) ?? null;
 }

@@ -1,5 +1,6 @@
 import type { SettlingProcess, WorkloadRun } from '../../../../sim/index.ts';
 import type { ProgramRequest } from '../../runtime/requests/request-types.ts';
+import escapeRegExp from 'escape-string-regexp';
 
 /**
  * A request of a ready-made property: the name of an exported function, or a request with the placeholders `{key}`,
@@ -138,10 +139,6 @@ function matches(template: unknown, value: unknown, fields: Partial<Record<Field
 
 function isPath(request: ProgramRequest): boolean {
   return 'url' in request && request.url.startsWith('/');
-}
-
-function escapeRegExp(text: string): string {
-  return text.replace(/[^\w\s]/g, '\\$&');
 }
 
 function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {

@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
 import { invalidType, invalidValue } from '../../node/internal/argument-errors.ts';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 
 /** The operations with which a program's `Module` class finds, reads and runs modules. */
 export interface ModuleSource {
@@ -58,11 +59,9 @@ const FOLDER = 'node_modules';
 
 /** The `node_modules` folders to search, nearest first. */
 export function packageFolders(from: string): string[] {
-  const folders: string[] = [];
-  for (let folder = posix.resolve('/', from); ; folder = posix.dirname(folder)) {
-    if (posix.basename(folder) !== FOLDER) folders.push(posix.join(folder, FOLDER));
-    if (folder === '/') return folders;
-  }
+  return ancestorsOf(posix.resolve('/', from), posix)
+    .filter((folder) => posix.basename(folder) !== FOLDER)
+    .map((folder) => posix.join(folder, FOLDER));
 }
 
 const isRelative = (request: string): boolean => /^\.\.?(?:\/|$)/.test(request);

@@ -1,6 +1,7 @@
 import { existsSync, realpathSync } from 'node:fs';
 import { dirname, join, posix, relative, sep } from 'node:path';
 import { readManifest } from './resolver.ts';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 
 /** The folder at which the project is mounted on the simulated machine, if the program has a `cwd`. */
 const PROJECT_FOLDER = '/app';
@@ -15,11 +16,6 @@ const OUTSIDE = /^\/\.outside\/(\d+)(\/.*)?$/;
 /** Returns whether `path` is `folder` itself or lies below it. */
 export function isWithin(path: string, folder: string, separator: string = sep): boolean {
   return path === folder || path.startsWith(folder.endsWith(separator) ? folder : folder + separator);
-}
-
-/** Returns a folder and all its ancestors, nearest first. */
-export function ancestorsOf(folder: string): string[] {
-  return dirname(folder) === folder ? [folder] : [folder, ...ancestorsOf(dirname(folder))];
 }
 
 /** The nearest folder with a `package.json`, or else the folder itself. */

@@ -18,6 +18,7 @@ import { Resolver, TYPESCRIPT_FILE } from './resolver.ts';
 import type { Condition } from './resolver.ts';
 import { debugCommentFor } from './source-maps.ts';
 import type { CompilerOptions } from './compile/transpile.ts';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 
 /**
  * The result of resolving a specifier: a simulated path or a `node:` module, null if no file was found, or the error that Node
@@ -255,10 +256,10 @@ export class ProjectModules {
    * module.
    */
   private realImporterFor(path: string): string {
-    for (let folder = posix.dirname(path); ; folder = posix.dirname(folder)) {
-      const real = this.layout.candidates(folder).find((each) => existsSync(each));
-      if (real !== undefined || folder === '/') return join(real ?? this.layout.root, 'index.js');
-    }
+    const candidates = ancestorsOf(posix.dirname(path), posix).flatMap((folder) =>
+      this.layout.candidates(folder),
+    );
+    return join(candidates.find((each) => existsSync(each)) ?? this.layout.root, 'index.js');
   }
 
   private withMachinePaths(message: string): string {

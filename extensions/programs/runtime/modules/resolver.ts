@@ -5,6 +5,7 @@ import type { NapiResolveOptions, ResolveResult, ResolverFactory } from 'oxc-res
 import { outsideProgram } from '../current.ts';
 import { library } from '../../../../platform/source/libraries.ts';
 import type { CompilerOptions } from './compile/transpile.ts';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 
 /** The condition that selects among the `exports` of a package. */
 export type Condition = 'import' | 'require';
@@ -130,10 +131,8 @@ export class Resolver {
  */
 function resolveWithNode(importer: string, specifier: string): string | null {
   const [name] = /^(?![./#])(?:@[^/]*\/)?[^/]+/.exec(specifier) ?? [];
-  const isInstalled = (folder: string): boolean =>
-    existsSync(join(folder, 'node_modules', name ?? '')) ||
-    (dirname(folder) !== folder && isInstalled(dirname(folder)));
-  if (name !== undefined && !isInstalled(dirname(importer))) return null;
+  const hasPackage = (folder: string): boolean => existsSync(join(folder, 'node_modules', name ?? ''));
+  if (name !== undefined && !ancestorsOf(dirname(importer)).some(hasPackage)) return null;
   try {
     const found = outsideProgram(() => createRequire(importer).resolve(specifier));
     return isAbsolute(found) ? found : null;
@@ -145,7 +144,7 @@ function resolveWithNode(importer: string, specifier: string): string | null {
 /** Reads the fields of a `package.json`. A missing or invalid file gives an empty object. */
 export function readManifest(file: string): Readonly<Record<string, unknown>> {
   try {
-    return { ...(JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) as object) };
+    return { ...(JSON.parse(new TextDecoder().decode(readFileSync(file))) as object) };
   } catch {
     return {};
   }

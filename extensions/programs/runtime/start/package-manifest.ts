@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { ancestorsOf } from '../modules/project-layout.ts';
 import { ProgramError } from '../../../../platform/programs/program-error.ts';
+import { ancestorsOf } from '../../../../reports/paths.ts';
 
 /** The fields of a `package.json` that Lockstep reads. */
 export interface Manifest {
@@ -27,7 +27,7 @@ export function isFile(path: string): boolean {
 export function readJson(file: string): object {
   if (!isFile(file)) return {};
   try {
-    return Object(JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''))) as object;
+    return Object(JSON.parse(new TextDecoder().decode(readFileSync(file)))) as object;
   } catch (error) {
     throw new ProgramError((error as Error).message, { file });
   }

@@ -10,6 +10,8 @@ import type { ProgramOptions } from '../program-options.ts';
 import { resolveStart } from './start-command.ts';
 import { withSkippedSteps } from './skipped-steps.ts';
 import { knownSecrets } from '../../../../platform/secrets/secrets.ts';
+import { smallFile } from '../../../../platform/secrets/env-files.ts';
+import { utf8Of } from '../../../../platform/source/decode-text.ts';
 
 /** Whether a string is a command rather than a path: it has several words, and no such file exists. */
 export function isCommand(text: string, folder: string | undefined): boolean {
@@ -28,7 +30,10 @@ export async function programCode(...call: Parameters<typeof loadVersions>): Pro
   const code = await loadVersions(...call);
   for (const name of [envFile, code.command?.envFiles ?? []].flat()) {
     const file = code.project?.fileAt(posix.resolve(code.directory ?? '/', name));
-    if (typeof file === 'string') secrets.addFile(file);
+    if (typeof file !== 'string') continue;
+    // The program would misread a file in another encoding.
+    utf8Of(smallFile(file), file);
+    secrets.addFile(file);
   }
   return code;
 }

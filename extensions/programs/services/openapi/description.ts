@@ -47,7 +47,7 @@ function readSource(file: string, from?: DescriptionNode): Source {
     const why = code === 'ENOENT' ? 'there is no such file' : `the file cannot be read (${String(code)})`;
     throw from?.programError(`${why}: ${file}`) ?? new ProgramError(why, { file });
   }
-  const text = decodeText(bytes);
+  const text = decodeText(bytes, file);
   const data = readPlainData(text);
   if ('value' in data) return { file, text, value: data.value };
   // The excerpt is escaped, because the mistake is often an invisible character.

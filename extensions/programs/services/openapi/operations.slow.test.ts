@@ -61,7 +61,6 @@ it('responds from the schema if there is no example, and from a route if there i
 it.each([
   ['UTF-16', Buffer.from(`\ufeff${TEXT.replaceAll('\n', '\r\n')}`, 'utf16le')],
   ['UTF-8 with a mark', Buffer.from(`\ufeff${TEXT}`)],
-  ['Windows-1252', Buffer.from(TEXT, 'latin1')],
 ])('reads an OpenAPI file that is encoded as %s', (_, bytes) => {
   expect(loadOpenApi(written(bytes)).digest).toBe(loadOpenApi(written(TEXT)).digest);
 });

@@ -1,8 +1,9 @@
+import { dequal } from 'dequal';
 // Property: events-are-true.
 import type { ClusterEvent } from '../../../../core/controller/index.ts';
 import { isLocated } from '../operators-view/fields.ts';
 import { settledConfiguration } from '../../tracking/log-reading.ts';
-import { firstFalse, isSame } from './output-record.ts';
+import { firstFalse } from './output-record.ts';
 import type { ControllerStep, OutputRecord } from './output-record.ts';
 
 type Peer = NonNullable<ClusterEvent['peers']>[number];
@@ -20,7 +21,7 @@ export function wrongFieldOfEvent(
     source: source === step.node,
     time: at === step.now,
     'list of peers':
-      eventType !== 'leadership.gained' || isSame(ids(peers), ids(settledConfiguration(step.is).members)),
+      eventType !== 'leadership.gained' || dequal(ids(peers), ids(settledConfiguration(step.is).members)),
   });
   return peers.reduce((found, peer) => found ?? wrongFieldOfPeer(peer, event, step, record), wrong);
 }
@@ -44,7 +45,7 @@ function wrongFieldOfPeer(
   return firstFalse({
     address: addr === (knowsAddress ? truth.address : ''),
     version: version === truth.version,
-    'API address': isSame(apiAddresses, hasApis ? { 'health-checks': [{ url, version: 'v1' }] } : null),
+    'API address': dequal(apiAddresses, hasApis ? { 'health-checks': [{ url, version: 'v1' }] } : null),
     preference: isPreferredLeader === (last?.isPreferredLeader ?? (hasHeard && truth.preferredLeader)),
   });
 }

@@ -1,9 +1,10 @@
+import { dequal } from 'dequal';
 // Property: log-lines-are-true.
 import type { ControllerNote, ControllerState, StatusAudit } from '../../../../core/controller/index.ts';
 import { SECOND } from '../../../../sim/index.ts';
 import { entryOf, memberOf } from '../../tracking/log-reading.ts';
 import { receivedIn, restartsRaft } from '../../tracking/steps/step.ts';
-import { firstFalse, isSame, isVague, timesOutAs } from './output-record.ts';
+import { firstFalse, isVague, timesOutAs } from './output-record.ts';
 import type { ControllerStep, OutputRecord } from './output-record.ts';
 
 type Kind = ControllerNote['kind'];
@@ -34,11 +35,11 @@ const FACTS: { readonly [K in Kind]?: Facts<K> } = {
       entryOf(log, index) ??
       entryOf(step.before.durable.log, index);
     const isTrue =
-      entry !== undefined && 'members' in entry && isSame([members, removed], [entry.members, entry.removed]);
+      entry !== undefined && 'members' in entry && dequal([members, removed], [entry.members, entry.removed]);
     return { 'list of members': isTrue || restartsRaft(step) };
   },
   audit: ({ audit }, step) => ({
-    record: restartsRaft(step) || newAudits(step).some((each) => isSame(each, audit)),
+    record: restartsRaft(step) || newAudits(step).some((each) => dequal(each, audit)),
   }),
   evicted: ({ node, silentFor }, { now, after: { role } }) => {
     const since =
@@ -51,7 +52,7 @@ const FACTS: { readonly [K in Kind]?: Facts<K> } = {
     const ended = was.operations.length + is.count - was.count - is.operations.length;
     const isUnderWay = was.operations.some(
       (each) =>
-        isSame(each.operation, wish) &&
+        dequal(each.operation, wish) &&
         (each.hasChangedConfiguration || (each.waiting && each.deadline <= step.now)),
     );
     return {
@@ -108,7 +109,7 @@ const FACTS: { readonly [K in Kind]?: Facts<K> } = {
       cluster: cluster === greetingIn(step)?.cluster && [step.was.cluster, ...contacts].includes(known),
     };
   },
-  'founding-conflict': (line, step) => ({ cluster: isSame([line.known, line.told], conflictIn(step)) }),
+  'founding-conflict': (line, step) => ({ cluster: dequal([line.known, line.told], conflictIn(step)) }),
 };
 
 /** Two requests can end alike in one step. Any other line that repeats the one before it is a duplicate. */
@@ -123,7 +124,7 @@ export function wrongFieldOfLine(
   record: OutputRecord,
 ): string | null {
   const next = step.notes[step.notes.indexOf(line) + 1];
-  if (next?.kind === line.kind && isSame(next, line) && !mayRepeat(line)) return 'number of lines';
+  if (next?.kind === line.kind && dequal(next, line) && !mayRepeat(line)) return 'number of lines';
   const facts = FACTS[line.kind] as Facts<Kind> | undefined;
   return facts === undefined ? null : firstFalse(facts(line, step, record));
 }

@@ -60,11 +60,6 @@ export function firstFalse(facts: Readonly<Record<string, boolean>>): string | n
   );
 }
 
-/** Returns whether two plain values are equal. Their fields must be in the same order. */
-export function isSame(a: unknown, b: unknown): boolean {
-  return a === b || JSON.stringify(a) === JSON.stringify(b);
-}
-
 /** Returns whether a code says only that the outcome is unknown. */
 export function isVague(code: string): boolean {
   return code === 'TIMEOUT' || code === 'NO_LEADER';

@@ -1,9 +1,10 @@
+import { dequal } from 'dequal';
 // Property: responses-are-true.
 import { FORWARD_TIMEOUT } from '../../../../core/controller/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { Payload } from '../../cluster.ts';
 import { receivedIn, sentIn } from '../../tracking/steps/step.ts';
-import { firstFalse, isSame, isVague, timesOutAs } from './output-record.ts';
+import { firstFalse, isVague, timesOutAs } from './output-record.ts';
 import type { ControllerStep, OutputRecord } from './output-record.ts';
 
 type Of<K> = Extract<Payload, { readonly kind: K }>;
@@ -93,7 +94,7 @@ export class ResponseCheck {
     return firstFalse({
       index: outcome.kind !== 'joined' || this.record.configurations.has(outcome.index),
       outcome: lines.some(
-        (line) => line.node === node && isSame([line.outcome, line.found, line.remedy], expected),
+        (line) => line.node === node && dequal([line.outcome, line.found, line.remedy], expected),
       ),
     });
   }
@@ -106,7 +107,7 @@ export class ResponseCheck {
   ): string | null {
     const logged = this.record
       .outcomesSince(request.at)
-      .flatMap((line) => (line.kind === 'operator-wish' && isSame(line.wish, wish) ? [line.outcome] : []));
+      .flatMap((line) => (line.kind === 'operator-wish' && dequal(line.wish, wish) ? [line.outcome] : []));
     // Several leaders may have reported a success.
     if (outcome.kind === 'done')
       return firstFalse({
@@ -125,7 +126,7 @@ export class ResponseCheck {
     return firstFalse({
       outcome:
         code === 'BUSY' ||
-        logged.some((each) => isSame(each, outcome)) ||
+        logged.some((each) => dequal(each, outcome)) ||
         isLate ||
         (isVague(code) && isOvertaken),
       reason: found !== '' && remedy !== '',
@@ -149,7 +150,7 @@ function wrongAtFollower(
   request: OpenRequest,
   response: Payload,
 ): string | null {
-  if (isSame({ ...response, tag: 0 }, { ...request.relayed, tag: 0 })) return null;
+  if (dequal({ ...response, tag: 0 }, { ...request.relayed, tag: 0 })) return null;
   if (request.body.kind === 'read' && response.kind === 'refused' && response.reason === 'NOT_LEADER')
     return is.raft.leader !== request.leader && (response.leader ?? -1) === is.raft.leader ? null : 'outcome';
   const mayGiveUp = now - request.now >= FORWARD_TIMEOUT || is.cluster !== request.cluster;

@@ -9,6 +9,7 @@ import { expectKnown } from '../../../runtime/program.ts';
 import { isCommand } from '../../../runtime/start/program-code.ts';
 import { bundleScript } from './script.ts';
 import { knownSecrets } from '../../../../../platform/secrets/secrets.ts';
+import { utf8Of } from '../../../../../platform/source/decode-text.ts';
 
 /** A shell command that creates the tables, with its environment. */
 export interface MigrateCommand {
@@ -81,7 +82,7 @@ export async function resolveMigration(
   // Read these from the working tree, because an earlier release has no untracked files.
   const files = [options.envFile ?? []].flat().map((file) => expectFile(resolve(current, file)));
   for (const file of files) knownSecrets().addFile(file);
-  const fromFiles = files.map((file) => parseEnvFile(readFileSync(file)));
+  const fromFiles = files.map((file) => parseEnvFile(utf8Of(readFileSync(file), file)));
   const env = Object.assign({}, ...fromFiles, options.env) as Record<string, string>;
   return { kind: 'command', command: options.command, cwd, env };
 }

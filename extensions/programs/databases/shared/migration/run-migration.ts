@@ -4,7 +4,6 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { Socket } from 'node:net';
 import { basename, delimiter, dirname, join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { ancestorsOf } from '../../../runtime/modules/project-layout.ts';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
 import { openCompanions } from './companion-servers.ts';
 import { openGateway } from './gateway.ts';
@@ -13,6 +12,7 @@ import type { RunningStatements } from './running-statements.ts';
 import { Sandbox } from './sandbox.ts';
 import type { SandboxLaunch, SandboxResult } from './sandbox.ts';
 import { scriptLaunch } from './script.ts';
+import { ancestorsOf } from '../../../../../reports/paths.ts';
 
 /** A temporary database server that a migration connects to. */
 export interface MigrationTarget {

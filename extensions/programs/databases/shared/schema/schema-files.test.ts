@@ -158,7 +158,7 @@ it.each<[files: string, message: string, culprit: string, contents?: Record<stri
   ['0_a.sql', 'there is no such file', '1_b.sql', journal('0_a', '1_b')],
   ['0_a.sql meta/_journal.json', 'not a Drizzle journal', 'meta/_journal.json'],
   ['', 'an archive of pg_dump', 'a.sql', { 'a.sql': 'PGDMP\0' }],
-  ['', 'binary, or UTF-32', 'a.sql', { 'a.sql': Buffer.from('s\0\0\0;\0\0\0') }],
+  ['', 'binary, UTF-32', 'a.sql', { 'a.sql': Buffer.from('s\0\0\0;\0\0\0') }],
 ])(
   'refuses a migration folder with the files "%s", with the message "%s"',
   (files, message, culprit, contents) => {
@@ -180,7 +180,7 @@ it.each([
     const text = `${up}\ncreate table é ();\n${down}\ndrop table é;\n`;
     const variants = [
       ...[text, `\ufeff${text}`, text.replaceAll('\n', '\r'), text.replaceAll('\n', '\r\n')],
-      ...[Buffer.from(`\ufeff${text}`, 'utf16le'), Buffer.from(text, 'latin1')],
+      Buffer.from(`\ufeff${text}`, 'utf16le'),
     ];
     write('', Object.fromEntries(variants.map((variant, at) => [`${at}.sql`, variant])));
     expect(schemaFiles([folder]).map((file) => file.up)).toEqual(
@@ -189,16 +189,14 @@ it.each([
   },
 );
 
-it("honors a file's statement-breakpoint, NO TRANSACTION and client_encoding directives", () => {
+it("honors a file's statement-breakpoint and NO TRANSACTION directives", () => {
   write('', {
     '1.sql': 'select 1--> statement-breakpoint\nselect 2',
     '2.sql': '-- +goose NO TRANSACTION\n',
-    '3.sql': Buffer.from("SET client_encoding = 'WIN1251';\nselect '\xff';", 'latin1'),
   });
   expect(schemaFiles([folder])).toMatchObject([
     { up: 'select 1;\nselect 2', isTransactional: true },
     { isTransactional: false },
-    { encoding: 'WIN1251' },
   ]);
 });
 
@@ -224,19 +222,8 @@ it.each<[files: string, path: string, expected: boolean, contents?: Record<strin
   },
 );
 
-it('leaves the decoding to the server only if a file is not UTF-8 and declares another encoding', () => {
-  const declaring = (name: string) => `SET client_encoding = '${name}';\n'é' -- migrate:down\n`;
-  write('', {
-    '1.sql': declaring('LATIN1'),
-    '2.sql': Buffer.from(declaring('UTF8'), 'latin1'),
-    '3.sql': Buffer.from(`-- ${declaring('LATIN1')}`, 'latin1'),
-    '4.sql': Buffer.from(`${declaring('WIN1251')}\x80\r\r\n`, 'latin1'),
-  });
-  expect(schemaFiles([folder]).map(({ up, encoding }) => [up, encoding])).toEqual([
-    [declaring('LATIN1'), undefined],
-    [declaring('UTF8'), undefined],
-    [`-- ${declaring('LATIN1')}`, undefined],
-    [`${declaring('WIN1251')}\x80\n\n`, 'WIN1251'],
-  ]);
+it('refuses a file that is not UTF-8, and one that is missing', () => {
+  write('', { '1.sql': Buffer.from("SET client_encoding = 'LATIN1';\nselect 'é';", 'latin1') });
+  expect(() => schemaFiles([folder])).toThrow('line 2 is not UTF-8');
   expect(() => order('none')).toThrow('there is no such file');
 });

@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { ProgramError } from '../../../../../platform/programs/program-error.ts';
@@ -13,8 +12,6 @@ export interface SchemaFile {
   readonly up: string;
   /** Whether the migration tool would run the file in one transaction. */
   readonly isTransactional?: boolean;
-  /** The `client_encoding` of a dump that is not UTF-8. The server then decodes it, and the texts have one character per byte. */
-  readonly encoding?: string;
 }
 
 /**
@@ -47,20 +44,13 @@ function read(file: string, isTransactional: boolean): SchemaFile {
       'this is an archive of pg_dump, not SQL. Convert it: pg_restore -f schema.sql FILE',
       { file },
     );
-  const declared = isUtf8(bytes) ? null : /^set client_encoding = '(\w+)'/im.exec(bytes.toString('latin1'));
-  const encoding = /^utf_?8$/i.test(declared?.[1] ?? 'utf8') ? undefined : declared?.[1];
-  const text = encoding === undefined ? decodeText(bytes) : bytes.toString('latin1').replace(/\r\n?/g, '\n');
-  if (text.includes('\0'))
-    throw new ProgramError('this file is binary, or UTF-32. Save it as UTF-8', {
-      file,
-    });
+  const text = decodeText(bytes, file);
   const up = withoutRollback(text).replaceAll(BREAKPOINT, ';');
   return {
     file,
     text,
     up,
     isTransactional: isTransactional && !NO_TRANSACTION.test(up),
-    ...(encoding !== undefined && { encoding }),
   };
 }
 

@@ -11,7 +11,7 @@ const CODE_MIGRATION =
   /(^|\/)(\d[^/]*|[VR][\d._]*__[^/]*|migration\d[^/]*|\d[^/]*\/(migration|index|up))(?<!\.d|\.test|\.spec)\.([cm]?[jt]s|go|py|rb|java|kt|php|exs)$/i;
 
 const readText = ({ path }: MigrationFolder, name: string): string =>
-  decodeText(readFileSync(join(path, name)));
+  decodeText(readFileSync(join(path, name)), join(path, name));
 
 /** Orders a Drizzle folder by its journal. */
 const drizzle: MigrationTool = (folder) => {

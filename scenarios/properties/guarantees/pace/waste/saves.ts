@@ -5,6 +5,7 @@ import type { ClusterEntry, Image } from '../../../cluster.ts';
 import { entryOf, lastIndexOf, termOf } from '../../../tracking/log-reading.ts';
 import type { Step } from '../../../tracking/steps/step.ts';
 import type { Verdicts } from '../verdicts.ts';
+import { dequal } from 'dequal';
 
 type Durable = ClusterTypes['Durable'];
 
@@ -91,7 +92,7 @@ function changesController(before: Durable, after: Durable): boolean {
   const is = diskOf(after);
   if (was === undefined || is === undefined) return false;
   if (is.settled > was.settled && entryOf(is.raft.log, is.settled)?.kind === 'configuration') return true;
-  return JSON.stringify(was.membership) !== JSON.stringify(is.membership);
+  return !dequal(was.membership, is.membership);
 }
 
 /** Returns whether a leader has a reason for an entry, which may be the first that it appends in a step. */
