@@ -250,15 +250,13 @@ export const LONG = [
     debian: [...DATABASES, 'haproxy'],
     tasks: () => [
       task('build the last release', 'node .ci/last-release.mjs build', 30),
-      task('build the release without forwarding', 'node .ci/last-release.mjs build 413a96f4', 30),
-      task('build release 0.2.0', 'node .ci/last-release.mjs build e56089d0', 30),
       ...shards(2, (shard) => ({
         ...task(`last release ${shard}`, `node .ci/last-release.mjs ${shard}`, 400),
         after: ['build the last release'],
       })),
       {
         ...longTestTask('mixed cluster', longTestFiles('mixed-cluster')),
-        after: ['build the last release', 'build the release without forwarding', 'build release 0.2.0'],
+        after: ['build the last release'],
       },
     ],
   },

@@ -4,9 +4,9 @@ import { MemberOperator } from '../../extensions/live/procedures/testing/member-
 import { NAMES, Site } from '../../extensions/live/procedures/testing/site.ts';
 import { inRepository } from '../../extensions/live/testing/repository.ts';
 
-// The job `last-release` builds these releases before it runs this file.
-describe.each(['build/last-release', 'build/release-e56089d0'])('members that %s has founded', (folder) => {
-  const released = inRepository(folder);
+// The job `last-release` builds that release before it runs this file.
+describe('members that the last release has founded', () => {
+  const released = inRepository('build/last-release');
 
   /** Starts three members of the release, and clients that keep writing. */
   async function founded() {

@@ -4,7 +4,7 @@ import type { NodeIndex } from '../../../sim/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { Acknowledgements } from './acknowledgements.ts';
-import { admit, servingRank } from './admit.ts';
+import { admit } from './admit.ts';
 import type { Verdict } from './admit.ts';
 import { clusterIds, clusterText } from './cluster-identity.ts';
 import type { Membership } from './cluster-identity.ts';
@@ -121,8 +121,8 @@ export class Admission {
     });
     switch (verdict.kind) {
       case 'admit':
-        this.acknowledgements.merge(peer.standing?.acknowledged ?? []);
-        if (own.isBlank && servingRank(peer) >= servingRank(this.joining?.greeting ?? peer))
+        this.acknowledgements.merge(peer.standing.acknowledged);
+        if (own.isBlank && (peer.standing.isServing || this.joining?.greeting.standing.isServing !== true))
           this.keepTo(peer);
         break;
       case 'follow':

@@ -4,7 +4,7 @@ import type { Generation } from '../recovery/generation.ts';
 import { admit } from './admit.ts';
 import type { Greeting, Standing } from './greeting.ts';
 
-/* The search in admit.slow.test.ts has only nodes and folders of this release. These tests have those of earlier ones. */
+/* The search in admit.slow.test.ts has only folders of this release. These tests also have those of earlier ones. */
 
 const log = { baseIndex: 4, baseTerm: 1, entries: [{ kind: 'noop', term: 2 }], length: 1 } as const;
 
@@ -18,13 +18,11 @@ function member(id: number, { generation, lists = [], ...standing }: Member = {}
   return {
     generation: generation ?? null,
     isBlank: false,
-    cluster: { id, incarnation: id, isInitialMember: true, knowsReceiverAs: lists },
+    cluster: { incarnation: id, isInitialMember: true, knowsReceiverAs: lists },
     standing: { ids: [id], isServing: false, isAlone: false, isLegacy: false, acknowledged: [], ...standing },
   };
 }
 
-const of030 = ({ standing: _, ...greeting }: Greeting): Greeting => greeting;
-const of020 = ({ generation, isBlank }: Greeting): Greeting => ({ generation, isBlank });
 const blank = (generation?: Generation): Greeting => ({
   ...member(0, { ids: [], ...(generation && { generation }) }),
   isBlank: true,
@@ -42,13 +40,9 @@ const recoveryOf = (ids: number[], ...generations: Generation[]): Generation =>
   generationAfter({ ids, generations }, { id: 9, by: 'c', now: 0 });
 
 describe('a recovery by an earlier release', () => {
-  const recovered = member(2, { generation: LATE, isLegacy: true });
+  const peer = member(2, { generation: LATE, isLegacy: true });
 
-  it.each([
-    ['this release', recovered],
-    ['0.3.0', of030(recovered)],
-    ['0.2.0', of020(recovered)],
-  ])('that runs %s stops the earlier folders of earlier releases, and no others', (_, peer) => {
+  it('stops the earlier folders of earlier releases, and no others', () => {
     expect({
       founded: verdict(member(1, { isLegacy: true }), peer),
       recoveredEarlier: verdict(member(1, { generation: EARLY, isLegacy: true }), peer),
@@ -82,27 +76,8 @@ it('a recovery by this release stops the folder of an earlier one only if it nam
   const own = member(1, { isLegacy: true });
   expect({
     named: verdict(own, member(9, { generation: recoveryOf([1]) })),
-    afterRollback: verdict(own, of020(member(9, { generation: recoveryOf([1]) }))),
     other: verdict(own, member(9, { generation: recoveryOf([7]) })),
-  }).toEqual({ named: 'halt replaced', afterRollback: 'halt replaced', other: 'refuse other-cluster' });
-});
-
-it('members of earlier releases are admitted, unless they show that they belong to another cluster', () => {
-  const own = member(1, { lists: [2] });
-  expect({
-    of020: verdict(own, of020(member(3))),
-    sameCluster: verdict(
-      own,
-      of030({ ...own, cluster: { id: 1, incarnation: 2, isInitialMember: true, knowsReceiverAs: [1] } }),
-    ),
-    otherCluster: verdict(own, of030(member(3, { lists: [4] }))),
-  }).toEqual({ of020: 'admit', sameCluster: 'admit', otherCluster: 'refuse other-cluster' });
-});
-
-it('a lone founder yields to a member of 0.3.0 once that has shown that it leads', () => {
-  const [own, peer] = [member(1, { isAlone: true }), of030(member(2, { lists: [7] }))];
-  expect(verdict(own, peer)).toBe('refuse other-cluster');
-  expect(verdict(own, { ...peer, hasLed: true })).toBe('halt second-cluster');
+  }).toEqual({ named: 'halt replaced', other: 'refuse other-cluster' });
 });
 
 it.each([
@@ -116,23 +91,10 @@ it.each([
   expect(verdict(member(1), member(1, { acknowledged: [entry] }))).toBe(expected);
 });
 
-it('a blank node prefers a serving cluster to an earlier release, and that to a cluster without a leader', () => {
-  const [idle, released, serving] = [
-    member(1),
-    of030(member(2, { generation: EARLY })),
-    member(3, { isServing: true }),
-  ];
-  expect({
-    releasedAfterIdle: verdict(blank(), released, idle),
-    releasedAfterServing: verdict(blank(), released, serving),
-    servingAfterReleased: verdict(blank(EARLY), serving, released),
-    idleAfterReleased: verdict(blank(EARLY), idle, released),
-  }).toEqual({
-    releasedAfterIdle: 'follow',
-    releasedAfterServing: 'refuse joins-another',
-    servingAfterReleased: 'follow',
-    idleAfterReleased: 'refuse joins-another',
-  });
+it('a blank node prefers a serving cluster to one without a leader', () => {
+  const [idle, serving] = [member(1), member(3, { isServing: true })];
+  expect(verdict(blank(), serving, idle)).toBe('follow');
+  expect(verdict(blank(), idle, serving)).toBe('refuse joins-another');
 });
 
 it('a blank node that has met a cluster listens to another only if a join reserves it', () => {

@@ -2,7 +2,6 @@ import type { Durable, MachineTypes } from '../../../core/raft/index.ts';
 import { compareGenerations, isSameGeneration, lastWithoutId } from '../recovery/generation.ts';
 import type { Generation } from '../recovery/generation.ts';
 import { lacks } from './acknowledgements.ts';
-import { areInDifferentClusters } from './cluster-identity.ts';
 import type { Greeting } from './greeting.ts';
 
 /** What a node knows beside the two greetings. */
@@ -45,7 +44,7 @@ const refuse = (reason: Refusal): Verdict => ({ kind: 'refuse', reason });
  *    lists a lone founder.
  * 2. A process that lacks what its member has acknowledged never votes, once a peer knows that. It reads the peer's
  *    greeting before any message, and halts.
- * 3. No wall clock decides anything, except among the folders and processes of releases up to 0.3.0.
+ * 3. No wall clock decides anything, except among the folders that releases up to 0.3.0 have written.
  */
 export function admit(own: Greeting, peer: Greeting, facts: Facts): Verdict {
   if (!own.isBlank && peer.generation !== null && replaces(peer, own))
@@ -55,28 +54,20 @@ export function admit(own: Greeting, peer: Greeting, facts: Facts): Verdict {
     if (yieldsTo(own, peer)) return { kind: 'halt', reason: 'second-cluster' };
     return refuse(yieldsTo(peer, own) ? 'lone-founder' : 'other-cluster');
   }
-  if (peer.standing?.acknowledged.some((entry) => lacks(facts.durable, entry)) === true)
+  if (peer.standing.acknowledged.some((entry) => lacks(facts.durable, entry)))
     return { kind: 'halt', reason: 'lost-entries' };
   if (own.isBlank) return chooseCluster(own, peer, facts);
   return isSameGeneration(own.generation, peer.generation) ? ADMIT : refuse('undecided');
 }
 
-/** Ranks how sure it is that a greeting's cluster serves: 2 if it does, 0 if it does not, and 1 if that is unknown. */
-export function servingRank({ standing, hasLed }: Greeting): number {
-  if (standing === undefined) return hasLed === true ? 2 : 1;
-  return standing.isServing ? 2 : 0;
-}
-
 /** Returns whether the recovery from which one node descends has replaced the cluster of another. */
 function replaces({ generation }: Greeting, old: Greeting): boolean {
   if (generation === null || isSameGeneration(generation, old.generation)) return false;
-  // An earlier release halts by this order, whatever this one decides.
-  if (old.standing === undefined && compareGenerations(generation, old.generation) > 0) return true;
-  if (shareAny(generation.replaces ?? [], old.standing?.ids ?? [])) return true;
+  if (shareAny(generation.replaces ?? [], old.standing.ids)) return true;
   const legacy = lastWithoutId(generation);
   if (legacy === null || old.generation?.id !== undefined) return false;
   const order = compareGenerations(legacy, old.generation);
-  return order === 0 || (order > 0 && old.standing?.isLegacy === true);
+  return order === 0 || (order > 0 && old.standing.isLegacy);
 }
 
 /** Returns whether two nodes that are not blank are known to belong to different clusters. */
@@ -84,18 +75,15 @@ function areUnrelated(first: Greeting, second: Greeting): boolean {
   if (!isSameGeneration(first.generation, second.generation)) return true;
   // A node without a configuration must still hear the outcome of its bootstrap or its join.
   if (!first.cluster || !second.cluster) return false;
-  return first.standing === undefined || second.standing === undefined
-    ? areInDifferentClusters(first.cluster, second.cluster)
-    : !shareAny(first.standing.ids, second.standing.ids);
+  return !shareAny(first.standing.ids, second.standing.ids);
 }
 
 /** Returns whether `node` has begun a cluster alone although the serving cluster of an unrelated peer lists its name. */
 function yieldsTo(node: Greeting, peer: Greeting): boolean {
   const isSame = isSameGeneration(node.generation, peer.generation);
   // A recovered member is alone too, but an operator has confirmed its cluster.
-  if (node.standing?.isAlone !== true || (node.generation !== null && !isSame)) return false;
-  // An earlier release sends no requests to another generation, so it cannot show that it leads.
-  const isServing = servingRank(peer) >= (isSame ? 2 : 1);
+  if (!node.standing.isAlone || (node.generation !== null && !isSame)) return false;
+  const { isServing } = peer.standing;
   const isListed = (peer.cluster?.knowsReceiverAs.length ?? 0) > 0;
   // Two clusters that list each other would both stop.
   return isServing && isListed && node.cluster?.knowsReceiverAs.length === 0;
@@ -111,17 +99,17 @@ function chooseCluster(own: Greeting, peer: Greeting, { joining, joinsByReservat
     return joining === null && isPreferred(peer.generation, own.generation) ? FOLLOW : refuse('undecided');
   }
   if (joining === null || mayShareCluster(joining, peer)) return isSame ? ADMIT : FOLLOW;
-  const isBetter = replaces(peer, joining) || servingRank(peer) > servingRank(joining);
+  const isBetter = replaces(peer, joining) || (peer.standing.isServing && !joining.standing.isServing);
   return isBetter ? FOLLOW : refuse('joins-another');
 }
 
 /** Returns whether two greetings to the same node may come from one cluster. */
 function mayShareCluster(first: Greeting, second: Greeting): boolean {
   if (!isSameGeneration(first.generation, second.generation)) return false;
-  return !first.standing || !second.standing || shareAny(first.standing.ids, second.standing.ids);
+  return shareAny(first.standing.ids, second.standing.ids);
 }
 
-/** Orders generations arbitrarily, but as earlier releases do if one of them is theirs. */
+/** Orders generations arbitrarily, but alike on all nodes. */
 function isPreferred(first: Generation | null, second: Generation | null): boolean {
   if (first?.id === undefined || second?.id === undefined) return compareGenerations(first, second) > 0;
   return first.id > second.id;

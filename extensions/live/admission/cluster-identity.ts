@@ -16,10 +16,8 @@ export interface Membership extends Origin {
   readonly raft: RaftState<MachineTypes>;
 }
 
-/** What a node tells one peer about its cluster. Release 0.3.0 reads and writes it too. */
+/** What a node tells one peer about its cluster. */
 export interface ClusterIdentity {
-  /** The id of the first cluster that the sender was told of, which need not be its own, or null. */
-  readonly id: number | null;
   /** The sender's incarnation. */
   readonly incarnation: number;
   /** Whether this incarnation of the sender is an initial member of the cluster. */
@@ -35,7 +33,6 @@ export function clusterIdentityFor(peer: NodeIndex, { raft, bootstrap }: Members
   const decided = bootstrap?.decided ?? null;
   if (members.length === 0 || raft.durable.removed) return null;
   return {
-    id: decided?.cluster ?? null,
     incarnation,
     isInitialMember: decided !== null && isInitialMember(decided, raft.fixed.self, incarnation),
     knowsReceiverAs: [...members, ...removed].filter(({ id }) => id === peer).map((each) => each.incarnation),
@@ -72,25 +69,4 @@ export function storedClusterIds(
 /** Formats the result of {@link clusterIds} as an operator gives it to a recovery. */
 export function clusterText(ids: readonly number[]): string {
   return ids.join(',');
-}
-
-/**
- * Returns whether two nodes belong to different clusters, as far as the fields of release 0.3.0 show it. The arguments
- * are what they tell each other.
- */
-export function areInDifferentClusters(first: ClusterIdentity, second: ClusterIdentity): boolean {
-  if (hasBootstrappedAgain(first, second) || hasBootstrappedAgain(second, first)) return true;
-  return (
-    first.id !== null &&
-    second.id !== null &&
-    first.id !== second.id &&
-    !first.knowsReceiverAs.includes(second.incarnation) &&
-    !second.knowsReceiverAs.includes(first.incarnation)
-  );
-}
-
-/** A cluster has no incarnation of an initial member before that one, so a peer that knows only others is in another. */
-function hasBootstrappedAgain(node: ClusterIdentity, peer: ClusterIdentity): boolean {
-  const known = peer.knowsReceiverAs;
-  return node.isInitialMember && node.id !== peer.id && known.length > 0 && !known.includes(node.incarnation);
 }

@@ -11,15 +11,12 @@ export interface Greeting {
   readonly generation: Generation | null;
   /** Whether the sender belongs to no cluster, and has no part in the bootstrap of one. */
   readonly isBlank: boolean;
-  /** It is null if the sender is a member of no cluster. Releases before 0.3.0 omit it. */
-  readonly cluster?: ClusterIdentity | null;
-  /** Releases up to 0.3.0 omit it. */
-  readonly standing?: Standing;
-  /** Set by the receiver once a sender without a `standing` has sent a request that only a leader sends. */
-  readonly hasLed?: true;
+  /** It is null if the sender is a member of no cluster. */
+  readonly cluster: ClusterIdentity | null;
+  readonly standing: Standing;
 }
 
-/** The part of a greeting that releases up to 0.3.0 lack. */
+/** The part of a greeting that is the same for all peers. */
 export interface Standing {
   /** The id of the sender's cluster is one of these. */
   readonly ids: readonly number[];

@@ -23,5 +23,5 @@ export function refusalText(reason: Refusal, name: string, own: Greeting, peer: 
 }
 
 function idOf({ standing }: Greeting): string {
-  return standing === undefined ? '' : ` (id ${clusterText(standing.ids)})`;
+  return ` (id ${clusterText(standing.ids)})`;
 }

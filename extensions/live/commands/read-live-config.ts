@@ -50,6 +50,7 @@ export function readLiveConfig(path: string, { directory, environment }: Command
     },
     dataDir: resolvePath(dataDir),
     seeds: value.seeds,
+    additionalTrustDomains: server.additionalTrustDomains,
     warnings: notesOf(path, reading.ignored ?? []),
     listener: hostAndPort(path, 'ctrl.listener', listener.replace(/^tls:/, '')),
     web: server.web

@@ -40,6 +40,7 @@ import type { ControllerTypes } from './controller-types.ts';
 import { withCurrentEchoes } from './current-echoes.ts';
 import { durableChanges } from './durable-changes.ts';
 import { isJoinCheck } from './join-checks.ts';
+import { INDEX_READ, LeaderReads } from './leader-reads.ts';
 import { neededMembers, storedAddress } from './member-addresses.ts';
 
 /** The address of an HTTPS listener for clients, and which API it serves. */
@@ -64,6 +65,8 @@ export interface LiveControllerConfig {
   readonly listener: HostAndPort;
   /** The listeners at which the controller serves clients. */
   readonly web: readonly WebListener[];
+  /** The trust domains, beside its own, whose certificates are those of clients. Default: none. */
+  readonly additionalTrustDomains?: readonly string[];
   /** Warnings about the configuration, which the controller logs at startup. */
   readonly warnings?: readonly string[];
   /** The file to which the controller's steps are recorded. Default: no recording. */
@@ -115,10 +118,7 @@ export class RunningController {
   private readonly recording: RecordingFile | null;
   /** The open data directory, or null until the controller has started. */
   private folder: StateFolder<ControllerTypes['Durable']> | null = null;
-  /**
-   * The most recently received AppendEntries request, which carries the commit index of its term's leader.
-   */
-  private lastAppend: { readonly term: number; readonly commit: number } | null = null;
+  private readonly leaderReads = new LeaderReads((to, message) => this.network.send(to, message));
   private web: readonly WebServer[] = [];
 
   private constructor(
@@ -182,10 +182,8 @@ export class RunningController {
       },
       message: (from, received) => {
         const message = received as ControllerTypes['Message'];
-        if (message.kind === 'append') {
-          this.lastAppend = message;
-          this.health.onAppend(from, message);
-        }
+        this.leaderReads.onMessage(message);
+        if (message.kind === 'append') this.health.onAppend(from, message);
         if (message.kind === 'append-response') this.health.onAppendResponse(from, message);
         const clock = this.folder?.clock;
         if (clock === undefined) return;
@@ -302,7 +300,7 @@ export class RunningController {
    * settings fails before it touches the state.
    */
   private async listen(): Promise<void> {
-    const { listener, web } = this.config;
+    const { listener, web, additionalTrustDomains = [] } = this.config;
     await this.network.listen(listener);
     for (const { isComplete, ...address } of web) {
       const api = controllerApi({
@@ -319,7 +317,7 @@ export class RunningController {
         trustDomain: this.identity.trustDomain,
         ...(this.monitor === undefined ? {} : { monitor: this.monitor }),
       });
-      const server = await WebServer.listen(address, this.identity, api, {
+      const server = await WebServer.listen(address, { ...this.identity, additionalTrustDomains }, api, {
         refused: (reason) => this.monitor?.onRefusal('web', reason),
         log: (message, level) => {
           this.log.line(level, 'web', message);
@@ -355,7 +353,7 @@ export class RunningController {
    * date.
    */
   private async backup(closed: AbortSignal): Promise<Buffer | null> {
-    const index = await this.leaderCommit(closed);
+    const index = await this.readIndex(closed);
     if (index === null) return null;
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, BACKUP_MS);
     return state === null
@@ -363,21 +361,16 @@ export class RunningController {
       : backupOf(state.raft, this.identity, this.folder?.generation ?? null, this.admission.clusterIds());
   }
 
-  /**
-   * Returns the leader's commit index, taken from its next AppendEntries request, or from a read if this
-   * controller is the leader. Returns null on a timeout.
-   */
-  private async leaderCommit(closed: AbortSignal): Promise<number | null> {
-    const before = this.lastAppend;
-    const heard = (term: number): number | null =>
-      this.lastAppend !== before && this.lastAppend?.term === term ? this.lastAppend.commit : null;
+  /** Returns an index that covers every acknowledged write, or null if no leader confirms one in time. */
+  private async readIndex(closed: AbortSignal): Promise<number | null> {
+    const isReachable = (leader: NodeIndex): boolean => this.network.heard().includes(leader);
     const state = await this.runtime.when(
-      ({ raft }) => isLeader(raft) || (raft.leader >= 0 && heard(raft.durable.term) !== null),
+      ({ raft }) => isLeader(raft) || isReachable(raft.leader),
       BACKUP_MS,
     );
     if (state === null) return null;
-    if (!isLeader(state.raft)) return heard(state.raft.durable.term);
-    const response = await this.request({ kind: 'read', tag: 0, query: { kind: 'get', key: 0 } }, closed);
+    if (!isLeader(state.raft)) return this.leaderReads.readIndex(state);
+    const response = await this.request(INDEX_READ, closed);
     return response.kind === 'answer' ? response.index : null;
   }
 
@@ -421,10 +414,9 @@ export class RunningController {
     } else if (message.kind === 'heartbeat' && this.health.saves.staysSlow) {
       // Otherwise a preferred leader with a slow disk would get back the leadership that it has handed over.
       this.network.send(to, { ...message, preferred: false });
-    } else if (message.kind === 'forward' && !this.network.servesForwarded(to)) {
+    } else if (message.kind === 'forward' && !this.network.isConnected(to)) {
       this.runtime.receive(to, undelivered(message.request, to));
-    } else if (message.kind !== 'forward-response' || this.network.servesForwarded(to)) {
-      // A follower that is restarted in an earlier version must not get the responses to its predecessor.
+    } else {
       this.network.send(to, message);
     }
   }

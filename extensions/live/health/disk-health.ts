@@ -66,7 +66,7 @@ export class DiskHealth<M extends MachineTypes> {
     const raft = this.port.raft();
     if (raft === undefined) return;
     const { incarnation } = response;
-    // An ignored copy of the follower lacks these entries. With a release up to 0.3.0, no greeting tells it that.
+    // An ignored copy of the follower lacks these entries. No greeting tells it that before they are committed.
     if (acknowledgesNewEntries(from, response, raft))
       this.port.notifyDuplicates(from, { kind: 'lost-entries', incarnation });
     if (!this.lost.recordResponse(from, response, raft)) return;

@@ -1,6 +1,6 @@
 import type { OutcomeNotice } from '../machines/outcomes/peer-reports.ts';
 
-/** A message about a node's disk, which nodes exchange beside those of their processes. Version 0.1.0 ignores it. */
+/** A message about a node's disk, which nodes exchange beside those of their processes. Unknown kinds are ignored. */
 export type HealthNotice =
   | OutcomeNotice
   /** The leader has proof that this incarnation of the receiver lacks entries that it has acknowledged. */

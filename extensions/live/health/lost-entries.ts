@@ -13,8 +13,8 @@ interface Acknowledged {
  * Detects, at the leader, a follower that lacks entries which it has acknowledged. Raft assumes that this cannot
  * happen. It does when an operator restores an older copy of a data directory, or a disk loses synced data.
  *
- * Admission halts most such followers earlier. This also finds one that runs a release up to 0.3.0, or that has lost
- * entries which are not committed yet.
+ * Admission halts most such followers earlier. This also finds one that has lost entries which
+ * are not committed yet.
  *
  * The rejection of an acknowledged index proves nothing by itself, because it may be older than the acknowledgement.
  * It is proof if the rejected request was sent after the acknowledgement had arrived, which its round shows.

@@ -39,12 +39,15 @@ const ROUTES = {
 
 const STATUSES = {
   none: { open: 200, client: 401, operator: 401 },
+  foreign: { open: 200, client: 403, operator: 403 },
   client: { open: 200, client: 200, operator: 403 },
   operator: { open: 200, client: 200, operator: 200 },
   controller: { open: 200, client: 200, operator: 200 },
 };
 
 const AGENTS = { fresh: { maxCachedSessions: 0 }, resumed: {}, kept: { keepAlive: true, maxSockets: 1 } };
+
+const GREETING = { generation: null, isBlank: false, cluster: null, standing: {} };
 
 const credentialsOf = (name: string) => CALLERS.find((each) => each.name === name).credentials;
 
@@ -63,7 +66,12 @@ async function webServer() {
     trustDomain: 'ours',
     isComplete: true,
   });
-  const server = await WebServer.listen({ host, port: 0 }, identity, api, { refused() {}, log() {} });
+  const server = await WebServer.listen(
+    { host, port: 0 },
+    { ...identity, additionalTrustDomains: ['listed'] },
+    api,
+    { refused() {}, log() {} },
+  );
   onTestFinished(() => server.close());
   return server;
 }
@@ -85,7 +93,7 @@ async function peerPort() {
   const messages: unknown[] = [];
   const warnings: string[] = [];
   const admission = {
-    greetingFor: () => ({ generation: null, isBlank: false }),
+    greetingFor: () => GREETING,
     review: () => 'admit' as const,
     isMember: () => false,
   };
@@ -110,7 +118,7 @@ async function link(
   const seen = { socket, session: undefined as Buffer | undefined, isResumed: false };
   socket.on('error', () => {}).on('session', (session) => (seen.session = session));
   socket.on('secureConnect', () => (seen.isResumed = socket.isSessionReused()));
-  socket.write(frameOf({ hello: { protocol: 1, address: '' }, message }));
+  socket.write(frameOf({ hello: { protocol: 1, address: '', ...GREETING }, message }));
   await expect
     .poll(() => socket.destroyed || (messages.includes(message) && socket.bytesRead > 0), {
       interval: 2,

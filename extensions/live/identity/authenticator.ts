@@ -12,7 +12,12 @@ export interface Verified {
 /** The other end of a TLS connection. It is anonymous unless it has shown a certificate that is valid now. */
 export type Caller =
   | ({ readonly kind: 'verified' } & Verified)
-  | { readonly kind: 'anonymous'; readonly reason: string };
+  | {
+      readonly kind: 'anonymous';
+      readonly reason: string;
+      /** The trust domain of a valid certificate that gives no rights here. */
+      readonly foreignDomain?: string;
+    };
 
 /**
  * Derives callers from their certificates, for the HTTP API and for peer connections.

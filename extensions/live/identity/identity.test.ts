@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { identityIn, isOperator } from './peer-identity.ts';
+import { foreignDomainIn, identityIn, isOperator } from './peer-identity.ts';
 import { nodeNumber } from './node-number.ts';
 
 const uri = 'spiffe://example.org/controller/ctrl1';
@@ -33,6 +33,20 @@ it.each([
   const certificate = { subjectAltName: `DNS:localhost, URI:spiffe://example.org/${name}` };
   expect(isOperator(certificate, 'example.org')).toBe(is);
   expect(isOperator(certificate, 'example.com')).toBe(false);
+});
+
+it.each([
+  [undefined, null],
+  ['DNS:localhost, URI:https://other.example/app', null],
+  ['URI:spiffe://example.org/client/app', null],
+  ['URI:SPIFFE://Example.Org', null],
+  ['URI:spiffe://listed.example/app', null],
+  ['URI:spiffe://other.example/app, URI:spiffe://example.org/app', null],
+  ['DNS:example.org, URI:spiffe://other.example/app', 'other.example'],
+  ['URI:spiffe://example.org.other.example/app', 'example.org.other.example'],
+  ['URI:"spiffe://other.example/a\\u002c URI:spiffe://example.org/b"', 'other.example'],
+])('the foreign trust domain of a certificate with the names %s is %s', (subjectAltName, domain) => {
+  expect(foreignDomainIn({ subjectAltName }, ['example.org', 'spiffe://Listed.example/'])).toBe(domain);
 });
 
 describe("the node id derived from a controller's name", () => {

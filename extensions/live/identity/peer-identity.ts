@@ -44,6 +44,22 @@ export function isOperator(
   return OPERATOR.exec(uriIn(certificate) ?? '')?.[1] === trustDomain;
 }
 
+/**
+ * Returns the trust domain that a certificate names, unless it also names one of `accepted`. Returns null for a
+ * certificate without a SPIFFE id. An entry of `accepted` is a name or a SPIFFE id, in any letter case.
+ */
+export function foreignDomainIn(
+  { subjectAltName = '' }: Pick<X509Certificate, 'subjectAltName'>,
+  accepted: readonly string[],
+): string | null {
+  // Node escapes the commas in a name, and then quotes it.
+  const named = subjectAltName
+    .split(', ')
+    .flatMap((name) => /^URI:"?spiffe:\/\/([^/"]*)/i.exec(name)?.[1]?.toLowerCase() ?? []);
+  const domains = accepted.map((each) => each.toLowerCase().replace(/^spiffe:\/\/|\/$/g, ''));
+  return named.some((each) => domains.includes(each)) ? null : (named[0] ?? null);
+}
+
 /** Returns a certificate's only URI name, with Node's `URI:` prefix, or null if it has none or several. */
 function uriIn({ subjectAltName }: Pick<X509Certificate, 'subjectAltName'>): string | null {
   // Node quotes a name that contains separators. Such a name could be misread as several names, so it is

@@ -65,12 +65,13 @@ export interface HostPort<M extends MachineTypes> {
   readonly fetch: Fetch;
   readonly outcomes: Pick<OutcomeCheck, 'settle' | 'replay' | 'skipTo'>;
   send(to: NodeIndex, offer: SnapshotOffer<M>): void;
-  /** Returns whether a peer is connected and runs a version that can fetch snapshots in parts. */
-  fetches(peer: NodeIndex): boolean;
+  isConnected(peer: NodeIndex): boolean;
   /** Queues a snapshot offer as an input for Raft. */
   receive(from: NodeIndex, offer: SnapshotOffer<M>): void;
   /** Returns whether Raft would handle a message immediately. */
   isIdle(): boolean;
+  /** Has Raft try again to apply the entry that the machine has postponed. */
+  readonly resume: () => void;
   log(line: string): void;
   halt(reason: string): void;
 }

@@ -100,8 +100,10 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
   }
 
   offer(to: NodeIndex, offer: SnapshotOffer<M>): void {
-    const transfer = this.port.fetches(to) ? this.transferTo(to, offer.snapshot) : null;
-    if (transfer === null || transfer.content.length <= PART_BYTES) {
+    // Encoding a large state is expensive, and the offers to a dead follower repeat.
+    if (!this.port.isConnected(to)) return;
+    const transfer = this.transferTo(to, offer.snapshot);
+    if (transfer.content.length <= PART_BYTES) {
       this.port.send(to, offer);
       return;
     }

@@ -81,7 +81,7 @@ export interface MemberMetrics extends NodeStatus {
    * has succeeded on another member, or that comes from a higher `machineVersion`.
    */
   readonly suspension: string | null;
-  /** The release of Lockstep that it runs, such as `0.3.0`. */
+  /** The release of Lockstep that it runs, such as `0.5.0`. */
   readonly release: string;
 }
 

@@ -319,11 +319,12 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       send: (to, offer) => {
         this.network.send(to, offer);
       },
-      fetches: (peer) => this.network.fetches(peer),
+      isConnected: (peer) => this.network.isConnected(peer),
       receive: (from, offer) => {
         this.runtime.receive(from, offer);
       },
       isIdle: () => this.runtime.isIdle,
+      resume: () => this.runtime.submit({ kind: 'resume' }),
       log,
       halt: (reason) => {
         this.runtime.halt(reason);

@@ -23,6 +23,8 @@ export interface Attempt {
 export interface AttemptPlan {
   readonly target: HostAndPort;
   readonly lookup: LookupFunction;
+  /** The time after which a name's address is given up for its next one, in milliseconds. It must exceed a round trip. */
+  readonly addressMs: number;
   /** The time for TCP to connect, and that for the TLS handshake after it, in milliseconds. */
   readonly connectMs: number;
   readonly handshakeMs: number;
@@ -48,7 +50,13 @@ const USED_MS = 1_000;
 
 /** Starts an attempt. TLS is set up only once TCP has connected, so an attempt to reach a dead peer costs one packet. */
 export function startAttempt(plan: AttemptPlan, host: AttemptHost): Attempt {
-  const tcp = connect({ host: plan.target.host, port: plan.target.port, lookup: plan.lookup });
+  const { target, lookup, addressMs } = plan;
+  const tcp = connect({
+    host: target.host,
+    port: target.port,
+    lookup,
+    autoSelectFamilyAttemptTimeout: addressMs,
+  });
   let socket: Socket = tcp;
   let result: AttemptResult = 'unreachable';
   let securedAt: number | null = null;

@@ -13,14 +13,14 @@ const MAX_BACKOFF_MS = 5_000;
  * The timeouts of attempts, in milliseconds. One attempt at a time is patient, which a slow link needs. The others end
  * before TCP would retransmit, because a new attempt is quicker than its backoff.
  */
-const PATIENT = { connectMs: HANDSHAKE_MS, handshakeMs: HANDSHAKE_MS };
-const QUICK = { connectMs: 900, handshakeMs: 2_500 };
+const PATIENT = { addressMs: 2_000, connectMs: HANDSHAKE_MS, handshakeMs: HANDSHAKE_MS };
+const QUICK = { addressMs: 450, connectMs: 900, handshakeMs: 2_500 };
 
-/** The time for which a handshake holds up further attempts, in milliseconds. It covers two round trips of 400 ms. */
+/**
+ * The time for which a handshake holds up further attempts, in milliseconds. It covers two round trips of 400 ms. It
+ * does not grow, because a proxy that accepts connections during an outage looks just like a paused peer.
+ */
 const HANDSHAKE_PAUSE_MS = 900;
-
-/** The number of unanswered handshakes after which that time grows. Each one stays in the backlog of a paused peer. */
-const PROMPT_HANDSHAKES = 3;
 
 /** The time after which a refusal no longer lengthens the backoff after the next one, in milliseconds. */
 const REFUSAL_MEMORY_MS = 3 * MAX_BACKOFF_MS;
@@ -40,7 +40,6 @@ export class DialedAddress {
   /** The attempts whose handshake is not complete. */
   private readonly attempts = new Set<Attempt>();
   private patient: Attempt | null = null;
-  private handshakes = 0;
   private refusals = 0;
   private refusedAt = 0;
   /** The earliest times of the next attempt: after the last one, after a failure, a handshake and a refusal. */
@@ -85,7 +84,6 @@ export class DialedAddress {
   rest(): void {
     for (const attempt of this.attempts) attempt.abort();
     this.failures = 0;
-    this.handshakes = 0;
     this.notBefore.failure = 0;
     this.notBefore.handshake = 0;
   }
@@ -93,9 +91,7 @@ export class DialedAddress {
   private onConnect(isPatient: boolean): boolean {
     const now = performance.now();
     if (!isPatient && now < this.notBefore.handshake) return false;
-    this.handshakes += 1;
-    const steps = Math.max(0, this.handshakes - PROMPT_HANDSHAKES);
-    this.notBefore.handshake = now + Math.min(HANDSHAKE_PAUSE_MS * 2 ** steps, MAX_BACKOFF_MS);
+    this.notBefore.handshake = now + HANDSHAKE_PAUSE_MS;
     return true;
   }
 
@@ -112,7 +108,6 @@ export class DialedAddress {
     }
     this.failures += 1;
     this.notBefore.failure = now + backoff(SPACING_MS, this.failures);
-    if (result === 'unreachable') this.handshakes = 0;
     if (result !== 'refused') return;
     this.refusals = now - this.refusedAt > REFUSAL_MEMORY_MS ? 1 : this.refusals + 1;
     this.refusedAt = now;

@@ -60,7 +60,7 @@ it('follows a change of the members', async () => {
 
 it.each([
   { peer: 'dead', attempts: [150, 150], sockets: 4 },
-  { peer: 'paused', attempts: [10, 13], sockets: 4 },
+  { peer: 'paused', attempts: [50, 50], sockets: 4 },
   { peer: 'rejects', attempts: [7, 24], sockets: 1 },
 ] as const)('a member that is $peer costs a bounded number of attempts and sockets', async (expected) => {
   ({ peer } = expected);

@@ -3,10 +3,7 @@ import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 /** The size of a frame's header in bytes. The header holds the length of the frame's text. */
 const HEAD = 4;
 
-/**
- * The maximum size of a frame. It is large because members of an older version send their whole state in one
- * message.
- */
+/** The maximum size of a frame. The results of a batch of commands or queries can be large. */
 const MAX_FRAME_BYTES = 256 * 1024 * 1024;
 
 /** Encodes a value as a frame: a length prefix followed by JSON. */

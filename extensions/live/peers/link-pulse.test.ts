@@ -57,14 +57,3 @@ it('old data does not end a stall, but a round trip after it does', () => {
   vi.advanceTimersByTime(850);
   expect(end.isFlowing).toBe(true);
 });
-
-it('the keep-alives of an earlier release, one a second, keep a connection flowing and end its stall', () => {
-  const flows: boolean[] = [];
-  const end: LinkPulse = new LinkPulse({ send() {}, changed: () => flows.push(end.isFlowing) });
-  end.start();
-  for (const gap of [1_000, 1_200, 1_000, 3_000, 1_000]) {
-    vi.advanceTimersByTime(gap);
-    end.onData();
-  }
-  expect(flows).toEqual([false, true]);
-});

@@ -1,4 +1,4 @@
-/** A keep-alive from which its receiver learns the round-trip time. Releases before 0.4.0 send none, and ignore it. */
+/** A keep-alive from which its receiver learns the round-trip time. */
 export interface Beat {
   /** The sender's clock, in milliseconds. */
   readonly at: number;
@@ -71,7 +71,6 @@ export class LinkPulse {
     this.heardAt = performance.now();
     if (this.isFlowing || this.isStopped) return;
     this.resumedAt ??= this.heardAt;
-    if (this.received === null) this.flow();
   }
 
   onBeat({ at, echo, held = 0 }: Beat): void {

@@ -17,27 +17,25 @@ const PROTOCOL = 1;
 export interface Hello {
   /** The address at which the sender listens. */
   readonly address: string;
-  /** A random id of the sender's process. A sender may omit it. */
-  readonly instance?: string;
-  /** The release of Lockstep that the sender runs. A sender may omit it. */
-  readonly release?: string;
+  /** A random id of the sender's process. */
+  readonly instance: string;
+  /** The release of Lockstep that the sender runs. */
+  readonly release: string;
 }
 
-/** The fields of a greeting that a frame repeats if one of them has changed. Release 0.3.0 sends only `cluster`. */
-type GreetingChange = Partial<Pick<Greeting, 'isBlank' | 'cluster' | 'standing'>>;
+/** The fields of a greeting that a frame repeats if one of them has changed. */
+type GreetingChange = Omit<Greeting, 'generation'>;
+
+/** Release 0.4.0 sends snapshots in parts, and forwards requests, only to a peer whose hello has these fields. */
+const CAPABILITIES = { fetches: true, servesForwarded: true };
 
 /**
  * The content of one frame on a peer connection. An empty frame is a keep-alive. A release ignores the fields that
  * it does not know, whereas an unknown kind of `message` halts it.
  */
-interface Frame extends GreetingChange {
+interface Frame extends Partial<GreetingChange> {
   /** The sender's introduction, which is in the first frame. */
-  readonly hello?: Hello &
-    Partial<Greeting> & {
-      readonly protocol: number;
-      readonly fetches?: true;
-      readonly servesForwarded?: true;
-    };
+  readonly hello?: Hello & Greeting & { readonly protocol: number };
   /** The addresses of other nodes to which the sender is connected. */
   readonly peers?: readonly string[];
   /** The sender's address book, which also has the nodes to which it is not connected. */
@@ -80,6 +78,8 @@ export interface AuthenticatedPeer extends PeerIdentity {
 export interface LinkEvents {
   /** Called when the peer's hello arrives. Returns whether the peer's messages should be accepted. */
   opened(link: PeerLink): boolean;
+  /** Called instead of `opened` if the peer speaks another protocol. The connection is then closed. */
+  incompatible(link: PeerLink, reason: string): void;
   /** Returns this node's current greeting for the peer. */
   ownGreeting(link: PeerLink): Greeting | null;
   /** Called after the hello whenever either greeting may have changed, and at least once a second. */
@@ -110,16 +110,12 @@ export class PeerLink {
   address = '';
   /** The address that this node has dialed, or null if the peer has opened the connection. */
   dialed: string | null = null;
-  /** Identifies the peer's process. For a peer that sends no such id, its address is used. */
+  /** Identifies the peer's process. */
   instance = '';
   /** The peer's latest greeting, or null until its hello has arrived. */
   greeting: Greeting | null = null;
-  /** The release of Lockstep that the peer runs, or null if it does not say. */
-  release: string | null = null;
-  /** Whether the peer runs a version that fetches large snapshots in parts. */
-  fetches = false;
-  /** Whether the peer runs a version that knows forwarded requests of clients. They halt an earlier controller. */
-  servesForwarded = false;
+  /** The release of Lockstep that the peer runs. */
+  release = '';
   private readonly socket: TLSSocket;
   private readonly events: LinkEvents;
   private readonly pulse: LinkPulse;
@@ -178,14 +174,13 @@ export class PeerLink {
       if (this.hasTimedOut) this.close(null);
       else this.greetAgain();
     }, REVIEW_MS);
-    this.write({ hello: { protocol: PROTOCOL, fetches: true, servesForwarded: true, ...own, ...greeting } });
+    this.write({ hello: { protocol: PROTOCOL, ...CAPABILITIES, ...own, ...greeting } });
     this.pulse.start();
   }
 
-  /** The peer's incarnation. It is null if the peer belongs to no cluster, and undefined if its release does not say. */
-  get incarnation(): number | null | undefined {
-    const cluster = this.greeting?.cluster;
-    return cluster && cluster.incarnation;
+  /** The peer's incarnation, or null if it belongs to no cluster. */
+  get incarnation(): number | null {
+    return this.greeting?.cluster?.incarnation ?? null;
   }
 
   /** Whether data has arrived from the peer recently. */
@@ -257,7 +252,7 @@ export class PeerLink {
     if (this.greeting !== null && !this.socket.destroyed) this.events.review(this);
   }
 
-  private updateGreeting(change: GreetingChange | Pick<Greeting, 'hasLed'>): void {
+  private updateGreeting(change: GreetingChange): void {
     if (this.greeting === null) return;
     this.greeting = { ...this.greeting, ...change };
     this.events.review(this);
@@ -284,22 +279,20 @@ export class PeerLink {
     const { hello, beat, notice, isDuplicate, message } = frame;
     if (this.socket.destroyed) return;
     if (hello !== undefined) {
-      if (hello.protocol !== PROTOCOL) {
-        this.close(`${this.peer.id} speaks version ${hello.protocol} of the protocol, not ${PROTOCOL}`);
+      const mismatch = protocolMismatch(hello);
+      if (mismatch !== null) {
+        this.events.incompatible(this, mismatch);
+        this.close(null);
         return;
       }
       this.address = hello.address;
-      this.instance = hello.instance ?? hello.address;
-      this.greeting = { generation: hello.generation ?? null, isBlank: false, ...greetingChangeIn(hello) };
-      this.release = typeof hello.release === 'string' ? hello.release : null;
-      this.fetches = hello.fetches === true;
-      this.servesForwarded = hello.servesForwarded === true;
+      this.instance = hello.instance;
+      this.release = hello.release;
+      this.greeting = { generation: hello.generation, ...greetingChangeIn(hello) };
       this.admit();
     }
     if (beat !== undefined) this.pulse.onBeat(beat);
-    if (frame.cluster !== undefined) this.updateGreeting(greetingChangeIn(frame));
-    if (this.greeting?.standing === undefined && this.greeting?.hasLed !== true && isFromLeader(message))
-      this.updateGreeting({ hasLed: true });
+    if (frame.standing !== undefined) this.updateGreeting(greetingChangeIn(frame as GreetingChange));
     this.takeAddresses(frame);
     if (!this.isAdmitted) {
       if (message !== undefined) this.events.dropped(this, message);
@@ -311,19 +304,17 @@ export class PeerLink {
   }
 }
 
-/** Returns the fields of a greeting that a frame or a hello has. A release before 0.3.0 sends no `cluster`. */
 function greetingChangeIn({ isBlank, cluster, standing }: GreetingChange): GreetingChange {
-  return {
-    ...(isBlank !== undefined && { isBlank }),
-    ...(cluster !== undefined && { cluster }),
-    ...(standing !== undefined && { standing }),
-    // A node of release 0.3.0 says only once that it is blank.
-    ...(cluster && { isBlank: false }),
-  };
+  return { isBlank, cluster, standing };
 }
 
-function isFromLeader(message: unknown): boolean {
-  return (message as { readonly kind?: unknown } | null | undefined)?.kind === 'append';
+/** Returns why this node cannot talk to the sender of a hello, or null if it can. */
+function protocolMismatch(hello: NonNullable<Frame['hello']>): string | null {
+  if (hello.protocol !== PROTOCOL)
+    return `it speaks version ${hello.protocol} of the protocol, not ${PROTOCOL}`;
+  return Object.hasOwn(hello, 'standing')
+    ? null
+    : 'it runs a release of Lockstep older than 0.4.0: upgrade all members to 0.4.0 first, and then to this release';
 }
 
 /** Returns a caller's identity if it may be a peer of `own`, or else the reason for rejecting it as a string. */

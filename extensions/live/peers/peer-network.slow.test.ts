@@ -44,3 +44,10 @@ it('a member that has joined since it connected keeps its place against a copy o
   expect(own.network.peers()).toMatchObject([{ address: member.address }]);
   expect(own.messages).toEqual([]);
 });
+
+it('a peer of a release before 0.4.0 is refused, with the advice to upgrade through that one', async () => {
+  const [own, outdated] = [await listening('ctrl1'), await listening('ctrl2', { isOutdated: true })];
+  outdated.network.reach(own.address);
+  await soon(() => expect(own.lines.join()).toContain('upgrade all members to 0.4.0 first'));
+  expect(own.connected).toEqual([]);
+});

@@ -28,8 +28,8 @@ export interface ConnectedPeer {
   readonly node: NodeIndex;
   readonly id: string;
   readonly address: string;
-  /** The release of Lockstep that it runs, or null if it does not say. */
-  readonly release: string | null;
+  /** The release of Lockstep that it runs. */
+  readonly release: string;
 }
 
 /** Decides with which peers a {@link PeerNetwork} exchanges messages. Without a greeting, it closes new connections. */
@@ -80,7 +80,7 @@ export class PeerNetwork {
   /** All sockets, including those whose TLS handshake is incomplete. */
   private readonly sockets = new Set<Socket>();
   /** The release that was last logged for each peer. */
-  private readonly releases = new Map<NodeIndex, string | null>();
+  private readonly releases = new Map<NodeIndex, string>();
   /** The last logged reason for rejecting a connection, keyed by the remote address or name. */
   private readonly refusals = new Map<string, string>();
 
@@ -199,14 +199,8 @@ export class PeerNetwork {
     return this.links.chosen(to)?.unsent ?? 0;
   }
 
-  /** Whether a peer is connected, and fetches large snapshots in parts. */
-  fetches(peer: NodeIndex): boolean {
-    return this.links.chosen(peer)?.fetches ?? false;
-  }
-
-  /** Whether a peer is connected, and knows forwarded requests of clients. */
-  servesForwarded(peer: NodeIndex): boolean {
-    return this.links.chosen(peer)?.servesForwarded ?? false;
+  isConnected(peer: NodeIndex): boolean {
+    return this.links.chosen(peer) !== undefined;
   }
 
   /** Returns all peers to which this node is connected. */
@@ -214,7 +208,7 @@ export class PeerNetwork {
     return this.links.all().map(([node, link]) => peerOf(node, link));
   }
 
-  /** Returns the release of Lockstep that this node or a peer runs, or null if that is not connected or does not say. */
+  /** Returns the release of Lockstep that this node or a peer runs, or null if that is not connected. */
   releaseOf(node: NodeIndex): string | null {
     return node === nodeNumber(this.identity.id) ? RELEASE : (this.links.chosen(node)?.release ?? null);
   }
@@ -296,19 +290,15 @@ export class PeerNetwork {
   private logRelease({ node, id, release }: ConnectedPeer): void {
     if (this.releases.get(node) === release) return;
     this.releases.set(node, release);
-    this.events.log(
-      release === null
-        ? `${id} runs a release of Lockstep that does not report its version`
-        : `${id} runs Lockstep ${release}`,
-    );
+    this.events.log(`${id} runs Lockstep ${release}`);
   }
 
   /** Logs why a connection was rejected, unless the same reason was last logged for that address. */
-  private logRefusal(at: string, reason: string): void {
+  private logRefusal(at: string, reason: string, level?: 'WARNING'): void {
     if (this.refusals.get(at) === reason) return;
     if (this.refusals.size >= MAX_REFUSALS) this.refusals.clear();
     this.refusals.set(at, reason);
-    this.events.log(`refused the connection with ${at}: ${reason}`);
+    this.events.log(`refused the connection with ${at}: ${reason}`, level);
   }
 
   private readonly linkEvents: LinkEvents = {
@@ -342,6 +332,7 @@ export class PeerNetwork {
       this.events.connected(peer);
       return true;
     },
+    incompatible: ({ peer }, reason) => this.logRefusal(peer.id, reason, 'WARNING'),
     ownGreeting: ({ peer }) => this.admission.greetingFor(nodeNumber(peer.id)),
     review: (link) => {
       const verdict = this.verdictOn(link);

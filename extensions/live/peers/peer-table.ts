@@ -114,15 +114,14 @@ export class PeerTable {
    * from a process that is not the member, and from its own predecessor, which has the same address and is silent.
    */
   private replaces(node: NodeIndex, link: PeerLink, links: readonly PeerLink[]): boolean {
-    if (this.isMember(node, link) !== true) return false;
+    if (!this.isMember(node, link)) return false;
     return links.every(
-      (each) => this.isMember(node, each) === false || (each.address === link.address && each.isSilent),
+      (each) => !this.isMember(node, each) || (each.address === link.address && each.isSilent),
     );
   }
 
-  /** Returns whether a connection leads to the member, or null if the peer's release does not say. */
-  private isMember(node: NodeIndex, { incarnation }: PeerLink): boolean | null {
-    if (incarnation === undefined) return null;
+  /** Returns whether a connection leads to the member. */
+  private isMember(node: NodeIndex, { incarnation }: PeerLink): boolean {
     return incarnation !== null && this.events.isMember(node, incarnation);
   }
 }

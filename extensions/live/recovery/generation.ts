@@ -6,7 +6,7 @@
 export interface Generation {
   /**
    * The time of the recovery, in milliseconds since 1970. It is greater than that of every generation that the recovered
-   * member knew, because releases up to 0.3.0 order generations by it.
+   * member knew, because the marker of a replaced folder counts only if it is later than the folder's generation.
    */
   readonly at: number;
   /** The name of the member that was recovered, which is the generation's first member. */
@@ -29,7 +29,7 @@ export interface Predecessors {
 }
 
 /**
- * Compares two generations as releases up to 0.3.0 do, by their time. Returns a negative number if `a` is earlier than
+ * Compares two generations by their time, which is all that those without an id have. Returns a negative number if `a` is earlier than
  * `b`, 0 if they are the same, and a positive number if `a` is later.
  */
 export function compareGenerations(a: Generation | null, b: Generation | null): number {

@@ -42,7 +42,7 @@ beforeAll(async () => {
       },
       nameOf: (node) => `ctrl${node}`,
       addressOf: (node) => `tls:ctrl${node}:6262`,
-      releaseOf: (node) => (node === 2 ? '0.3.0' : null),
+      releaseOf: (node) => (node === 2 ? '0.4.0' : null),
       epoch: () => 0,
       find: (address) => Promise.resolve(address === 'tls:ctrl4.example:6262' ? 4 : null),
       backup: () => Promise.resolve(null),
@@ -213,7 +213,7 @@ it('does not name a leader from which it has stopped hearing', async () => {
   };
   expect((await client.send(port(), '/members'))?.json).toMatchObject({
     data: [
-      { isLeader: true, release: '0.3.0' },
+      { isLeader: true, release: '0.4.0' },
       { isLeader: false, release: null },
     ],
   });

@@ -41,7 +41,7 @@ export interface ControllerApi {
   readonly nameOf: (node: NodeIndex) => string;
   /** Returns a member's address, also before the controller has applied its log, or else an empty string. */
   readonly addressOf: (node: NodeIndex) => string;
-  /** Returns the release of Lockstep that a node runs, or null if it is not connected or does not say. */
+  /** Returns the release of Lockstep that a node runs, or null if it is not connected. */
   readonly releaseOf: (node: NodeIndex) => string | null;
   /** Returns the wall-clock time at which the controller's clock read 0, in microseconds since 1970. */
   readonly epoch: () => Micros;
@@ -70,6 +70,12 @@ export function controllerApi(api: ControllerApi): WebHandler {
   const handler: WebHandler = async (message, closed, caller) => {
     const { method = 'GET', url: target = '/' } = message;
     if (isComplete && !OPEN_ROUTES.test(target)) {
+      if (caller.kind === 'anonymous' && caller.foreignDomain !== undefined)
+        return errorResponse(
+          403,
+          'FORBIDDEN',
+          `the certificate is of the trust domain ${caller.foreignDomain}: use one of ${api.trustDomain}, or list that domain in the controllers' additionalTrustDomains`,
+        );
       if (caller.kind !== 'verified')
         return errorResponse(401, 'UNAUTHORIZED', 'a valid certificate of a trusted authority is needed');
       if (API_ROUTES.test(target)) return handleApiRequest(message, caller.certificate, closed, api);

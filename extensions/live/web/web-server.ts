@@ -6,7 +6,7 @@ import type { SecureContextOptions, TLSSocket } from 'node:tls';
 import { Authenticator } from '../identity/authenticator.ts';
 import type { Caller } from '../identity/authenticator.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
-import { isOperator } from '../identity/peer-identity.ts';
+import { foreignDomainIn, isOperator } from '../identity/peer-identity.ts';
 import { ConnectionGate } from '../listeners/connection-gate.ts';
 import type { RefusalEvents } from '../listeners/refusal-log.ts';
 
@@ -47,31 +47,35 @@ const CHECK_MS = 1_000;
 const UNREAD_MS = 10_000;
 
 /** The parts of a controller's identity that its listener uses. */
-type ServerIdentity = Pick<LoadedIdentity, 'server' | 'ca' | 'trustDomain'>;
+type ServerIdentity = Pick<LoadedIdentity, 'server' | 'ca' | 'trustDomain'> & {
+  readonly additionalTrustDomains?: readonly string[];
+};
 
 /** An HTTPS listener for clients. A client certificate is optional, so the handler must check its caller. */
 export class WebServer {
   private readonly server: Server;
   private readonly gate: ConnectionGate;
   private readonly trustDomain: string;
+  private readonly clientDomains: readonly string[];
   /** The connections that use the capacity of clients or operators. */
   private readonly admitted = new WeakSet<TLSSocket>();
   private authenticator: Authenticator;
 
   private constructor(
     server: Server,
-    { ca, trustDomain }: ServerIdentity,
+    { ca, trustDomain, additionalTrustDomains = [] }: ServerIdentity,
     handler: WebHandler,
     events: RefusalEvents,
   ) {
     this.server = server;
     this.gate = new ConnectionGate(server, events);
     this.trustDomain = trustDomain;
+    this.clientDomains = [trustDomain, ...additionalTrustDomains];
     this.authenticator = new Authenticator(ca);
     server.on('request', (request, response) => {
       void respond(response, async (closed) => {
         const socket = request.socket as TLSSocket;
-        const caller = this.authenticator.callerOf(socket);
+        const caller = this.callerOf(socket);
         if (!this.mayStayOpen(socket, caller)) response.setHeader('connection', 'close');
         return handler(request, closed, caller);
       });
@@ -127,6 +131,16 @@ export class WebServer {
     this.server.close();
     this.gate.closeAll();
     await closed;
+  }
+
+  /** One CA can serve several deployments, so a certificate of another trust domain counts as none. */
+  private callerOf(socket: TLSSocket): Caller {
+    const caller = this.authenticator.callerOf(socket);
+    const foreignDomain =
+      caller.kind === 'verified' ? foreignDomainIn(caller.certificate, this.clientDomains) : null;
+    return foreignDomain === null
+      ? caller
+      : { kind: 'anonymous', reason: 'OTHER_TRUST_DOMAIN', foreignDomain };
   }
 
   /**

@@ -15,6 +15,8 @@ export interface ServerKeys {
   readonly listener: string | null;
   /** The paths of its PEM files: its client and server certificates, its key, and the trusted CAs. */
   readonly identity: Readonly<Record<'cert' | 'serverCert' | 'key' | 'ca', string | null>>;
+  /** The trust domains, beside its own, whose certificates are those of clients. */
+  readonly additionalTrustDomains: readonly string[];
   /** The controller's listeners for clients. */
   readonly web: readonly WebListener[];
 }
@@ -40,6 +42,9 @@ export function serverKeys(root: Node): ServerKeys {
       key: identity('key'),
       ca: identity('ca'),
     },
+    additionalTrustDomains: itemsOf(valueIn(root, 'additionalTrustDomains')).flatMap(
+      (domain) => textAt(domain) ?? [],
+    ),
     web: itemsOf(valueIn(root, 'web')).flatMap((server) => {
       const apis = itemsOf(valueIn(server, 'apis')).flatMap((api) => textAt(api, 'binding') ?? []);
       return itemsOf(valueIn(server, 'bindPoints')).flatMap((point) => {

@@ -100,8 +100,12 @@ export const UNUSED_SECTIONS: readonly AnyField[] = [
     anything,
     'Where OpenZiti sends events. Its handlers and subscriptions are checked, but not simulated.',
   ),
-  ...[
+  optional(
     'additionalTrustDomains',
+    anything,
+    'Further trust domains whose certificates a real controller accepts from clients. Not simulated.',
+  ),
+  ...[
     'command',
     'commandRateLimiter',
     'connectEvents',

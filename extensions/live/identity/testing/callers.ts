@@ -14,8 +14,8 @@ function authority(name: string, lastDay: number, issuer?: Authority): Authority
 
 const ROOT = authority('root', 9);
 
-function issue(path: string, lastDay = 9, issuer = ROOT): IssuedCertificate {
-  const subjects = [`spiffe://ours/${path}`, '127.0.0.1'];
+function issue(path: string, lastDay = 9, issuer = ROOT, domain = 'ours'): IssuedCertificate {
+  const subjects = [`spiffe://${domain}/${path}`, '127.0.0.1'];
   const { cert, key } = issueCertificate({ name: path, subjects, from: day(-9), to: day(lastDay) }, issuer);
   return { cert: issuer === ROOT ? cert : cert + issuer.cert, key };
 }
@@ -39,7 +39,7 @@ export function serverIdentity(): LoadedIdentity {
 export interface TestCaller {
   readonly name: string;
   readonly credentials: Partial<IssuedCertificate>;
-  readonly rights: 'none' | 'client' | 'operator' | 'controller';
+  readonly rights: 'none' | 'foreign' | 'client' | 'operator' | 'controller';
 }
 
 const PEER = 'controller/ctrl2';
@@ -48,6 +48,8 @@ const PEER = 'controller/ctrl2';
 export const CALLERS: readonly TestCaller[] = [
   { name: 'no certificate', credentials: {}, rights: 'none' },
   { name: 'a client', credentials: issue('client'), rights: 'client' },
+  { name: 'another trust domain', credentials: issue(PEER, 9, ROOT, 'theirs'), rights: 'foreign' },
+  { name: 'a listed trust domain', credentials: issue(PEER, 9, ROOT, 'listed'), rights: 'client' },
   { name: 'an operator', credentials: issue('operator/one'), rights: 'operator' },
   { name: 'a controller', credentials: issue(PEER), rights: 'controller' },
   {

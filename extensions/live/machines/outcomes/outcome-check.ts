@@ -180,12 +180,7 @@ export class OutcomeCheck {
   }
 
   private get reporters(): readonly NodeIndex[] {
-    return this.port.network.heard().filter((peer) => this.reports(peer));
-  }
-
-  /** Returns whether a peer is connected, and runs a release that reports its failures. Those before 0.3.0 state none. */
-  private reports(peer: NodeIndex): boolean {
-    return ![null, '0.3.0'].includes(this.port.network.releaseOf(peer));
+    return this.port.network.heard();
   }
 
   private knownFailures(key: number): readonly number[] | undefined {
@@ -204,8 +199,7 @@ export class OutcomeCheck {
       return this.reporters.length === 0 || isComplete(performance.now() - this.trial.since < TRIAL_MS);
     }
     const report = this.peers.of(raft.leader);
-    if (report === undefined)
-      return !this.reports(raft.leader) && this.port.network.heard().includes(raft.leader);
+    if (report === undefined) return false;
     // A journal does not say for which version a batch is meant.
     if (term === null && report.version > this.port.version) return false;
     // The leader has no record of a batch whose result it has got in a snapshot.

@@ -72,7 +72,7 @@ it.each<StreamingMachine<List>['snapshot']>([
 ])(
   'leaves commands that are applied while a snapshot is being written out of that snapshot',
   async (snapshot) => {
-    const copy = await StateCopy.create({ ...machine, snapshot }, newFolder());
+    const copy = await StateCopy.create({ ...machine, snapshot, hasFrozenItems: true }, newFolder());
     copy.apply([`0 ${'x'.repeat(100)}`]);
     await copy.journal.flush();
     const writing = copy.runMaintenance(() => 1);
@@ -84,6 +84,24 @@ it.each<StreamingMachine<List>['snapshot']>([
     expect((await StateCopy.open(machine, copy.folder, 2)).query(null)).toEqual(['0', '1']);
   },
 );
+
+it('postpones commands until it has read the items of an async snapshot that are not declared frozen', async () => {
+  const snapshot = async function* (state: string[]) {
+    for (const item of state) yield await Promise.resolve(item);
+  };
+  const copy = await StateCopy.create({ ...machine, snapshot }, newFolder());
+  copy.apply([`0 ${'x'.repeat(100)}`]);
+  await copy.journal.flush();
+  const writing = copy.runMaintenance(
+    () => 1,
+    () => copy.apply(['1']),
+  );
+  expect(copy.apply(['1'])).toBeNull();
+  await writing;
+  await copy.journal.flush();
+  await copy.close();
+  expect((await StateCopy.open(machine, copy.folder, 2)).query(null)).toEqual(['0', '1']);
+});
 
 it('a state copy writes at most twice as many bytes of snapshots as of commands, and deletes old snapshots', async () => {
   const copy = await StateCopy.create(machine, newFolder());

@@ -37,6 +37,8 @@ export class StateCopy<M extends StreamingMachineTypes> {
   private readonly snapshotJitter = 1 + Math.random() / 4;
   /** The next batch, once it has begun. The state may then be between two positions, and must get no snapshot. */
   private current: { readonly text: string; readonly run: BatchRun<M['Command'], M['Result']> } | null = null;
+  /** Whether a snapshot is reading the state, which no command may change meanwhile. */
+  private isBeingRead = false;
   private maintenance: Promise<void> | null = null;
 
   private constructor(
@@ -108,6 +110,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     settle = acceptFailures,
     entry: Omit<BatchId, 'key'> = { version: 0, term: null },
   ): readonly Outcome<M['Result']>[] | null {
+    if (this.isBeingRead) return null;
     const { text, run } = (this.current ??= this.begin(JSON.stringify(commands)));
     if (!settle({ key: this.position, version: entry.version, term: entry.term }, run)) return null;
     this.current = null;
@@ -156,10 +159,11 @@ export class StateCopy<M extends StreamingMachineTypes> {
 
   /**
    * Writes a snapshot if one is due, and deletes the files that are needed only for positions before
-   * `needed()`. Calls made while this is in progress share its promise.
+   * `needed()`. Calls made while this is in progress share its promise. `resume` is called if `apply` has postponed
+   * batches for the snapshot, and takes them again.
    */
-  runMaintenance(needed: () => number): Promise<void> {
-    this.maintenance ??= this.renew(needed).finally(() => {
+  runMaintenance(needed: () => number, resume = (): void => {}): Promise<void> {
+    this.maintenance ??= this.renew(needed, resume).finally(() => {
       this.maintenance = null;
     });
     return this.maintenance;
@@ -181,7 +185,19 @@ export class StateCopy<M extends StreamingMachineTypes> {
     return { text, run };
   }
 
-  private async renew(needed: () => number): Promise<void> {
+  /** Returns the items of the state as it is now. If they are read from it later, commands wait until the last one. */
+  private items(resume: () => void): Iterable<unknown> | AsyncIterable<unknown> {
+    const items = this.machine.snapshot(this.state);
+    if (Symbol.iterator in items || !(Symbol.asyncIterator in items) || this.machine.hasFrozenItems === true)
+      return items;
+    this.isBeingRead = true;
+    return followedBy(items, () => {
+      this.isBeingRead = false;
+      resume();
+    });
+  }
+
+  private async renew(needed: () => number, resume: () => void): Promise<void> {
     const { signal } = this.closing;
     if (signal.aborted) return;
     const last = this.snapshots.at(-1);
@@ -190,7 +206,7 @@ export class StateCopy<M extends StreamingMachineTypes> {
     if (isDue && this.current === null) {
       this.journal.rotate();
       const write = async (): Promise<SnapshotFile> =>
-        writeSnapshot(this.folder, this.position, this.machine.snapshot(this.state), signal);
+        writeSnapshot(this.folder, this.position, this.items(resume), signal);
       const next = await write().catch((error: unknown) => {
         if (error !== signal.reason)
           throw new Error(`the items of snapshot() could not be written: ${String(error)}`, { cause: error });
@@ -206,6 +222,11 @@ export class StateCopy<M extends StreamingMachineTypes> {
     // snapshot.
     await this.journal.dropBefore(Math.min(needed(), dropped.at(-1)?.position ?? 0));
   }
+}
+
+async function* followedBy(items: AsyncIterable<unknown>, onEnd: () => void): AsyncGenerator {
+  yield* items;
+  onEnd();
 }
 
 /** Settles a batch without asking anybody: whatever throws has failed. */

@@ -107,7 +107,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     this.checkFiles();
     await write();
     this.saved = state as StoredStateRef;
-    this.inBackground(this.live.runMaintenance(() => this.oldestNeeded()));
+    this.inBackground(this.live.runMaintenance(() => this.oldestNeeded(), this.port.resume));
     if (!this.catchUp.isRunning) this.inBackground(this.cleanUp(null));
   }
 
@@ -124,8 +124,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   offer(to: NodeIndex, offer: SnapshotOffer<M>): void {
-    // A peer of an older version gets no offer, because it would mistake the position for the state.
-    if (this.port.fetches(to)) this.port.send(to, offer);
+    this.port.send(to, offer);
   }
 
   onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {

@@ -19,9 +19,13 @@ export interface StreamingMachine<M extends StreamingMachineTypes> {
   apply(state: M['State'], command: M['Command']): M['Result'];
   query(state: M['State'], query: M['Query']): M['Answer'];
   /**
-   * The items of the current state. A synchronous iterable is copied at once, which blocks the member. Of an async
-   * iterable, only the first item is read at once; the others must come from the same point in time, despite later
-   * commands.
+   * The items of the current state. A synchronous iterable is copied at once, which blocks the member. While it
+   * reads an async iterable, the member applies no commands, but still exchanges heartbeats.
    */
   snapshot(state: M['State']): Iterable<M['Item']> | AsyncIterable<M['Item']>;
+  /**
+   * Declares that the items of an async `snapshot` show the state at the time of the call, despite later commands, as
+   * those of a copy-on-write structure do. The member then keeps applying commands. Default: false.
+   */
+  readonly hasFrozenItems?: boolean;
 }

@@ -1,4 +1,5 @@
 import { onTestFinished, vi } from 'vitest';
+import type { Greeting } from '../../admission/greeting.ts';
 import { issueCertificate } from '../../certificates/issue-certificate.ts';
 import type { Authority } from '../../certificates/issue-certificate.ts';
 import { availablePorts } from '../../cluster/available-ports.ts';
@@ -17,6 +18,8 @@ export interface Special {
   readonly trustDomain?: string;
   readonly authority?: Authority;
   readonly to?: Date;
+  /** Whether it greets as releases before 0.4.0 do. */
+  readonly isOutdated?: boolean;
   /** Returns the incarnation that it reports, or null outside a cluster. Only incarnation 1 of each controller is a member. */
   readonly incarnation?: () => number | null;
 }
@@ -35,7 +38,13 @@ interface Seen {
 /** Starts a controller's peer network on loopback, until the test ends. */
 export async function listening(
   id: string,
-  { trustDomain = 'ours', authority = ours, to = dates.to, incarnation = () => 1 }: Special = {},
+  {
+    trustDomain = 'ours',
+    authority = ours,
+    to = dates.to,
+    incarnation = () => 1,
+    isOutdated = false,
+  }: Special = {},
 ): Promise<Seen> {
   const uri = `spiffe://${trustDomain}/controller/${id}`;
   const issued = issueCertificate({ name: id, subjects: [uri], from: dates.from, to }, authority);
@@ -57,9 +66,9 @@ export async function listening(
   const admission: PeerAdmission = {
     greetingFor() {
       const own = incarnation();
-      const cluster =
-        own === null ? null : { id: 1, incarnation: own, isInitialMember: false, knowsReceiverAs: [] };
-      return { generation: null, isBlank: false, cluster };
+      const cluster = own === null ? null : { incarnation: own, isInitialMember: false, knowsReceiverAs: [] };
+      const standing = { ids: [1], isServing: false, isAlone: false, isLegacy: false, acknowledged: [] };
+      return { generation: null, isBlank: false, cluster, ...(!isOutdated && { standing }) } as Greeting;
     },
     review(_name, { cluster }) {
       const reported = cluster?.incarnation ?? null;

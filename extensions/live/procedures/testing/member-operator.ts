@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
 import { LongProcess } from '../../testing/long-process.ts';
@@ -103,10 +103,8 @@ export class MemberOperator implements Operator {
 /** Bundles the service with the library in a checkout. */
 function buildService(checkout: string, outfile: string): void {
   const source = readFileSync(join(import.meta.dirname, 'service.ts'), 'utf8');
-  // An older release has the library at its root.
-  const library = existsSync(join(checkout, 'extensions/live')) ? 'extensions/live' : 'live';
   const stdin = {
-    contents: source.replaceAll("'../../", `'./${library}/`),
+    contents: source.replaceAll("'../../", "'./extensions/live/"),
     loader: 'ts',
     resolveDir: checkout,
   } as const;

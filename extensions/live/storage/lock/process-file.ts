@@ -14,8 +14,7 @@ export interface Holder {
 
 /**
  * The file that names the process which uses a folder: its id, its start time, and its kernel lock if it has one. It is
- * the only lock on a file system without sockets, and the only one that releases before 0.3.0 know. They read the first
- * two fields. A process id means nothing in another PID namespace.
+ * the only lock on a file system without sockets. A process id means nothing in another PID namespace.
  */
 export class ProcessFile {
   private readonly path: string;
