@@ -20,7 +20,7 @@ export type {
 } from './types/message.ts';
 export type { RaftNote } from './types/note.ts';
 export type { PausingMachine } from './types/pausing-machine.ts';
-export { APPLY } from './types/timers.ts';
+export { APPLY, ELECTION } from './types/timers.ts';
 export type { RaftOptions } from './types/options.ts';
 export type { RaftRequest, RaftResponse, Refusal } from './types/request.ts';
 export type { Session, Sessions } from './types/sessions.ts';
@@ -65,6 +65,7 @@ export {
   wasRemoved,
 } from './state/observers.ts';
 export { leaseDuration } from './clients/lease.ts';
+export { NO_REQUESTER, appendAsLeader } from './clients/propose.ts';
 export { raft } from './raft.ts';
 export { sendCommitNotice } from './replication/commit-notice.ts';
 export { compact } from './replication/snapshot.ts';

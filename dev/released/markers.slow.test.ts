@@ -42,7 +42,7 @@ it('a recovery by the release still stops the folder that it has replaced', asyn
 it('a folder that the release has marked as replaced stops that recovery once it is recovered itself', async () => {
   const local = await withFolders({ a: 'recovered', b: 'replaced' });
   await recoverMember(local.settings('b'), () => true);
-  await local.start('b', { machine: store });
+  await (await local.start('b', { machine: store })).read('key');
   await expect((await local.start('a', { machine: store })).stopped).rejects.toThrow('has replaced');
 });
 

@@ -1,5 +1,6 @@
-import { memberWithId, termAt } from '../../../core/raft/index.ts';
+import { entryAt, memberWithId, termAt } from '../../../core/raft/index.ts';
 import type { Configuration, Durable, MachineTypes, RaftState } from '../../../core/raft/index.ts';
+import { entryMark } from './entry-mark.ts';
 
 /** A committed entry that a member has had on its disk. Raft never takes such an entry from it again. */
 export interface Acknowledged {
@@ -7,6 +8,8 @@ export interface Acknowledged {
   readonly index: number;
   /** The entry's term, or 0 if the witness had already discarded the entry. */
   readonly term: number;
+  /** See {@link entryMark}. It is omitted if the witness had discarded the entry, and by release 0.4.0. */
+  readonly mark?: number;
 }
 
 /** Returns whether a node's state is that of the member which has acknowledged an entry, and lacks it. */
@@ -16,12 +19,13 @@ export function lacks(
 ): boolean {
   if (entry.incarnation !== incarnation || entry.index <= log.baseIndex) return false;
   if (entry.index > log.baseIndex + log.length) return true;
+  if (entry.mark !== undefined && entryMark(entryAt(log, entry.index)) !== entry.mark) return true;
   return entry.term !== 0 && termAt(log, entry.index) !== entry.term;
 }
 
 /**
  * The latest committed entry that each member is known to have had. A leader knows it of its followers, and they know it
- * of their leader. Members pass it on in their greetings, so it lasts for as long as any of them runs.
+ * of their leader. Members pass it on in their greetings, and store it.
  */
 export class Acknowledgements {
   private readonly latest = new Map<number, Acknowledged>();
@@ -29,7 +33,10 @@ export class Acknowledgements {
   /** Records what a node's Raft state shows about the other members. */
   observe({ role, leader, commit, configuration, durable: { log } }: RaftState<MachineTypes>): void {
     const record = (incarnation: number, index: number): void => {
-      this.merge([{ incarnation, index, term: index < log.baseIndex ? 0 : termAt(log, index) }]);
+      const term = index < log.baseIndex ? 0 : termAt(log, index);
+      this.merge([
+        { incarnation, index, term, ...(index > log.baseIndex && { mark: entryMark(entryAt(log, index)) }) },
+      ]);
     };
     if (role.kind === 'leader') {
       for (const { id } of configuration.members) {

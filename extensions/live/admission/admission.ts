@@ -1,8 +1,12 @@
-import { hasMember } from '../../../core/raft/index.ts';
-import type { MachineTypes, RaftState } from '../../../core/raft/index.ts';
+import { hasMember, termAt } from '../../../core/raft/index.ts';
+import type { Durable, MachineTypes, RaftState } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { nodeNumber } from '../identity/node-number.ts';
+import type { AddressBook } from '../peers/address-book.ts';
+import { electionTime } from '../process/election-time.ts';
 import type { Generation } from '../recovery/generation.ts';
+import type { Knowledge } from '../storage/knowledge.ts';
+import type { KnowledgeSource } from '../storage/state-saves.ts';
 import { Acknowledgements } from './acknowledgements.ts';
 import { admit } from './admit.ts';
 import type { Verdict } from './admit.ts';
@@ -10,6 +14,7 @@ import { clusterIds, clusterText } from './cluster-identity.ts';
 import type { Membership } from './cluster-identity.ts';
 import { greetingFor } from './greeting.ts';
 import type { Greeting, StoredStanding } from './greeting.ts';
+import { Inquiry, hasNotServed } from './inquiry.ts';
 import { refusalText } from './refusal-text.ts';
 import { checkNoSecondCluster, markSecondCluster, secondClusterText } from './second-cluster.ts';
 import type { FounderFolder } from './second-cluster.ts';
@@ -26,6 +31,9 @@ interface Haltable {
 /** The open data directory, as far as admission uses it. */
 interface AdmissionFolder extends StoredStanding {
   readonly path: string;
+  readonly addresses: AddressBook;
+  readonly knowledge: Knowledge;
+  remember(source: KnowledgeSource): void;
   adopt(generation: Generation | null): void;
   onReplaced(successor: Generation, process: Haltable): void;
   onLostEntries(process: Haltable): void;
@@ -33,6 +41,8 @@ interface AdmissionFolder extends StoredStanding {
 
 /** The controller or member for which an {@link Admission} decides. */
 export interface AdmittingNode extends Pick<FounderFolder, 'howToJoin'> {
+  /** Returns the instruction to recover it in place of the clusters with these ids. */
+  readonly howToRecover: (ids: string) => string;
   /** Returns its open data directory, or null before it has started. */
   folder(): AdmissionFolder | null;
   /** Returns its current membership, or undefined before it has started. */
@@ -51,15 +61,21 @@ export interface AdmittingNode extends Pick<FounderFolder, 'howToJoin'> {
 
 /** Greets the peers of a running node, and carries out what {@link admit} decides about theirs. */
 export class Admission {
-  /** Resolves when the marker of a second cluster, if there is one, has been written. */
+  /** Why a recovered node does not serve, or null. */
+  refusal: string | null = null;
+  /** Resolves when the marker of a second cluster or of a refusal, if there is one, has been written. */
   marked: Promise<void> = Promise.resolve();
   private readonly node: AdmittingNode;
   private readonly acknowledgements = new Acknowledgements();
   /** The Raft state of the last call of `onState`. */
   private last: RaftState<MachineTypes> | undefined;
   private joining: { readonly greeting: Greeting; readonly heardAt: number } | null = null;
+  /** When this node has last heard from a recovered one that does not serve yet. */
+  private recoveryHeardAt = -Infinity;
   /** The warnings that have been logged, so that none repeats. */
   private readonly warnings = new Set<string>();
+  /** It is null unless the node is recovered, and has not led since. */
+  private inquiry: Inquiry | null = null;
   private hasLoggedCluster = false;
   private hasHalted = false;
 
@@ -67,9 +83,31 @@ export class Admission {
     this.node = node;
   }
 
-  /** @throws {StartError} if this incarnation has been stopped for its second cluster */
-  checkStart(path: string, incarnation: number | undefined): void {
-    checkNoSecondCluster({ path, howToJoin: this.node.howToJoin }, incarnation);
+  /**
+   * Reads what a node's data directory says, before the node starts. `stored` is undefined for an empty one.
+   *
+   * @throws {StartError} if this incarnation has been stopped for its second cluster
+   */
+  async open(folder: AdmissionFolder, stored: Durable<MachineTypes> | undefined): Promise<void> {
+    const { path, generation, knowledge } = folder;
+    checkNoSecondCluster({ path, howToJoin: this.node.howToJoin }, stored?.incarnation);
+    this.acknowledgements.merge(knowledge.acknowledged ?? []);
+    folder.remember((isComplete) => this.knowledge(isComplete));
+    if (stored === undefined || generation === null || !hasNotServed(stored, generation)) return;
+    this.inquiry = await Inquiry.in(path, generation);
+    this.reportInquiry();
+  }
+
+  /** Call it when the node begins to dial. If it is recovered, this returns the stored addresses of the old members. */
+  beginInquiry(): readonly string[] {
+    this.inquiry?.begin();
+    const known = this.inquiry === null ? [] : (this.node.folder()?.addresses.all() ?? []);
+    return known.map(({ address }) => address);
+  }
+
+  /** Returns whether the node's election timer may fire. */
+  mayLead(): boolean {
+    return this.inquiry?.mayServe ?? true;
   }
 
   /** Call it with each durable state. It runs for every batch of steps, so it returns early if it can. */
@@ -77,6 +115,11 @@ export class Admission {
     const { last } = this;
     this.last = raft;
     if (last?.leader === raft.leader && last.configuration === raft.configuration) return;
+    if (this.inquiry !== null && raft.leader >= 0) {
+      this.inquiry = null;
+      // The generation in a greeting never changes on a connection.
+      this.node.disconnect();
+    }
     // A leader forgets its followers' progress when it steps down.
     if (last !== undefined) this.acknowledgements.observe(last);
     if (!this.hasLoggedCluster && raft.configuration.members.length > 0) {
@@ -103,21 +146,29 @@ export class Admission {
     const [folder, membership] = [this.node.folder(), this.node.membership()];
     if (folder === null || membership === undefined) return null;
     this.acknowledgements.observe(membership.raft);
-    return greetingFor(peer, membership, folder, this.acknowledgements.of(membership.raft.configuration));
+    const acknowledged = this.acknowledgements.of(membership.raft.configuration);
+    return greetingFor(peer, membership, folder, acknowledged, this.inquiry !== null);
   }
 
   /** Decides about the peer with this name, and acts on the verdict. Returns the verdict's kind. */
   review(name: string, peer: Greeting): Verdict['kind'] {
     const node = nodeNumber(name);
     const own = this.greetingFor(node);
-    const durable = this.node.membership()?.raft.durable;
-    if (this.hasHalted || own === null || durable === undefined) return 'halt';
+    const raft = this.node.membership()?.raft;
+    if (this.hasHalted || own === null || raft === undefined) return 'halt';
+    const { durable, fixed } = raft;
     if (performance.now() - (this.joining?.heardAt ?? 0) > JOINING_MS) this.joining = null;
+    const awaitsRecovery = performance.now() - this.recoveryHeardAt < JOINING_MS;
+    if (own.isBlank && peer.standing.proposed !== undefined) {
+      this.recoveryHeardAt = performance.now();
+      if (!awaitsRecovery) queueMicrotask(() => this.node.greetAgain());
+    }
     const { joinsByReservation } = this.node;
     const verdict = admit(own, peer, {
       durable,
       joining: this.joining?.greeting ?? null,
       joinsByReservation,
+      awaitsRecovery,
     });
     switch (verdict.kind) {
       case 'admit':
@@ -130,12 +181,40 @@ export class Admission {
         break;
       case 'refuse':
         this.warn(refusalText(verdict.reason, name, own, peer));
+        this.inquiry?.record(verdict.reason, peer.standing.ids, electionTime(fixed.options) / 1000);
+        this.reportInquiry();
         break;
       case 'halt':
         this.halt(verdict, name, durable.incarnation);
     }
     if (!own.cluster) this.node.onBlankContact?.(node, (peer.cluster?.knowsReceiverAs.length ?? 0) > 0);
     return verdict.kind;
+  }
+
+  /** Halts a node whose leader, which has this name, lacks an entry that the node knows to be committed. */
+  onLostCommit(leader: string): void {
+    const recovery = this.node.howToRecover(clusterText(this.clusterIds()));
+    this.node
+      .process()
+      .halt(
+        `the leader ${leader} lacks committed writes that this member has, as if a majority had started from older copies of its disks. Keep the folder. To return to this member's data, and lose what was written since those started, ${recovery}. To give up its data instead, replace this member (docs/real-machines/repair.md)`,
+      );
+  }
+
+  private knowledge(isComplete: boolean): Knowledge {
+    const raft = this.node.membership()?.raft;
+    if (raft === undefined) return {};
+    const committed = [raft.commit, termAt(raft.durable.log, raft.commit)] as const;
+    if (!isComplete) return { committed };
+    this.acknowledgements.observe(raft);
+    return { committed, acknowledged: this.acknowledgements.of(raft.configuration) };
+  }
+
+  private reportInquiry(): void {
+    if (this.inquiry === null) return;
+    this.marked = this.inquiry.marked;
+    this.refusal = this.inquiry.refusal(this.node.howToRecover);
+    this.warn(this.refusal);
   }
 
   private keepTo(greeting: Greeting): void {

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { admit } from './admit.ts';
+import type { Rules } from './testing/model.ts';
 import { releasedRules } from './testing/released-rules.ts';
 import { search } from './testing/search.ts';
 
@@ -9,13 +10,17 @@ it('no sequence of stops, starts and two other actions of an operator breaks a r
   expect(states).toBeGreaterThan(50_000);
 });
 
-it('the search finds the faults of the rules of release 0.3.0 within six actions', () => {
+it('the search finds the faults of the rules of release 0.4.0 within six actions', () => {
   expect(Object.keys(search(releasedRules, 2, 6).violations)).toEqual(
     expect.arrayContaining([
-      'an older copy votes, and a write is lost',
-      'a leftover member stops several founders',
-      'a leftover recovery stops a new cluster',
-      'a wrong recovery stops the right one',
+      'a recovery stops a serving cluster that it has not named',
+      'a recovery begins to serve beside a rival',
     ]),
   );
+});
+
+it('the search finds a lost write if members ignore what they have acknowledged', () => {
+  const forgetful: Rules = (own, peer, facts) =>
+    admit(own, { ...peer, standing: { ...peer.standing, acknowledged: [] } }, facts);
+  expect(search(forgetful, 1).violations).toHaveProperty(['an older copy votes, and a write is lost']);
 });

@@ -115,3 +115,9 @@ it('of two blank nodes with different generations, exactly one follows the other
         ['follow', 'refuse undecided'],
       );
 });
+
+it('a blank node that waits for a recovery bootstraps with nobody, but joins a serving cluster', () => {
+  const facts = { durable: { incarnation: 1, log }, joining: null, awaitsRecovery: true };
+  expect(admit(blank(), blank(), facts).kind).toBe('refuse');
+  expect(admit(blank(), member(1, { isServing: true }), facts).kind).toBe('admit');
+});

@@ -9,6 +9,8 @@ export interface Facts {
   readonly durable: Pick<Durable<MachineTypes>, 'incarnation' | 'log'>;
   /** For a blank node, a recent greeting from the cluster that it is going to join, or null if it has met none. */
   readonly joining: Greeting | null;
+  /** Whether a blank node has recently met a recovered one that does not serve yet. Default: false. */
+  readonly awaitsRecovery?: boolean;
   /** Whether a blank node joins only a cluster that has reserved it, so that it can listen to several. */
   readonly joinsByReservation?: boolean | undefined;
 }
@@ -29,24 +31,40 @@ export type Verdict =
  * - `replaced-peer`, `lone-founder`: the peer halts when it reads this node's greeting.
  * - `other-cluster`: both keep running.
  * - `joins-another`: this node is blank, and is going to join another cluster than the peer's.
- * - `undecided`: one of the two is blank, and may yet follow the other.
+ * - `undecided`: one of the two is blank and may yet follow the other, or is recovered and may yet halt the other.
+ * - `old-cluster`, `old-cluster-serves`: this node is recovered, and the peer's cluster is one that it is going to replace
+ *   although the operator has not named it. The peer knows no leader, or knows one.
+ * - `rival`: this node is recovered, and so is the peer's cluster, from a common predecessor.
  */
-export type Refusal = 'replaced-peer' | 'lone-founder' | 'other-cluster' | 'joins-another' | 'undecided';
+export type Refusal =
+  | 'replaced-peer'
+  | 'lone-founder'
+  | 'other-cluster'
+  | 'joins-another'
+  | 'undecided'
+  | 'old-cluster'
+  | 'old-cluster-serves'
+  | 'rival';
 
 const ADMIT: Verdict = { kind: 'admit' };
 const FOLLOW: Verdict = { kind: 'follow' };
 const refuse = (reason: Refusal): Verdict => ({ kind: 'refuse', reason });
 
 /**
- * Decides what a node does about a peer, from the greetings that they send each other. It keeps three rules:
+ * Decides what a node does about a peer, from the greetings that they send each other. It keeps four rules:
  *
  * 1. Nobody outside a serving majority stops it, except a recovery that names its cluster, and a serving cluster that
  *    lists a lone founder.
  * 2. A process that lacks what its member has acknowledged never votes, once a peer knows that. It reads the peer's
  *    greeting before any message, and halts.
  * 3. No wall clock decides anything, except among the folders that releases up to 0.3.0 have written.
+ * 4. A recovered node halts nobody before it serves. It does not begin to serve beside a rival, or beside a leader of its
+ *    old cluster, unless it names that cluster.
  */
 export function admit(own: Greeting, peer: Greeting, facts: Facts): Verdict {
+  if (own.standing.proposed !== undefined)
+    return inquire({ ...own, generation: own.standing.proposed }, peer);
+  if (peer.standing.proposed !== undefined) return refuse('undecided');
   if (!own.isBlank && peer.generation !== null && replaces(peer, own))
     return { kind: 'halt', reason: 'replaced', by: peer.generation };
   if (!peer.isBlank && replaces(own, peer)) return refuse('replaced-peer');
@@ -58,6 +76,19 @@ export function admit(own: Greeting, peer: Greeting, facts: Facts): Verdict {
     return { kind: 'halt', reason: 'lost-entries' };
   if (own.isBlank) return chooseCluster(own, peer, facts);
   return isSameGeneration(own.generation, peer.generation) ? ADMIT : refuse('undecided');
+}
+
+/** Decides for a recovered node that has not served yet. It admits nobody. */
+function inquire(own: Greeting & { readonly generation: Generation }, peer: Greeting): Verdict {
+  const { proposed, ids, isServing } = peer.standing;
+  const { named = [], replaces: predecessors = [] } = own.generation;
+  if (peer.generation !== null && replaces(peer, own))
+    return { kind: 'halt', reason: 'replaced', by: peer.generation };
+  if (peer.isBlank || shareAny(named, ids)) return refuse('undecided');
+  if (replaces(own, peer)) return refuse(isServing ? 'old-cluster-serves' : 'old-cluster');
+  return refuse(
+    shareAny((proposed ?? peer.generation)?.replaces ?? [], predecessors) ? 'rival' : 'other-cluster',
+  );
 }
 
 /** Returns whether the recovery from which one node descends has replaced the cluster of another. */
@@ -90,7 +121,13 @@ function yieldsTo(node: Greeting, peer: Greeting): boolean {
 }
 
 /** Decides for a blank node. Without reservations, it listens to one cluster at a time, because two could both add it. */
-function chooseCluster(own: Greeting, peer: Greeting, { joining, joinsByReservation }: Facts): Verdict {
+function chooseCluster(
+  own: Greeting,
+  peer: Greeting,
+  { joining, joinsByReservation, awaitsRecovery }: Facts,
+): Verdict {
+  // The members that are to join a recovery must not bootstrap a cluster while they wait for it.
+  if (awaitsRecovery === true && !peer.cluster) return refuse('undecided');
   const isSame = isSameGeneration(own.generation, peer.generation);
   if (isSame && joinsByReservation === true) return ADMIT;
   if (!peer.cluster) {

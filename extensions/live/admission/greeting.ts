@@ -28,6 +28,11 @@ export interface Standing {
   readonly isLegacy: boolean;
   /** What the members of its cluster have acknowledged, as far as the sender has seen or heard. */
   readonly acknowledged: readonly Acknowledged[];
+  /**
+   * The generation of a recovered sender that has not served yet. It is not in the greeting's `generation`, where it
+   * would halt the old members, also those of release 0.4.0.
+   */
+  readonly proposed?: Generation;
 }
 
 /** What a node's data directory says about its cluster, as of its last save. */
@@ -43,10 +48,15 @@ export function greetingFor(
   membership: Membership,
   { generation, isBlank, isLegacy }: StoredStanding,
   acknowledged: readonly Acknowledged[],
+  isAsking: boolean,
 ): Greeting {
   const { configuration, leader } = membership.raft;
   const cluster = clusterIdentityFor(peer, membership);
   const ids = clusterIds(configuration, membership);
+  if (isAsking && generation !== null) {
+    const standing = { ids, isServing: false, isAlone: false, isLegacy, acknowledged, proposed: generation };
+    return { generation: null, isBlank: false, cluster, standing };
+  }
   const isAlone =
     cluster?.isInitialMember === true &&
     membership.bootstrap?.decided?.founders.length === 1 &&

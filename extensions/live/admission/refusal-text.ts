@@ -17,6 +17,10 @@ export function refusalText(reason: Refusal, name: string, own: Greeting, peer: 
       return `${name} belongs to a second cluster${idOf(peer)}, which shares no writes with this one${idOf(own)}, and is refused: stop one of the clusters, and replace its members (docs/real-machines/repair.md)`;
     case 'joins-another':
       return `${name} belongs to a second cluster${idOf(peer)}, and is refused, because this node is about to join another: stop one of the clusters (docs/real-machines/repair.md)`;
+    // An inquiry reports its own findings.
+    case 'old-cluster':
+    case 'old-cluster-serves':
+    case 'rival':
     case 'undecided':
       return null;
   }

@@ -48,6 +48,7 @@ export function readLiveConfig(path: string, { directory, environment }: Command
       key: resolvePath(key),
       ca: resolvePath(ca),
     },
+    file: path,
     dataDir: resolvePath(dataDir),
     seeds: value.seeds,
     additionalTrustDomains: server.additionalTrustDomains,

@@ -11,7 +11,7 @@ import type {
   HttpResponse,
   Replicated,
 } from '../../../core/controller/index.ts';
-import { isLeader } from '../../../core/raft/index.ts';
+import { ELECTION, isLeader } from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
 import { Admission } from '../admission/admission.ts';
 import { DiskHealth } from '../health/disk-health.ts';
@@ -59,6 +59,8 @@ export interface LiveControllerConfig {
   /** The addresses of other controllers, which this one never stops trying to reach. */
   readonly seeds: readonly string[];
   readonly identity: IdentityFiles;
+  /** The path of the configuration file, for the commands in messages. */
+  readonly file?: string;
   /** The directory that holds the controller's persistent state. */
   readonly dataDir: string;
   /** The address at which the controller listens for other controllers. */
@@ -161,6 +163,8 @@ export class RunningController {
     this.admission = new Admission({
       joinsByReservation: true,
       howToJoin: 'with bootstrapExpect: 0, and use ctl add instead of ctl init',
+      howToRecover: (ids) =>
+        `run \`npx lockstep ctl recover --replaces ${ids} --config ${config.file ?? 'FILE'}\``,
       folder: () => this.folder,
       membership: () => {
         const { state } = this.runtime;
@@ -183,6 +187,8 @@ export class RunningController {
       message: (from, received) => {
         const message = received as ControllerTypes['Message'];
         this.leaderReads.onMessage(message);
+        if ((message.kind === 'append' || message.kind === 'snapshot') && !this.health.accepts(from, message))
+          return;
         if (message.kind === 'append') this.health.onAppend(from, message);
         if (message.kind === 'append-response') this.health.onAppendResponse(from, message);
         const clock = this.folder?.clock;
@@ -204,6 +210,8 @@ export class RunningController {
         this.runtime.submit({ kind: 'operate', tag: 0, wish: { verb: 'transfer-leadership', to } });
       },
       onLostEntries: () => this.folder?.onLostEntries(this.runtime),
+      committed: () => this.folder?.knowledge.committed,
+      onLostCommit: (leader) => this.admission.onLostCommit(leader),
       nameOf: (node) => known.nameOf(node),
       log: (level, message) => {
         log.line(level, 'storage', message);
@@ -240,6 +248,7 @@ export class RunningController {
         note: (observation) => {
           log.note(observation);
         },
+        delays: (timer) => timer === ELECTION && !this.admission.mayLead(),
         halted,
       },
     );
@@ -334,7 +343,7 @@ export class RunningController {
       this.log.line('WARNING', 'storage', message);
     });
     const { image } = this.folder.state;
-    this.admission.checkStart(this.folder.path, image?.raft.incarnation);
+    await this.admission.open(this.folder, image?.raft);
     const disk =
       image === null ? ({ kind: 'blank' } as const) : ({ kind: 'durable', durable: image } as const);
     this.runtime.start(nodeNumber(id), disk, randomInt(1, INCARNATIONS));
@@ -345,6 +354,7 @@ export class RunningController {
       const members = state === undefined ? [] : neededMembers(state);
       return { listed: seeds, members: members.map((node) => this.addressesOf(node)) };
     });
+    for (const address of this.admission.beginInquiry()) this.network.reach(address);
     this.certificates.start();
   }
 

@@ -1,7 +1,15 @@
 import { hasVoter } from '../../../core/raft/index.ts';
-import type { AppendRequest, AppendResponse, MachineTypes, RaftState } from '../../../core/raft/index.ts';
+import type {
+  AppendRequest,
+  AppendResponse,
+  MachineTypes,
+  RaftState,
+  SnapshotRequest,
+} from '../../../core/raft/index.ts';
 import type { NodeIndex } from '../../../sim/index.ts';
+import type { Knowledge } from '../storage/knowledge.ts';
 import type { HealthNotice } from './health-notice.ts';
+import { lacksCommitted } from './lost-commit.ts';
 import { LostEntryDetector, acknowledgesNewEntries } from './lost-entries.ts';
 import { LostStateDetector } from './lost-state.ts';
 import { SaveTimes } from './save-times.ts';
@@ -18,13 +26,17 @@ export interface HealthPort<M extends MachineTypes> {
   transferLeadership(to: NodeIndex): void;
   /** Called when this node has lost entries that it has acknowledged. It must take no further part. */
   onLostEntries(): void;
+  /** Returns the commit index that this node has stored. */
+  committed(): Knowledge['committed'];
+  /** Called when the named leader lacks an entry that this node knows to be committed. It must halt at once. */
+  onLostCommit(leader: string): void;
   nameOf(node: NodeIndex): string;
   log(level: 'INFO' | 'WARNING', line: string): void;
 }
 
 /**
  * Reacts to the faults of real disks that Raft does not handle, for controllers and members alike. It stops a follower
- * that has lost entries, and moves leadership away from a slow disk.
+ * that has lost entries or whose leader has, and moves leadership away from a slow disk.
  */
 export class DiskHealth<M extends MachineTypes> {
   readonly saves = new SaveTimes();
@@ -49,6 +61,14 @@ export class DiskHealth<M extends MachineTypes> {
     if (wasSlow && !staysSlow) this.port.log('INFO', 'saves are no longer slow');
     if (staysSlow) for (const node of this.successors()) this.port.notify(node, { kind: 'slow-saves' });
     return lastMs / 1000;
+  }
+
+  /** Returns whether Raft may get a leader's request. If not, the node has halted. */
+  accepts(from: NodeIndex, request: AppendRequest<M> | SnapshotRequest<M>): boolean {
+    const raft = this.port.raft();
+    if (raft === undefined || !lacksCommitted(request, raft, this.port.committed())) return true;
+    this.port.onLostCommit(this.port.nameOf(from));
+    return false;
   }
 
   /** Warns a controller that has lost its whole state. A member of `lockstep/raft` replaces itself instead. */
@@ -89,6 +109,7 @@ export class DiskHealth<M extends MachineTypes> {
       // The member's check of outcomes handles these.
       case 'failures':
       case 'get-failures':
+      case 'suspended':
         return;
       case 'slow-saves':
         if (this.saves.isFast) this.port.notify(from, { kind: 'fast-saves' });

@@ -41,6 +41,8 @@ export interface MachineHost<M extends MachineTypes> {
   checkFiles(): void;
   /** Returns the key of the batch that follows a log index, at which the machine has this state. See `Failures`. */
   keyAfter(index: number, state: unknown): number;
+  /** Returns the key of the oldest batch that a restart, a backup or a follower may still get from this member. */
+  oldestKey(): number;
   /** Evaluates a query against the member's local state. */
   query(state: unknown, query: M['Query']): M['Answer'];
   /** Sends a snapshot offer to a follower on behalf of Raft. */
@@ -63,7 +65,7 @@ export interface MachineHost<M extends MachineTypes> {
 export interface HostPort<M extends MachineTypes> {
   raft(): RaftState<Batched<M>>;
   readonly fetch: Fetch;
-  readonly outcomes: Pick<OutcomeCheck, 'settle' | 'replay' | 'skipTo'>;
+  readonly outcomes: Pick<OutcomeCheck, 'settle' | 'replay' | 'differs' | 'failures'>;
   send(to: NodeIndex, offer: SnapshotOffer<M>): void;
   isConnected(peer: NodeIndex): boolean;
   /** Queues a snapshot offer as an input for Raft. */

@@ -95,6 +95,10 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     return index + 1;
   }
 
+  oldestKey(): number {
+    return this.port.raft().durable.snapshot.index + 1;
+  }
+
   query(state: unknown, query: M['Query']): M['Answer'] {
     return this.own.query(state, query);
   }
@@ -113,7 +117,7 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
 
   onOffer(from: NodeIndex, offer: SnapshotOffer<M>): void {
     const { machine, index } = offer.snapshot;
-    this.port.outcomes.skipTo(index + 1);
+    this.port.outcomes.failures.skipTo(index + 1);
     if (isStoredStateRef(machine)) this.port.halt(MIXED_MACHINES);
     else if (isPartsReference(machine)) this.catchUp.onOffer(from, offer);
     else this.port.receive(from, offer);
@@ -148,11 +152,17 @@ export class PlainHost<M extends MachineTypes> implements MachineHost<M> {
     state: unknown,
     commands: readonly M['Command'][],
   ): NonNullable<typeof this.current> {
-    const run = new BatchRun(commands, (command) => {
-      const applied = this.own.apply(batch.state, command);
-      batch.state = applied.state;
-      return { value: applied.result };
-    });
+    const run = new BatchRun(
+      commands,
+      (command) => {
+        const applied = this.own.apply(batch.state, command);
+        batch.state = applied.state;
+        return { value: applied.result };
+      },
+      () => {
+        batch.state = state;
+      },
+    );
     const batch = { key, run, state };
     this.current = batch;
     return batch;

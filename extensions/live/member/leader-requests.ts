@@ -15,6 +15,8 @@ export interface RequestPort<M extends MachineTypes> {
   readonly version: number;
   /** Returns whether the member cannot apply commands, so that it must take no requests for its state machine. */
   isSuspended(): boolean;
+  /** Calls `release` once it is known whether the result of a query that has just been evaluated is final. */
+  whenFinal(release: (isFinal: boolean) => void): void;
   /** Returns the current leader, or -1 if none is known. */
   leader(): NodeIndex;
   /** Submits a request to the local process, and returns the request's id. */
@@ -110,9 +112,15 @@ export class LeaderRequests<M extends MachineTypes> {
 
   /** Submits a request to the local process, and returns its id, or -1 if it is refused at once. */
   private serve(body: RaftRequest<M>, onResponse: (response: RaftResponse<M>) => void): number {
-    if (body.kind === 'transfer' || !this.port.isSuspended()) return this.port.request(body, onResponse);
-    onResponse({ kind: 'refused', tag: body.tag, reason: 'BUSY', leader: null });
-    return -1;
+    const busy = { kind: 'refused', tag: body.tag, reason: 'BUSY', leader: null } as const;
+    if (body.kind !== 'transfer' && this.port.isSuspended()) {
+      onResponse(busy);
+      return -1;
+    }
+    if (body.kind !== 'read') return this.port.request(body, onResponse);
+    return this.port.request(body, (response) => {
+      this.port.whenFinal((isFinal) => onResponse(isFinal ? response : busy));
+    });
   }
 
   /** Sends a request once. Resolves with null on a timeout, or if the leader changes first. */

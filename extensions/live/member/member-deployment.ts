@@ -32,3 +32,8 @@ export function deploymentOf(
 export function removalText(name: string, folder: string): string {
   return `${name} was removed from its cluster: if it is to join again, give ${folder} another name and start it with the option join: true`;
 }
+
+/** Returns the instruction to recover this member in place of the clusters with these ids. */
+export function recoveryCall(ids: string): string {
+  return `call recoverMember(settings, confirm, { replaces: ['${ids}'] })`;
+}

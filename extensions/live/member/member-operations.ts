@@ -35,7 +35,8 @@ export async function transferLeadership<M extends MachineTypes>(
   if (response?.kind === 'transferred') await port.when(isDone);
   if (isDone(port.raft())) return;
   if (response?.kind !== 'refused') throw unknownOutcomeError();
-  const invalid = name === undefined ? 'there is no other voter' : 'it is not a voter';
+  const invalid =
+    name === undefined ? 'there is no other voter that can lead' : 'it is not a voter, or is suspended';
   const why = response.reason === 'INVALID_CHANGE' ? invalid : 'it has not taken over in time';
   throw new RaftError('COMMAND_FAILED', `${name ?? 'another member'} cannot become the leader: ${why}`);
 }

@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { MachineTypes, RaftRequest, RaftResponse } from '../../../core/raft/index.ts';
 import type { Execute, BatchProgress } from './batcher.ts';
 import type { Batched } from '../machines/batch-machine.ts';
@@ -23,7 +24,8 @@ export function proposalExecutor<M extends MachineTypes>(
         const opened = await requestLeader({ kind: 'open-session', tag: 0 }, { ...progress, sent() {} });
         if (opened?.kind !== 'session') return noLeaderError();
         ({ session } = opened);
-        sequence = 0;
+        // The numbers then tell this batch from any other that gets the same index and term. See `entryMark`.
+        sequence = Math.floor(Math.random() * 2 ** 29);
       }
       sequence += 1;
       const response = await requestLeader({ kind: 'command', tag: 0, session, sequence, command }, progress);
@@ -63,6 +65,12 @@ export function noLeaderError(): RaftError {
     'NO_LEADER',
     'no leader responded in time, and nothing was written: try again, and check that more than half of the members run, reach each other and have their folders; if not, the cluster needs a recovery (docs/real-machines/live.md)',
   );
+}
+
+/** Rejects with `NO_LEADER`, after a pause that keeps a caller which retries at once from blocking the event loop. */
+export async function refuseSoon(reason: string): Promise<never> {
+  await pause(10);
+  throw new RaftError('NO_LEADER', reason);
 }
 
 /** Creates the `UNKNOWN_OUTCOME` error, for a request that may have taken effect, or still may. */

@@ -30,9 +30,10 @@ it('one of three members is recovered, and the other two neither disturb it nor 
   });
   expect(await readFile(recovered?.kept ?? '')).toEqual(before);
 
+  const a = await local.start('a');
+  await a.read('all');
   // The other two have a majority of the old cluster, a later term and a longer log.
   const [b, c] = await Promise.all([local.start('b'), local.start('c')]);
-  const a = await local.start('a');
   for (const { stopped } of [b, c])
     await expect(stopped).rejects.toMatchObject({
       code: 'HALTED',
@@ -83,23 +84,76 @@ async function afterWrongRecovery() {
   return { local, wrong: wrong?.cluster ?? '' };
 }
 
-it('two recoveries of one cluster refuse each other, whatever their clocks have said', async () => {
+it('two recoveries that have both served refuse each other and warn, whatever their clocks have said', async () => {
   const { local, wrong } = await afterWrongRecovery();
   await recoverMember(local.settings('b'), yes);
-  const both = await Promise.all([local.start('a'), local.start('b')]);
-  await eventually(() => expect(local.lines.join()).toContain(`a belongs to a second cluster (id ${wrong})`));
-  for (const member of both) await member.propose(`only ${member.name}`);
-  expect(await both[1].read('all')).toEqual(['a', 'b', 'only b']);
-});
-
-it('a member without a log warns when it meets a second recovery of its cluster', async () => {
-  const { local, wrong } = await afterWrongRecovery();
-  await recoverMember(local.settings('b'), yes);
+  for (const name of ['a', 'b']) {
+    const alone = await local.start(name);
+    await alone.propose(`only ${name}`);
+    await alone.stop();
+  }
   const emitWarning = vi.spyOn(process, 'emitWarning').mockReturnValue();
   onTestFinished(() => emitWarning.mockRestore());
-  await Promise.all(['a', 'b'].map((name) => local.start(name, { log() {} })));
+  const [, b] = await Promise.all([local.start('a', { log() {} }), local.start('b', { log() {} })]);
   const warning: unknown = expect.stringContaining(`a belongs to a second cluster (id ${wrong})`);
   await eventually(() => expect(emitWarning).toHaveBeenCalledWith(warning));
+  expect(await b.read('all')).toEqual(['a', 'b', 'only b']);
+});
+
+/** Waits until the members have logged a refusal of this cluster, and returns the ids that it says to replace. */
+async function refusalOf(local: LocalMembers, id: string): Promise<string[]> {
+  const find = () => local.lines.find((line) => line.includes(`has reached the cluster ${id}`));
+  await eventually(() => expect(find()).toBeDefined());
+  return /replaces: \['(.*?)'\]/.exec(find() ?? '')?.slice(1) ?? [];
+}
+
+const REFUSED = { code: 'NO_LEADER', ...saying(/does not serve/) };
+
+it('of two recoveries that meet before they serve, neither does until one names the other', async () => {
+  const { local, wrong } = await afterWrongRecovery();
+  const second = await recoverMember(local.settings('b'), yes);
+  const [a, b] = await Promise.all([local.start('a'), local.start('b')]);
+  const replaces = await refusalOf(local, wrong);
+  await refusalOf(local, second?.cluster ?? '');
+  for (const member of [a, b]) await expect(member.propose('refused')).rejects.toMatchObject(REFUSED);
+
+  await b.stop();
+  await recoverMember(local.settings('b'), yes, { replaces });
+  expect(await (await local.start('b')).read('all')).toEqual(['a', 'b']);
+  await expect(a.stopped).rejects.toMatchObject(saying(/has replaced/));
+});
+
+it('a restore halts nobody and does not serve, also after a restart, unless it names its working old cluster', async () => {
+  const local = await LocalMembers.named('a', 'b', 'spare');
+  const { spare: _, ...members } = local.settings('a').members;
+  const startOld = () => Promise.all([local.start('a', { members }), local.start('b', { members })]);
+  let old = await startOld();
+  await old[0].backup(local.path('backup'));
+  await restoreMember(local.settings('spare'), local.path('backup'), yes);
+  const trial = await local.start('spare');
+  const replaces = await refusalOf(local, '');
+  await old[0].propose('still served');
+  await Promise.all([trial, ...old].map((member) => member.stop()));
+
+  const again = await local.start('spare');
+  await expect(again.read('all')).rejects.toMatchObject(REFUSED);
+  await again.stop();
+
+  old = await startOld();
+  await old[0].read('all');
+  await recoverMember(local.settings('spare'), yes, { replaces });
+  expect(await (await local.start('spare')).read('all')).toEqual([]);
+  for (const { stopped } of old) await expect(stopped).rejects.toMatchObject(saying(/has replaced/));
+});
+
+it('a recovery serves beside a member that has only just lost its leader', async () => {
+  const local = await LocalMembers.named('a', 'b');
+  const [a, b] = await Promise.all([local.start('a'), local.start('b')]);
+  await a.propose('kept');
+  await a.stop();
+  await recoverMember(local.settings('a'), yes);
+  expect(await (await local.start('a')).read('all')).toEqual(['kept']);
+  await expect(b.stopped).rejects.toMatchObject(saying(/has replaced/));
 });
 
 it('a recovery stops a cluster that it names, also at later starts, although that has the later time', async () => {

@@ -1,16 +1,14 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
-import { isLeader } from '../../../core/raft/index.ts';
+import { ELECTION, isLeader } from '../../../core/raft/index.ts';
 import type { MachineTypes, RaftState } from '../../../core/raft/index.ts';
 import { SECOND } from '../../../sim/index.ts';
-import type { NodeIndex } from '../../../sim/index.ts';
 import { Admission } from '../admission/admission.ts';
 import { DiskHealth } from '../health/disk-health.ts';
 import type { LoadedIdentity } from '../identity/identity-files.ts';
 import { nodeNumber } from '../identity/node-number.ts';
 import { IdentityWatcher } from '../identity/identity-watcher.ts';
 import { FetchChannel } from '../machines/fetch-channel.ts';
-import type { FetchMessage } from '../machines/fetch-channel.ts';
 import type { HostPort, MachineHost } from '../machines/machine-host.ts';
 import type { Batched } from '../machines/batch-machine.ts';
 import { OutcomeCheck } from '../machines/outcomes/outcome-check.ts';
@@ -29,18 +27,19 @@ import { BootstrapLog } from './bootstrap-log.ts';
 import { cannotStart } from './check-settings.ts';
 import type { CheckedSettings } from './check-settings.ts';
 import { LeaderRequests } from './leader-requests.ts';
-import type { ClientMessage } from './leader-requests.ts';
+import { Leadership } from './leadership.ts';
 import { LogLimit } from './log-limit.ts';
-import { deploymentOf, initialVoters, removalText } from './member-deployment.ts';
+import { deploymentOf, initialVoters, recoveryCall, removalText } from './member-deployment.ts';
+import { MemberMessages } from './member-messages.ts';
+import type { Message } from './member-messages.ts';
 import { MemberNames } from './member-names.ts';
 import { changeMember, transferLeadership } from './member-operations.ts';
 import type { OperationPort } from './member-operations.ts';
 import { MemberProcess, waitsFor } from './member-process.ts';
 import { memberState } from './member-state.ts';
 import type { MemberDurable, MemberTypes } from './member-types.ts';
-import { PacedAppends } from './paced-appends.ts';
 import { promotionWarning } from './promotion-warning.ts';
-import { noLeaderError } from './proposals.ts';
+import { noLeaderError, refuseSoon } from './proposals.ts';
 import { quorumGrace } from './quorum-grace.ts';
 import { RaftError } from './raft-error.ts';
 import type { AnyMemberSettings, MemberMetrics, RaftMember } from './raft-member.ts';
@@ -50,12 +49,6 @@ import { writeBackup } from './write-backup.ts';
 
 /** How long a stopping member waits for its leadership transfer and pending requests, in milliseconds. */
 const HANDOVER_MS = 3_000;
-
-/** Any message that members send each other. */
-type Message<M extends MachineTypes> =
-  | MemberTypes<Batched<M>>['Message']
-  | ClientMessage<Batched<M>>
-  | FetchMessage;
 
 /** A Raft member on this machine. It runs the member process with a real clock, disk and sockets. */
 export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
@@ -70,9 +63,14 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   private readonly health: DiskHealth<Batched<M>>;
   private readonly network: PeerNetwork;
   private readonly admission: Admission;
-  private readonly appends: PacedAppends<Batched<M>>;
+  private readonly messages: MemberMessages<M>;
   private readonly host: MachineHost<M>;
   private readonly outcomes: OutcomeCheck;
+  private readonly leadership = new Leadership({
+    raft: () => this.raft,
+    now: () => this.folder?.clock.now() ?? 0,
+    isSuspended: () => this.outcomes.suspension !== null,
+  });
   private readonly fetches: FetchChannel;
   private readonly certificates: IdentityWatcher;
   private readonly runtime: ProcessRuntime<MemberTypes<Batched<M>>>;
@@ -113,6 +111,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.names = new MemberNames(addresses.keys(), (node) => this.folder?.addresses.get(node)?.id);
     this.admission = new Admission({
       howToJoin: 'with the option join: true',
+      howToRecover: recoveryCall,
       folder: () => this.folder,
       membership: () => {
         const { state } = this.runtime;
@@ -138,11 +137,11 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       connected: ({ node, id }) => {
         this.names.add(id);
         this.fetches.abandon(node);
+        this.leadership.onConnected(node);
       },
-      message: (from, message) => {
-        this.receive(from, message as Message<M>);
-      },
+      message: (from, message) => this.messages.receive(from, message as Message<M>),
       notice: (from, notice) => {
+        if (notice.kind === 'suspended') this.leadership.onSuspended(from);
         this.outcomes.onNotice(from, notice);
         this.health.onNotice(from, notice);
       },
@@ -152,20 +151,15 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       raft: () => this.runtime.state?.raft,
       notify: this.network.notify.bind(this.network),
       notifyDuplicates: this.network.notifyDuplicates.bind(this.network),
-      transferLeadership: (target) => {
-        this.runtime.submit({ kind: 'transfer', tag: 0, target });
-      },
+      transferLeadership: (target) => this.runtime.submit(this.leadership.transferTo(target)),
       onLostEntries: () => this.folder?.onLostEntries(this.runtime),
+      committed: () => this.folder?.knowledge.committed,
+      onLostCommit: (leader) => this.admission.onLostCommit(leader),
       nameOf: (node) => this.names.of(node),
-      log: (_level, line) => {
-        log(line);
-      },
+      log: (_level, line) => log(line),
     });
-    this.appends = new PacedAppends(this.network);
     this.fetches = new FetchChannel(
-      (to, message) => {
-        this.network.send(to, message);
-      },
+      (to, message) => this.network.send(to, message),
       (from, request) => this.host.serve(from, request),
     );
     const { machine, machineVersion: version = 0 } = settings;
@@ -173,9 +167,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       version,
       raft: () => this.raft,
       keyAfter: (index, state) => this.host.keyAfter(index, state),
+      oldestKey: () => this.host.oldestKey(),
       network: this.network,
       submit: (request) => this.runtime.submit(request),
-      nameOf: (node) => this.names.of(node),
+      handOver: (target) => this.runtime.submit(this.leadership.transferTo(target)),
       log,
     });
     const port = this.hostPort(log);
@@ -184,12 +179,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         ? new PlainHost(machine, port)
         : new StreamingHost(machine, port as HostPort<M & StreamingMachineTypes>);
     this.certificates = new IdentityWatcher(settings.identity, identity, {
-      onRenewed: (renewed, isTrustReduced) => {
-        this.network.renew(renewed, isTrustReduced);
-      },
-      log: (_level, line) => {
-        log(line);
-      },
+      onRenewed: (renewed, isTrustReduced) => this.network.renew(renewed, isTrustReduced),
+      log: (_level, line) => log(line),
     });
     const deployment = deploymentOf(settings, identity.trustDomain);
     this.bootstrapLog = new BootstrapLog({
@@ -202,32 +193,28 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.runtime = new ProcessRuntime(new MemberProcess(options, this.host.machine, deployment), {
       clock: () => this.folder?.clock.now() ?? 0,
       save: (image) => this.save(image),
-      send: (to, message) => {
-        if (message.kind === 'append') this.appends.send(to, message);
-        else if (message.kind === 'snapshot') this.host.offer(to, message);
-        else this.network.send(to, message);
-      },
-      note: (observation) => {
-        this.observe(observation);
-      },
-      halted: (reason) => {
-        this.halt(reason);
-      },
+      send: (to, message) => this.messages.send(to, message),
+      delays: (timer) => timer === ELECTION && !(this.admission.mayLead() && this.leadership.mayCampaign()),
+      note: (observation) => this.observe(observation),
+      halted: (reason) => this.halt(reason),
     });
     this.requests = new LeaderRequests({
       self: nodeNumber(this.name),
       version,
       isSuspended: () => this.outcomes.suspension !== null,
+      whenFinal: (release) => this.outcomes.whenFinal(release),
       leader: () => this.runtime.state?.raft.leader ?? -1,
-      request: (body, resolveResponse) => this.runtime.request(body, resolveResponse),
-      forget: (request) => {
-        this.runtime.forget(request);
-      },
-      send: (to, message) => {
-        this.network.send(to, message);
-      },
+      request: (body, onResponse) =>
+        this.runtime.request(
+          body.kind === 'transfer' ? this.leadership.transferTo(body.target) : body,
+          onResponse,
+        ),
+      forget: (request) => this.runtime.forget(request),
+      send: (to, message) => this.network.send(to, message),
     });
     this.queues = new RequestQueues(this.requests, timeout);
+    const { network, runtime, health, host, outcomes, fetches, requests } = this;
+    this.messages = new MemberMessages({ network, runtime, health, host, outcomes, fetches, requests });
   }
 
   get voters(): readonly string[] {
@@ -280,6 +267,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     this.network.stayConnected(addresses, () =>
       memberAddresses(this.raft, this.checked.addresses, addresses),
     );
+    for (const address of this.admission.beginInquiry()) this.network.reach(address);
     this.certificates.start();
   }
 
@@ -290,8 +278,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     );
     const { image } = folder.state;
     try {
-      this.admission.checkStart(folder.path, image?.raft.incarnation);
-      await this.outcomes.open(folder.path, image?.raft.incarnation);
+      await this.admission.open(folder, image?.raft);
+      await this.outcomes.failures.open(folder.path, image?.raft.incarnation);
       await this.host.open(folder.path, image === null ? null : { state: image.raft.snapshot.machine });
     } catch (error) {
       await folder.close();
@@ -301,7 +289,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
   }
 
   private async save(image: MemberDurable<Batched<M>>): Promise<void> {
-    this.saving = this.host.save(image.raft.snapshot.machine, async () => this.folder?.save(image));
+    this.saving = this.host.save(image.raft.snapshot.machine, async () => {
+      await this.outcomes.beforeSave(image.raft);
+      await this.folder?.save(image);
+    });
     const seconds = await this.health.timeSave(() => this.saving);
     this.counts.saves += 1;
     this.counts.saveSeconds += seconds;
@@ -316,29 +307,25 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
       raft: () => this.raft,
       fetch: this.fetches.fetch,
       outcomes: this.outcomes,
-      send: (to, offer) => {
-        this.network.send(to, offer);
-      },
+      send: (to, offer) => this.network.send(to, offer),
       isConnected: (peer) => this.network.isConnected(peer),
-      receive: (from, offer) => {
-        this.runtime.receive(from, offer);
-      },
+      receive: (from, offer) => this.runtime.receive(from, offer),
       isIdle: () => this.runtime.isIdle,
       resume: () => this.runtime.submit({ kind: 'resume' }),
       log,
-      halt: (reason) => {
-        this.runtime.halt(reason);
-      },
+      halt: (reason) => this.runtime.halt(reason),
     };
   }
 
   async propose(command: M['Command']): Promise<M['Result']> {
     if (this.end !== null) throw this.end;
+    if (this.admission.refusal !== null) return refuseSoon(this.admission.refusal);
     return this.queues.commands.add(...toWireValue(command, 'command', this.settings));
   }
 
   async read(query: M['Query']): Promise<M['Answer']> {
     if (this.end !== null) throw this.end;
+    if (this.admission.refusal !== null) return refuseSoon(this.admission.refusal);
     return this.queues.queries.add(...toWireValue(query, 'query', this.settings));
   }
 
@@ -351,9 +338,10 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
         readIndex: (isOver) => this.queues.awaitReadIndex(() => this.end !== null || isOver()),
         observe: (observer) =>
           this.runtime.observe((state) => {
-            observer(state?.raft.replica ?? null);
+            if (this.outcomes.suspension === null) observer(state?.raft.replica ?? null);
           }),
         query: (state) => this.host.query(state, own),
+        whenFinal: (release) => this.outcomes.whenFinal(release),
         log,
       },
       onChange,
@@ -396,6 +384,8 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const index = await this.queues.readIndex();
     const state = await this.runtime.when(({ raft }) => raft.commit >= index, this.timeout);
     if (state === null) throw noLeaderError();
+    if (this.outcomes.differs)
+      throw new RaftError('COMMAND_FAILED', `take the backup on another member: ${this.outcomes.suspension}`);
     const generation = this.folder?.generation ?? null;
     const failures = this.outcomes.failuresIn(state.raft);
     const head = backupOf(state.raft, this.identity, generation, this.admission.clusterIds(), failures);
@@ -422,7 +412,7 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const raft = this.runtime.state?.raft;
     if (raft === undefined || !isLeader(raft)) return;
     await new Promise((resolveResponse) => {
-      this.runtime.request({ kind: 'transfer', tag: 0, target: null }, resolveResponse);
+      this.runtime.request(this.leadership.transferTo(null), resolveResponse);
     });
   }
 
@@ -450,19 +440,6 @@ export class RunningMember<M extends MachineTypes> implements RaftMember<M> {
     const { state } = this.runtime;
     if (state === undefined) throw new Error('a member is used only after its start');
     return state.raft;
-  }
-
-  private receive(from: NodeIndex, message: Message<M>): void {
-    if (message.kind === 'append-response') {
-      this.appends.onResponse(from, message);
-      this.health.onAppendResponse(from, message);
-    }
-    // The sender retries, as after a loss in the network.
-    if (message.kind === 'ask' && this.runtime.isFull) return;
-    if (message.kind === 'ask' || message.kind === 'answer') this.requests.receive(from, message);
-    else if (message.kind === 'fetch' || message.kind === 'fetched') this.fetches.receive(from, message);
-    else if (message.kind === 'snapshot') this.host.onOffer(from, message);
-    else this.runtime.receive(from, message);
   }
 
   private observe(observation: MemberTypes<M>['Note']): void {

@@ -1,5 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { MachineTypes, Replica } from '../../../core/raft/index.ts';
+import { outcomeOf } from '../machines/batch-machine.ts';
+import type { Outcome } from '../machines/batch-machine.ts';
 
 /** The services of a member that a watch uses. */
 export interface WatchPort<M extends MachineTypes> {
@@ -14,6 +16,8 @@ export interface WatchPort<M extends MachineTypes> {
    */
   observe(observer: (replica: Pick<Replica<MachineTypes>, 'applied' | 'machine'> | null) => void): () => void;
   query(state: unknown): M['Answer'];
+  /** Calls `release` once it is known whether the result of a query that has just been evaluated is final. */
+  whenFinal(release: (isFinal: boolean) => void): void;
   log(line: string): void;
 }
 
@@ -28,24 +32,17 @@ export function watch<M extends MachineTypes>(
   let isOver = false;
   let unobserve = (): void => {};
   let seen: { readonly state: unknown } | null = null;
-  let last: { readonly result: M['Answer'] } | { readonly error: string } | null = null;
+  let last: Outcome<M['Answer']> | null = null;
 
-  // The query runs immediately, because a streaming machine's state changes in place.
-  const report = (state: unknown): void => {
-    const before = last;
-    try {
-      last = { result: port.query(state) };
-    } catch (error) {
-      last = { error: String(error) };
-    }
-    if (isDeepStrictEqual(before, last)) return;
-    const latest = last;
+  const report = (latest: Outcome<M['Answer']>): void => {
+    if (isDeepStrictEqual(last, latest)) return;
+    last = latest;
     // The callback is deferred until after the member's step, because it may throw or call the member.
     setImmediate(() => {
       if (isOver) return;
       if ('error' in latest) port.log(`the query of a watch has thrown: ${latest.error}`);
       // The result is cloned because it may be part of the state, which the program must not change.
-      else onChange(structuredClone(latest.result));
+      else onChange(structuredClone(latest.value));
     });
   };
 
@@ -59,7 +56,12 @@ export function watch<M extends MachineTypes>(
         if (replica === null || replica.applied < index || (seen !== null && seen.state === replica.machine))
           return;
         seen = { state: replica.machine };
-        report(replica.machine);
+        // The query runs immediately, because a streaming machine's state changes in place.
+        const outcome = outcomeOf(() => port.query(replica.machine));
+        port.whenFinal((isFinal) => {
+          if (isFinal) report(outcome);
+          else seen = null;
+        });
       });
     });
   return () => {

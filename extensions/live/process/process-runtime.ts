@@ -10,6 +10,8 @@ export interface ProcessHost<T extends ProcessTypes> {
   /** Sends a message to another node. The message may be lost. */
   send(to: NodeIndex, message: T['Message']): void;
   note(observation: T['Note']): void;
+  /** Returns whether a timer that is due must fire later instead. By default, none must. */
+  delays?(timer: number): boolean;
   /** Called when the process has halted permanently, because continuing would be unsafe. */
   halted(reason: string): void;
 }
@@ -22,6 +24,9 @@ const MAX_WAITING = 10_000;
 
 /** The number of queued inputs from which clients are refused. The rest of the queue is left to peers. */
 const MAX_WAITING_FOR_CLIENTS = MAX_WAITING / 2;
+
+/** The range of times after which a delayed timer is due again, in microseconds. */
+const DELAY = [50_000, 250_000] as const;
 
 /** An effect of a step: a persistent state to save, or an action that completes immediately. */
 type Effect<T extends ProcessTypes> = { readonly image: T['Durable'] } | (() => void);
@@ -86,7 +91,8 @@ export class ProcessRuntime<T extends ProcessTypes> {
     this.generations = process.timers.map(() => 0);
     this.armed = process.timers.map(() => 0);
     this.timers = new Timers(host.clock, (timer) => {
-      this.take({ kind: 'timer', timer });
+      if (host.delays?.(timer) === true) this.timers.set(timer, ...DELAY);
+      else this.take({ kind: 'timer', timer });
     });
   }
 

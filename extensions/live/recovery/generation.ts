@@ -18,6 +18,8 @@ export interface Generation {
    * release, the recovered member adds them when it starts.
    */
   readonly replaces?: readonly number[];
+  /** Those of `replaces` that the operator has named, and that may therefore still serve. Release 0.4.0 omits it. */
+  readonly named?: readonly number[];
   /** The latest generation without an id that it replaces. It also replaces what that one did. */
   readonly follows?: Generation;
 }
@@ -26,6 +28,8 @@ export interface Generation {
 export interface Predecessors {
   readonly ids: readonly number[];
   readonly generations: readonly (Generation | null)[];
+  /** The ids of further clusters, which the operator has named. */
+  readonly named?: readonly number[];
 }
 
 /**
@@ -48,9 +52,9 @@ export function lastWithoutId(generation: Generation | null): Generation | null 
 }
 
 /** Returns the ids of these clusters, and of those that they have replaced. */
-export function replacedIds({ ids, generations }: Predecessors): readonly number[] {
+export function replacedIds({ ids, generations, named = [] }: Predecessors): readonly number[] {
   const inherited = generations.flatMap((each) => [each?.id ?? [], each?.replaces ?? []].flat());
-  return [...new Set([...ids, ...inherited])];
+  return [...new Set([...ids, ...named, ...inherited])];
 }
 
 /** Returns the generation of the cluster `id`, which the member `by` begins at the wall-clock time `now`. */
@@ -65,6 +69,7 @@ export function generationAfter(
     by,
     id,
     replaces: replacedIds(predecessors),
+    named: predecessors.named ?? [],
     ...(follows && { follows }),
   };
 }

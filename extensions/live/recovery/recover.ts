@@ -90,7 +90,7 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
     const alone = withOnlyVoter(source.raft, nodeNumber(identity.id));
     const { ids = [], generations = [] } = source.predecessors ?? {};
     const generation = generationAfter(
-      { ids: [...own.ids, ...ids, ...named], generations: [...own.generations, successor, ...generations] },
+      { ids: [...own.ids, ...ids], named, generations: [...own.generations, successor, ...generations] },
       { id: alone.incarnation, by: identity.id, now: Date.now() },
     );
     const image = node.imageOf(alone, generation);
@@ -99,9 +99,8 @@ export async function recoverNode<M extends MachineTypes, Image extends { readon
     await preserveMachineFiles(folder, generation.at);
     await source.restoreFiles?.(folder);
     if (source.failures !== undefined) {
-      const file = new FailureFile(folder);
-      file.write(alone.incarnation, source.failures);
-      await file.written;
+      const { from, to, batches } = source.failures;
+      await new FailureFile(folder).write({ incarnation: alone.incarnation, from, to, batches });
     }
     await StateFile.replace(format, image, generation);
     return { ...plan, kept: content === null ? null : kept, cluster: clusterText([alone.incarnation]) };
@@ -145,15 +144,17 @@ async function ownSource<M extends MachineTypes>(
     losses.push(
       `Its state is damaged at byte ${found.size} of ${size}: every write from there on is lost, even if it was acknowledged.`,
     );
-  const lacksEntries = await hasLostEntries(dirname(path), found.image);
-  if (lacksEntries) losses.push('It lacks writes that it has acknowledged.');
+  if (await hasLostEntries(dirname(path), found.image))
+    losses.push('It lacks writes that it has acknowledged.');
   if (raft.removed) losses.push('It was removed from its cluster: it lacks every write since then.');
   if (successor !== null && successor.at > (found.generation?.at ?? 0))
     losses.push(`Its cluster was replaced by ${generationText(successor)}: every write since then is lost.`);
   const name = `its own state, last changed at ${mtime.toISOString()}`;
-  // If entries are missing, the record may be about commands whose place the new cluster gives to others.
-  const isWhole = !found.isDamaged && !lacksEntries;
-  const failures = isWhole ? await new FailureFile(dirname(path)).read(raft.incarnation) : undefined;
+  const failures = await new FailureFile(dirname(path)).read(raft.incarnation);
+  if (failures?.differsAt !== undefined)
+    losses.push(
+      'Its state may have the effect of a command that has failed: recover another member if you can.',
+    );
   return { raft, failures, name, losses };
 }
 
@@ -205,8 +206,9 @@ function planOf<M extends MachineTypes>(
   const text = [
     `${id} becomes the only member of a new cluster, with ${name}: term ${term}, entry ${index}.`,
     ...losses,
-    `The other members${others} stop as soon as they reach ${id}, even if their cluster still works. They keep their data.`,
-    'Recover or restore no other member: it would serve as a second cluster, unless it names this one to be replaced.',
+    `The other members${others} stop when they reach ${id}, once it has served. They keep their data.`,
+    'It does not begin to serve while it reaches a leader of the old cluster, or another recovery of it, unless that cluster is named.',
+    'Recover or restore no other member.',
   ].join('\n');
   return { text, term, index, dropped };
 }

@@ -24,7 +24,7 @@ export interface Recovered extends RecoveryPlan {
 export interface RecoveryOptions {
   /**
    * The ids of further clusters whose members stop when they meet the new one, such as that of a wrong recovery. The
-   * clusters of the data directory and of the backup are always replaced. Each member logs the id of its cluster.
+   * clusters of the data directory and of the backup need to be named only if they still have a leader. Each member logs the id of its cluster.
    */
   readonly replaces?: readonly string[];
 }

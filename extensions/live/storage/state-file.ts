@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import type { Generation } from '../recovery/generation.ts';
 import { PRIVATE_FILE, makeDurableFolder, syncFolder } from './durable-folder.ts';
 import { checkInPlace } from './file-in-place.ts';
+import type { Knowledge } from './knowledge.ts';
 import { changeRecord, readState, wholeFile } from './state-format.ts';
 import type { StateFormat } from './state-format.ts';
 
@@ -31,6 +32,8 @@ export class StateFile<Image> {
   tornBytes = 0;
   /** Whether the file comes from a release up to 0.3.0. Rewrites keep that. */
   isLegacy = false;
+  /** What has been saved beside the states. */
+  knowledge: Knowledge = {};
   private readonly settings: StateFileSettings<Image>;
   /** The open file. It is null before the first save of a new file, and after `close`. */
   private file: FileHandle | null = null;
@@ -111,12 +114,12 @@ export class StateFile<Image> {
 
   /**
    * Saves a persistent state. Once the promise resolves, no crash can lose it. Calls must not overlap, and
-   * none may follow a failed one.
+   * none may follow a failed one. `learned` has the fields of `knowledge` that are to change with it.
    *
    * @throws {DamagedStateFile} if the file has been deleted or replaced, so that the next start would lack the state
    */
-  save(image: Image): Promise<void> {
-    this.saving = this.write(image);
+  save(image: Image, learned?: Knowledge): Promise<void> {
+    this.saving = this.write(image, learned);
     return this.saving;
   }
 
@@ -145,8 +148,9 @@ export class StateFile<Image> {
     this.file = null;
   }
 
-  private async write(image: Image): Promise<void> {
-    const change = changeRecord(this.last, image, this.settings);
+  private async write(image: Image, learned: Knowledge | undefined): Promise<void> {
+    const change = changeRecord(this.last, image, this.settings, learned);
+    this.knowledge = { ...this.knowledge, ...learned };
     if (this.file === null || this.size + change.length > this.limit) {
       // A rewrite would replace a file that somebody else has put there.
       this.checkInPlace();
@@ -189,7 +193,8 @@ export class StateFile<Image> {
   }
 
   private async resumeFrom(content: Buffer): Promise<void> {
-    const { image, generation, isLegacy, size, wholeSize } = readState(content, this.settings);
+    const { image, generation, knowledge, isLegacy, size, wholeSize } = readState(content, this.settings);
+    this.knowledge = knowledge;
     this.isLegacy = isLegacy;
     this.ownGeneration = generation;
     this.last = image;
@@ -210,7 +215,7 @@ export class StateFile<Image> {
    */
   private async rewrite(image: Image): Promise<void> {
     const { path } = this.settings;
-    const content = wholeFile(image, this.settings, this.ownGeneration, this.isLegacy);
+    const content = wholeFile(image, this.settings, this.ownGeneration, this);
     // The new file takes over the mode of the old one, on which an operator's tools may rely.
     const mode = ((await this.file?.stat())?.mode ?? PRIVATE_FILE) & 0o777;
     // Without the append mode, a write after somebody's truncation would leave a hole, and restore the expected size.

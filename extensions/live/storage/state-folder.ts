@@ -7,6 +7,7 @@ import type { Generation } from '../recovery/generation.ts';
 import { nameReplacedClusters } from '../recovery/predecessors.ts';
 import { StartError } from '../start-error.ts';
 import { replaceFile } from './durable-folder.ts';
+import type { Knowledge } from './knowledge.ts';
 import { lockFolder } from './lock/folder-lock.ts';
 import type { FolderLock } from './lock/folder-lock.ts';
 import { hasLostEntries, lastSaveMarker, lostEntriesFile, removeLastSaveMarker } from './lost-entries.ts';
@@ -14,6 +15,8 @@ import type { MemberImage } from './lost-entries.ts';
 import { AS_JOINING, damagedFile, haltReason, lostEntries, lostLock } from './state-file-error.ts';
 import { StateFile } from './state-file.ts';
 import type { ImageChanges } from './state-format.ts';
+import { StateSaves } from './state-saves.ts';
+import type { KnowledgeSource } from './state-saves.ts';
 
 /** The exclusive upper bound of incarnation numbers (see `core/controller/joining/incarnation.ts`). */
 export const INCARNATIONS = 2 ** 40;
@@ -49,6 +52,7 @@ export class StateFolder<Image extends MemberImage> {
   /** The directory's path without symbolic links. A link that led to it may be removed while the node runs. */
   readonly path: string;
   private readonly kind: StateKind<Image>;
+  private readonly saves: StateSaves<Image>;
   private readonly lock: FolderLock;
   private readonly warn: (line: string) => void;
   private retaking: Promise<void> | null = null;
@@ -69,6 +73,7 @@ export class StateFolder<Image extends MemberImage> {
     this.path = path;
     this.kind = kind;
     this.state = opened.state;
+    this.saves = new StateSaves(opened.state);
     this.clock = opened.clock;
     this.addresses = opened.addresses;
     this.lock = opened.lock;
@@ -142,7 +147,17 @@ export class StateFolder<Image extends MemberImage> {
     await this.addresses.written;
     // Before the first save, only the lock shows that the folder is still the one that was opened.
     if (this.state.image === null && !this.lock.isHeld()) throw lostLock(this.path);
-    await this.state.save(image);
+    await this.saves.save(image);
+  }
+
+  /** What the node has stored beside its state. */
+  get knowledge(): Knowledge {
+    return this.state.knowledge;
+  }
+
+  /** Stores what `source` returns with each save, soon after the last one, and when the folder is closed. */
+  remember(source: KnowledgeSource): void {
+    this.saves.source = source;
   }
 
   /**
@@ -154,6 +169,7 @@ export class StateFolder<Image extends MemberImage> {
       this.state.checkInPlace();
       checkOtherFiles();
       await this.keepLock();
+      if (this.checks !== undefined) await this.saves.tick();
     };
     this.checks = setInterval(() => {
       check().catch((error: unknown) => {
@@ -187,9 +203,10 @@ export class StateFolder<Image extends MemberImage> {
 
   async close(): Promise<void> {
     clearInterval(this.checks);
+    this.checks = undefined;
     // A save that waits for the addresses begins first, and the state file then waits for it.
     await this.addresses.written;
-    await this.state.idle();
+    await this.saves.close();
     this.markIfDisplaced();
     await Promise.all([this.state.close(), this.clock.close(), this.marking]);
     await this.retaking?.catch(() => undefined);

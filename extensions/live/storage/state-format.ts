@@ -1,5 +1,6 @@
 import { fromExactJson, toExactJson } from '../encoding/exact-json.ts';
 import type { Generation } from '../recovery/generation.ts';
+import type { Knowledge } from './knowledge.ts';
 import { readRecords, recordOf } from './records.ts';
 import { StateFileError, damagedFile } from './state-file-error.ts';
 import { isTornRecord } from './torn-record.ts';
@@ -49,6 +50,7 @@ export interface FoundState<Image> {
   /** The last persistent state that the file holds completely. */
   readonly image: Image;
   readonly generation: Generation | null;
+  readonly knowledge: Knowledge;
   /** Whether a release up to 0.3.0 has written the file's header. */
   readonly isLegacy: boolean;
   /** The size of the file's complete records in bytes. */
@@ -64,7 +66,7 @@ export function wholeFile<Image>(
   image: Image,
   { owner, changes }: StateFormat<Image>,
   generation: Generation | null,
-  isLegacy = false,
+  { isLegacy = false, knowledge }: { readonly isLegacy?: boolean; readonly knowledge?: Knowledge } = {},
 ): Buffer {
   const version = Math.max(generation === null ? 1 : 2, changes.versionOf?.(image) ?? 1);
   const header: FileHeader = {
@@ -74,7 +76,11 @@ export function wholeFile<Image>(
     ...(generation && { generation }),
     ...(!isLegacy && { hasClusterIds: true }),
   };
-  return Buffer.concat([header, changes.between(null, image)].map((part) => recordOf(toExactJson(part))));
+  return Buffer.concat(
+    [header, withKnowledge(changes.between(null, image), knowledge)].map((part) =>
+      recordOf(toExactJson(part)),
+    ),
+  );
 }
 
 /** Returns the record that is appended to a state file to get from one state to the next. */
@@ -82,8 +88,16 @@ export function changeRecord<Image>(
   before: Image | null,
   after: Image,
   { changes }: StateFormat<Image>,
+  knowledge?: Knowledge,
 ): Buffer {
-  return recordOf(toExactJson(changes.between(before, after)));
+  return recordOf(toExactJson(withKnowledge(changes.between(before, after), knowledge)));
+}
+
+/** Adds the fields of {@link Knowledge} that have changed to a difference. */
+function withKnowledge(change: unknown, knows: Knowledge | undefined): unknown {
+  return knows?.committed === undefined && knows?.acknowledged === undefined
+    ? change
+    : { ...(change as object), knows };
 }
 
 /**
@@ -114,8 +128,13 @@ export function readIntactPart<Image>(content: Buffer, format: StateFormat<Image
   const found = fromExactJson(header) as FileHeader;
   validateHeader(path, owner, found);
   let image: Image | null = null;
+  const knowledge: Knowledge = {};
   try {
-    for (const text of images) image = changes.applyChange(image, fromExactJson(text));
+    for (const text of images) {
+      const change = fromExactJson(text);
+      image = changes.applyChange(image, change);
+      Object.assign(knowledge, (change as { readonly knows?: Knowledge } | null)?.knows);
+    }
   } catch (error) {
     throw damagedFile(path, size, error);
   }
@@ -124,6 +143,7 @@ export function readIntactPart<Image>(content: Buffer, format: StateFormat<Image
   return {
     image: image as Image,
     generation: found.generation ?? null,
+    knowledge,
     isLegacy,
     size,
     wholeSize,

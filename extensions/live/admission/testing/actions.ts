@@ -50,7 +50,7 @@ export function* actionsIn(world: World, budget: number): Generator<Action> {
     if (node.cluster === null) continue;
     const last = world.clusters.length - 1;
     for (const ahead of [0, AHEAD])
-      for (const named of last === node.cluster ? [[]] : [[], [last]]) {
+      for (const named of [[], [last]]) {
         const how = `${ahead > 0 ? ' with its clock ahead' : ''}${named.length > 0 ? ', naming the last cluster' : ''}`;
         yield [`recover ${label}${how}`, changed((next) => recover(next, at, ahead, named))];
       }
@@ -94,6 +94,7 @@ function blank({ spent }: World, name: number): Node {
     log: 0,
     isOn: true,
     isMarked: false,
+    inquiry: '',
     role: '',
     knows: {},
   };
@@ -108,6 +109,7 @@ function found(world: World, on: readonly number[], names: readonly number[]): v
     isRecovered: false,
     root: cluster,
     replaces: [],
+    named: [],
     acknowledged: 0,
     acknowledgedBy: {},
   });
@@ -122,15 +124,14 @@ function recover(world: World, at: number, ahead: number, named: readonly number
   const sources = [Number(old.cluster), ...(successor < 0 ? [] : [successor])];
   const replaces = [...sources, ...sources.flatMap((each) => world.clusters[each]?.replaces ?? []), ...named];
   const root = world.clusters[Number(old.cluster)]?.root ?? 0;
-  const ids = [
-    ...clusterIds(membership.raft.configuration, membership),
-    ...named.map((each) => world.clusters[each]?.founders[0] ?? 0),
-  ];
+  const ids = clusterIds(membership.raft.configuration, membership);
+  const namedIds = named.map((each) => world.clusters[each]?.founders[0] ?? 0);
   found(world, [at], [old.name]);
   const node = world.machines[at] as Node;
-  Object.assign(world.clusters.at(-1) ?? {}, { isRecovered: true, root, replaces });
+  Object.assign(world.clusters.at(-1) ?? {}, { isRecovered: true, root, replaces, named });
+  node.inquiry = 'asks';
   node.generation = generationAfter(
-    { ids, generations: [old.generation, old.successor] },
+    { ids, named: namedIds, generations: [old.generation, old.successor] },
     { id: node.incarnation, by: LETTERS[old.name] ?? '', now: world.spent + ahead },
   );
 }

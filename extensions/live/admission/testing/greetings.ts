@@ -61,7 +61,7 @@ const clusterOf = (world: World, { cluster }: Node): Cluster | undefined => worl
 function isReplacedBy(world: World, own: Node, peer: Node): boolean {
   const cluster =
     clusterOf(world, peer) ?? world.clusters.find(({ founders }) => founders[0] === peer.generation?.id);
-  return cluster?.replaces.includes(own.cluster ?? -1) === true;
+  return peer.inquiry === '' && cluster?.replaces.includes(own.cluster ?? -1) === true;
 }
 
 function isListedLoneFounder(world: World, own: Node, peer: Node): boolean {
@@ -75,6 +75,7 @@ function isListedLoneFounder(world: World, own: Node, peer: Node): boolean {
 function wrongHalt(world: World, own: Node, peer: Node): string | null {
   if (isReplacedBy(world, own, peer) || isListedLoneFounder(world, own, peer)) return null;
   if (own.incarnation in peer.knows && isOlderCopy(world, own)) return null;
+  if (peer.inquiry !== '') return 'a recovery halts a member before it serves';
   const [stopped, stopping] = [clusterOf(world, own), clusterOf(world, peer)];
   if (stopped === undefined || stopping === undefined) return 'a blank node halts, or halts another';
   if (Number(own.cluster) < Number(peer.cluster)) return 'a later cluster stops one that it has not named';
@@ -88,6 +89,10 @@ function wrongHalt(world: World, own: Node, peer: Node): string | null {
 /** Returns what is wrong if a member keeps running with this verdict. */
 function wrongSurvival(world: World, own: Node, peer: Node, { kind }: Verdict): string | null {
   if (own.cluster === null || peer.cluster === null) return null;
+  if (own.inquiry !== '' || peer.inquiry !== '') {
+    if (isReplacedBy(world, own, peer)) return 'a replaced cluster keeps running';
+    return kind === 'refuse' ? null : 'a recovery that has not served takes part';
+  }
   if (own.cluster === peer.cluster)
     return kind === 'admit' ? null : 'members of one cluster refuse each other';
   if (isReplacedBy(world, own, peer)) return 'a replaced cluster keeps running';

@@ -29,9 +29,11 @@ export interface Node {
   isOn: boolean;
   /** Whether it refuses to start. */
   isMarked: boolean;
+  /** Whether it is recovered and has not served yet, and if so, whether it has been refused. */
+  inquiry: '' | 'asks' | 'refused';
   /** What it is to the current leader: that leader, the connected process of a member, or once that process. */
   role: '' | 'leads' | 'follows' | 'followed';
-  /** The longest log that this process has seen or heard each incarnation acknowledge. */
+  /** The longest log that it has seen or heard each incarnation acknowledge. It stores that. */
   knows: Readonly<Record<number, number>>;
 }
 
@@ -43,6 +45,8 @@ export interface Cluster {
   readonly root: number;
   /** The clusters that the operator has replaced with it, or with those that it replaces. */
   readonly replaces: readonly number[];
+  /** Those of them that the operator has named. */
+  readonly named: readonly number[];
   /** The length of the log that it has acknowledged to clients. */
   acknowledged: number;
   /** The longest log that any process of each incarnation has acknowledged. */
@@ -83,7 +87,6 @@ export function isOlderCopy({ clusters }: World, { incarnation, log }: Node): bo
 /** Ends a node's process. */
 export function switchOff(node: Node): void {
   node.isOn = false;
-  node.knows = {};
   node.role = node.role === 'follows' || node.role === 'followed' ? 'followed' : '';
 }
 
@@ -110,7 +113,7 @@ export function greetingOf(world: World, node: Node, peer: Node): Greeting {
     term: 0,
   }));
   const stored = { generation: node.generation, isBlank: node.cluster === null, isLegacy: false };
-  return greetingFor(peer.name, membershipOf(world, node), stored, acknowledged);
+  return greetingFor(peer.name, membershipOf(world, node), stored, acknowledged, node.inquiry !== '');
 }
 
 /**
@@ -127,9 +130,9 @@ export function keyOf(world: World, mayBeRecovered: boolean): string {
       if ((other.knows[incarnation] ?? 0) > log) relations += 4 ** (other.name + 1);
     }
     const lacks = log < (world.clusters[cluster ?? -1]?.acknowledged ?? 0);
-    const flags = `${+node.isOn}${+node.isMarked}${+lacks}${+isOlderCopy(world, node)}${node.role}`;
+    const flags = `${+node.isOn}${+node.isMarked}${+lacks}${+isOlderCopy(world, node)}${node.role}${node.inquiry}`;
     const origin = `${cluster};${node.told};${node.generation?.at};${node.successor?.at}`;
     return `${incarnation};${origin};${String(node.members)};${String(node.removed)};${flags};${relations}`;
   });
-  return `${world.spent} ${world.clusters.map(({ replaces }) => replaces).join(';')} ${texts.toSorted().join(' ')}`;
+  return `${world.spent} ${world.clusters.map(({ replaces, named }) => [replaces, named]).join(';')} ${texts.toSorted().join(' ')}`;
 }

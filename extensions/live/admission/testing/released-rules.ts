@@ -1,19 +1,11 @@
-import { compareGenerations } from '../../recovery/generation.ts';
-import type { Verdict } from '../admit.ts';
+import { admit } from '../admit.ts';
 import type { Greeting } from '../greeting.ts';
+import type { Rules } from './model.ts';
 
-/** The rules of release 0.3.0, whose faults the search must find. */
-export function releasedRules(own: Greeting, peer: Greeting): Verdict {
-  const order = compareGenerations(peer.generation, own.generation);
-  if (order < 0) return { kind: 'refuse', reason: 'replaced-peer' };
-  if (order > 0 && peer.generation !== null)
-    return own.isBlank ? { kind: 'follow' } : { kind: 'halt', reason: 'replaced', by: peer.generation };
-  if (!own.cluster || !peer.cluster) return { kind: 'admit' };
-  const { isInitialMember, id, incarnation, knowsReceiverAs } = own.cluster;
-  const listed = peer.cluster.knowsReceiverAs;
-  const hasBootstrappedAgain =
-    isInitialMember && id !== peer.cluster.id && listed.length > 0 && !listed.includes(incarnation);
-  return hasBootstrappedAgain && knowsReceiverAs.length === 0
-    ? { kind: 'halt', reason: 'second-cluster' }
-    : { kind: 'admit' };
+/** The rules of release 0.4.0, in which a recovery asks nobody. The search must find their faults. */
+export const releasedRules: Rules = (own, peer, facts) =>
+  admit(own.standing.proposed === undefined ? own : established(own), peer, facts);
+
+function established({ standing: { proposed, ...standing }, ...greeting }: Greeting): Greeting {
+  return { ...greeting, generation: proposed ?? null, standing };
 }

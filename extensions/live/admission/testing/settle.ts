@@ -1,5 +1,6 @@
 import type { Greeting } from '../greeting.ts';
 import { Violation, greetAll, verdictOf } from './greetings.ts';
+import { endInquiries } from './inquiries.ts';
 import { clone, greetingOf, nodesOf, runningIn, serves, switchOff } from './model.ts';
 import type { Cluster, Node, Rules, World } from './model.ts';
 
@@ -15,10 +16,12 @@ export function settle(start: World, rules: Rules): World[] {
   return starts
     .flatMap(lead)
     .flatMap((world) => (greetAll(world, rules) ? lead(world) : [world]))
+    .flatMap((world) => (endInquiries(world, rules) ? settle(world, rules) : [world]))
     .flatMap((world) => join(world, rules));
 }
 
-const isAlone = ({ members, role }: Node): boolean => members.length === 1 && role === '';
+const isAlone = ({ members, role, inquiry }: Node): boolean =>
+  members.length === 1 && role === '' && inquiry === '';
 
 /** Gives each cluster a leader if it can have one, which then writes once. */
 function lead(start: World): World[] {
@@ -36,6 +39,7 @@ function leadCluster(world: World, cluster: number): World[] {
   const winners = own.filter(
     (node) =>
       node.isOn &&
+      node.inquiry === '' &&
       isMajority(
         node,
         connected(world, node).filter(({ log }) => log <= node.log),

@@ -12,50 +12,84 @@ export interface BatchId {
 }
 
 /** The error of a command that is not run, because it has thrown under another version. */
-const SKIPPED = 'the command has failed on a member with another machineVersion';
+const SKIPPED = 'the command has failed on a member with another version of the service';
 
-/** A batch of commands while it is applied. It can pause after each command that throws, and runs none twice. */
+/** What a member knows about the failures in a batch. */
+export interface Expectation {
+  /** The offsets of the commands that have failed in the cluster, or undefined if that is not known. */
+  readonly known: readonly number[] | undefined;
+  /** Whether those commands are skipped. Otherwise they are run, because one that throws may have changed the state. */
+  readonly skips: boolean;
+  /** Returns whether a command that throws has failed, if nothing is known. */
+  readonly decides: () => boolean;
+}
+
+/** The command at which a batch has stopped. */
+export type Obstacle =
+  /** It has thrown here, but is not known to have failed. */
+  | { readonly kind: 'thrown'; readonly error: string }
+  /** It has failed in the cluster, but has changed the state here. */
+  | { readonly kind: 'succeeded' };
+
+/** A batch of commands while it is applied. It can pause at each command whose outcome is not the cluster's. */
 export class BatchRun<Command, Result> {
   /** The outcomes of the commands that have been run or skipped. */
   readonly outcomes: Outcome<Result>[] = [];
-  /** The offsets of the commands that have thrown or were skipped. */
-  readonly failed: number[] = [];
+  /** The errors of the commands that have thrown or were skipped, by offset. */
+  private readonly errors = new Map<number, string>();
   private readonly commands: readonly Command[];
   private readonly apply: (command: Command) => Outcome<Result>;
-
-  /** `apply` throws if the machine does. It returns an error for a command that has run, but has no usable result. */
-  constructor(commands: readonly Command[], apply: (command: Command) => Outcome<Result>) {
-    this.commands = commands;
-    this.apply = apply;
-  }
+  private readonly undo: (() => void) | undefined;
 
   /**
-   * Runs the remaining commands, except those at the offsets `skipped`. It stops at a failure that `isAccepted` rejects,
-   * also one from an earlier call, and returns its message. Returns null when the batch is complete.
+   * `apply` throws if the machine does. It returns an error for a command that has run, but has no usable result. `undo`
+   * returns to the state before the batch, if the machine allows that.
    */
-  continue(isAccepted: (offset: number) => boolean, skipped?: readonly number[]): string | null {
-    for (;;) {
-      const offset = this.outcomes.length;
-      const last = this.outcomes.at(-1);
-      if (
-        this.failed.at(-1) === offset - 1 &&
-        last !== undefined &&
-        'error' in last &&
-        !isAccepted(offset - 1)
-      )
-        return last.error;
-      if (offset === this.commands.length) return null;
-      const ran = skipped?.includes(offset)
-        ? { error: SKIPPED }
-        : outcomeOf(() => this.apply(this.commands[offset] as Command));
-      if ('error' in ran) this.failed.push(offset);
-      this.outcomes.push('error' in ran ? ran : ran.value);
+  constructor(commands: readonly Command[], apply: (command: Command) => Outcome<Result>, undo?: () => void) {
+    this.commands = commands;
+    this.apply = apply;
+    this.undo = undo;
+  }
+
+  /** The offsets of the commands that have thrown or were skipped. */
+  get failed(): readonly number[] {
+    return [...this.errors.keys()];
+  }
+
+  /** Whether queries can see a part of the batch. */
+  get hasChangedState(): boolean {
+    return this.undo === undefined && this.outcomes.length > 0;
+  }
+
+  /** Checks the commands that have run, and runs the others. Returns null when the batch is complete. */
+  continue({ known, skips, decides }: Expectation): Obstacle | null {
+    for (let offset = 0; offset < this.commands.length; offset += 1) {
+      const hasFailed = known?.includes(offset);
+      if (offset === this.outcomes.length) this.runNext(skips && hasFailed === true);
+      const error = this.errors.get(offset);
+      if (error !== undefined && !(hasFailed ?? decides())) return { kind: 'thrown', error };
+      if (error !== undefined || hasFailed !== true) continue;
+      if (this.undo === undefined) return { kind: 'succeeded' };
+      this.undo();
+      this.outcomes.length = 0;
+      this.errors.clear();
+      return this.continue({ known, skips: true, decides });
     }
+    return null;
+  }
+
+  private runNext(isSkipped: boolean): void {
+    const offset = this.outcomes.length;
+    const ran = isSkipped
+      ? { error: SKIPPED }
+      : outcomeOf(() => this.apply(this.commands[offset] as Command));
+    if ('error' in ran) this.errors.set(offset, ran.error);
+    this.outcomes.push('error' in ran ? ran : ran.value);
   }
 }
 
 /** The part of a {@link BatchRun} that does not depend on the types of a machine. */
-export type PausableRun = Pick<BatchRun<never, never>, 'failed' | 'continue'>;
+export type PausableRun = Pick<BatchRun<never, never>, 'failed' | 'hasChangedState' | 'continue'>;
 
 /** Continues a batch as far as its failures are settled, and returns whether it is complete. */
 export type Settle = (batch: BatchId, run: PausableRun) => boolean;

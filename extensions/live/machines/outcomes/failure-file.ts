@@ -7,34 +7,39 @@ import type { Failures } from './failure-record.ts';
 const FILE = 'failed-commands';
 
 /** The content of the file. It is about the history of one incarnation, so a recovery or a restore writes it anew. */
-interface StoredFailures extends Failures {
+export interface StoredFailures extends Failures {
   readonly incarnation: number;
+  /** The key of the first batch whose outcome in this member's state is not the cluster's, if there is one. */
+  readonly differsAt?: number | undefined;
 }
 
-/**
- * Keeps a member's {@link Failures} across restarts. An outdated file covers fewer batches, but is never wrong. So it is
- * written in the background, and a failed write is ignored.
- */
+/** Keeps a member's {@link Failures} across restarts. */
 export class FailureFile {
-  /** Resolves when the latest content has been written. */
-  written: Promise<void> = Promise.resolve();
+  /** Resolves when no write is in progress. */
+  idle: Promise<void> = Promise.resolve();
   private readonly path: string;
   private queued: StoredFailures | null = null;
+  private writing: Promise<void> = Promise.resolve();
 
   constructor(folder: string) {
     this.path = join(folder, FILE);
   }
 
   /** Returns what an incarnation has stored, or undefined if the file is missing, damaged or another one's. */
-  async read(incarnation: number | undefined): Promise<Failures | undefined> {
+  async read(incarnation: number | undefined): Promise<StoredFailures | undefined> {
     const [text] = readRecords(await readFile(this.path).catch(() => Buffer.alloc(0))).texts;
     const stored = text === undefined ? undefined : (JSON.parse(text) as StoredFailures);
     return stored?.incarnation === incarnation ? stored : undefined;
   }
 
-  write(incarnation: number, { from, to, batches }: Failures): void {
-    if (this.queued === null) this.written = this.written.then(() => this.flush()).catch(() => undefined);
-    this.queued = { incarnation, from, to, batches: [...batches] };
+  /** Resolves when this content, or a later one, is durable. A caller need not handle a failure. */
+  write(content: StoredFailures): Promise<void> {
+    if (this.queued === null) {
+      this.writing = this.idle.then(() => this.flush());
+      this.idle = this.writing.catch(() => undefined);
+    }
+    this.queued = content;
+    return this.writing;
   }
 
   private flush(): Promise<void> {

@@ -24,10 +24,35 @@ it('a record and its excerpts say the truth about each batch that they cover, an
   fc.assert(property, { seed: 1 });
 });
 
-it('a record forgets its oldest failures, and an excerpt ends where a message is full', () => {
+function largeRecord() {
   const record = new FailureRecord();
   const offsets = Array.from({ length: 1000 }, (_, at) => at);
   for (let key = 0; key < 120; key += 1) record.add(key, offsets);
-  expect({ from: record.from, to: record.to }).toEqual({ from: 50, to: 120 });
-  expect(record.excerpt(60)).toMatchObject({ from: 60, to: 62 });
+  return record;
+}
+
+it.each([
+  { needed: 100, from: 60 },
+  { needed: 7, from: 7 },
+])(
+  'a large record that is needed from the key $needed forgets the failures before $from',
+  ({ needed, from }) => {
+    const record = largeRecord();
+    record.trim(needed);
+    expect(failuresAt(record, from - 1)).toBeUndefined();
+    expect(failuresAt(record, from)).toHaveLength(1000);
+  },
+);
+
+it('an excerpt ends where a message is full', () => {
+  expect(largeRecord().excerpt(60)).toMatchObject({ from: 60, to: 62 });
+});
+
+it('a record keeps the failures from before a gap, which a restart may replay', () => {
+  const record = new FailureRecord();
+  record.add(0, [1]);
+  record.skipTo(5);
+  record.add(5, []);
+  expect(failuresAt(record, 0)).toEqual([1]);
+  expect(failuresAt(record, 1)).toBeUndefined();
 });

@@ -6,13 +6,17 @@ export interface Failures {
   /** The keys from `from` up to, but excluding, `to` are covered. */
   readonly from: number;
   readonly to: number;
-  /** Each batch in which commands have thrown, in the order of the keys, with the offsets of those commands. */
+  /**
+   * Each batch in which commands have thrown, in the order of the keys, with the offsets of those commands. It can also
+   * have some from before `from`.
+   */
   readonly batches: readonly FailedBatch[];
 }
 
-type FailedBatch = readonly [key: number, offsets: readonly number[]];
+/** The key of a batch, and the offsets of its commands that have thrown. */
+export type FailedBatch = readonly [key: number, offsets: readonly number[]];
 
-/** The number of failed commands that a member remembers. Beyond it, the older half is forgotten. */
+/** The number of failed commands that a member remembers. Beyond it, it forgets those that it no longer needs. */
 const MAX_FAILURES = 100_000;
 
 /** The number of failed commands in one message, which may be exceeded by one batch. */
@@ -22,9 +26,9 @@ const NONE: readonly number[] = [];
 
 /** Returns the offsets of the commands that have thrown in a batch, or undefined if it is not covered. */
 export function failuresAt({ from, to, batches }: Failures, key: number): readonly number[] | undefined {
-  if (key < from || key >= to) return undefined;
   const found = batches[firstFrom(batches, key)];
-  return found?.[0] === key ? found[1] : NONE;
+  if (found?.[0] === key) return found[1];
+  return key < from || key >= to ? undefined : NONE;
 }
 
 /** Returns the position of the first batch whose key is at least `key`. */
@@ -38,7 +42,7 @@ function firstFrom(batches: readonly FailedBatch[], key: number): number {
   return low;
 }
 
-/** The {@link Failures} of the latest batches whose outcome a member has settled. It has no gaps. */
+/** The {@link Failures} of the latest batches whose outcome a member has settled. */
 export class FailureRecord implements Failures {
   from: number;
   to: number;
@@ -59,9 +63,9 @@ export class FailureRecord implements Failures {
     this.skipped = Math.max(this.skipped, key);
   }
 
-  /** Covers the keys before `next`, which have no further failures. After a gap, the record begins again. */
+  /** Covers the keys before `next`, which have no further failures. After a gap, the covered range begins again. */
   advance(next: number): void {
-    if (this.skipped > this.to && next >= this.skipped) this.forgetBefore(this.skipped);
+    if (this.skipped > this.to && next >= this.skipped) this.from = this.skipped;
     this.to = Math.max(this.to, next);
   }
 
@@ -73,17 +77,32 @@ export class FailureRecord implements Failures {
     if (offsets.length === 0) return;
     this.batches.push([key, offsets]);
     this.count += offsets.length;
-    if (this.count > MAX_FAILURES) this.forgetBefore(this.batches[this.batches.length >>> 1]?.[0] ?? key);
+  }
+
+  /** Corrects a batch that is covered. */
+  replace(key: number, offsets: readonly number[]): void {
+    const at = firstFrom(this.batches, key);
+    this.batches.splice(at, this.batches[at]?.[0] === key ? 1 : 0, [key, offsets]);
+    this.count = countOf(this.batches);
+  }
+
+  /** Forgets up to the older half of a record that has grown too large, but no batch from the key `needed` on. */
+  trim(needed: number): void {
+    if (this.count <= MAX_FAILURES) return;
+    const key = Math.min(this.batches[this.batches.length >>> 1]?.[0] ?? needed, needed);
+    this.from = Math.max(this.from, key);
+    this.batches = this.batches.slice(firstFrom(this.batches, key));
+    this.count = countOf(this.batches);
   }
 
   /** Returns the part from a key on, as far as it fits into a message. */
   excerpt(key: number): Failures {
-    const from = Math.max(key, this.from);
-    const first = firstFrom(this.batches, from);
+    const first = firstFrom(this.batches, key);
     let end = first;
     for (let count = 0; end < this.batches.length && count < MAX_SENT_FAILURES; end += 1)
       count += this.batches[end]?.[1].length ?? 0;
-    return { from, to: this.batches[end]?.[0] ?? this.to, batches: this.batches.slice(first, end) };
+    const to = this.batches[end]?.[0] ?? this.to;
+    return { from: Math.max(key, this.from), to, batches: this.batches.slice(first, end) };
   }
 
   /** Returns the part before a key. */
@@ -99,12 +118,6 @@ export class FailureRecord implements Failures {
     this.count = countOf(this.batches);
     this.from = Math.min(this.from, key);
     this.to = key;
-  }
-
-  private forgetBefore(key: number): void {
-    this.from = key;
-    this.batches = this.batches.slice(firstFrom(this.batches, key));
-    this.count = countOf(this.batches);
   }
 }
 

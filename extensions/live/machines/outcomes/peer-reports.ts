@@ -19,6 +19,8 @@ export interface FailureReport {
 /** The notices with which members compare the outcomes of commands. */
 export type OutcomeNotice =
   | { readonly kind: 'get-failures'; readonly round: number; readonly from: number }
+  /** A follower tells its leader that it is suspended. */
+  | { readonly kind: 'suspended' }
   | FailureReport;
 
 /** The minimum time between two requests for the same batch, in milliseconds. It doubles up to `MAX_PAUSE_MS`. */

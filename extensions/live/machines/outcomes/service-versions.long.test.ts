@@ -136,12 +136,4 @@ describe.each<Kind>(['plain', 'streaming'])('a service with a %s machine', (kind
       expect(outcome).toContain('has succeeded before');
     });
   });
-
-  it('warns if a command has failed on an older leader only, and no version is declared', async () => {
-    const { local, members } = await versionedCluster(kind, false, 1, 1, 2);
-    await expect(members.a.propose('new')).rejects.toMatchObject({ code: 'COMMAND_FAILED' });
-    await eventually(() =>
-      expect(local.lines.join()).toContain('has applied a command that has failed on a'),
-    );
-  });
 });

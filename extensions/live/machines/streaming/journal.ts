@@ -104,6 +104,11 @@ export class Journal {
     if (this.unwrittenSize >= RECORD_SIZE) this.write();
   }
 
+  /** The position of the oldest batch that can still be read. */
+  get first(): number {
+    return this.locations[0]?.first ?? this.position;
+  }
+
   /** Returns the number of bytes written for the batches after a position. */
   bytesSince(position: number): number {
     return this.locations.reduce((sum, { first, bytes }) => (first >= position ? sum + bytes : sum), 0);

@@ -230,7 +230,8 @@ async function* followedBy(items: AsyncIterable<unknown>, onEnd: () => void): As
 }
 
 /** Settles a batch without asking anybody: whatever throws has failed. */
-const acceptFailures: Settle = (_batch, run) => run.continue(() => true) === null;
+const acceptFailures: Settle = (_batch, run) =>
+  run.continue({ known: undefined, skips: false, decides: () => true }) === null;
 
 /**
  * Returns a deep copy of a value that the machine returned, so that later changes of the state do not affect

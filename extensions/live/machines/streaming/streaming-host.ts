@@ -102,12 +102,16 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    */
   async save(state: unknown, write: () => Promise<void>): Promise<void> {
     if (state === this.saved) return write();
-    await this.withCause(this.live.journal.flush());
+    // The journal has the commands that have failed too, and the log that says so is about to be dropped.
+    const failures = this.live.position > 0 ? this.port.outcomes.failures.flush() : null;
+    await this.withCause(Promise.all([this.live.journal.flush(), failures]));
     // The new snapshot drops entries from the log, which are then only in these files.
     this.checkFiles();
     await write();
     this.saved = state as StoredStateRef;
-    this.inBackground(this.live.runMaintenance(() => this.oldestNeeded(), this.port.resume));
+    // A state that differs is rebuilt correctly at the next start, unless a snapshot file has taken it in.
+    if (!this.port.outcomes.differs)
+      this.inBackground(this.live.runMaintenance(() => this.oldestNeeded(), this.port.resume));
     if (!this.catchUp.isRunning) this.inBackground(this.cleanUp(null));
   }
 
@@ -117,6 +121,10 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
 
   keyAfter(_index: number, state: unknown): number {
     return (state as StoredStateRef).$lockstepPosition;
+  }
+
+  oldestKey(): number {
+    return Math.min(this.live.journal.first, this.oldestNeeded());
   }
 
   query(_state: unknown, query: M['Query']): M['Answer'] {
@@ -177,7 +185,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
 
   /** A copy that was loaded from a leader's snapshot continues at a later position than the last batch. */
   private readonly settle: Settle = (batch, run) => {
-    this.port.outcomes.skipTo(batch.key);
+    this.port.outcomes.failures.skipTo(batch.key);
     return this.port.outcomes.settle(batch, run);
   };
 
@@ -238,6 +246,8 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
     if (!(await download(fetchFromPeer, snapshot, folder, isOver))) return;
     try {
       this.second = { copy: await StateCopy.open(this.own, folder, snapshot.position), isOver };
+      // What a blank member has fetched before may have come from another cluster.
+      if (this.port.raft().durable.snapshot.index === 0) this.port.outcomes.failures.clear();
     } catch (error) {
       if (!(error instanceof DamagedStateFile)) throw error;
       const seconds = this.catchUp.backOff() / 1000;
@@ -254,7 +264,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
    */
   private adopt(copy: StateCopy<M>, position: number): StoredStateRef {
     const before = this.live;
-    this.port.outcomes.skipTo(copy.position);
+    this.port.outcomes.failures.skipTo(copy.position);
     if (copy !== before) {
       this.opened = copy;
       this.second = null;
@@ -292,7 +302,7 @@ export class StreamingHost<M extends StreamingMachineTypes> implements MachineHo
   }
 
   /** If the work fails and the machine's files are gone, it rejects with that cause, which says more than a failed write. */
-  private withCause(work: Promise<void>): Promise<void> {
+  private withCause(work: Promise<unknown>): Promise<unknown> {
     return work.catch((error: unknown) => {
       this.checkFiles();
       throw error;

@@ -24,8 +24,8 @@ export interface VersionedCluster {
   readonly local: LocalMembers;
   readonly members: Readonly<Record<Name, RaftMember<Words>>>;
   readonly warnings: MockInstance;
-  /** Restarts a member with a version. */
-  readonly run: (name: Name, version: number) => Promise<void>;
+  /** Restarts a member with a version. By default, it declares that if the cluster does. */
+  readonly run: (name: Name, version: number, declares?: boolean) => Promise<void>;
   readonly write: (words: readonly string[], via?: Name) => Promise<void>;
   /** Returns the words in a member's own state. */
   readonly wordsAt: (name: Name) => Promise<unknown>;
@@ -44,12 +44,12 @@ export async function versionedCluster(
   const names = (['a', 'b', 'c'] as const).slice(0, versions.length);
   const local = await LocalMembers.named(...names);
   const members = {} as Record<Name, RaftMember<Words>>;
-  async function run(name: Name, version: number) {
+  async function run(name: Name, version: number, declares = isDeclared) {
     if (name in members) await members[name].stop();
     const { raft, machine: plain } = local.settings(name);
     const settings = {
       raft: { ...raft, snapshotThreshold: 10, trailingLogs: 5 },
-      ...(isDeclared && { machineVersion: version }),
+      ...(declares && { machineVersion: version }),
     };
     const list = listMachine();
     const checked =
