@@ -24,6 +24,7 @@ describe('members that the last release has founded', () => {
         operator.install(checkout, name);
         await operator.start(name);
         await operator.operate(name, 'transfer-leadership', name);
+        await load.failThrough(name);
         await load.writeThrough(...site.running);
       }
     };
@@ -47,7 +48,20 @@ describe('members that the last release has founded', () => {
     await replace('c');
     await deploy(null, ['c']);
     await deploy(released);
+    // Only the next version of the service would apply the writes that have failed.
+    for (const name of NAMES) await operator.deploy(name, 1);
     expect(await load.lostAt('a')).toEqual([]);
+  });
+
+  it("keep serving while a recovery by today's code asks them", async () => {
+    const { site, operator, load } = await founded();
+    await site.stop('a');
+    operator.install(null, 'a');
+    await operator.recover('a', 'recover', '--yes');
+    await operator.start('a');
+    await site.until('the refusal', () => site.output('a').includes('does not serve'));
+    await load.writeThrough('b', 'c');
+    expect(await load.lostAt('b')).toEqual([]);
   });
 
   it('halt the old machine of a moved member, which has missed their upgrade', async () => {
@@ -74,7 +88,8 @@ describe('members that the last release has founded', () => {
     await deploy(recovers, ['a']);
     const atLeader = load.checkpoint();
     await site.stop('a');
-    await operator.recover('a', 'recover', '--yes');
+    const [, id = ''] = /the id of this cluster is ([\d,]+)/.exec(site.output('a')) ?? [];
+    await operator.recover('a', 'recover', '--yes', '--replaces', id);
     await operator.start('a');
     for (const name of ['b', 'c']) expect(await site.lastWords(name)).toContain('has replaced');
     load.returnTo(atLeader);

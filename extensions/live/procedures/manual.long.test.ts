@@ -1,4 +1,5 @@
 import { cpSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { LongProcess } from '../testing/long-process.ts';
 import { ControllerOperator } from './testing/controller-operator.ts';
@@ -319,6 +320,48 @@ describe.each(CLUSTERS)('$name', ({ role, grows, operatorOf }) => {
     await operator.start('b');
     expect(await site.lastWords('b')).toContain('has replaced');
     await site.stop('a');
+    await continueAfterRecovery('a');
+    expect(await outcome()).toEqual(NOTHING_LOST);
+  });
+
+  it('recover a member of a working cluster, which serves only after the command in its refusal', async () => {
+    const atRecovered = await checkpointAt('a');
+    await site.stop('a');
+    await operator.recover('a', 'recover', '--yes');
+    await operator.start('a');
+    await site.until('the refusal', () => site.output('a').includes('does not serve'));
+    await load.writeThrough('b', 'c');
+    expect(await load.lostAt('b')).toEqual([]);
+
+    const [, ids = ''] = /replaces:? \[?'?([\d,]+)/.exec(site.output('a')) ?? [];
+    await site.stop('a');
+    await operator.recover('a', 'recover', '--yes', '--replaces', ids);
+    await operator.start('a');
+    for (const name of othersOf('a')) expect(await site.lastWords(name)).toContain('has replaced');
+    load.returnTo(atRecovered);
+    await continueAfterRecovery('a');
+    expect(await outcome()).toEqual(NOTHING_LOST);
+  });
+
+  it('recover the intact member after two disks were reverted', async () => {
+    await site.stop(...NAMES);
+    for (const name of othersOf('a'))
+      cpSync(site.path(name), site.path(`${name}.image`), { recursive: true });
+    for (const name of NAMES) await operator.start(name);
+    await load.writeThrough(...NAMES);
+    const atIntact = await checkpointAt('a');
+    // Members tell each other once a second what they have acknowledged.
+    await sleep(2_500);
+    await site.stop(...NAMES);
+    for (const name of othersOf('a')) {
+      site.moveAside(name);
+      renameSync(site.path(`${name}.image`), site.path(name));
+    }
+    for (const name of NAMES) await operator.start(name);
+    for (const name of othersOf('a')) expect(await site.lastWords(name)).toContain('lacks writes');
+    await site.stop('a');
+    await operator.recover('a', 'recover', '--yes');
+    load.returnTo(atIntact);
     await continueAfterRecovery('a');
     expect(await outcome()).toEqual(NOTHING_LOST);
   });

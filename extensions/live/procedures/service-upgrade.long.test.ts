@@ -42,3 +42,20 @@ it('two rolling deployments with new commands, and a refused rollback, lose no a
   }
   expect(lost).toEqual({ a: [], b: [], c: [] });
 });
+
+it('a failed command takes no effect although all members are killed and upgraded right after it', async () => {
+  const site = await Site.create('member');
+  const operator = new MemberOperator(site, NAMES);
+  const load = new Load(site);
+  onTestFinished(async () => {
+    await Promise.all([load.stop(), site.remove()]);
+  });
+  await operator.bootstrap();
+  for (const [at, via] of NAMES.entries()) {
+    await load.writeThrough(...NAMES);
+    await load.failThrough(via);
+    await site.kill(...NAMES);
+    for (const name of NAMES) await operator.deploy(name, at + 1);
+  }
+  expect(await load.lostAt('a')).toEqual([]);
+});

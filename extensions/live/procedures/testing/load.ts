@@ -16,6 +16,7 @@ export class Load {
   private readonly site: Site;
   private readonly writers: readonly Promise<void>[];
   private acknowledged = new Set<number>();
+  private readonly failed = new Set<number>();
   private nextKey = 0;
   private isStopped = false;
 
@@ -38,17 +39,30 @@ export class Load {
     for (const name of names) await this.site.until(`a write through ${name}`, () => this.write(name));
   }
 
-  /** Returns the keys of the acknowledged writes that a member does not read back. */
+  /** Waits until a write that only the next version of a service knows has failed through a member. */
+  async failThrough(name: string): Promise<void> {
+    await this.site.until(`a failed write through ${name}`, async () => {
+      const key = this.nextKey++;
+      const text = await this.site.send(name, `PUT /next-version/${key}`, String(key));
+      return text?.includes('COMMAND_FAILED') === true && this.failed.add(key).has(key);
+    });
+  }
+
+  /** Returns the keys of the acknowledged writes that a member does not read back, and of the failed ones that it does. */
   async lostAt(name: string): Promise<readonly number[]> {
     const lost: number[] = [];
     const read = (key: number): Promise<void> =>
       this.site.until(`a read through ${name}`, async () => {
         const text = await this.site.send(name, `GET /store/${key}`);
         if (text === null) return false;
-        if ((JSON.parse(text) as { data: { value: unknown } }).data.value !== key) lost.push(key);
+        if (
+          (JSON.parse(text) as { data: { value: unknown } }).data.value !==
+          (this.failed.has(key) ? null : key)
+        )
+          lost.push(key);
         return true;
       });
-    const keys = [...this.acknowledged];
+    const keys = [...this.acknowledged, ...this.failed];
     while (keys.length > 0) await Promise.all(keys.splice(0, PARALLEL_READS).map(read));
     return lost;
   }

@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { createServer } from 'node:https';
 import { text } from 'node:stream/consumers';
 import type { StreamingMachine } from '../../machines/streaming/streaming-machine.ts';
+import type { RaftError } from '../../member/raft-error.ts';
 import type { MemberSettings, RaftMember } from '../../member/raft-member.ts';
 import { recoverMember, restoreMember } from '../../member/recover-member.ts';
 import { startMember } from '../../member/start-member.ts';
@@ -65,6 +66,10 @@ async function dataOf(member: RaftMember<Store>, route: string, key: string, bod
       return { value: await member.read(key) };
     case 'PUT store':
       return member.propose([key, Number(body), settings.machineVersion ?? 0]);
+    case 'PUT next-version':
+      return member
+        .propose([key, Number(body), (settings.machineVersion ?? 0) + 1])
+        .catch(({ code }: RaftError) => code);
     case 'GET members':
       return [...voters, ...learners].map((id) => ({
         id,

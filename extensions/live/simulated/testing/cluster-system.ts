@@ -84,6 +84,11 @@ export function clusterSystem(role: Role): DefinedSystem {
         ...(role === 'controller' && { default: 0 }),
         summary: 'Whether the machine is a StreamingMachine.',
       },
+      yields: {
+        ...flag,
+        ...(role === 'controller' && { default: 0 }),
+        summary: 'Whether the snapshot of a StreamingMachine is an async generator over its state.',
+      },
       joins: {
         ...flag,
         ...(role === 'controller' && { default: 1 }),
@@ -91,7 +96,7 @@ export function clusterSystem(role: Role): DefinedSystem {
       },
     },
     nodes(settings) {
-      const { grows, compacts, streams, joins } = settings;
+      const { grows, compacts, streams, yields, joins } = settings;
       const site = siteOf(settings);
       if (site !== null) return watchedNodes(site);
       return nodesOf({
@@ -99,6 +104,7 @@ export function clusterSystem(role: Role): DefinedSystem {
         grows: grows === 1,
         compacts: compacts === 1,
         streams: streams === 1,
+        yields: yields === 1,
         joins: joins === 1,
       });
     },

@@ -27,6 +27,8 @@ export interface Deployment {
   readonly compacts: boolean;
   /** Whether a service on `lockstep/raft` has a `StreamingMachine`. */
   readonly streams: boolean;
+  /** Whether that machine's snapshot is an async generator over its state. */
+  readonly yields?: boolean;
   /** Whether a service on `lockstep/raft` uses the option `join`. Otherwise, it does so only when an error says to. */
   readonly joins: boolean;
 }

@@ -7,7 +7,7 @@ import type { Role } from './deployment.ts';
 import { fileThemes } from './file-themes.ts';
 import type { DataLoss } from './machine/supervisor.ts';
 import { FAILOVER_SECONDS, FORMED, LONG_FAULT_END, Plan } from './plan.ts';
-import { serviceUpgrade } from './service-upgrade.ts';
+import { UPGRADE_THEMES } from './service-upgrade.ts';
 
 /** A long partition is rare, because it costs as much as several other runs. */
 const LONG_PARTITION = { chance: 0.05, duration: 30 * MINUTE };
@@ -112,6 +112,8 @@ function addWorkload(plan: Plan): void {
   const { random } = plan;
   for (let left = random.pick([5, 20]); left > 0; left -= 1)
     plan.call(plan.time(0), CLIENT, 'write', plan.host());
+  for (let left = plan.role === 'member' ? random.pick([0, 3, 10]) : 0; left > 0; left -= 1)
+    plan.call(plan.time(0), CLIENT, 'write', plan.host(), 'invalid');
   // The register's users work at the same time, and around a fault.
   const at =
     plan.faults.length === 0
@@ -158,11 +160,7 @@ export function generatePlan(role: Role, random: RandomSource, input: InputParts
   // A shorter run has no room for a theme, and only forms and audits the cluster.
   if (input.chaos < MINUTE) return { faults: [] };
   const plan = new Plan(random, role, input.faults);
-  const themes = [
-    ...THEMES,
-    ...fileThemes(input),
-    ...(role === 'member' ? [[serviceUpgrade, 2] as const] : []),
-  ];
+  const themes = [...THEMES, ...fileThemes(input), ...(role === 'member' ? UPGRADE_THEMES : [])];
   // A snapshot takes several syncs, so one in every few saves would outlast the default timeouts on slow disks.
   random.weighted(input.settings?.['compacts'] === 1 ? themes : [...themes, [slowCluster, 2]])(plan);
   addWorkload(plan);

@@ -8,7 +8,7 @@ const STEP = 7 * SECOND;
 const WRITES = 20;
 
 /** A rolling deployment of a service whose new version writes commands that the old one refuses. */
-export function serviceUpgrade(plan: Plan): void {
+function rollingUpgrade(plan: Plan): void {
   const { random } = plan;
   const order = random.shuffle(plan.hosts);
   for (const [position, host] of order.entries()) {
@@ -16,6 +16,9 @@ export function serviceUpgrade(plan: Plan): void {
     plan.call(at, host, 'upgradeService');
     for (let left = WRITES; left > 0; left -= 1)
       plan.call(plan.time(at, at + STEP), CLIENT, 'write', plan.host());
+    // The outcome of these depends on the versions of the member and of its leader.
+    for (let left = 3; left > 0; left -= 1)
+      plan.call(plan.time(at - SECOND, at + STEP), CLIENT, 'write', plan.host(), 'new-put');
     if (random.chance(0.5)) plan.call(plan.time(at, at + STEP), CLIENT, 'transferTo', plan.host());
     if (random.chance(0.3))
       plan.inject(at + 3 * SECOND, {
@@ -27,3 +30,38 @@ export function serviceUpgrade(plan: Plan): void {
   // The audit reads the leader's state, and that of the last member has met the most commands of the new version.
   plan.call(plan.end - 2 * SECOND, CLIENT, 'transferTo', order.at(-1));
 }
+
+/** All members are killed and upgraded right after a command of the new version has failed. */
+function abruptUpgrade(plan: Plan): void {
+  const at = plan.time(FORMED + 5 * SECOND, FORMED + 10 * SECOND);
+  for (let left = plan.random.int(0, WRITES); left > 0; left -= 1)
+    plan.call(plan.time(at - SECOND, at + SECOND), CLIENT, 'write', plan.host());
+  plan.call(at, CLIENT, 'writeAndUpgrade', plan.host());
+  for (const host of plan.hosts) plan.call(at + 8 * SECOND, host, 'upgradeService');
+}
+
+/** One member is upgraded without a higher `machineVersion`, and is asked to lead. Then the deployment is corrected. */
+function undeclaredUpgrade(plan: Plan): void {
+  const [first = '', leader = ''] = plan.random.shuffle(plan.hosts);
+  plan.call(FORMED, first, 'upgradeService', false);
+  plan.call(FORMED + 4 * SECOND, CLIENT, 'transferTo', leader);
+  for (let left = WRITES; left > 0; left -= 1)
+    plan.call(
+      plan.time(FORMED + STEP, FORMED + 10 * SECOND),
+      CLIENT,
+      'write',
+      plan.host(),
+      ...(left % 4 === 0 ? ['new-put'] : []),
+    );
+  plan.call(FORMED + 11 * SECOND, CLIENT, 'transferTo', first);
+  for (const [position, host] of plan.hosts.entries())
+    plan.call(FORMED + (14 + 3 * position) * SECOND, host, 'upgradeService');
+  plan.call(plan.end - SECOND, CLIENT, 'transferTo', first);
+}
+
+/** The themes in which the service changes, with their weights. */
+export const UPGRADE_THEMES = [
+  [rollingUpgrade, 2],
+  [abruptUpgrade, 1],
+  [undeclaredUpgrade, 1],
+] as const;

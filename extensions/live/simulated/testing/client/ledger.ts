@@ -9,11 +9,13 @@ const PARALLEL_READS = 8;
 /** The outcome of the only write to each key. Its value is the key. */
 const outcomes = new Map<number, Outcome>();
 
-/** Writes a new key through a member, and records the outcome. */
-export async function write(host: string): Promise<ApiResponse> {
+/** Writes a new key through a member, and records the outcome. A service on `lockstep/raft` takes a kind of command. */
+export async function write(host: string, kind?: 'new-put' | 'invalid'): Promise<ApiResponse> {
   const key = FIRST_KEY + outcomes.size;
   outcomes.set(key, 'unknown');
-  const response = await send(host, `PUT /store/${key}`, { body: String(key) });
+  const response = await send(host, `PUT /store/${key}${kind === undefined ? '' : `/${kind}`}`, {
+    body: String(key),
+  });
   outcomes.set(key, outcomeOf(response));
   return response;
 }

@@ -34,6 +34,12 @@ export async function burst(host: string, length: number): Promise<void> {
   await Promise.all(Array.from({ length }, () => write(host)));
 }
 
+/** Writes a command of the next version, and deploys that version everywhere as soon as the response has arrived. */
+export async function writeAndUpgrade(host: string): Promise<void> {
+  await write(host, 'new-put');
+  await Promise.all(hosts.map((each) => send(each, 'POST /upgrade')));
+}
+
 const appliedIn = ({ text }: ApiResponse): number =>
   Number(/^lockstep_raft_applied_index (\d+)/m.exec(text)?.[1]);
 

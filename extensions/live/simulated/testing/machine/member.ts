@@ -11,7 +11,7 @@ import type { ApiResponse } from '../api-client.ts';
 import { PEER_PORT, WEB_PORT, ownDeployment } from '../deployment.ts';
 import { check } from '../observations.ts';
 import { join, listed, mayStartSecondCluster, recordCluster, repairSecondCluster } from './joining.ts';
-import { isUpgraded } from './service-version.ts';
+import { isDeclared, upgradeService } from './service-version.ts';
 import { plainStore, streamingStore } from './store-machines.ts';
 import type { Store } from './store-machines.ts';
 import { DATA, supervise } from './supervisor.ts';
@@ -19,8 +19,8 @@ import { DATA, supervise } from './supervisor.ts';
 /* This program is a user's service on `lockstep/raft`. It has the controller's routes, so that one client tests both. */
 
 export { changeFiles, damageSnapshots } from './file-changes.ts';
-export { upgradeService } from './service-version.ts';
 export { loseData } from './supervisor.ts';
+export { upgradeService };
 
 const { compacts, streams } = ownDeployment();
 const name = hostname();
@@ -38,7 +38,7 @@ function start(): Promise<RaftMember<Store>> {
       console.log(`the leader is ${leader}`);
       if (leader !== null) recordCluster();
     },
-    ...(isUpgraded && { machineVersion: 2 }),
+    ...(isDeclared && { machineVersion: 2 }),
     ...(compacts && { raft: { snapshotThreshold: 10, trailingLogs: 3 } }),
   };
   return streams
@@ -50,7 +50,7 @@ function start(): Promise<RaftMember<Store>> {
 const isInDoubt = ({ voters }: RaftMember<Store>): boolean => mayStartSecondCluster && voters.length <= 1;
 
 async function respond(member: RaftMember<Store>, request: IncomingMessage): Promise<ApiResponse> {
-  const [, resource, key = ''] = String(request.url).split(/[/?]/);
+  const [, resource, key = '', kind = isDeclared ? 'new-put' : 'put'] = String(request.url).split(/[/?]/);
   if (resource === 'store' && isInDoubt(member)) return { status: 503, text: 'the member has not rejoined' };
   const ok = (data: unknown): ApiResponse => ({ status: 200, text: JSON.stringify({ data }) });
   switch (`${request.method} ${resource}`) {
@@ -59,11 +59,13 @@ async function respond(member: RaftMember<Store>, request: IncomingMessage): Pro
     case 'PUT store':
       return ok(
         await member.propose({
-          kind: isUpgraded ? 'new-put' : 'put',
+          kind: kind as Store['Command']['kind'],
           key,
           value: Number(await text(request)),
         }),
       );
+    case 'POST upgrade':
+      return ok(upgradeService());
     case 'GET members':
       return ok(member.voters.map((id) => ({ id, isVoter: true })));
     case 'POST leader':

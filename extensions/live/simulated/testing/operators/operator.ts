@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Role } from '../deployment.ts';
 import { check } from './checks.ts';
 import type { Files } from './machine/shell.ts';
+import { recoverAll, revert, tryBackup } from './mistakes.ts';
 import { run } from './remote-shell.ts';
 import { NAMES } from './service.ts';
 import type { Service } from './service.ts';
@@ -20,9 +21,9 @@ import {
   within,
 } from './watch.ts';
 
-/** Performs an operator's actions, except those that docs/real-machines/repair.md forbids, and checks what the manual promises. */
+/** Performs an operator's actions, except those that docs/real-machines/repair.md says nobody can detect, and checks what the manual promises. */
 export class Operator {
-  private readonly site = new Site();
+  readonly site = new Site();
   private readonly role: Role;
   private readonly clocks = new Map<string, number>();
   private backup: { readonly content: string; readonly cluster: number } | null = null;
@@ -56,6 +57,17 @@ export class Operator {
       case 'recover':
       case 'restore':
         return this.recover(action);
+      case 'upgrade':
+        return this.upgrade(action.on);
+      case 'try-backup':
+        return tryBackup(
+          this,
+          NAMES[this.role].map(([name]) => name),
+        );
+      case 'recover-all':
+        return recoverAll(this);
+      case 'revert':
+        return revert(this, action);
     }
   }
 
@@ -65,7 +77,7 @@ export class Operator {
     await checkReplaced(this.site);
   }
 
-  private async stop(machines: readonly string[], kills = false): Promise<void> {
+  async stop(machines: readonly string[], kills = false): Promise<void> {
     if (!this.site.running().some(({ name }) => machines.includes(name))) return;
     await this.audit();
     const hosts = this.site.running().filter(({ name }) => machines.includes(name));
@@ -74,7 +86,7 @@ export class Operator {
     this.stoppedAt = now();
   }
 
-  private async startAll(machines: readonly string[]): Promise<void> {
+  async startAll(machines: readonly string[]): Promise<void> {
     for (const machine of machines) {
       const host = this.site.hosts.get(machine);
       if (host?.run === null) await this.start(host);
@@ -94,10 +106,10 @@ export class Operator {
       .every(({ run: other }) => now() - (other?.since ?? 0) > CONTACT_SECONDS / 2);
     const holder = serving.find((other) => other.service.name === service.name);
     await run(host.name, 'setClock', this.clocks.get(host.name) ?? 0);
-    await run(host.name, 'start', service, joins);
+    await run(host.name, 'start', service, joins, site.version);
     host.run = { since: now(), servedAt: 0 };
     void site.writeThrough(host);
-    if (holder !== undefined && isSettled) await checkNotDisplaced(holder);
+    if (holder !== undefined && isSettled) await checkNotDisplaced(site, holder);
     await checkReplaced(site, [host]);
     if (!isOlder) return;
     const hasHalted = await within(CONTACT_SECONDS, () => host.run === null);
@@ -181,16 +193,28 @@ export class Operator {
     if (via !== undefined) await run(via.name, 'prepareReplacement', name);
   }
 
+  private async upgrade(machine: string): Promise<void> {
+    const { site } = this;
+    if (!(await run(machine, 'fail'))) return;
+    // The member goes on for a few writes, so that later damage to the end of its file does not reach the failure.
+    await sleep(3_000);
+    const machines = site.running().map(({ name }) => name);
+    await this.stop(machines);
+    site.version += 1;
+    await this.startAll(machines);
+  }
+
   private async backUp(machine: string): Promise<void> {
     const cluster = this.site.hosts.get(machine)?.folder.cluster ?? null;
     const content = cluster === null ? null : await run(machine, 'backup');
     if (cluster !== null && content !== null) this.backup = { content, cluster };
   }
 
-  private async recover({
+  async recover({
     kind,
     on,
     namesLast,
+    isDamaged,
   }: Extract<Action, { kind: 'recover' | 'restore' }>): Promise<void> {
     const { site } = this;
     const host = site.hosts.get(on);
@@ -200,6 +224,7 @@ export class Operator {
     await this.audit();
     const { id, number } = site.wanted;
     const named = namesLast && id !== null ? [id] : [];
+    if (isDamaged) await run(on, 'damage');
     await run(on, 'setClock', this.clocks.get(on) ?? 0);
     if (!(await run(on, 'recover', host.service, backup?.content ?? null, named))) return this.start(host);
     const sources = [host.folder.cluster ?? 0, backup?.cluster ?? 0].filter((each) => each > 0);
@@ -209,8 +234,26 @@ export class Operator {
     );
     const others = site.running();
     await this.start(host);
+    await this.followRefusals(host);
     await this.expectNewCluster();
     await checkReplaced(site, others);
+  }
+
+  /** Waits until a recovered member serves. Whenever it refuses to, this recovers it again, as its message says. */
+  private async followRefusals(host: Host): Promise<void> {
+    const { site } = this;
+    await within(SERVICE_SECONDS, () => site.wanted.acknowledged > 0 || Boolean(host.run?.refusal));
+    const ids = host.run?.refusal;
+    if (!ids) return;
+    host.run = null;
+    await run(host.name, 'stop');
+    await run(host.name, 'recover', host.service, null, [ids]);
+    const named = site.clusters
+      .filter(({ id }) => ids.split(',').includes(id ?? ''))
+      .map(({ number }) => number);
+    host.folder = newFolder(site.begin('recovered', [...site.wanted.replaces, ...named]));
+    await this.start(host);
+    await this.followRefusals(host);
   }
 }
 

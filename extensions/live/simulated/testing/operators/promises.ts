@@ -1,6 +1,10 @@
 /** The properties that the operator checks, by id. The *wanted* cluster is that of the latest founding or recovery. */
 export const CHECKS = {
   'acknowledged-is-kept': 'The wanted cluster loses no write that it has acknowledged.',
+  'failed-stays-failed':
+    'A command that was reported as failed takes effect in no cluster, and with no version.',
+  'recovery-asks-first':
+    'A recovery or restore does not begin to serve beside a rival, or beside a working old cluster that it has not named.',
   'majority-serves':
     'A new or recovered cluster serves, and one that has served keeps serving until the operator stops a machine.',
   'halts-only-with-cause':

@@ -34,6 +34,9 @@ export interface Swap {
   readonly previous: number | null;
 }
 
+/** The value that a command of the next version would give to the counter. */
+export const FAILED_VALUE = -1;
+
 /** A running controller or member. */
 export interface Running {
   /** Resolves with the reason if it halts. */
@@ -41,6 +44,8 @@ export interface Running {
   /** Resolves with null if the request fails. */
   swap(expected: number | null, value: number): Promise<Swap | null>;
   backup(): Promise<Buffer | null>;
+  /** Proposes a command that only the next version of the service knows. Resolves with whether it has failed. */
+  fail(): Promise<boolean>;
   /** Does what the manual asks for before the member with this name is replaced. */
   prepareReplacement(name: string): Promise<void>;
   stop(): Promise<void>;
@@ -49,7 +54,7 @@ export interface Running {
 /** The product under test, on one machine. */
 export interface Product {
   /** Unless it `joins`, it bootstraps a cluster with the members in its settings if its folder is empty. */
-  start(service: Service, joins: boolean, log: (line: string) => void): Promise<Running>;
+  start(service: Service, joins: boolean, log: (line: string) => void, version: number): Promise<Running>;
   /** Recovers the folder, or restores the backup at a path. */
   recover(service: Service, backup: string | null, replaces: readonly string[]): Promise<unknown>;
 }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { check } from './checks.ts';
 import type { SwapOutcome } from './machine/shell.ts';
 import { run } from './remote-shell.ts';
+import { FAILED_VALUE } from './service.ts';
 import type { Service, Swap } from './service.ts';
 
 /*
@@ -29,7 +30,7 @@ export interface Host {
   readonly service: Service;
   folder: Folder;
   /** The current run of its service, or null if that is stopped or has halted. */
-  run: { readonly since: number; servedAt: number } | null;
+  run: { readonly since: number; servedAt: number; refusal?: string | null } | null;
 }
 
 /** A cluster that the operator has founded, recovered or restored. */
@@ -63,6 +64,8 @@ export class Site {
   readonly clusters: Cluster[] = [];
   /** Whether a service has been started that may bootstrap a cluster which nobody has intended. */
   maySplit = false;
+  /** The `machineVersion` with which services start. */
+  version = 1;
 
   constructor() {
     this.begin('founded alone', []);
@@ -115,6 +118,7 @@ export class Site {
         own.number > 0 && own.acknowledged > 0 ? Math.max(seen ?? 0, own.acknowledged) : seen;
       const value: number = Math.max((expected ?? 0) + 1, own.number * SPAN);
       const outcome: SwapOutcome | null = await run(host.name, 'swap', expected, value).catch(() => null);
+      current.refusal = outcome?.refusal ?? null;
       if (outcome?.swap) {
         seen = outcome.swap.swapped ? value : outcome.swap.previous;
         const cluster = this.onResponse(host.name, folder, { ...outcome.swap, value }, known);
@@ -138,6 +142,7 @@ export class Site {
     const cluster = this.clusters[number] as Cluster;
     folder.cluster = number;
     if (swapped) cluster.acknowledged = Math.max(cluster.acknowledged, value);
+    check('failed-stays-failed', previous !== FAILED_VALUE, `${name} has applied a command that has failed`);
     const least = known[number] ?? 0;
     if (cluster === this.wanted)
       check(

@@ -26,14 +26,30 @@ export type Action =
   /** Starts a name with an empty folder, and with the addresses that `from` has. */
   | { readonly kind: 'add'; readonly from: string; readonly on: string; readonly name: number }
   | { readonly kind: 'backup'; readonly on: string }
-  /** If `namesLast`, the operator names the cluster that was meant to serve until now as one to replace. */
-  | { readonly kind: 'recover' | 'restore'; readonly on: string; readonly namesLast: boolean }
+  /**
+   * If `namesLast`, the operator names the cluster that was meant to serve until now as one to replace. Otherwise, it
+   * names what a refusal says. If `isDamaged`, the end of the state file is.
+   */
+  | {
+      readonly kind: 'recover' | 'restore';
+      readonly on: string;
+      readonly namesLast: boolean;
+      readonly isDamaged: boolean;
+    }
+  /** Has a command of the next version fail, and then deploys that version. */
+  | { readonly kind: 'upgrade'; readonly on: string }
+  /** Restores a new backup of the serving cluster on a further machine, and then switches that off. */
+  | { readonly kind: 'try-backup' }
+  /** Recovers all members of the serving cluster, and starts them together. */
+  | { readonly kind: 'recover-all' }
+  /** Reverts some disks of the serving cluster while it is off. Those members start `lead` seconds before the others. */
+  | { readonly kind: 'revert'; readonly count: number; readonly lead: number; readonly kills: boolean }
   | { readonly kind: 'clock'; readonly on: string; readonly minutes: number };
 
 /** An action, and the seconds until the next one. */
 export type Step = Action & { readonly pause: number };
 
-const RARE = ['copy', 'wipe', 'add', 'found', 'backup', 'recover', 'clock'] as const;
+const RARE = ['copy', 'wipe', 'add', 'found', 'backup', 'recover', 'clock', 'upgrade', 'mistake'] as const;
 type Kind = 'stop' | 'start' | 'restart' | (typeof RARE)[number];
 
 const LENGTH = 10;
@@ -46,7 +62,7 @@ export function drawSteps(random: RandomSource): readonly Step[] {
     'start',
     'restart',
     ...rare,
-    ...rare.filter((kind) => kind !== 'add'),
+    ...rare.filter((kind) => !['add', 'upgrade', 'mistake'].includes(kind)),
   ];
   const drawing = new Drawing(random);
   const steps: Step[] = [
@@ -126,8 +142,26 @@ class Drawing {
           return { kind, on: from };
         }
         const on = this.started(from);
-        return { kind: kind === 'backup' ? 'restore' : kind, on, namesLast: random.chance(0.5) };
+        return {
+          kind: kind === 'backup' ? 'restore' : kind,
+          on,
+          namesLast: random.chance(0.5),
+          isDamaged: random.chance(0.3),
+        };
       }
+      case 'upgrade':
+        return { kind, on: from };
+      case 'mistake':
+        return random.pick<Action>([
+          { kind: 'try-backup' },
+          { kind: 'recover-all' },
+          {
+            kind: 'revert',
+            count: random.pick([1, 2, 2]),
+            lead: random.pick([0, 6]),
+            kills: random.chance(0.5),
+          },
+        ]);
     }
   }
 

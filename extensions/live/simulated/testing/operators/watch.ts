@@ -65,10 +65,10 @@ export async function checkSecondCluster(site: Site, host: Host): Promise<void> 
   check('second-cluster-stops', !serves, `${host.name} keeps serving a second cluster`);
 }
 
-/** Checks that a member still serves some time after a second process with its name has started. */
-export async function checkNotDisplaced(holder: Host): Promise<void> {
+/** Checks that a member still serves some time after a second process with its name has started, unless it has yielded. */
+export async function checkNotDisplaced({ wanted }: Site, holder: Host): Promise<void> {
   await sleep((1000 * CONTACT_SECONDS) / 2);
   const from = now();
-  const holds = await within(SERVICE_SECONDS, () => (holder.run?.servedAt ?? 0) > from);
+  const holds = await within(SERVICE_SECONDS, () => (holder.run?.servedAt ?? 0) > from || wanted.hasYielded);
   check('duplicate-displaces-nobody', holds, `${holder.name} no longer serves`);
 }

@@ -73,6 +73,7 @@ serveShell({
         return content && (JSON.parse(content.toString()) as { readonly data: Swap }).data;
       },
       backup: () => send('GET', '/backup'),
+      fail: () => Promise.resolve(false),
       async prepareReplacement(name) {
         await send('DELETE', `/members/${name}`);
       },

@@ -1,8 +1,10 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { keyValueMachine } from '../../../../../../core/key-value/index.ts';
+import type { RaftError } from '../../../../member/raft-error.ts';
 import { recoverMember, restoreMember } from '../../../../member/recover-member.ts';
 import { startMember } from '../../../../member/start-member.ts';
 import { PEER_PORT } from '../../deployment.ts';
+import { FAILED_VALUE } from '../service.ts';
 import type { Service, Swap } from '../service.ts';
 import { DATA, serveShell } from './shell.ts';
 
@@ -16,13 +18,23 @@ const settingsOf = ({ name, machines }: Service) => ({
   members: Object.fromEntries(Object.entries(machines).map(([each, host]) => [each, `${host}:${PEER_PORT}`])),
 });
 
+/** The key of a command names the version that it needs. All commands are about the one counter. */
+const machineOf = (version: number): typeof keyValueMachine => ({
+  ...keyValueMachine,
+  apply(state, command) {
+    if (command.key > version) throw new Error('unknown command');
+    return keyValueMachine.apply(state, { ...command, key: 0 });
+  },
+});
+
 serveShell({
-  async start(service, join, log) {
+  async start(service, join, log, version) {
     // Fewer heartbeats make a run cheaper.
     const raft = { heartbeatInterval: '300ms' } as const;
     const member = await startMember({
       ...settingsOf(service),
-      machine: keyValueMachine,
+      machine: machineOf(version),
+      machineVersion: version,
       timeout: 3_000,
       raft,
       join,
@@ -42,6 +54,11 @@ serveShell({
           () => null,
         );
       },
+      fail: () =>
+        member.propose({ kind: 'put', key: version + 1, value: FAILED_VALUE }).then(
+          () => false,
+          ({ code }: RaftError) => code === 'COMMAND_FAILED',
+        ),
       prepareReplacement: () => Promise.resolve(),
       stop: () => member.stop(),
     };

@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { readRecords } from '../../../../storage/records.ts';
 import { SHELL_PORT } from '../service.ts';
 import type { Product, Running, Service, Swap } from '../service.ts';
 
@@ -16,6 +17,8 @@ export interface SwapOutcome {
   readonly swap: Swap | null;
   readonly cluster: string | null;
   readonly halt: string | null;
+  /** The ids that a recovered member has last asked the operator to name, or null. */
+  readonly refusal: string | null;
 }
 
 const trueNow = Date.now.bind(Date);
@@ -27,23 +30,25 @@ export class Shell {
   /** Why the last start has failed, or the product has halted since. */
   private halt: string | null = null;
   private cluster: string | null = null;
+  private refusal: string | null = null;
 
   constructor(product: Product) {
     this.product = product;
   }
 
-  async start(service: Service, joins: boolean): Promise<void> {
+  async start(service: Service, joins: boolean, version: number): Promise<void> {
     const log = (line: string): void => {
       this.cluster = /the id of this cluster is ([\d,]+)/.exec(line)?.[1] ?? this.cluster;
+      this.refusal = /does not serve.*replaces:? \[?'?([\d,]+)/.exec(line)?.[1] ?? this.refusal;
       if (!line.startsWith('{')) console.log(line);
     };
     const halted = (reason: string): void => {
       console.log(`halted: ${reason}`);
       [this.running, this.halt] = [undefined, reason];
     };
-    [this.halt, this.cluster] = [null, null];
+    [this.halt, this.cluster, this.refusal] = [null, null, null];
     try {
-      const running = await this.product.start(service, joins, log);
+      const running = await this.product.start(service, joins, log, version);
       this.running = running;
       void running.halted.then((reason) => this.running === running && halted(reason));
     } catch (error) {
@@ -64,7 +69,21 @@ export class Shell {
 
   async swap(expected: number | null, value: number): Promise<SwapOutcome> {
     const swap = (await this.running?.swap(expected, value)) ?? null;
-    return { swap, cluster: this.cluster, halt: this.halt };
+    return { swap, cluster: this.cluster, halt: this.halt, refusal: this.refusal };
+  }
+
+  async fail(): Promise<boolean> {
+    return (await this.running?.fail()) ?? false;
+  }
+
+  /** Flips a bit in the last record of the state file, unless that is the one with the whole state. */
+  damage(): void {
+    for (const name of Object.keys(this.readFolder()).filter((each) => each.endsWith('.state'))) {
+      const content = readFileSync(`${DATA}/${name}`);
+      const [, , ...ends] = readRecords(content).ends;
+      const at = (ends.at(-1) ?? 0) - 1;
+      if (at > 0) writeFileSync(`${DATA}/${name}`, content.fill(content.readUInt8(at) ^ 1, at, at + 1));
+    }
   }
 
   setClock(minutes: number): void {
