@@ -8,12 +8,14 @@
  * - A migration sees the same time of day and the same random numbers each time it runs.
  * - A test command is confined too, but keeps the real clock and random numbers, and can reach the servers
  *   that it starts itself.
+ * - Code that bypasses the library, such as a statically linked tool, reaches at most the gateways' TCP ports.
  * - Every TCP connection that the library allows goes to the loopback interface.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/audit.h>
 #include <linux/filter.h>
 #include <linux/prctl.h>
 #include <linux/seccomp.h>
@@ -47,8 +49,8 @@ static struct {
   int32_t port;
   int32_t use_landlock;
   /*
-   * The confinement in effect, set by this library. 0: not yet set. 1: Landlock. 2: seccomp. 3: neither is
-   * available.
+   * The confinement in effect, set by this library. 0: not yet set. 1: Landlock and seccomp. 2: seccomp alone.
+   * 3: seccomp is not available.
    */
   int32_t confinement;
   /* The port of the most recently refused connection, set by this library. */
@@ -96,27 +98,70 @@ static int confine_by_landlock(void) {
 }
 
 /*
- * A marker that this library passes as the unused fourth argument of connect, for the seccomp filter to
- * recognise.
+ * A marker that this library passes as the unused fourth argument of socket and connect, for the seccomp
+ * filter to recognise.
  */
 #define CHECKED 0x10c857e9
 
+#ifdef __x86_64__
+#define OWN_ARCHITECTURE AUDIT_ARCH_X86_64
+#else
+#define OWN_ARCHITECTURE AUDIT_ARCH_AARCH64
+#endif
+
+#define LOAD(field) BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, field))
+#define ALLOW BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)
+#define DENY BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES)
+/* Takes the next `count` steps only if the loaded value passes the test, or only if it does not. */
+#define IF(test, value, count) BPF_JUMP(BPF_JMP | test | BPF_K, value, 0, count)
+#define UNLESS(test, value, count) BPF_JUMP(BPF_JMP | test | BPF_K, value, count, 0)
+/* Leaves the type of a socket without its flags. */
+#define LOAD_TYPE LOAD(args[1]), BPF_STMT(BPF_ALU | BPF_AND | BPF_K, 0xf)
+/* Sending with MSG_FASTOPEN connects without a call of connect. */
+#define DENY_FAST_OPEN(call, flags) IF(BPF_JEQ, call, 4), LOAD(args[flags]), IF(BPF_JSET, MSG_FASTOPEN, 1), DENY, ALLOW
+
 /*
- * Installs a seccomp filter that rejects every connect call without the marker, and returns whether that
- * succeeded. This is the fallback for Landlock. Under it, statically linked programs cannot connect at
- * all.
+ * Installs a seccomp filter for the code that bypasses this library, and returns whether that succeeded.
+ * Landlock restricts only TCP, so under it such code may create no other socket. Without Landlock, such code
+ * may also listen on a Unix socket, but it cannot connect at all.
  */
-static int confine_by_seccomp(void) {
+static int confine_by_seccomp(int has_landlock) {
   struct sock_filter steps[] = {
-      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_connect, 0, 3),
-      BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args[3])),
-      BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, CHECKED, 1, 0),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EACCES),
-      BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
+      /* The system calls of other architectures have other numbers, and io_uring makes none. */
+      LOAD(arch), UNLESS(BPF_JEQ, OWN_ARCHITECTURE, 1), DENY,
+      LOAD(nr), IF(BPF_JGE, 0x40000000, 1), DENY,
+      IF(BPF_JEQ, SYS_io_uring_setup, 1), DENY,
+
+      DENY_FAST_OPEN(SYS_sendto, 3), DENY_FAST_OPEN(SYS_sendmsg, 2), DENY_FAST_OPEN(SYS_sendmmsg, 3),
+
+      IF(BPF_JEQ, SYS_connect, 4),
+        LOAD(args[3]), UNLESS(BPF_JEQ, CHECKED, 1),
+          BPF_STMT(BPF_RET | BPF_K, has_landlock ? SECCOMP_RET_ALLOW : SECCOMP_RET_ERRNO | EACCES),
+        ALLOW,
+
+      /* One of a pair of datagram sockets can send to any path. */
+      IF(BPF_JEQ, SYS_socketpair, 6),
+        LOAD_TYPE, BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SOCK_STREAM, 2, 0), UNLESS(BPF_JEQ, SOCK_SEQPACKET, 1), DENY,
+        ALLOW,
+
+      UNLESS(BPF_JEQ, SYS_socket, 1), ALLOW,
+      LOAD(args[3]), IF(BPF_JEQ, CHECKED, 1), ALLOW,
+      /* The C library lists the network interfaces through netlink. */
+      LOAD(args[0]), IF(BPF_JEQ, AF_NETLINK, 1), ALLOW,
+      LOAD_TYPE, UNLESS(BPF_JEQ, SOCK_STREAM, 1), DENY,
+      LOAD(args[2]), BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, 0, 2, 0), UNLESS(BPF_JEQ, IPPROTO_TCP, 1), DENY,
+      LOAD(args[0]), IF(BPF_JEQ, AF_INET, 1), ALLOW,
+      IF(BPF_JEQ, AF_INET6, 1), ALLOW,
+      UNLESS(BPF_JEQ, AF_UNIX, 1), DENY,
+      BPF_STMT(BPF_RET | BPF_K, has_landlock ? SECCOMP_RET_ERRNO | EACCES : SECCOMP_RET_ALLOW),
   };
   struct sock_fprog filter = {sizeof steps / sizeof *steps, steps};
   return syscall(SYS_prctl, PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &filter, 0, 0) == 0;
+}
+
+/* Creates a socket with the marker. What is done with it passes the functions of this library. */
+int socket(int family, int type, int protocol) {
+  return (int)syscall(SYS_socket, family, type, protocol, shared ? CHECKED : 0);
 }
 
 /*
@@ -185,7 +230,8 @@ __attribute__((constructor)) static void begin(void) {
   /* Only the first process installs the confinement. Its descendants inherit it. */
   if (shared->confinement) return;
   syscall(SYS_prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-  shared->confinement = shared->use_landlock && confine_by_landlock() ? 1 : confine_by_seccomp() ? 2 : 3;
+  int has_landlock = shared->use_landlock && confine_by_landlock();
+  shared->confinement = !confine_by_seccomp(has_landlock) ? 3 : has_landlock ? 1 : 2;
 }
 
 /*
@@ -247,6 +293,10 @@ static int checked_connect(int socket, const void *address, socklen_t length) {
   return (int)syscall(SYS_connect, socket, address, length, CHECKED);
 }
 
+static int is_temporary(const char *path) {
+  return strncmp(path, shared->temporary, strlen(shared->temporary)) == 0;
+}
+
 static int refuse(void) {
   errno = ECONNREFUSED;
   return -1;
@@ -261,7 +311,7 @@ static int connect_local(int socket, const struct sockaddr_un *address, socklen_
   struct sockaddr_un named = {0};
   memcpy(&named, address, length < sizeof named ? length : sizeof named - 1);
   const char *path = named.sun_path;
-  if (strncmp(path, shared->temporary, strlen(shared->temporary)) == 0) return checked_connect(socket, address, length);
+  if (is_temporary(path)) return checked_connect(socket, address, length);
   if (!strstr(path, ".s.PGSQL.") && !strstr(path, "mysql") && !strstr(path, "mariadb")) return refuse();
   memcpy(named.sun_path, shared->socket, PATH_BYTES);
   return checked_connect(socket, &named, sizeof named);
@@ -291,20 +341,21 @@ int listen(int socket, int backlog) {
 }
 
 /*
- * Returns whether a message is addressed to an IP destination. Datagrams bypass connect, so the send
- * functions below drop them silently, as a network may.
+ * Returns whether a message is addressed to anything but the kernel or a Unix socket in TMPDIR. Datagrams
+ * bypass connect, so the send functions below drop them silently, as a network may.
  */
-static int is_datagram_to_network(const struct sockaddr *to) {
-  return shared && to && (to->sa_family == AF_INET || to->sa_family == AF_INET6);
+static int is_datagram_to_outside(const struct sockaddr *to) {
+  if (!shared || !to || to->sa_family == AF_NETLINK) return 0;
+  return to->sa_family != AF_UNIX || !is_temporary(((const struct sockaddr_un *)to)->sun_path);
 }
 
 ssize_t sendto(int socket, const void *data, size_t size, int flags, __CONST_SOCKADDR_ARG to, socklen_t length) {
-  if (is_datagram_to_network(to.__sockaddr__)) return (ssize_t)size;
+  if (is_datagram_to_outside(to.__sockaddr__)) return (ssize_t)size;
   return syscall(SYS_sendto, socket, data, size, flags, to.__sockaddr__, length);
 }
 
 ssize_t sendmsg(int socket, const struct msghdr *message, int flags) {
-  if (!is_datagram_to_network(message->msg_name)) return syscall(SYS_sendmsg, socket, message, flags);
+  if (!is_datagram_to_outside(message->msg_name)) return syscall(SYS_sendmsg, socket, message, flags);
   size_t size = 0;
   for (size_t at = 0; at < message->msg_iovlen; at += 1) size += message->msg_iov[at].iov_len;
   return (ssize_t)size;

@@ -140,8 +140,8 @@ export async function runInSandbox(
 function hintFor(output: string, sandbox: Sandbox): string {
   if (/\b(?:SSL|TLS|secure connection)\b/i.test(output))
     return '. The temporary database has no TLS: switch that off with migrate: { command, env }';
-  if (/\bconnect: permission denied/i.test(output))
-    return ". A statically linked tool reaches only the address in DATABASE_URL, and only on Linux 6.7 or newer with Landlock. Otherwise, name its SQL files with 'schema'";
+  if (/\b(?:connect|socket): permission denied/i.test(output))
+    return ". A statically linked tool reaches only the address in DATABASE_URL, never a Unix socket, and only on Linux 6.7 or newer with Landlock. Otherwise, name its SQL files with 'schema'";
   const port = sandbox.refusedPort;
   return port !== 0 && /ECONNREFUSED|refused/i.test(output)
     ? `. It can only reach the temporary database, and tried port ${port}`
