@@ -36,6 +36,9 @@ export const OUT_OF_EXPERIMENTS = 'the budget of experiments ran out';
 /** The reason given for experiments that the last run of the tests has not reached, although some budget was left. */
 export const LEFT_BY_STALL = 'a process stalled before the remaining experiments';
 
+/** The name of the claim that a check leaves the user's own data alone. */
+export const ORIGINALS = 'the original databases';
+
 /** A finding with the requests that it is about. */
 export interface ReportedFinding extends CheckFinding {
   readonly subjects: readonly Subject[];
@@ -128,6 +131,8 @@ export interface CheckReport {
   readonly warnings?: readonly string[];
   /** Whether an original database has changed, or could not be compared. Something may then have bypassed the check. */
   readonly mayHaveChangedOriginal?: boolean;
+  /** Whether an original database is known to have changed, which fails the check. */
+  readonly hasChangedOriginal?: boolean;
   /** Sentences about further limits of this check. */
   readonly notes: readonly string[];
   readonly experiments: number;
@@ -174,11 +179,12 @@ export function checkVerdict(report: CheckReport): Verdict {
         'violated',
         findings.map(({ id }) => id),
       ),
+      ...claims('violated', report.hasChangedOriginal === true ? [ORIGINALS] : []),
       ...claims('undecided', [
         ...gapsOf(report).map(({ route }) => route),
         ...unproven,
         ...(cutShort === undefined ? [] : ['the remaining experiments']),
-        ...(report.mayHaveChangedOriginal === true ? ['the original databases'] : []),
+        ...(report.mayHaveChangedOriginal === true ? [ORIGINALS] : []),
       ]),
     ],
     untested: checkedRoutes.length === 0 && !isEmptyShard ? ['no route was checked'] : [],

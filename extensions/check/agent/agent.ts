@@ -1,5 +1,6 @@
 import type { Channel } from './messages/channel.ts';
 import type { AgentSettings, HubApi, Identity } from './messages/messages.ts';
+import type { Memory } from './effects/memory.ts';
 import type { Isolation } from './isolation.ts';
 import type { PendingWork } from './pending-work.ts';
 
@@ -9,6 +10,7 @@ export interface Agent {
   readonly identity: Identity;
   readonly hub: Channel<HubApi>;
   readonly isolation: Isolation;
+  readonly memory: Memory;
   readonly work: PendingWork;
 }
 

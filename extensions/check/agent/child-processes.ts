@@ -13,8 +13,9 @@ import { redirectLaunch } from './launch/redirect-launch.ts';
 import type { Environment, Launch } from './launch/redirect-launch.ts';
 import { DISPOSABLE_ADVICE } from './messages/messages.ts';
 import type { Agent } from './agent.ts';
-import { contexts } from './context.ts';
+import { block } from './effects/block.ts';
 import { WORKER_VARIABLE, refuse } from './hub-link.ts';
+import { ISOLATED_VARIABLE } from './isolation.ts';
 import type { NativeClients } from './native-clients.ts';
 import { patch } from './patch.ts';
 
@@ -71,12 +72,14 @@ export class ChildProcesses {
       [file, options]: [string, threads.WorkerOptions?],
       subclass: typeof Worker,
     ): object => {
-      const { env } = options ?? {};
-      return Reflect.construct(
-        Worker,
-        [file, typeof env === 'object' ? { ...options, env: this.withAgent(env) } : options],
-        subclass,
-      ) as object;
+      const { isolation } = this.agent;
+      const { env: given = isolation.divertsEffects ? process.env : undefined } = options ?? {};
+      if (typeof given !== 'object') return Reflect.construct(Worker, [file, options], subclass) as object;
+      const env = {
+        ...this.withAgent(given),
+        ...(isolation.divertsEffects && { [ISOLATED_VARIABLE]: isolation.layer }),
+      };
+      return Reflect.construct(Worker, [file, { ...options, env }], subclass) as object;
     };
     Reflect.set(threads, 'Worker', new Proxy(threads.Worker, { construct }));
     for (const name of ['spawnSync', 'execFileSync', 'execSync'])
@@ -109,13 +112,11 @@ export class ChildProcesses {
   }
 
   private prepare(file: string, launch: Launch): Launch {
-    const { settings, isolation, hub } = this.agent;
+    const { settings, isolation } = this.agent;
     const program = basename(file).replace(/\.exe$/, '');
     // Another program, such as sendmail or curl, could reach any server. A test runner may go on starting its workers.
-    if (contexts.getStore()?.isCopy === true || (isolation.isActive && file !== process.execPath)) {
-      void hub.call('blocked', `the start of ${program}`);
-      throw new Error(`Lockstep blocks the start of ${program} during experiments`);
-    }
+    if (isolation.isCausedByExperiment || (isolation.isActive && file !== process.execPath))
+      throw block(this.agent, `the start of ${program}`);
     const env = this.withAgent(launch.env);
     const folders = (env['PATH'] ?? DEFAULT_PATH)
       ?.split(delimiter)

@@ -10,7 +10,7 @@ const realNow = performance.now.bind(performance);
 /**
  * A timer counts as a deadline only from this delay upwards. Shorter timers are assumed to be the service's own work.
  */
-const MIN_DEADLINE_MS = 200;
+export const MIN_DEADLINE_MS = 200;
 /** A timer that a watched request sets with at least this delay does not fire until the experiments are over. */
 const MIN_POSTPONED_MS = 20;
 /** MongoDB's driver waits this long after a broken connection before it checks the server again, in this function. */

@@ -3,12 +3,17 @@ import type { Address, OwnServer } from './messages/messages.ts';
 import { now, sleep } from './clock.ts';
 import { contexts } from './context.ts';
 
-/** A thread that starts during experiments inherits this variable, and is isolated before it hears from the hub. */
+/**
+ * A thread that starts during experiments inherits this variable, and is isolated before it hears from the hub. Its value
+ * names the layer for files.
+ */
 export const ISOLATED_VARIABLE = 'LOCKSTEP_IN_PLACE_ISOLATED';
 
 const LOOPBACK = /^(?:localhost|127\.[\d.]+|0\.0\.0\.0|::1?|::ffff:127\.[\d.]+)$/;
 const QUIET_MS = 20;
 const MAX_SETTLE_MS = 1500;
+/** A process that writes for longer than this, as one with a busy log does, is not waited for. */
+const MAX_WRITING_MS = 300;
 
 /** An open connection to a server that is neither a database nor one of the tests' own. */
 export interface ForeignConnection {
@@ -22,13 +27,25 @@ export interface ForeignConnection {
   awaitsReply: boolean;
 }
 
-/** Keeps the copies of requests from reaching any server other than the tests' own, so that no mail or payment is repeated. */
+/** Decides which code is kept from the world outside the tests, so that no mail or payment is repeated, and no file is changed. */
 export class Isolation {
   readonly connections = new Map<Socket, ForeignConnection>();
   /** The addresses of the servers that have sent an SMTP greeting. */
   readonly mailServers = new Set<string>();
   private readonly ownServers = new Map<number | string, OwnServer>();
+  /** The name of the folder to which the files of experiments are diverted. The processes of a workspace share it. */
+  layer = process.env[ISOLATED_VARIABLE] ?? String(process.pid);
+  /** Whether other tests go on in this process during experiments, or their runner does. */
+  runsOtherTests: () => boolean = () => false;
+  /** Whether the running code belongs to a background job that experiments may have left work for. */
+  private readonly isInSuspectJob: () => boolean;
   private isOn = process.env[ISOLATED_VARIABLE] !== undefined;
+  /** The time at which a file was last opened or written for the tests, in monotonic milliseconds. */
+  private fileUsedAt = -Infinity;
+
+  constructor(isInSuspectJob = (): boolean => false) {
+    this.isInSuspectJob = isInSuspectJob;
+  }
 
   /** Whether experiments are running. */
   get isActive(): boolean {
@@ -37,7 +54,21 @@ export class Isolation {
 
   /** Whether the running code must not reach foreign servers. */
   get applies(): boolean {
-    return this.isOn || contexts.getStore()?.isCopy === true;
+    return this.isOn || this.isCausedByExperiment;
+  }
+
+  /** Whether an experiment has caused the running code, or may have left it its work. */
+  get isCausedByExperiment(): boolean {
+    return contexts.getStore()?.isCopy === true || this.isInSuspectJob();
+  }
+
+  /** Whether the files, datagrams and signals of the running code are kept from the real ones. */
+  get divertsEffects(): boolean {
+    return (this.isOn && !this.runsOtherTests()) || this.isCausedByExperiment;
+  }
+
+  usedFile(): void {
+    this.fileUsedAt = now();
   }
 
   addServer(server: OwnServer): void {
@@ -50,13 +81,18 @@ export class Isolation {
     return LOOPBACK.test(address.host) ? this.ownServers.get(address.port) : undefined;
   }
 
-  /** Waits until the foreign connections are idle, because a request may still be sending a mail after its response. */
-  async settle(): Promise<void> {
+  /**
+   * Waits for at least `minMs`, and until the foreign connections and the files are idle, because a request may still be
+   * sending a mail or storing an upload after its response.
+   */
+  async settle(minMs = 0): Promise<void> {
+    if (minMs > 0) await sleep(minMs);
     const began = now();
+    const isWriting = (): boolean => now() - this.fileUsedAt < QUIET_MS && now() - began < MAX_WRITING_MS;
     const isBusy = ({ awaitsReply, activeAt }: ForeignConnection): boolean =>
       now() - activeAt < (awaitsReply ? MAX_SETTLE_MS : QUIET_MS);
     do await sleep(QUIET_MS);
-    while ([...this.connections.values()].some(isBusy) && now() - began < MAX_SETTLE_MS);
+    while ((isWriting() || [...this.connections.values()].some(isBusy)) && now() - began < MAX_SETTLE_MS);
   }
 
   /**
@@ -65,7 +101,7 @@ export class Isolation {
    */
   begin(): void {
     this.isOn = true;
-    process.env[ISOLATED_VARIABLE] = '1';
+    process.env[ISOLATED_VARIABLE] = this.layer;
     for (const [socket, { protocol }] of this.connections)
       if (protocol === 'smtp' || protocol === 'http2') socket.destroy();
   }

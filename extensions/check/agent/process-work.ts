@@ -10,7 +10,7 @@ const CONNECTION_KEEPER =
   /\/node_modules\/(?:pg-pool|postgres|mysql2?|mariadb|mongodb|tarn|sequelize-pool|generic-pool)\//;
 /** Only a timer with this delay may be that of such a library. That saves a stack trace for each short timer. */
 const MIN_KEEPER_MS = 500;
-const TIMER_FRAMES = 16;
+const TIMER_FRAMES = 20;
 /** Matches the active resources that end on their own, unlike servers and sockets. */
 const OPERATION = /Req|Connect|Write|Shutdown|Query|^Immediate$/;
 /** A process that uses this share of a processor is working, even if only in the thread pool or in an addon. */

@@ -8,6 +8,7 @@ import { contexts, liveContext, newContext } from './context.ts';
 import type { RequestContext } from './context.ts';
 import { dispatchIn, intercepted, takeHeader } from './copy-server.ts';
 import type { Application, CopyServer, Dispatch } from './copy-server.ts';
+import type { UndoneCollections } from './effects/undone-collections.ts';
 import { markEndHooks } from './end-hooks.ts';
 import { collectBody, holdInSocket } from './held-responses.ts';
 import type { Hold } from './held-responses.ts';
@@ -31,7 +32,11 @@ export type Completion =
 /** Reports the requests of the tests to the hub, and holds their responses while it reads the data or experiments. */
 export class Requests {
   /** The parts of the agent that experiments need. A recording has none, and so can also wait for the end of a stream. */
-  readonly experiments: { readonly copies: CopyServer; readonly work: PendingWork } | null;
+  readonly experiments: {
+    readonly copies: CopyServer;
+    readonly work: PendingWork;
+    readonly collections: UndoneCollections;
+  } | null;
   readonly routes = new RegisteredRoutes();
   private readonly hub: Pick<HubApi, 'begin' | 'end'>;
 
@@ -113,11 +118,12 @@ export class Requests {
     line: RequestLine,
     run: (context: RequestContext | null) => Promise<Completion>,
   ): Promise<void> {
-    const { copies, work } = this.experiments ?? {};
+    const { copies, work, collections } = this.experiments ?? {};
     const { id, isWatched } = await this.hub.begin(line);
     const context = newContext(id, false, `${line.method} ${line.path}`);
     let exchange: Exchange | null = null;
-    if (isWatched) work?.start();
+    const trackers = isWatched ? [work, ...(line.method === 'GET' ? [] : [collections])] : [];
+    for (const tracker of trackers) tracker?.start();
     try {
       const completion = await run(isWatched ? context : null);
       if (completion === null) return;
@@ -134,7 +140,7 @@ export class Requests {
     } finally {
       await this.hub.end({ id, exchange });
       context.isOver = true;
-      if (isWatched) work?.stop();
+      for (const tracker of trackers) tracker?.stop();
     }
   }
 }

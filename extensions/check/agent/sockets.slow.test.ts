@@ -43,7 +43,12 @@ describe('a connection to a database', () => {
         kept.socket.once('data', () => kept.socket.end('a', () => end(body))).write('a');
     });
     await eventually(() => tests.frames.length === 6);
-    const origin = (request: number, isOfMiddleware: boolean) => ({ request, stack: [], isOfMiddleware });
+    const origin = (request: number, isOfMiddleware: boolean) => ({
+      request,
+      stack: [],
+      isOfMiddleware,
+      ...(request === COPY_ID && { isOfExperiment: true }),
+    });
     expect(tests.frames).toEqual([
       expect.objectContaining({
         target: { kind: 'postgres', address: { host: '127.0.0.1', port: original.port } },

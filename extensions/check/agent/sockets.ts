@@ -18,6 +18,7 @@ import { callerFiles, callerNames, locate } from './stacks.ts';
 
 const MAIL_PORTS = [25, 587, 1025, 2525];
 const REQUEST_LINE = /^[A-Z]+ \S+ HTTP\/1\.[01]\r\n/;
+const REDIS_PUBLISH = /^\*3\r\n\$\d\r\ns?publish\r/i;
 const MAX_REQUEST_LINE = 8192;
 /** The field of the command with which MongoDB's driver monitors a server. No request waits for its reply. */
 const MONGODB_HEARTBEAT = 'maxAwaitTimeMS';
@@ -123,7 +124,10 @@ export class Sockets {
       track({ to: 'own server', isHttp: own.isHttp });
       return connect(...args);
     }
-    const isDiverted = isolation.applies && isMail && !('encrypted' in socket);
+    const isDiverted =
+      (isolation.applies || this.agent.memory.maySendLeftovers) && isMail && !('encrypted' in socket);
+    if (isDiverted && !isolation.isActive && contexts.getStore() === undefined)
+      void this.agent.hub.call('withheld', 'mail');
     if (isolation.applies && !isDiverted) return fail(socket, this.block(address));
     const isHttp2 = files.some((file) => /\/http2\/|\/grpc-js\//.test(file));
     const protocol = isMail ? 'smtp' : isHttp2 ? 'http2' : 'unknown';
@@ -159,11 +163,18 @@ export class Sockets {
     switch (route.to) {
       case 'database': {
         const { context } = state;
+        const { isolation, memory } = this.agent;
+        const bytes = bytesOf(args);
+        const publishes = REDIS_PUBLISH.test(bytes.toString('latin1', 0, 32));
+        if (!publishes) memory.timers.usedDatabase();
+        const isOfExperiment = isolation.isCausedByExperiment || (publishes && memory.maySendLeftovers);
+        if (publishes && isOfExperiment && context === undefined && !isolation.isActive)
+          void this.agent.hub.call('withheld', 'published messages');
         const origin: WriteOrigin =
           context === undefined
             ? {}
             : { request: context.id, ...locate(context), isOfMiddleware: context.isInEndHook === true };
-        return write(encodeFrame(origin, bytesOf(args)), callback);
+        return write(encodeFrame(isOfExperiment ? { ...origin, isOfExperiment } : origin, bytes), callback);
       }
       case 'own server': {
         const context = liveContext();
@@ -183,7 +194,8 @@ export class Sockets {
   private checkForeignWrite(connection: ForeignConnection, args: readonly unknown[]): Error | null {
     const { settings, isolation } = this.agent;
     const { address } = connection;
-    if (isolation.applies !== connection.isDiverted) return this.block(address);
+    const isWithheld = this.agent.memory.maySendLeftovers && mayChangeServer(connection, args);
+    if ((isolation.applies || isWithheld) !== connection.isDiverted) return this.block(address);
     if (connection.protocol === 'unknown') {
       const bytes = bytesOf(args);
       const database = protocolOf(bytes);
@@ -226,11 +238,21 @@ export class Sockets {
 
   private block(address: Address): Error {
     const description = `a connection to ${formatAddress(address)}`;
-    if (contexts.getStore()?.isCopy === true) void this.agent.hub.call('blocked', description);
+    const { hub, isolation } = this.agent;
+    const context = contexts.getStore();
+    if (context?.isCopy === true) void hub.call('blocked', description);
+    else if (context === undefined && !isolation.isActive)
+      void hub.call('withheld', `requests to ${formatAddress(address)}`);
     return Object.assign(new Error(`Lockstep blocks ${description} during experiments`), {
       code: 'ECONNREFUSED',
     });
   }
+}
+
+/** Whether a write is a part of a mail, or begins an HTTP request that is not meant to read. */
+function mayChangeServer({ protocol }: ForeignConnection, args: readonly unknown[]): boolean {
+  const [line] = REQUEST_LINE.exec(bytesOf(args).toString('latin1', 0, MAX_REQUEST_LINE)) ?? [];
+  return protocol === 'smtp' || (line !== undefined && !/^(?:GET|HEAD|OPTIONS) /.test(line));
 }
 
 /** Lets a connection attempt fail as a refused one does: later, and after the caller has added its listeners. */

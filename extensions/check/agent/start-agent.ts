@@ -6,6 +6,11 @@ import { ChildProcesses } from './child-processes.ts';
 import { RunnerClock } from './clock.ts';
 import { CopyServer } from './copy-server.ts';
 import { CrashGuard } from './crashes.ts';
+import { watchAddons } from './effects/addons.ts';
+import { dropDatagrams } from './effects/datagrams.ts';
+import { Files } from './effects/files.ts';
+import { Memory } from './effects/memory.ts';
+import { guardOtherProcesses } from './effects/other-processes.ts';
 import { installFrameworkHooks } from './frameworks.ts';
 import { connectToHub, identify } from './hub-link.ts';
 import { Isolation } from './isolation.ts';
@@ -16,14 +21,15 @@ import { Requests } from './requests.ts';
 import { takeRunFiles } from './run-files.ts';
 import { Sockets } from './sockets.ts';
 import { findSources } from './stacks.ts';
-import { TestFiles } from './test-files.ts';
+import { TestFiles, isNodeTestMain } from './test-files.ts';
 import { TestRunner } from './test-runner.ts';
 
 /** Installs the agent in a process or a thread of the tests, before any of their code runs. */
 export function start(settings: AgentSettings): void {
   restoreLaunch(process);
   const identity = identify();
-  const isolation = new Isolation();
+  const memory = new Memory();
+  const isolation = new Isolation(() => memory.timers.isInSuspectJob);
   const work = new PendingWork();
   const clock = new RunnerClock();
   const processWork = new ProcessWork(work);
@@ -33,15 +39,20 @@ export function start(settings: AgentSettings): void {
     addServers(servers) {
       for (const server of servers) isolation.addServer(server);
     },
+    useLayer(name) {
+      isolation.layer = name;
+    },
     async pause(role) {
       clock.pause();
       if (role === 'bystander') return;
       clock.isServing = role === 'service';
       if (role === 'service') {
-        await isolation.settle();
+        // What the request has queued for a short timer is sent before the experiments.
+        await isolation.settle(memory.timers.longestShortDelay);
         work.start();
       }
       isolation.begin();
+      memory.beginExperiments();
     },
     async resume(role) {
       if (role === 'service') {
@@ -50,7 +61,10 @@ export function start(settings: AgentSettings): void {
         copies.clear();
         work.stop();
       }
-      if (role !== 'bystander') isolation.end();
+      if (role !== 'bystander') {
+        memory.endExperiments();
+        isolation.end();
+      }
       clock.resume();
     },
     findSources,
@@ -71,7 +85,7 @@ export function start(settings: AgentSettings): void {
     token: settings.token,
     ...identity,
   });
-  const agent: Agent = { settings, identity, isolation, work, hub };
+  const agent: Agent = { settings, identity, isolation, memory, work, hub };
   const script = process.argv[1] ?? '';
   const isVitest =
     /vitest|tinypool/.test(script) || (identity.worker === identity.agent && 'VITEST' in process.env);
@@ -81,6 +95,7 @@ export function start(settings: AgentSettings): void {
     isMocha ||
     identity.worker === identity.agent ||
     /jest|\b(?:test|spec)s?\b[^/]*$/.test(script);
+  isolation.runsOtherTests = () => !clock.isServing && (runsTests() || isNodeTestMain());
   const crashes = new CrashGuard(agent, runsTests);
   const testFiles = new TestFiles((event) => void hub.call('testFile', event));
   const requests = new Requests(
@@ -91,12 +106,16 @@ export function start(settings: AgentSettings): void {
       },
       end: (ended) => hub.call('end', ended),
     },
-    { copies, work },
+    { copies, work, collections: memory.collections },
   );
+  const files = new Files(agent);
   const native = new NativeClients(agent);
 
+  // The clock looks at the direct caller of a timer function, so its patch must be the outer one.
+  memory.install();
   clock.install(isVitest ? 'vitest' : isMocha ? 'mocha' : null);
   for (const part of [
+    files,
     processWork,
     runner,
     testFiles,
@@ -107,6 +126,9 @@ export function start(settings: AgentSettings): void {
     new ChildProcesses(agent, native),
   ])
     part.install();
+  dropDatagrams(agent);
+  guardOtherProcesses(agent);
+  watchAddons(agent, files);
   installFrameworkHooks(requests);
   syncBuiltinESMExports();
 }

@@ -115,6 +115,7 @@ async function runPasses(
     ...(cutShort !== undefined && { filesNotRun: passes.filesNotRun }),
     ...(passes.stalls.length > 0 && { stalls: passes.stalls }),
     mayHaveChangedOriginal: passes.mayHaveChangedOriginal,
+    ...(passes.hasChangedOriginal && { hasChangedOriginal: true }),
     ...findingsOf(explorer, request),
     ...results,
     ...(changes !== null && { changes: changes.report(routes) }),

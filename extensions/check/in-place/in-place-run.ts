@@ -4,7 +4,7 @@ import { createServerFolder } from '../../programs/api/sandbox.ts';
 import { CommandError, messageOf } from '../../../runner/host/command-error.ts';
 import type { Host } from '../../../runner/host/host.ts';
 import type { TestFileEvent } from '../agent/messages/messages.ts';
-import { writeAgentFiles } from './command/agent-files.ts';
+import { layerFolderIn, writeAgentFiles } from './command/agent-files.ts';
 import { DamagedProcesses } from './command/damaged-processes.ts';
 import type { Stall } from './command/damaged-processes.ts';
 import { SilenceWatch } from './command/silence-watch.ts';
@@ -97,6 +97,7 @@ export class InPlaceRun implements HubOwner {
   async run(line: string, options: RunOptions): Promise<RunEnd> {
     const { hub, host } = this;
     const folder = createAgentFolder();
+    hub.layerFolder = layerFolderIn(folder);
     let command: TestCommand | undefined;
     try {
       const { settings, environment } = await writeAgentFiles(

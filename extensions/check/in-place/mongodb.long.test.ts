@@ -11,7 +11,10 @@ import { realProcess } from '../../programs/databases/shared/testing/real-proces
 import { temporaryProject } from '../../../platform/testing/temporary-project.ts';
 import { freePort } from '../../../runner/campaign/queue/testing/ports.ts';
 import { lockstep } from '../testing/projects.ts';
+import { MongodbSession } from './databases/mongodb/mongodb-session.ts';
+import { Peer } from './databases/peer.ts';
 import { describeAdapter } from './testing/adapter-conformance.ts';
+import { ExperimentHub } from './testing/experiment-hub.ts';
 import { mongodbItems } from './testing/mongodb-items.ts';
 import { recordingServer } from './testing/recording-server.ts';
 import { checkedInPlace, failedOutput } from './testing/shop-servers.ts';
@@ -93,3 +96,40 @@ it('names the version of a driver that cannot log in again', async () => {
   });
   expect(refusals).toEqual([expect.stringContaining('version 4.17.2, and 5.2 is needed')]);
 });
+
+/** The commands on `admin` that an experiment may send: they read, log in, or act on their own session or documents. */
+const LOCAL_COMMAND =
+  /^(?:aggregate|count|distinct|find|explain|hello|isMaster|sasl\w+|authenticate|logout|ping|buildInfo|whatsmyuri|currentOp|killCursors|bulkWrite|renameCollection|(?:commit|abort)Transaction|(?:start|end|refresh|kill)Sessions?|(?:get|list|replSetGet)[A-Z]\w*|\w+(?:Status|Stats|Info))$/;
+
+it.each([false, true])(
+  "blocks each of the server's commands that would let an experiment change the whole server (disposable: %s)",
+  async (isDisposable) => {
+    const port = await startServer();
+    const hub = new ExperimentHub('mongodb', port, isDisposable);
+    const [admin, client] = await Promise.all(
+      [port, await hub.port()].map(
+        async (each) => new MongodbSession(await Peer.connect({ host: '127.0.0.1', port: each })),
+      ),
+    );
+    onTestFinished(() => void [admin.close(), client.close()]);
+    await client.run({ hello: 1 });
+    const names = Object.keys((await admin.run({ listCommands: 1 })).commands as object).filter(
+      (name) => !LOCAL_COMMAND.test(name),
+    );
+    const state = async (): Promise<unknown> => [
+      await admin.run({ usersInfo: 1 }),
+      await admin.run({ getParameter: 1, logLevel: 1 }),
+    ];
+    const before = await state();
+    hub.isExperimenting = true;
+    const commands = [
+      { createUser: 'new', pwd: 'new', roles: [], $db: 'shop' },
+      { setParameter: 1, logLevel: 1 },
+      ...names.map((name) => ({ [name]: 1 })),
+    ];
+    for (const command of commands) await expect(client.run(command)).rejects.toThrow('no such command');
+    expect(names).toContain('shutdown');
+    expect(await state()).toEqual(before);
+    expect(await client.run({ insert: 'items', documents: [{}], $db: 'shop' })).toHaveProperty('ok');
+  },
+);

@@ -91,9 +91,9 @@ it('refuses a program that uses a URL which cannot be redirected', async () => {
   expect(await refusal(code, `${UNKNOWN_CLIENT} node test.cjs`)).toMatch(/the URL in OTHER[^]*--disposable/);
 });
 
-it('is incomplete, and begins its report with a warning, if a program has changed the original', async () => {
+it('fails, and begins its report with a warning, if a program has changed the original', async () => {
   const line = `${servers.variables} ${UNKNOWN_CLIENT} node test.cjs; ./client $(cat url) -c 'update items set stock = 8'`;
-  const { stdout } = await lockstep(
+  const { code, stdout } = await lockstep(
     shopProject(VISIT, { url: servers.url('shop') }),
     'check',
     '--in-place',
@@ -101,8 +101,9 @@ it('is incomplete, and begins its report with a warning, if a program has change
     line,
   );
   expect(stdout).toMatch(
-    /^WARNING {2}the original PostgreSQL database shop has changed during the check \(items\)[^]*^INCOMPLETE/m,
+    /^WARNING {2}the original PostgreSQL database shop has changed during the check \(items\)[^]*^FAILED {2}an original database has changed; 0 findings/m,
   );
+  expect(code).toBe(1);
 });
 
 it('does not count a route as checked whose write it has not seen', async () => {

@@ -62,7 +62,9 @@ export class TestPasses {
   readonly stalls: string[] = [];
   /** Whether an original database has changed during a pass, or could not be compared. */
   mayHaveChangedOriginal = false;
-  /** It is false once a pass has timed out, been refused, or failed much earlier than the first. */
+  /** Whether an original database is known to have changed. No further pass then runs. */
+  hasChangedOriginal = false;
+  /** It is false once a pass has timed out, been refused, changed an original, or failed much earlier than the first. */
   isRepeatable = true;
   private readonly options: PassOptions;
   private readonly host: Host;
@@ -187,6 +189,8 @@ export class TestPasses {
     passes.push(pass);
     if (pass.hasTimedOut) this.isRepeatable = false;
     this.mayHaveChangedOriginal ||= !run.databases.areOriginalsIntact;
+    this.hasChangedOriginal ||= run.databases.hasChangedOriginal;
+    if (this.hasChangedOriginal) this.isRepeatable = false;
     for (const warning of run.warnings) this.warnings.add(warning);
     for (const note of end.notes) this.notes.add(note);
     return pass;

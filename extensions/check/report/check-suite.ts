@@ -1,6 +1,6 @@
 import { completedOutcome, plainPaint } from '../../../reports/index.ts';
 import type { JunitCase, JunitOutcome, JunitSuite } from '../../../reports/index.ts';
-import { checkVerdict } from '../check-report.ts';
+import { ORIGINALS, checkVerdict } from '../check-report.ts';
 import type { CheckReport } from '../check-report.ts';
 import { routeNameOf } from '../experiments/probes/probe.ts';
 import { checkSummary, checkVerdictLine } from './check-summary.ts';
@@ -36,6 +36,9 @@ export function checkSuite(report: CheckReport): JunitSuite {
     ],
     cases: [
       testCase('completed', completed, report.realMs),
+      ...(report.hasChangedOriginal === true
+        ? [testCase(ORIGINALS, { kind: 'failure', type: 'changed-original', message, text: output })]
+        : []),
       ...findings.map((finding) =>
         testCase(finding.id, {
           kind: 'failure',

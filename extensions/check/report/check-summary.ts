@@ -155,8 +155,10 @@ export function checkVerdictLine(report: CheckReport, paint: Paint): string {
   const extent = extentOf(report);
   const { outcome } = checkVerdict(report);
   switch (outcome) {
-    case 'violated':
-      return `${paint.bold(paint.red('FAILED'))}  ${formatCount(groupFindings(report.findings).length, 'finding')}${extent}`;
+    case 'violated': {
+      const damage = report.hasChangedOriginal === true ? 'an original database has changed; ' : '';
+      return `${paint.bold(paint.red('FAILED'))}  ${damage}${formatCount(groupFindings(report.findings).length, 'finding')}${extent}`;
+    }
     case 'interrupted':
       return `${paint.bold(paint.yellow('INTERRUPTED'))}  nothing was proven${extent}`;
     case 'vacuous':

@@ -36,6 +36,8 @@ export interface AgentSettings {
   readonly agentFile: string;
   /** The folder of the scripts that are found on `PATH` before `node` and the native database clients. */
   readonly shimFolder: string;
+  /** The folder with the layers to which the files of experiments are diverted. */
+  readonly layerFolder: string;
   /** An agent that must stop the run writes the reason into this file, followed by any lines of advice. */
   readonly refusalFile: string;
   /** Whether the tests' databases may be changed, so that a program may reach them directly. */
@@ -77,6 +79,8 @@ export interface WriteOrigin {
   /** See `Origin.createdAt`. */
   readonly createdAt?: readonly string[] | null;
   readonly isOfMiddleware?: boolean;
+  /** Whether an experiment has caused the write, or may have left the work for it. */
+  readonly isOfExperiment?: boolean;
 }
 
 /** The method and the path of a request. */
@@ -142,8 +146,12 @@ export interface HubApi {
   end(request: { readonly id: number; readonly exchange: Exchange | null }): Promise<void>;
   /** Reports an error during experiments that would have ended the process. */
   crashed(crash: Crash): void;
-  /** Reports that a connection or a child process has been blocked during experiments. */
+  /** Reports that an effect of an experiment, such as a connection or a child process, has been blocked. */
   blocked(description: string): void;
+  /** Reports what background work was kept from sending after experiments, because it may have been theirs. */
+  withheld(description: string): void;
+  /** Reports a native addon that may write files, which the agent cannot divert. */
+  loadedAddon(name: string): void;
 }
 
 /** A Node process that has begun to listen for HTTP requests. */
@@ -192,6 +200,8 @@ export interface ProcessStatus {
 /** The functions that the hub calls. */
 export interface AgentApi {
   addServers(servers: readonly OwnServer[]): void;
+  /** Names the layer for the files of the next experiments. */
+  useLayer(name: string): void;
   /** Stops the test runner's clock. Unless the process is a bystander, it is also cut off from foreign servers. */
   pause(role: PauseRole): Promise<void>;
   resume(role: PauseRole): Promise<void>;

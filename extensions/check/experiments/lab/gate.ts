@@ -13,6 +13,8 @@ export interface GateOwner<Cause extends Origin> {
   readonly canBreak: boolean;
   /** Runs an action where the server's side of the connection may be used. */
   onServer(action: () => void): void;
+  /** Returns what the server gets in place of a unit. Default: its bytes. */
+  substitute?(unit: Unit): Buffer;
   /** The server has replied to a call. */
   replied(cause: Cause, call: Call): void;
 }
@@ -108,7 +110,7 @@ export class Gate<Cause extends Origin> implements Transport, ConnectionUser, Tr
     }
     if (unit.hasReply) this.pending.push({ cause, call });
     else if (call !== null) call.result = '';
-    this.user?.received(unit.bytes);
+    this.user?.received(owner.substitute?.(unit) ?? unit.bytes);
   }
 
   // The following methods implement `Transport`, which the server uses.

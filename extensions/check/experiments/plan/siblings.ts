@@ -37,10 +37,7 @@ export function siblingsOf(
   state: Snapshot,
   { reads, writes }: Footprint,
 ): readonly StepRequest[] {
-  const tables = Object.values(state)
-    .flatMap((each) => Object.entries(each))
-    .filter(([name]) => name !== SEQUENCES)
-    .map(([name, text]) => ({ name: plainTableName(name), text }));
+  const tables = tablesIn(state);
   const used = [...new Set([...writes, ...reads])].flatMap((name) =>
     tables.filter((table) => table.name === name),
   );
@@ -54,6 +51,24 @@ export function siblingsOf(
       return [];
     })
     .slice(0, MAX_SIBLINGS);
+}
+
+/** Whether a value in a request is the key of a row in some data, in the table that it names if there is one. */
+export function namesRowIn(subject: Subject, state: Snapshot): boolean {
+  const tables = tablesIn(state);
+  return referencesIn(subject).some(({ value, names, needsName }) => {
+    const named = tables.filter(({ name }) => names.some((each) => stemOf(each) === stemOf(name)));
+    return (needsName || named.length > 0 ? named : tables).some(
+      ({ text }) => text.includes(value) && siblingKeys(rowsIn(text), value) !== null,
+    );
+  });
+}
+
+function tablesIn(state: Snapshot): readonly { readonly name: string; readonly text: string }[] {
+  return Object.values(state)
+    .flatMap((each) => Object.entries(each))
+    .filter(([name]) => name !== SEQUENCES)
+    .map(([name, text]) => ({ name: plainTableName(name), text }));
 }
 
 /** The fields of the body come first, and then the path from its end, because a path begins with what requests share. */

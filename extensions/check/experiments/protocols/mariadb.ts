@@ -18,6 +18,7 @@ const WITH_REPLY: readonly number[] = [
 interface Command {
   readonly code: number;
   readonly operation: Operation | null;
+  readonly text: string;
   /** The packets of its response that have arrived. */
   readonly response: Packet[];
 }
@@ -29,7 +30,7 @@ export class MariadbProtocol implements Protocol {
   private fromServer: Buffer = Buffer.alloc(0);
   /** It is null until the client has sent its login. */
   private responses: ResponseReader<Command> | null = null;
-  private readonly prepared = new Map<number, Operation | null>();
+  private readonly prepared = new Map<number, Pick<Command, 'operation' | 'text'>>();
 
   split(data: Buffer): readonly Unit[] {
     if (this.isEncrypted) return [opaque(data)];
@@ -50,10 +51,10 @@ export class MariadbProtocol implements Protocol {
       const taken = responses.take(packet);
       taken?.command.response.push(packet);
       if (taken?.isLast !== true) return [];
-      const { code, operation, response } = taken.command;
+      const { code, operation, text, response } = taken.command;
       const isError = taken.role === 'error';
       if (code === COMMANDS.prepare && !isError)
-        this.prepared.set(statementIdOf(response[0] ?? packet), operation);
+        this.prepared.set(statementIdOf(response[0] ?? packet), { operation, text });
       if (!WITH_REPLY.includes(code)) return [];
       const parsed = parseResponse(isError ? [packet] : response);
       const result = parsed === null ? '' : formatResult(parsed, operation?.text);
@@ -68,15 +69,21 @@ export class MariadbProtocol implements Protocol {
     const responses = (this.responses ??= new ResponseReader(body.length < 4 ? 0 : body.readUInt32LE()));
     if (sequence !== 0 || code === undefined || responses.isReadingFile) return opaque(bytes);
     let operation: Operation | null = null;
-    if (code === COMMANDS.query || code === COMMANDS.prepare)
-      operation = sqlOperation(body.toString('utf8', 1), responses.syntax);
-    if (code === COMMANDS.prepare) this.prepared.set(LAST_PREPARED, operation);
+    let text = '';
+    if (code === COMMANDS.query || code === COMMANDS.prepare) {
+      text = body.toString('utf8', 1);
+      operation = sqlOperation(text, responses.syntax);
+    }
+    if (code === COMMANDS.prepare) this.prepared.set(LAST_PREPARED, { operation, text });
     if (code === COMMANDS.execute || code === COMMANDS.bulkExecute) {
       const known = this.prepared.get(statementIdOf(packet));
-      operation = known === undefined ? sqlOperation('execute') : known && { ...known };
+      operation = known === undefined ? sqlOperation('execute') : known.operation && { ...known.operation };
+      text = known?.text ?? '';
     }
-    responses.expect(code, { code, operation, response: [] });
-    return WITH_REPLY.includes(code) ? { bytes, operation, hasReply: true } : opaque(bytes);
+    responses.expect(code, { code, operation, text, response: [] });
+    return WITH_REPLY.includes(code)
+      ? { bytes, operation, hasReply: true, statements: [text] }
+      : opaque(bytes);
   }
 }
 

@@ -103,7 +103,7 @@ export class PostgresProtocol implements Protocol {
       const operation = sqlOperation(texts, this.syntax);
       const end = SYNC_MESSAGES.has(message.kind) ? 'ready' : batch.filter(({ kind }) => kind === 'E').length;
       if (end !== 0) this.awaited.push(end);
-      return [{ bytes, operation, hasReply: end !== 0 }];
+      return [{ bytes, operation, hasReply: end !== 0, statements: texts }];
     });
   }
 

@@ -21,6 +21,8 @@ export interface Unit {
   /** The operation in the unit, or null for a login, a ping and the like. */
   readonly operation: Operation | null;
   readonly hasReply: boolean;
+  /** The SQL that it runs, with what a driver sends for its housekeeping. */
+  readonly statements?: readonly string[];
 }
 
 /** The summary of a server's complete reply to a unit. */

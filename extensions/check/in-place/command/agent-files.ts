@@ -11,6 +11,9 @@ process.exitCode = require('node:child_process').spawnSync(file, args, { stdio: 
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
+/** Returns where the agents in a folder keep the files of experiments. */
+export const layerFolderIn = (folder: string): string => join(folder, 'layers');
+
 /** Writes the agent and its shims into a private folder. Returns its settings, and the environment that loads it. */
 export async function writeAgentFiles(
   folder: string,
@@ -21,6 +24,7 @@ export async function writeAgentFiles(
     ...hub,
     agentFile: join(folder, 'agent.cjs'),
     shimFolder: join(folder, 'bin'),
+    layerFolder: layerFolderIn(folder),
     refusalFile: join(folder, 'refusal.txt'),
   };
   writeFileSync(settings.agentFile, await bundleAgent('start-agent', settings));

@@ -13,6 +13,9 @@ export class DataGuard {
   private readonly finalTasks: { readonly failure: string; run(): Promise<void> }[] = [];
   private readonly warnings = new Set<string>();
   private readonly serverWide = new Set<string>();
+  /** After `finish`: whether an original is known to have changed. */
+  hasChangedOriginal = false;
+
   /** After `finish`: whether every original is known to be unchanged. */
   get areOriginalsIntact(): boolean {
     return this.unverified.size === 0;
@@ -42,6 +45,7 @@ export class DataGuard {
           (part) => before.get(part) !== after.get(part),
         );
         if (parts.length === 0) return void this.unverified.delete(database);
+        this.hasChangedOriginal = true;
         const more = parts.length > MAX_NAMED_PARTS ? ` and ${parts.length - MAX_NAMED_PARTS} more` : '';
         this.warn(
           `the original ${database} has changed during the check (${parts.sort().slice(0, MAX_NAMED_PARTS).join(', ')}${more}): see docs/your-code/check-data.md`,

@@ -1,9 +1,10 @@
-import type { Protocol } from '../../experiments/protocols/protocol.ts';
+import type { Protocol, Unit } from '../../experiments/protocols/protocol.ts';
 import type { Store } from '../../experiments/state/store.ts';
 import { DISPOSABLE_ADVICE } from '../../agent/messages/messages.ts';
 import type { Address, DatabaseKind } from '../../agent/messages/messages.ts';
 import type { CopyNames } from './copy-names.ts';
 import type { DataGuard } from './data-guard.ts';
+import type { Substitute } from './outside-effects.ts';
 import type { Peer } from './peer.ts';
 
 /** A copy is read as a whole, so a larger database is refused. */
@@ -91,6 +92,8 @@ export interface Redirection {
    * @throws {Refusal} if that is impossible
    */
   rewrite(unit: Buffer): Promise<Buffer>;
+  /** Returns what replaces a unit of an experiment that would act outside its database, or null for any other. It precedes `rewrite`. */
+  confine(unit: Unit): Substitute | null;
   /** Regroups the server's data, for a protocol that needs whole replies. */
   regroup?(data: Buffer): readonly Buffer[];
 }

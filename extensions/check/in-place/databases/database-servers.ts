@@ -66,6 +66,11 @@ export class DatabaseServers {
     return [...this.servers.values()].every(({ guard }) => guard.areOriginalsIntact);
   }
 
+  /** After `finish`: whether an original is known to have changed. */
+  get hasChangedOriginal(): boolean {
+    return [...this.servers.values()].some(({ guard }) => guard.hasChangedOriginal);
+  }
+
   /** Compares the originals with their checksums or restores them, and removes the copies. Returns the warnings for the report. */
   async finish(): Promise<readonly string[]> {
     const warnings = [...this.servers.values()].map(async ({ server, guard }) => {

@@ -80,3 +80,12 @@ export class Confirmations {
     }
   }
 }
+
+/** Marks a finding as not confirmed, also in the form that it has if its table is read. */
+export function asUnconfirmed({ ifRead, ...finding }: CheckFinding): CheckFinding {
+  return {
+    ...finding,
+    ...(ifRead && { ifRead: { ...ifRead, finding: asUnconfirmed(ifRead.finding) } }),
+    isConfirmed: false,
+  };
+}

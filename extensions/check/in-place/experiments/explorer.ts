@@ -20,13 +20,14 @@ import type { Changes } from '../budget/changes.ts';
 import { SURVEY_COST } from '../budget/costs.ts';
 import { REDIS_NODE } from '../databases/redis/redis-copy.ts';
 import type { RequestLine } from '../../agent/messages/messages.ts';
-import { Confirmations } from './confirmations.ts';
+import { Confirmations, asUnconfirmed } from './confirmations.ts';
+import { History } from './history.ts';
 import type { InPlaceLab, ServiceTraits } from './in-place-lab.ts';
 import type { Observation, RequestListener, Visit } from './observation.ts';
 import { ProbeAgenda } from './probe-agenda.ts';
-import type { AgendaItem, PlannedWork, VisitedKind } from './probe-agenda.ts';
+import type { AgendaItem, PlannedWork } from './probe-agenda.ts';
 import { workOf } from './probe-work.ts';
-import { replay, timingOf, whyUnusable, withLikelyCause } from './replay.ts';
+import { replay, timingOf, whatIsBlocked, whyUnusable, withLikelyCause } from './replay.ts';
 import { RouteCoverage } from './route-coverage.ts';
 import { RoutePairs } from './route-pairs.ts';
 import { inSharedTransaction } from './shared-transaction.ts';
@@ -39,11 +40,6 @@ import { UninterruptedCalls } from './uninterrupted-calls.ts';
 const MAX_VISITS = 4;
 /** The maximum number of requests of a kind that are replayed in search of one that reproduces its response. */
 const MAX_SURVEYS = 3;
-/**
- * The number of earlier requests that are kept for each workspace. They provide other users and refused
- * requests.
- */
-const MAX_HISTORY = 200;
 /** The source files of a route that only reads are found out from this many of its requests. */
 const MAX_SAMPLED_READS = 3;
 const SURVEY: Work = { tier: 'first', cost: SURVEY_COST, priority: Infinity };
@@ -68,23 +64,6 @@ export interface ExplorerOptions {
   /** Reports progress. It is called after each probe. */
   onProgress(): void;
   isStopped(this: void): boolean;
-}
-
-/** The requests that the tests have sent to one set of copies. Their states can be restored only there. */
-interface History {
-  readonly steps: RoutedStep[];
-  /** The surveyed kinds of request, by label. */
-  readonly kinds: Map<string, VisitedKind>;
-  /** The last request that has changed data. */
-  latest?: { readonly label: string; readonly step: RoutedStep };
-}
-
-function asUnconfirmed({ ifRead, ...finding }: CheckFinding): CheckFinding {
-  return {
-    ...finding,
-    ...(ifRead && { ifRead: { ...ifRead, finding: asUnconfirmed(ifRead.finding) } }),
-    isConfirmed: false,
-  };
 }
 
 /**
@@ -161,7 +140,7 @@ export class Explorer implements RequestListener {
   }
 
   observe(workspace: object, observation: Observation, files?: readonly string[]): Visit | null {
-    const history: History = this.histories.get(workspace) ?? { steps: [], kinds: new Map() };
+    const history = this.histories.get(workspace) ?? new History();
     this.histories.set(workspace, history);
     const step = this.remember(history, observation);
     const { status, changed } = step;
@@ -281,11 +260,11 @@ export class Explorer implements RequestListener {
     return variant;
   }
 
-  private remember({ steps }: History, observation: Observation): RoutedStep {
+  private remember(history: History, observation: Observation): RoutedStep {
     const changed = observation.changed.filter((table) => !isIgnored(this.options.accepted.ignore, table));
     const step = { ...observation, changed, index: this.requests, route: this.routes.of(observation) };
     this.requests += 1;
-    if (steps.push(step) > MAX_HISTORY) steps.shift();
+    history.add(step, observation.addons);
     this.coverage.watched(step);
     this.addReads(step.reads ?? []);
     return step;
@@ -360,6 +339,9 @@ export class Explorer implements RequestListener {
       for (const table of replayed.changed)
         if (table.startsWith(`${REDIS_NODE}.`)) this.backgroundTables.add(table);
     this.coverage.replayed(label);
+    // The request succeeds all the same, but what it does after that effect has not been tried.
+    const blocked = whatIsBlocked(lab);
+    if (blocked !== undefined) this.coverage.obstruct(`${route} blocked`, { route, reason: blocked });
     this.results.limits.addWrites(route, replayed.writes);
     // What a transaction of the tests rules out is recorded for the whole route, until a test without one reaches it.
     if (lab.sharesTransaction) {
@@ -382,7 +364,8 @@ export class Explorer implements RequestListener {
     );
   }
 
-  private openProbes({ kinds, steps }: History, label: string): readonly AgendaItem[] {
+  private openProbes(history: History, label: string): readonly AgendaItem[] {
+    const { kinds, steps } = history;
     const { accepted, shard, only } = this.options;
     const kind = kinds.get(label);
     if (kind === undefined) return [];
@@ -392,6 +375,9 @@ export class Explorer implements RequestListener {
       .open(kind, label, others, steps, accepted.ignore)
       .filter(({ probe }) => this.concerns(routesOf(probe)) && (!isOnlyRaced || probe.kind === 'race'));
     const own = wanted.flatMap((item) => {
+      const reason = history.dangerOf(item.probe);
+      if (reason !== undefined) this.coverage.obstruct(`${kind.route} addons`, { route: kind.route, reason });
+      if (reason !== undefined) return [];
       if (shard === null || isInShard(item.probe, shard)) return item;
       this.elsewhere.add(item.slot);
       // Any route may turn out to have a limit, and by then the data of this race may be gone.

@@ -96,7 +96,7 @@ export class InPlaceLab implements Lab {
    * clears it.
    */
   isConfirming = false;
-  /** Descriptions of the connections and programs that have been blocked for the copies of requests. */
+  /** Descriptions of the effects that have been blocked for the copies of requests. */
   readonly blocked = new Set<string>();
   /** The time at which the last response arrived. */
   private respondedAt: Micros = 0;
@@ -256,6 +256,7 @@ export class InPlaceLab implements Lab {
     // After a fault, a driver may send a request's statement from the context in which it has reconnected.
     if (!this.hasInjectedFault) this.hadBackgroundWork = this.hasSeenBackgroundWork;
     this.repairLeaks();
+    workspace.resetFiles();
     this.traffic.clear();
     this.experiments += 1;
     this.beganAt = this.now;

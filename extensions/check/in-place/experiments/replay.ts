@@ -37,9 +37,12 @@ export async function replay(
 
 /** Says why a replay shows that its request cannot be used for experiments, if it does. */
 export function whyUnusable(lab: InPlaceLab, step: RoutedStep, replayed: Survey): string | undefined {
-  const caveat =
-    lab.blocked.size === 0 ? USED_UP : `${[...lab.blocked].join(' and ')} is blocked during experiments`;
-  return whyUncheckable({ ...step, caveat }, replayed, []);
+  return whyUncheckable({ ...step, caveat: whatIsBlocked(lab) ?? USED_UP }, replayed, []);
+}
+
+/** Names the effects that have been blocked in a lab, if there are any. */
+export function whatIsBlocked({ blocked }: InPlaceLab): string | undefined {
+  return blocked.size === 0 ? undefined : `${[...blocked].join(' and ')} is blocked during experiments`;
 }
 
 /** How long experiments in real time wait for the request that the lab has just replayed. */

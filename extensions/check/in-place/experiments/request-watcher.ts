@@ -178,6 +178,7 @@ export class RequestWatcher implements RequestHandler {
       obstacle: null,
       declaredRoute: pattern === null ? undefined : routeWithPattern(request, pattern),
       sharesTransaction: data.shared !== null,
+      addons: [...new Set(this.workspace.members.flatMap(({ addons }) => [...addons]))],
       writeShapes: writes.map(({ shape }) => shape),
     };
     actor.status = status;

@@ -66,6 +66,8 @@ export class Hub implements WorkspaceContext {
    */
   readonly connectionErrors = new Map<string, string>();
   readonly testFiles: TestFileEvent[] = [];
+  /** The folder of the layers for files. It is null until the agents have their files. */
+  layerFolder: string | null = null;
   private readonly owner: HubOwner;
   private readonly workspaces: Workspaces;
   /** A workspace gets its handler with its first request. Other messages before that are dropped. */
@@ -111,6 +113,10 @@ export class Hub implements WorkspaceContext {
 
   workspaceOf({ identity }: RemoteAgent): Workspace | undefined {
     return this.workspaces.find(identity);
+  }
+
+  blocked(workspace: Workspace, description: string): void {
+    this.handlers.get(workspace)?.blocked(description);
   }
 
   note(text: string): void {
@@ -207,6 +213,11 @@ export class Hub implements WorkspaceContext {
       end: async (request) => handler()?.end(request),
       crashed: (crash) => handler()?.crashed(crash),
       blocked: (description) => handler()?.blocked(description),
+      withheld: (description) =>
+        this.note(
+          `the ${description} that background work sent after experiments: they were held back, because they may repeat what experiments have queued`,
+        ),
+      loadedAddon: (name) => void agent.addons.add(name),
     };
   }
 

@@ -17,6 +17,10 @@ export interface ConnectionOwner {
   /** Returns a promise if the write must wait, such as until the experiments are over. */
   barrierFor(origin: Origin | null, connection: ProxiedConnection): Promise<void> | null;
   waitUntil(isMet: () => boolean, timeout: Micros): Promise<boolean>;
+  /** Whether experiments are running, so that all that reaches a server may be theirs. */
+  readonly isFrozen: boolean;
+  /** Reports that a command of an experiment has been blocked. */
+  blocked(description: string): void;
   /** Reports that data have passed in either direction. */
   moved(): void;
   /** Reports that Lockstep has broken a connection of the process with this agent id. */
@@ -72,6 +76,8 @@ export class ProxiedConnection {
   private ownPeer: Peer | undefined;
   /** The origin of the write that the gate is receiving. The gate stores it with each unit that it queues. */
   private readonly causes: { current: Origin | null } = { current: null };
+  /** Whether an experiment has caused the last write, which may come after its end. */
+  private isOfExperiment = false;
   private readonly owner: ConnectionOwner;
   private readonly delayed = new TaskQueue();
   /** The number of writes in `delayed` that have not been delivered. */
@@ -89,6 +95,11 @@ export class ProxiedConnection {
       canBreak: opener.isPooled && opener.kind !== 'redis',
       onServer: (action) => action(),
       replied: ignore,
+      substitute: (unit) => {
+        const substitute = owner.isFrozen || this.isOfExperiment ? redirection.confine(unit) : null;
+        if (substitute?.blocked !== undefined) owner.blocked(`the command ${substitute.blocked}`);
+        return substitute?.bytes ?? unit.bytes;
+      },
     });
     this.gate = gate;
     this.server = server;
@@ -141,6 +152,7 @@ export class ProxiedConnection {
     const origin = owner.originOf(write, this);
     const deliver = (): void => {
       this.causes.current = origin;
+      this.isOfExperiment = write?.isOfExperiment === true;
       this.lastActor = origin?.actor ?? null;
       if (origin === null) this.backgroundAt = owner.now;
       this.gate.received(data);

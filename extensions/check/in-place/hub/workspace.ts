@@ -1,3 +1,6 @@
+import { randomUUID } from 'node:crypto';
+import { rmSync } from 'node:fs';
+import { join } from 'node:path';
 import { MILLISECOND } from '../../../../sim/index.ts';
 import type { Micros } from '../../../../sim/index.ts';
 import type { Actor, Origin } from '../../experiments/lab/actor.ts';
@@ -11,7 +14,9 @@ import type { ConnectionOwner, ProxiedConnection } from './proxied-connection.ts
 export interface WorkspaceContext {
   /** The agents of all running processes. */
   readonly agents: ReadonlySet<RemoteAgent>;
+  readonly layerFolder?: string | null;
   workspaceOf(agent: RemoteAgent): Workspace | undefined;
+  blocked(workspace: Workspace, description: string): void;
   note(text: string): void;
   failed(error: unknown): void;
 }
@@ -47,6 +52,8 @@ export class Workspace implements CopyOwner, ConnectionOwner {
   logins = 0;
   /** Whether a native client has sent anything during a request. No agent sees the work inside such a client. */
   hasNativeClient = false;
+  /** The name of the layer to which its processes divert the files of experiments. */
+  private readonly layer = randomUUID();
   private readonly context: WorkspaceContext;
   private readonly waiters = new Set<() => void>();
   /** It is set during `freeze`, whose calls must not overlap. `service` is an agent id. */
@@ -59,6 +66,10 @@ export class Workspace implements CopyOwner, ConnectionOwner {
 
   get now(): Micros {
     return performance.now() * MILLISECOND;
+  }
+
+  get isFrozen(): boolean {
+    return this.frozen !== null;
   }
 
   /** The copies that have an open connection. */
@@ -152,6 +163,7 @@ export class Workspace implements CopyOwner, ConnectionOwner {
           role: agent === service ? 'service' : isIsolated ? 'neighbour' : 'bystander',
         } as const;
       });
+    for (const { agent, role } of paused) if (role !== 'bystander') void agent.call('useLayer', this.layer);
     await service?.call('pause', 'service');
     const others = paused.filter(({ role }) => role !== 'service');
     await Promise.all(others.map(({ agent, role }) => agent.notify('pause', role)));
@@ -161,6 +173,21 @@ export class Workspace implements CopyOwner, ConnectionOwner {
       await service?.call('resume', 'service');
       for (const { agent, role } of others) void agent.call('resume', role);
     }
+  }
+
+  /** Discards what experiments have done to files, so that the next one starts from the real files. */
+  resetFiles(): void {
+    const { layerFolder = null } = this.context;
+    if (layerFolder === null) return;
+    try {
+      rmSync(join(layerFolder, this.layer), { recursive: true, force: true, maxRetries: 3, retryDelay: 1 });
+    } catch {
+      // A late copy is still writing. What remains can only change the results of experiments.
+    }
+  }
+
+  blocked(description: string): void {
+    this.context.blocked(this, description);
   }
 
   note(text: string): void {

@@ -195,6 +195,8 @@ export class AgentProcess {
         await this.whileHeld?.();
       },
       crashed: (crash) => this.reports.push(crash),
+      withheld: (description) => this.reports.push(`withheld ${description}`),
+      loadedAddon: (name) => this.reports.push(`addon ${name}`),
       blocked: (description) => this.reports.push(description),
     };
   }

@@ -70,7 +70,12 @@ export class MemoryDatabase implements DatabaseCopy {
     );
     const proxied = new ProxiedConnection(
       client,
-      { server: this.openSession(), protocol: PROTOCOL, rewrite: (unit) => Promise.resolve(unit) },
+      {
+        server: this.openSession(),
+        protocol: PROTOCOL,
+        confine: () => null,
+        rewrite: (unit) => Promise.resolve(unit),
+      },
       { kind: this.kind, agent: 'service', isPooled: true, copies: new Set([this]), ...opener },
       workspace,
     );

@@ -53,6 +53,7 @@ export class MemoryService {
     {
       agents: new Set([this.agent]),
       workspaceOf: () => this.workspace,
+      blocked: (_workspace, description) => this.handler.blocked(description),
       note: (text) => this.notes.push(text),
       failed(error) {
         throw error;

@@ -7,7 +7,7 @@ import { discardMail } from '../../../programs/services/smtp/mail-sink.ts';
 /** A server on a free loopback port for one test, which keeps what it receives. By default, it accepts mail. */
 export async function recordingServer(
   serve = discardMail,
-): Promise<{ readonly port: number; count(text: string): number }> {
+): Promise<{ readonly port: number; count(this: void, text: string): number }> {
   let received = '';
   const server = createServer((socket) => {
     socket.on('error', () => undefined).on('data', (data) => (received += String(data)));

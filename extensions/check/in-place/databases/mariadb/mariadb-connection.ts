@@ -1,3 +1,6 @@
+import type { Unit } from '../../../experiments/protocols/protocol.ts';
+import type { Substitute } from '../outside-effects.ts';
+import { confineUnit } from './mariadb-outside-effects.ts';
 import { isUtf8 } from 'node:buffer';
 import { encodePacket, parsePackets } from '../../../../programs/api/mariadb.ts';
 import type { Packet } from '../../../../programs/api/mariadb.ts';
@@ -72,6 +75,10 @@ export class MariadbConnection implements Redirection {
         'the tests send a statement of more than 16 MB to MySQL, which cannot be redirected to a copy',
       );
     return encodePacket({ sequence, body });
+  }
+
+  confine(unit: Unit): Substitute | null {
+    return confineUnit(unit, this.responses.syntax);
   }
 
   regroup(data: Buffer): readonly Buffer[] {

@@ -242,7 +242,7 @@ export class MariadbRewriter {
 }
 
 /** The first server-wide scope among the assignments of a statement such as `SET a = 1, GLOBAL b = 2, @@global.c = 3`. */
-function globalScope(statement: Statement): string | undefined {
+export function globalScope(statement: Statement): string | undefined {
   const isAssigned = (scope: number): boolean => {
     const variable = statement.is('.', scope + 1) ? scope : scope + 1;
     return statement.is('=|:=|:', statement.lastPart(variable) + 1);

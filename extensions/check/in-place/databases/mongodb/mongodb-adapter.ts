@@ -16,6 +16,7 @@ import {
   expectSmall,
   objectsOf,
 } from './mongodb-copy.ts';
+import { confineUnit } from './mongodb-outside-effects.ts';
 import { MongodbSession, parseFrame } from './mongodb-session.ts';
 
 /** A driver responds to this error by logging in again on the same connection, and by repeating its command. */
@@ -57,6 +58,7 @@ export class MongodbAdapter implements DatabaseAdapter {
       server,
       regroup: (data) => responses.frames(data).map((response) => withOriginalNames(response, originalOf)),
       protocol: new MongodbProtocol(),
+      confine: confineUnit,
       rewrite: (unit) =>
         (this.context.isDisposable ? observeMessage : rewriteMessage)(unit, {
           copyFor: (database, command) => this.use(client, database, command),

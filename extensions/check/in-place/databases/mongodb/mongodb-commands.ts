@@ -93,9 +93,8 @@ export async function rewriteMessage(
     );
   }
   if (SYSTEM_DATABASE.test(database)) {
-    const isRead = accessOf(command) === 'read' && outputsOf(command).length === 0;
     if (USER_COMMAND.test(name) || SETTING_COMMAND.test(name)) passedOn(name);
-    else if (!isRead && !HARMLESS_COMMAND.test(name))
+    else if (!isHarmless(command, name))
       throw beyondCopy(`MongoDB's ${name} on the system database ${database}`);
     return message;
   }
@@ -105,6 +104,19 @@ export async function rewriteMessage(
   if (parseMessage(rewritten)?.body['$db'] !== copy)
     throw new CopyRefusal(`a ${name} command of MongoDB cannot be redirected to a copy`);
   return rewritten;
+}
+
+/** Whether a command changes nothing in a system database. */
+function isHarmless(command: Document, name: string): boolean {
+  return (accessOf(command) === 'read' && outputsOf(command).length === 0) || HARMLESS_COMMAND.test(name);
+}
+
+/** Whether a command acts on the whole server, and not on the documents of the tests. */
+export function actsOnServer(command: Document): boolean {
+  const [name = ''] = Object.keys(command);
+  if (OPENING_COMMAND.test(name) || name === 'renameCollection' || name === 'bulkWrite') return false;
+  if (USER_COMMAND.test(name) || SETTING_COMMAND.test(name) || UNSAFE_COMMAND.test(name)) return true;
+  return SYSTEM_DATABASE.test(String(command['$db'])) && !isHarmless(command, name);
 }
 
 /** Gives the copies in the errors of a response the names of their originals. A cursor keeps the name of its copy. */

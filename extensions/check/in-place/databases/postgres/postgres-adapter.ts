@@ -15,6 +15,7 @@ import type { Client, DatabaseAdapter, Redirection, ServerContext } from '../dat
 import { Peer } from '../peer.ts';
 import type { Parser } from '../peer.ts';
 import { PostgresDatabases } from './postgres-databases.ts';
+import { confineUnit } from './postgres-outside-effects.ts';
 import { PostgresRewriter, withOriginalNames } from './postgres-rewriter.ts';
 import { AUTHENTICATION, PostgresError, firstValue, logIn, parseMessage } from './postgres-session.ts';
 import type { Role } from './postgres-session.ts';
@@ -98,15 +99,22 @@ export class PostgresAdapter implements DatabaseAdapter {
         guardsOnName: () => (guardsOnName = true),
       });
       const rewrite = (unit: Buffer): Promise<Buffer> => rewriter.rewrite(unit, protocol.syntax);
+      const confine: Redirection['confine'] = (unit) => confineUnit(unit, protocol.syntax);
       // The statements are still read, because they show which databases are created and dropped.
       if (isDisposable)
-        return { server, protocol, rewrite: (unit) => Promise.allSettled([rewrite(unit)]).then(() => unit) };
+        return {
+          server,
+          protocol,
+          confine,
+          rewrite: (unit) => Promise.allSettled([rewrite(unit)]).then(() => unit),
+        };
       const replies = new MessageReader();
       const originalOf = (name: string): string =>
         this.databases.copies.originalOf(owner, (each) => each.name === name) ?? name;
       return {
         server,
         protocol,
+        confine,
         rewrite,
         regroup: (data) => [
           Buffer.concat(

@@ -9,7 +9,10 @@ import type { Parser } from '../peer.ts';
 import { argumentsOf, rewriteCommand, selectedBy, withOriginalChannels } from './redis-commands.ts';
 import { REDIS_NODE, RedisCopy, RedisSession, exchange, parseReply } from './redis-copy.ts';
 import { EvictionGuard, MAX_KEYS, checksumReader } from './redis-originals.ts';
+import { RedisConfinement } from './redis-outside-effects.ts';
+import type { Scripts } from './redis-outside-effects.ts';
 import { RedisRegistry } from './redis-registry.ts';
+import { RedisSubscriber } from './redis-subscribers.ts';
 
 /** These commands touch no key, so they may reach the server before a copy is selected. */
 const OPENING_COMMAND = /^(?:auth|hello|info|ping|quit|client (?:setinfo|setname|id|maint_notifications))\b/i;
@@ -42,6 +45,8 @@ export class RedisAdapter implements DatabaseAdapter {
   private registry: RedisRegistry | null = null;
   /** The owners that have sent FLUSHALL. */
   private readonly flushed = new Set<CopyOwner | null>();
+  private readonly subscribers = new Map<RedisSubscriber, CopyOwner>();
+  private readonly scripts: Scripts = new Map();
 
   constructor(context: ServerContext) {
     this.context = context;
@@ -59,17 +64,15 @@ export class RedisAdapter implements DatabaseAdapter {
       return copy.index;
     };
     await exchange(server, ['SELECT', String(await select(opening.index))]);
-    const protocol = new RedisProtocol(REDIS_NODE);
-    if (this.context.isDisposable)
-      return {
-        server,
-        protocol,
-        async rewrite(unit) {
-          const index = selectedBy(argumentsOf(unit));
-          if (index !== null) await select(index);
-          return unit;
-        },
-      };
+    const { isDisposable, guard } = this.context;
+    const subscriber = new RedisSubscriber((bytes) => peer.write(bytes));
+    this.subscribers.set(subscriber, owner);
+    peer.socket.once('close', () => this.subscribers.delete(subscriber));
+    const confinement = new RedisConfinement(
+      this.scripts,
+      (publication) => this.deliver(owner, publication),
+      isDisposable,
+    );
     const flushAll = (): readonly number[] => {
       this.flushed.add(owner);
       return [...this.copies.of(owner).values()].map(({ index }) => index);
@@ -79,14 +82,17 @@ export class RedisAdapter implements DatabaseAdapter {
     let unread: Buffer = Buffer.alloc(0);
     return {
       server,
-      protocol,
+      protocol: new RedisProtocol(REDIS_NODE),
+      confine: ({ bytes }) => confinement.confine(bytes),
       rewrite: async (unit) => {
+        confinement.observe(unit);
+        if (isDisposable) {
+          const index = selectedBy(argumentsOf(unit));
+          if (index !== null) await select(index);
+          return unit;
+        }
         await this.evictions?.reserve(unit.length);
-        return rewriteCommand(unit, {
-          select,
-          flushAll,
-          passedOn: (command) => this.context.guard.passedOn(command),
-        });
+        return rewriteCommand(unit, { select, flushAll, passedOn: (command) => guard.passedOn(command) });
       },
       regroup(data) {
         const replies: Buffer[] = [];
@@ -95,8 +101,10 @@ export class RedisAdapter implements DatabaseAdapter {
           let next = parseReply(unread);
           next !== null;
           next = parseReply((unread = unread.subarray(next[1])))
-        )
+        ) {
+          subscriber.observe(next[0].bytes);
           replies.push(withOriginalChannels(next[0].bytes, originalOf));
+        }
         return replies.length === 0 ? [] : [Buffer.concat(replies)];
       },
     };
@@ -159,6 +167,14 @@ export class RedisAdapter implements DatabaseAdapter {
       throw new CopyRefusal(`Redis has no empty database for a copy of database ${original}`, [
         'Empty one, raise the setting `databases`, or run the tests with fewer workers.',
       ]);
+    });
+  }
+
+  /** Passes the message of an experiment to the subscribers in its workspace, after the commands that precede it. */
+  private deliver(publisher: CopyOwner, publication: readonly string[]): void {
+    setImmediate(() => {
+      for (const [subscriber, owner] of this.subscribers)
+        if (owner === publisher) subscriber.receive(publication);
     });
   }
 

@@ -1,0 +1,125 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it } from 'vitest';
+import { AgentProcess } from '../../in-place/testing/agent-process.ts';
+import type { Tools } from '../../in-place/testing/agent-tools.ts';
+import { recordingServer } from '../../in-place/testing/recording-server.ts';
+
+const provider = () =>
+  recordingServer((socket) => socket.on('data', () => socket.write('HTTP/1.1 204 No Content\r\n\r\n')));
+
+/** A module that queues orders in some way, and sends them to a provider when it is flushed. */
+const queueModule = (state: string, add: string, take: string, timer = ''): string => `
+  let url; ${state};
+  const flush = async () => { for (const id of ${take}) await fetch(url, { method: 'POST', body: 'pay ' + id }).catch(() => {}); };
+  module.exports = { start(port) { url = 'http://127.0.0.1:' + port; ${timer} }, add(id) { ${add} }, flush,
+    read: () => fetch(url + '/status').then(({ status }) => status) };`;
+const call = ({ require: load }: Tools, file: string, name: string, ...args: unknown[]): unknown =>
+  load<Record<string, (...given: unknown[]) => unknown>>(file)[name](...args);
+const TIMER = 'setInterval(flush, 250)';
+
+/** Sends one order of the tests, and two of experiments, which take longer than the timer. */
+async function order(tests: AgentProcess, file: string, port: number): Promise<void> {
+  await tests.run(call, file, 'start', port);
+  tests.whileHeld = () =>
+    tests.paused('service', async () => {
+      for (const request of [2, 3]) {
+        await tests.send(tests.exchanges[0].copyPort, '/run', call, [file, 'add', `copy${request}`], {
+          request,
+        });
+        await sleep(150);
+      }
+    });
+  await tests.request(call, file, 'add', 'own');
+  tests.whileHeld = undefined;
+}
+
+describe.each([
+  ['an array', 'const queue = []', 'queue.push(id)', 'queue.splice(0)'],
+  ['an array that is swapped', 'let queue = []', 'queue.unshift(id)', '[queue, (queue = [])][0]'],
+  ['a set', 'const queue = new Set()', 'queue.add(id)', '[[...queue], queue.clear()][0]'],
+  [
+    'a map of arrays',
+    'const queue = new Map()',
+    'queue.set(1, queue.get(1) ?? []).get(1).push(id)',
+    '[queue.get(1) ?? [], queue.clear()][0]',
+  ],
+])('a queue in %s', (_name, state, add, take) => {
+  const files = {
+    'plain.js': queueModule(state, add, take),
+    'timed.js': queueModule(state, add, take, TIMER),
+  };
+  const tests = new AgentProcess({ files });
+
+  it.each(['a later request', 'a timer'])("gives %s only the tests' own entry to send", async (sender) => {
+    const { port, count } = await provider();
+    await order(tests, sender === 'a timer' ? './timed.js' : './plain.js', port);
+    if (sender !== 'a timer') await tests.request(call, './plain.js', 'flush');
+    await expect.poll(() => count('pay own')).toBe(1);
+    await sleep(50);
+    expect(count('pay ')).toBe(1);
+  });
+});
+
+describe.each([
+  [
+    'an object',
+    'queue.js',
+    queueModule('let queue = {}', 'queue[id] = 1', 'Object.keys([queue, (queue = {})][0])', TIMER),
+  ],
+  [
+    'a string',
+    'queue.js',
+    queueModule(
+      "let queue = ''",
+      "queue += id + ' '",
+      "[queue, (queue = '')][0].match(/\\w+/g) ?? []",
+      TIMER,
+    ),
+  ],
+  [
+    'the array of a package',
+    'node_modules/batch/index.js',
+    queueModule('const queue = []', 'queue.push(id)', 'queue.splice(0)', 'setInterval(flush, 1500)'),
+  ],
+])('a queue in %s, which cannot be put back', (_name, file, source) => {
+  const tests = new AgentProcess({ files: { [file]: source } });
+
+  it('is withheld from a timer and from a shutdown, while requests and reads still reach the server', async () => {
+    const { port, count } = await provider();
+    await order(tests, `./${file}`, port);
+    await expect
+      .poll(() => tests.reports, { timeout: 10_000 })
+      .toContain(`withheld requests to 127.0.0.1:${port}`);
+    await tests.run(call, `./${file}`, 'add', 'late');
+    await tests.run(call, `./${file}`, 'flush');
+    expect(count('pay copy')).toBe(0);
+    expect(await tests.run(call, `./${file}`, 'read')).toBe(204);
+    await tests.request(
+      (_tools, own: number) => fetch(`http://127.0.0.1:${own}`, { method: 'POST', body: 'direct' }),
+      port,
+    );
+    expect(count('direct')).toBe(1);
+  });
+});
+
+describe('memory that holds no queue', () => {
+  const source = `let cache; const free = [new (require('node:events'))()];
+    module.exports = { start() {}, state: () => [cache, free.map(({ name }) => name)],
+      add(id) { if (id === 'copy2') (cache = []).push(id); free.pop(); free.push(Object.assign(new (require('node:events'))(), { name: id })); } };`;
+  const tests = new AgentProcess({ files: { 'cache.js': source } });
+
+  it('keeps what one copy has built, and the connection that a pool has replaced', async () => {
+    await order(tests, './cache.js', 0);
+    expect(await tests.run(call, './cache.js', 'state')).toEqual([['copy2'], ['copy3']]);
+  });
+
+  it("lets the tests' own code write to a server after experiments", async () => {
+    const { port, count } = await provider();
+    await order(tests, './cache.js', 0);
+    await tests.run(
+      (_tools, own: number) => fetch(`http://127.0.0.1:${own}`, { method: 'POST', body: 'reset' }),
+      port,
+    );
+    expect(count('reset')).toBe(1);
+  });
+});

@@ -1,0 +1,42 @@
+import { contexts } from '../context.ts';
+import { BackgroundTimers } from './background-timers.ts';
+import { UndoneCollections } from './undone-collections.ts';
+
+/** The arrays of these packages hold calls, connections or statements, and nothing that is sent to another server. */
+const KEEPS_NO_QUEUE =
+  /^(?!.*node_modules)|\/node_modules\/(?:jest[\w-]*|@jest|@?vitest|tinyspy|sinon|@sinonjs|testdouble|nock|msw|@mswjs|pg[\w-]*|postgres|mysql2?|mariadb|mongodb|mongoose|ioredis|@redis|denque|tarn|sequelize-pool|generic-pool)\/(?!.*node_modules)/;
+
+/**
+ * Keeps what experiments leave in the memory of a process from leaving it later, as a queue of payments would when it is
+ * flushed. What can be put back is put back. If anything else may remain, the process's background work is held back.
+ */
+export class Memory {
+  readonly collections = new UndoneCollections();
+  readonly timers = new BackgroundTimers();
+  /** Whether an array of a package has kept entries of experiments. */
+  private hasGrown = false;
+
+  /** Whether the running code, which no request has caused, may be sending what experiments have left. */
+  get maySendLeftovers(): boolean {
+    const { timers } = this;
+    return (
+      contexts.getStore() === undefined && !timers.isInSafeJob && (this.hasGrown || timers.hasSuspectJob)
+    );
+  }
+
+  install(): void {
+    this.collections.install();
+    this.timers.install();
+  }
+
+  beginExperiments(): void {
+    this.collections.beginExperiments();
+    this.timers.beginExperiments();
+  }
+
+  endExperiments(): void {
+    const { restored, grown } = this.collections.endExperiments();
+    this.timers.endExperiments(restored);
+    this.hasGrown ||= grown.some((file) => !KEEPS_NO_QUEUE.test(file));
+  }
+}

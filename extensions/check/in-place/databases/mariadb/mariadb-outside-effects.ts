@@ -1,0 +1,46 @@
+import type { Unit } from '../../../experiments/protocols/protocol.ts';
+import { statementsOf } from '../../../experiments/sql/statement.ts';
+import type { Statement } from '../../../experiments/sql/statement.ts';
+import { encodeQuery } from '../../../../programs/api/mariadb.ts';
+import type { Syntax } from '../../../../programs/api/sql.ts';
+import { blockedText, outsideStatement } from '../outside-effects.ts';
+import type { Substitute } from '../outside-effects.ts';
+import { globalScope } from './mariadb-statements.ts';
+
+/** The statements that act on the whole server. */
+const VERBS = [
+  'create|alter|drop|rename or? replace? user|role|server|database|schema|tablespace|logfile|instance',
+  'create|alter|drop resource group',
+  'set password',
+  'set default role',
+  'start|stop|change all? slave|slaves|replica|replicas|master|replication|group_replication',
+  'cache index',
+  'load index',
+  'xa prepare',
+];
+/** These words are verbs only at the start, because each may also name a column. */
+const FIRST_WORD =
+  'grant|revoke|install|uninstall|kill|shutdown|restart|flush|reset|purge|binlog|backup|clone';
+
+/** Names the command in a statement whose effect would be outside its database. */
+export function outsideEffectOf(statement: Statement): string | undefined {
+  const verb = statement.is(FIRST_WORD) ? FIRST_WORD : VERBS.find((phrase) => statement.hasVerb(phrase));
+  if (verb !== undefined) return statement.spelling(verb);
+  if (statement.hasVerb('grant|revoke|kill')) return statement.spelling('grant|revoke|kill');
+  const scope = globalScope(statement);
+  if (scope !== undefined) return `SET ${scope.toUpperCase()}`;
+  if (statement.has('into outfile|dumpfile')) return statement.spelling('into outfile|dumpfile');
+  if (statement.is('create') && statement.has('soname')) return 'CREATE FUNCTION with SONAME';
+  if (!statement.is('prepare') && !statement.has('execute immediate')) return undefined;
+  return statement
+    .positions((_, { kind }) => kind === 'string')
+    .flatMap((at) => statementsOf(statement.value(at), statement.syntax))
+    .map((inner) => outsideEffectOf(inner))
+    .find((command) => command !== undefined);
+}
+
+/** Replaces a query or an execution of such a command by a query that fails. */
+export function confineUnit(unit: Unit, syntax: Syntax): Substitute | null {
+  const blocked = outsideStatement(unit, syntax, outsideEffectOf);
+  return blocked === undefined ? null : { blocked, bytes: encodeQuery(blockedText(blocked)) };
+}

@@ -1,0 +1,170 @@
+import { execFileSync } from 'node:child_process';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import fc from 'fast-check';
+import { Redis } from 'ioredis';
+import { expect, it, onTestFinished } from 'vitest';
+import { LaunchedCommand } from '../../../runner/campaign/queue/testing/launched-command.ts';
+import { startCanary } from './testing/canary.ts';
+import { recordingServer } from './testing/recording-server.ts';
+import { SHOP_RACE, ShopServers, failedOutput, shopProject } from './testing/shop-servers.ts';
+
+const servers = new ShopServers();
+const REDIS = "const cache = new (require('ioredis'))(process.env.REDIS_URL);";
+const WAYS_OUT = JSON.stringify(join(import.meta.dirname, 'testing/ways-out.cjs'));
+
+/** Collects the messages on all channels, as a worker outside the tests would. */
+async function subscribe(): Promise<string[]> {
+  const messages: string[] = [];
+  const redis = new Redis(servers.redisUrl).on('pmessage', (_pattern, _channel, text: string) =>
+    messages.push(text),
+  );
+  onTestFinished(() => redis.disconnect());
+  await redis.psubscribe('*');
+  return messages;
+}
+
+/** A project whose route tries every way out in each experiment, and none for its test. The canary's state is taken first. */
+async function escapingProject() {
+  const canary = await startCanary();
+  const messages = await subscribe();
+  const directory = shopProject(`${REDIS}
+    const { WAYS, attempt, prepare } = require(${WAYS_OUT});
+    const canary = ${JSON.stringify(canary.addresses)};
+    await prepare(canary, false);
+    const queue = [];
+    process.on('exit', () => queue.length > 0 && require('node:fs').writeFileSync(canary.folder + '/queue', ''));
+    let requests = 0;
+    routes['/escape'] = async () => {
+      await query('update counters set value = value + 1');
+      if ((requests += 1) === 1) return [200, {}];
+      queue.push(requests);
+      await cache.publish('ship', 'order');
+      await cache.config('SET', 'timeout', '77').catch(() => {});
+      await query('create role escaped').catch(() => {});
+      process.stdout.write('experiment in ' + process.pid + '\\n');
+      for (const [module, ways] of Object.entries(WAYS))
+        for (const name of Object.keys(ways)) if (module !== 'worker_threads') await attempt(module, name, canary);
+      return [200, {}];
+    };
+    await withShop((post) => post('/escape'));`);
+  const state = (): unknown => [
+    canary.state(),
+    [...messages],
+    servers.redis('CONFIG', 'GET', 'timeout'),
+    servers.sql("select (select value from counters), count(*) from pg_roles where rolname = 'escaped'"),
+  ];
+  return { directory, state, before: state() };
+}
+
+it('lets no way out of an experiment change anything, and names what it has blocked', async () => {
+  const { directory, state, before } = await escapingProject();
+  const result = await servers.check(directory, 'node test.cjs', '--experiments', '30');
+  expect(failedOutput(directory, result)).toBe('');
+  expect(result.experiments).toBeGreaterThan(3);
+  expect(state()).toEqual(before);
+  expect(JSON.stringify([result.unchecked, result.partlyChecked])).toMatch(
+    /CONFIG SET.*CREATE ROLE.*is blocked/,
+  );
+});
+
+it.each(fc.sample(fc.noBias(fc.integer({ min: 0, max: 1500 })), { seed: 1, numRuns: 20 }))(
+  'changes nothing if it is killed %i ms after the first experiment has begun',
+  async (delay) => {
+    const { directory, state, before } = await escapingProject();
+    const line = `${servers.variables} node test.cjs`;
+    const command = new LaunchedCommand(directory, ['check', '--in-place', '--', line]);
+    const log = join(directory, 'reports/out/check/tests.log');
+    const pidOf = (): number =>
+      Number(existsSync(log) && /experiment in (\d+)/.exec(readFileSync(log, 'utf8'))?.[1]);
+    await expect.poll(pidOf, { interval: 5, timeout: 60_000 }).toBeGreaterThan(0);
+    const pid = pidOf();
+    await sleep(delay);
+    command.signal('SIGKILL');
+    expect(await command.ended).toBeNull();
+    const isRunning = (): boolean => existsSync(`/proc/${pid}/fd/1`);
+    await expect.poll(isRunning, { timeout: 30_000 }).toBe(false);
+    expect(state()).toEqual(before);
+  },
+);
+
+it('finds the race of a route that logs, stores an upload, publishes and queues, and keeps the effects of the tests', async () => {
+  const messages = await subscribe();
+  const payments = await recordingServer((socket) =>
+    socket.on('data', () => socket.write('HTTP/1.1 204 OK\r\n\r\n')),
+  );
+  const directory = shopProject(
+    `${REDIS} const fs = require('node:fs');
+    const log = fs.createWriteStream('service.log', { flags: 'a' });
+    const [order, unpaid] = [routes['/orders'], []];
+    routes['/orders'] = async (body) => {
+      const [status, row] = await order(body);
+      if (status !== 201) return [status, row];
+      const file = 'uploads/' + crypto.randomUUID();
+      await fs.promises.writeFile(file, 'receipt', { flag: 'wx' });
+      assert.equal(fs.readFileSync(file, 'utf8'), 'receipt');
+      log.write('order\\n');
+      await cache.publish('ship', 'order');
+      unpaid.push(row.id);
+      return [status, row];
+    };
+    await withShop(testShop);
+    for (const id of unpaid) await fetch('http://127.0.0.1:${payments.port}/charges', { method: 'POST' });
+    await new Promise((resolve) => log.end(resolve));`,
+    { 'uploads/own': 'own' },
+  );
+  const result = await servers.check(directory, 'node test.cjs', '--single-pass');
+  expect(failedOutput(directory, result)).toBe('');
+  expect(result).toMatchObject({ ids: [SHOP_RACE], unchecked: [] });
+  expect(readFileSync(join(directory, 'service.log'), 'utf8')).toBe('order\norder\n');
+  expect(readdirSync(join(directory, 'uploads'))).toHaveLength(3);
+  expect(messages).toHaveLength(2);
+  expect(payments.count('POST')).toBe(2);
+});
+
+it.each([
+  [
+    'Node',
+    "{ write: (path) => fs.writeFileSync(path, ''), remove: (name) => fs.rmSync('uploads/' + name, { force: true }) }",
+    [],
+  ],
+  [
+    'an addon',
+    "require('./addon.node')",
+    [expect.stringContaining('addon.node may write files that Lockstep cannot divert')],
+  ],
+])(
+  "keeps the uploads of the developer's own rows from a route that deletes through %s",
+  async (_name, store, gaps) => {
+    servers.sql(`drop table if exists documents; create table documents (id serial primary key, name text);
+    insert into documents (name) values ('contract'), ('passport')`);
+    const directory = shopProject(
+      `const fs = require('node:fs'); const store = ${store};
+    routes['/add'] = async () => {
+      const name = crypto.randomUUID();
+      store.write('uploads/' + name);
+      return [201, (await query('insert into documents (name) values ($1) returning id', name))[0]];
+    };
+    routes['/remove'] = async ({ documentId }) => {
+      if ((await query('select id from documents')).length < 2) return [409, {}];
+      for (const { name } of await query('delete from documents where id = $1 returning name', documentId)) store.remove(name);
+      return [200, {}];
+    };
+    await withShop(async (post) => post('/remove', { documentId: (await post('/add'))[1].id }));`,
+      { 'uploads/contract': 'own', 'uploads/passport': 'own' },
+    );
+    execFileSync('gcc', [
+      '-shared',
+      '-fPIC',
+      '-o',
+      join(directory, 'addon.node'),
+      join(import.meta.dirname, 'testing/addon.c'),
+    ]);
+    const result = await servers.check(directory, 'node test.cjs');
+    expect(failedOutput(directory, result)).toBe('');
+    expect(readdirSync(join(directory, 'uploads'))).toEqual(['contract', 'passport']);
+    expect(result.checkedRoutes).toEqual(['POST /add', 'POST /remove']);
+    expect(result).toMatchObject({ partlyChecked: gaps.map((reason: unknown) => ({ reason })) });
+  },
+);
