@@ -58,7 +58,7 @@ function choiceOf(settings: object, health: number, connections: readonly object
 it.each([undefined, 'first', 'source', 'leastconn', 'random'])(
   'chooses no server with balance %s if all are down',
   (balance) => {
-    expect(choiceOf({ balance }, 0)).toBe(-1);
+    expect(choiceOf({ balance }, 0)).toBeNull();
   },
 );
 
@@ -68,7 +68,7 @@ it("counts as load only other clients' connections, and in HTTP mode only those 
   expect({
     otherClient: choice('tcp', 8, 0),
     ownConnection: choice('tcp', 9, 1),
-    idleInHttp: choice('http', 8, 0),
+    idleInHttp: choice('http', 8, null),
     pendingInHttp: choice('http', 8, 1),
   }).toEqual({ otherClient: 1, ownConnection: 0, idleInHttp: 0, pendingInHttp: 1 });
 });

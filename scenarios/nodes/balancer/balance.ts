@@ -4,20 +4,24 @@ import { RANDOM_DRAWS } from './balancer-settings.ts';
 import { isUp } from './server-health.ts';
 
 /**
- * Returns the index of the server for a client's new connection, according to HAProxy's `balance`, or -1 if
+ * Returns the index of the server for a client's new connection, according to HAProxy's `balance`, or null if
  * no server is up. It chooses `avoided` only if no other is up.
  */
-export function serverFor(state: BalancerState, client: NodeIndex, avoided = -1): number {
+export function serverFor(
+  state: BalancerState,
+  client: NodeIndex,
+  avoided: number | null = null,
+): number | null {
   const { fixed, backends, turn } = state;
   const all = backends.flatMap(({ health }, server) => (isUp(health, fixed.settings) ? [server] : []));
   const up = all.length > 1 ? all.filter((server) => server !== avoided) : all;
   const inTurn = [...up.filter((server) => server >= turn % backends.length), ...up];
   switch (fixed.settings.balance) {
     case 'first':
-      return up[0] ?? -1;
+      return up[0] ?? null;
     case 'source':
       // Clients have consecutive addresses, and HAProxy takes them modulo the number of servers.
-      return up[client % up.length] ?? -1;
+      return up[client % up.length] ?? null;
     case 'leastconn':
       return leastBusy(inTurn, state, client);
     case 'random': {
@@ -30,7 +34,12 @@ export function serverFor(state: BalancerState, client: NodeIndex, avoided = -1)
     }
     case undefined:
   }
-  return inTurn[0] ?? -1;
+  return inTurn[0] ?? null;
+}
+
+/** Returns the node of the server with this index, if there is one. */
+export function nodeOf({ fixed }: BalancerState, server: number | null): NodeIndex | undefined {
+  return server === null ? undefined : fixed.servers[server];
 }
 
 /**
@@ -44,22 +53,22 @@ export function turnAfter({ fixed, backends }: BalancerState, chosen: number): n
 }
 
 /**
- * Returns the first of the servers with the fewest connections, or -1 if the list is empty. The connection
+ * Returns the first of the servers with the fewest connections, or null if the list is empty. The connection
  * that the client is abandoning is not counted.
  */
 function leastBusy(
   servers: readonly number[],
   { fixed, connections }: BalancerState,
   client: NodeIndex,
-): number {
+): number | null {
   const isTcp = fixed.settings.mode === 'tcp';
   const loads = servers.map(
     (server) =>
       connections.filter(
-        (each) => each.server === server && each.client !== client && (isTcp || each.tag !== 0),
+        (each) => each.server === server && each.client !== client && (isTcp || each.tag !== null),
       ).length,
   );
-  return servers[loads.indexOf(Math.min(...loads))] ?? -1;
+  return servers[loads.indexOf(Math.min(...loads))] ?? null;
 }
 
 /**

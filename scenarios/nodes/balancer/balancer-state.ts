@@ -43,18 +43,18 @@ export interface Backend {
 /** A client's connection to the balancer. It carries one request at a time. */
 export interface Connection {
   readonly client: NodeIndex;
-  /** The index of the connection's server, or -1 while it is closed or waits to be redispatched. */
-  readonly server: number;
+  /** The index of the connection's server, or null while it is closed or waits to be redispatched. */
+  readonly server: number | null;
   /**
    * The number (tag) with which the client identified its latest request. The balancer restores it in the
    * response.
    */
   readonly clientTag: number;
   /**
-   * The number (tag) under which the balancer forwarded the client's request, or 0 once the server has
+   * The number (tag) under which the balancer forwarded the client's request, or null once the server has
    * responded.
    */
-  readonly tag: number;
+  readonly tag: number | null;
   /** Whether the last response was a refusal. */
   readonly refused: boolean;
   /** The request without a response, if there is one. */
@@ -71,8 +71,8 @@ export interface PendingRequest {
   readonly retries: number;
   /** The local time of the retry that waits, or null. */
   readonly retryAt: Micros | null;
-  /** The index of the server that has last refused it, or -1. */
-  readonly refusedBy: number;
+  /** The index of the server that has last refused it, or null. */
+  readonly refusedBy: number | null;
   /** The handshake that the request waits for, and the local time at which that times out, if it can. */
   readonly opening?: { readonly handshake: Handshake; readonly deadline: Micros | null };
 }

@@ -26,6 +26,7 @@ export interface HeldClient {
 export function heldClients({ fixed, backends, connections }: BalancerState): readonly HeldClient[] {
   if (fixed.settings.mode !== 'tcp') return [];
   return connections.flatMap(({ client, server: position }) => {
+    if (position === null) return [];
     const server = fixed.servers[position];
     const health = backends[position]?.health;
     if (server === undefined || health === undefined || isUp(health, fixed.settings)) return [];
@@ -38,5 +39,5 @@ export function heldClients({ fixed, backends, connections }: BalancerState): re
  * request has no response yet, or if it sends a different request after a refusal.
  */
 export function isReused({ server, tag, clientTag, refused }: Connection, next: number): boolean {
-  return server >= 0 && tag === 0 && (!refused || clientTag === next);
+  return server !== null && tag === null && (!refused || clientTag === next);
 }

@@ -3,7 +3,7 @@ import type { RaftResponse } from '../../../core/raft/index.ts';
 import type { Micros, NodeIndex, Outbox } from '../../../sim/index.ts';
 import { asRaftResponse } from '../raft-cluster/types.ts';
 import type { ClusterTypes } from '../raft-cluster/types.ts';
-import { serverFor, turnAfter } from './balance.ts';
+import { nodeOf, serverFor, turnAfter } from './balance.ts';
 import type { BalancerState, Connection, ForwardedRequest, PendingRequest } from './balancer-state.ts';
 import { FORWARDED_KINDS, isReused } from './connections.ts';
 import { handshakeAfter, handshakeRequest, handshakesOf, timedHandshakesOf } from './handshakes.ts';
@@ -29,9 +29,9 @@ export function route(
   if (response !== undefined) return forwardResponse(state, response, out);
   if (!isForwardedRequest(message)) return state;
   const known = state.connections.find(({ client }) => client === from);
-  const open = known !== undefined && isReused(known, message.tag) ? known.server : -1;
-  const kept = state.fixed.settings.mode === 'tcp' ? open : -1;
-  const pending = { request: message, retries: 0, retryAt: null, refusedBy: -1 };
+  const open = known !== undefined && isReused(known, message.tag) ? known.server : null;
+  const kept = state.fixed.settings.mode === 'tcp' ? open : null;
+  const pending = { request: message, retries: 0, retryAt: null, refusedBy: null };
   return forwardRequest(state, { client: from, pending, kept, open }, now, out);
 }
 
@@ -43,10 +43,10 @@ function isForwardedRequest(message: Message): message is ForwardedRequest {
 interface Attempt {
   readonly client: NodeIndex;
   readonly pending: PendingRequest;
-  /** The index of the server that must get the request, or -1 if one that is up is chosen. */
-  readonly kept: number;
-  /** The index of the server to which the client has an open connection, or -1. */
-  readonly open: number;
+  /** The index of the server that must get the request, or null if one that is up is chosen. */
+  readonly kept: number | null;
+  /** The index of the server to which the client has an open connection, or null. */
+  readonly open: number | null;
 }
 
 /** Forwards a client's request, or starts to open a connection for it. */
@@ -59,14 +59,14 @@ function forwardRequest(
   const { fixed, turn } = state;
   const { request } = pending;
   const clientTag = request.tag;
-  const server = kept >= 0 ? kept : serverFor(state, client, pending.refusedBy);
-  const node = fixed.servers[server];
-  if (node === undefined) {
+  const server = kept ?? serverFor(state, client, pending.refusedBy);
+  const node = nodeOf(state, server);
+  if (server === null || node === undefined) {
     out.send(client, { kind: 'balancer-refusal', tag: clientTag, reason: 'NO_SERVER' });
-    return withConnection(state, { client, server: -1, clientTag, tag: 0, refused: false });
+    return withConnection(state, { client, server: null, clientTag, tag: null, refused: false });
   }
   const tag = state.tag + 1;
-  const chosen = { ...state, turn: kept >= 0 ? turn : turnAfter(state, server), tag };
+  const chosen = { ...state, turn: kept === null ? turnAfter(state, server) : turn, tag };
   const connection = { client, server, clientTag, tag, refused: false, pending };
   const [handshake] = server === open ? [] : handshakesOf(fixed.settings, 'client');
   if (handshake === undefined) {
@@ -90,9 +90,9 @@ export function onConnected(
   completed: Handshake,
   out: Out,
 ): BalancerState {
-  const { settings, servers } = state.fixed;
+  const { settings } = state.fixed;
   const connection = state.connections.find((each) => each.tag === tag);
-  const node = servers[connection?.server ?? -1];
+  const node = nodeOf(state, connection?.server ?? null);
   if (connection?.pending === undefined || node === undefined) return state;
   const { opening, ...pending } = connection.pending;
   if (opening?.handshake !== completed) return state;
@@ -108,13 +108,13 @@ export function onConnected(
 
 /** Returns a server's response to its client, if the client is still waiting for it. */
 function forwardResponse(state: BalancerState, response: Response, out: Out): BalancerState {
-  const connection = state.connections.find(({ tag }) => tag !== 0 && tag === response.tag);
+  const connection = state.connections.find(({ tag }) => tag === response.tag);
   if (connection === undefined) return state;
   const { client, server, clientTag } = connection;
   out.send(client, { ...response, tag: clientTag });
   const refused =
     response.kind === 'refused' || ('outcome' in response && response.outcome.kind === 'refused');
-  return withConnection(state, { client, server, clientTag, tag: 0, refused });
+  return withConnection(state, { client, server, clientTag, tag: null, refused });
 }
 
 /**
@@ -122,7 +122,7 @@ function forwardResponse(state: BalancerState, response: Response, out: Out): Ba
  * had already reached the process counts as refused too: its client would reconnect, and meet the same refusals.
  */
 export function onRefused(state: BalancerState, refused: number, now: Micros, out: Out): BalancerState {
-  const connection = state.connections.find(({ tag }) => tag !== 0 && tag === refused);
+  const connection = state.connections.find(({ tag }) => tag === refused);
   return connection === undefined ? state : failAttempt(state, connection, 'refused', now, out);
 }
 
@@ -134,16 +134,16 @@ function failAttempt(
   now: Micros,
   out: Out,
 ): BalancerState {
-  const { pending } = connection;
-  if (pending === undefined || pending.retryAt !== null) return state;
+  const { pending, server } = connection;
+  if (server === null || pending === undefined || pending.retryAt !== null) return state;
   const retries = pending.retries + 1;
-  const next = retryAfterRefusal(state, connection.server, retries);
+  const next = retryAfterRefusal(state, server, retries);
   if (next === null) return withConnection(state, closed(connection, out));
   const retryAt = cause === 'timeout' ? now : now + next.delay;
   const waiting = withConnection(state, {
     ...connection,
-    server: next.isRedispatched ? -1 : connection.server,
-    pending: { request: pending.request, retries, retryAt, refusedBy: connection.server },
+    server: next.isRedispatched ? null : server,
+    pending: { request: pending.request, retries, retryAt, refusedBy: server },
   });
   return withRetryTimer(waiting, now, out);
 }
@@ -163,7 +163,7 @@ export function retry(state: BalancerState, now: Micros, out: Out): BalancerStat
     client: due.client,
     pending: { ...due.pending, retryAt: null },
     kept: due.server,
-    open: -1,
+    open: null,
   };
   return withRetryTimer(forwardRequest(state, attempt, now, out), now, out);
 }
@@ -190,15 +190,15 @@ export function closeConnections(
 /** Forgets the idle connections to a server whose process has ended, because its host has closed them. */
 export function withoutIdle(state: BalancerState, server: number): BalancerState {
   const connections = state.connections.map((each) =>
-    each.server === server && each.tag === 0 ? { ...each, server: -1 } : each,
+    each.server === server && each.tag === null ? { ...each, server: null } : each,
   );
   return { ...state, connections };
 }
 
 /** Closes a connection, which fails the request that it carries. */
 function closed({ client, clientTag, tag }: Connection, out: Out): Connection {
-  if (tag !== 0) out.send(client, { kind: 'balancer-refusal', tag: clientTag, reason: 'CLOSED' });
-  return { client, server: -1, clientTag, tag: 0, refused: false };
+  if (tag !== null) out.send(client, { kind: 'balancer-refusal', tag: clientTag, reason: 'CLOSED' });
+  return { client, server: null, clientTag, tag: null, refused: false };
 }
 
 function withConnection(state: BalancerState, connection: Connection): BalancerState {

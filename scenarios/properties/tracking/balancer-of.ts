@@ -4,6 +4,7 @@ import { heldClients } from '../../nodes/balancer/connections.ts';
 import { BALANCER } from '../../nodes/raft-cluster/system.ts';
 import { asBalancer, asController, asMember } from '../../nodes/raft-cluster/types.ts';
 import type { View } from '../cluster.ts';
+import { nodeOf } from '../../nodes/balancer/balance.ts';
 
 /**
  * Returns the load balancer's node, or -1 if there is none. Its index follows those of members and clients,
@@ -44,9 +45,11 @@ export function isKeptFromLeader(view: View, client: number): boolean {
   const balancer = balancerOf(view);
   if (balancer === undefined) return false;
   if (strandedClients(view, balancer).some((held) => held.client === client)) return true;
-  const { servers, settings } = balancer.fixed;
-  if (settings.check !== 'tcp') return false;
-  const server = servers[balancer.connections.find((each) => each.client === client)?.server ?? -1];
+  if (balancer.fixed.settings.check !== 'tcp') return false;
+  const server = nodeOf(
+    balancer,
+    balancer.connections.find((each) => each.client === client)?.server ?? null,
+  );
   if (server === undefined || forwardsToLeader(view, server)) return false;
   return asMember(view.state(server))?.role.kind !== 'leader';
 }

@@ -127,7 +127,7 @@ describe('the property balancer-follows (S3.3)', () => {
   it('allows requests over an existing connection that may stay open', () => {
     const lost = (played: Played): Played => played.holdsLease(0, MS).pass(5_000 * MS);
     const passedOn = { client: 4, server: 0, clientTag: 1, tag: 7, refused: false };
-    const answered = { ...passedOn, tag: 0 };
+    const answered = { ...passedOn, tag: null };
     const kept = lost(new Played()).connects([answered]).connects([passedOn]);
     expect(kept.sendsTo(0).end().violated).toEqual([]);
     const chosen = lost(new Played()).connects([]).connects([passedOn]);

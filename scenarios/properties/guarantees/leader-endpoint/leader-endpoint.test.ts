@@ -8,8 +8,8 @@ const IDLE = {
   fixed: { servers: [0], settings: SETTINGS },
   backends: [{ health: 1 }],
   connections: [
-    { client: 6, server: -1, tag: 0 },
-    { client: 7, server: 0, tag: 0 },
+    { client: 6, server: null, tag: null },
+    { client: 7, server: 0, tag: null },
   ],
 };
 const fresh = { 'before.connections': [] };

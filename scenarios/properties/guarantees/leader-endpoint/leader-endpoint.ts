@@ -250,7 +250,7 @@ function forwardsOverKeptConnection(
   if (mode !== 'tcp' || shutdownSessions === true) return false;
   return connections.some(({ client, server, clientTag, tag }) => {
     const was = before?.connections.find((each) => each.client === client);
-    return tag !== 0 && was?.server === server && isReused(was, clientTag);
+    return tag !== null && was?.server === server && isReused(was, clientTag);
   });
 }
 
@@ -265,7 +265,9 @@ function endsOpening(before: BalancerState | undefined, { connections }: Balance
 /** Returns whether a step repeats a refused request without choosing a server again. */
 function retriesSameServer(before: BalancerState | undefined, { connections, tag }: BalancerState): boolean {
   const sent = connections.find((each) => each.tag === tag && (each.pending?.retries ?? 0) > 0);
-  return before?.connections.some(({ client, server }) => client === sent?.client && server >= 0) === true;
+  return (
+    before?.connections.some(({ client, server }) => client === sent?.client && server !== null) === true
+  );
 }
 
 /**
