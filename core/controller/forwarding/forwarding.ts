@@ -254,9 +254,9 @@ export function redirect<Kind extends string>(
  */
 export function isAddressedTo(
   { term, cluster }: ForwardingContext,
-  request: { readonly term: number; readonly cluster?: number },
+  request: { readonly term: number; readonly cluster: number },
 ): boolean {
-  return request.term === term && (request.cluster ?? cluster) === cluster;
+  return request.term === term && request.cluster === cluster;
 }
 
 /**

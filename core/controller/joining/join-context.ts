@@ -73,8 +73,8 @@ export type JoinMessage =
       readonly kind: 'join-ask';
       readonly ask: number;
       readonly term: number;
-      /** The cluster of the leader to which it is addressed. Older versions do not send it. */
-      readonly cluster?: number;
+      /** The cluster of the leader to which it is addressed. */
+      readonly cluster: number;
       readonly question: JoinParams;
       readonly disk: number;
     }

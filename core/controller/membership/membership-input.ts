@@ -65,6 +65,7 @@ import type {
   MembershipRequest,
   MembershipState,
 } from './membership-state.ts';
+import type { Micros } from '../../process/process.ts';
 
 /** The timers of the membership components. */
 export type MembershipTimer =
@@ -278,9 +279,11 @@ export function onRaftChanged(
 ): MembershipState {
   const { raft } = controller;
   const known = trackNewMembers(state, before, controller);
-  const leased = trackLease(known, before, controller);
+  const leaseSince = leaseSinceAfter(known.leaseSince, before, controller);
   const checked =
-    leased === known ? known : checkPreference(evict(leased, controller, port), controller, port);
+    leaseSince === known.leaseSince
+      ? known
+      : checkPreference(evict(withParts(known, { leaseSince }), controller, port), controller, port);
   if (!affectsRequests(before, raft)) return checked;
   const joining = onJoinContextChanged(checked.joining, new ControllerJoinContext(checked, controller), port);
   const joined = joining === checked.joining ? checked : withParts(checked, { joining });
@@ -329,20 +332,18 @@ function isReadyNow(before: RaftState<Replicated>, after: RaftState<Replicated>)
 }
 
 /**
- * Updates `leaseSince`, the local time since which this leader has held its lease continuously, or -1. It
- * returns the same object if that is unchanged, on which `onRaftChanged` relies. A lease can also expire
- * without a step of Raft, so `evict` checks it again.
+ * Returns the local time since which this leader has held its lease continuously, or -1. `since` is its value before
+ * the step. A lease can also expire without a step of Raft, so `evict` checks it again.
  */
-function trackLease(
-  state: MembershipState,
+function leaseSinceAfter(
+  since: Micros,
   before: RaftState<Replicated>,
   controller: ControllerContext,
-): MembershipState {
+): Micros {
   const { raft, now } = controller;
-  if (before.role === raft.role) return state;
-  const unbroken = state.leaseSince >= 0 && leaseUntil(before) > now;
-  const since = leads(controller) ? (unbroken ? state.leaseSince : now) : -1;
-  return since === state.leaseSince ? state : withParts(state, { leaseSince: since });
+  if (before.role === raft.role) return since;
+  if (!leads(controller)) return -1;
+  return since >= 0 && leaseUntil(before) > now ? since : now;
 }
 
 /** On a leader, removes members that have been silent for too long. */

@@ -63,8 +63,8 @@ export type OperateMessage =
       readonly kind: 'operate-ask';
       readonly ask: number;
       readonly term: number;
-      /** The cluster of the leader to which it is addressed. Older versions do not send it. */
-      readonly cluster?: number;
+      /** The cluster of the leader to which it is addressed. */
+      readonly cluster: number;
       /**
        * The first leader to which the request was sent. If another node leads now, a requested leadership
        * transfer has already happened and is not repeated.
