@@ -29,6 +29,7 @@ import { rerunOptions } from '../run/rerun-options.ts';
 import { isToBeShrunk, shrinkFailure } from '../shrink/shrink-failure.ts';
 import { chooseSeed } from './choose-seed.ts';
 import { recheckedRun } from './rechecked-run.ts';
+import type { Interrupt } from '../host/interrupt.ts';
 
 /**
  * The report of a run, which includes the shrunk run if there is one. `context` explains the violation, and
@@ -50,17 +51,23 @@ export interface SeedListener {
   shrinking?(result: SeedResult): void;
 }
 
+/** A request with its open scenario, its seed, and what the stages of {@link runSeed} share. */
+interface SeedRun {
+  readonly request: RunRequest;
+  readonly scenario: OpenScenario;
+  readonly seed: Seed;
+  /** The options that repeat the run. */
+  readonly rerun: readonly string[];
+  readonly host: Host;
+  readonly interrupt: Interrupt;
+  readonly listener: SeedListener;
+}
+
+/** The requested run, or the nearby run that has failed in its place. */
+type FoundRun = Awaited<ReturnType<typeof recheckedRun>>;
+
 /**
- * Runs a scenario with one seed. If a property is violated, it writes the trace and the reports.
- *
- * The failure of a shrunk scenario may now need other timings, so if the requested run (`own`) passes,
- * `recheckedRun` tries nearby runs. One that fails replaces the requested run, and `found.nearby` is then its scenario.
- *
- * A failure is shrunk unless `shrinkMs` is 0 or the scenario is already shrunk. Such a scenario is shrunk
- * again only with `shrinksAgain` (`--shrink-for` or `--keep`), or if a nearby run has failed.
- *
- * `--keep` acts in two places. `shrinkFailure` stores the shrunk scenario of a failure, so a failure that is
- * not shrunk is not kept. `keepFixed` stores the given shrunk scenario if its run passes.
+ * Runs a scenario with one seed. If a property is violated, it writes the trace and the reports, and shrinks the run.
  *
  * @throws {CommandError} if there is no verdict, the files cannot be written, or Ctrl-C prevents the report
  */
@@ -82,75 +89,89 @@ export async function runSeed(
   host.progress.notes(notesOnSeed(seed, request, scenario, rerun));
   listener.started?.(scenario.name, seed);
 
-  const interrupt = listenForInterrupt(host);
+  const run = { request, scenario, seed, rerun, host, listener, interrupt: listenForInterrupt(host) };
   try {
-    const meter = host.progress.run(`${scenario.name}, seed ${seed}`);
-    const execution: Execution = {
-      host,
-      inputs: new ProtectedFiles(inputsOfRun(request), host.directory),
-      out: request.out,
-      trace: request.trace || request.page === true,
-      page: request.page === true,
-      watched: request.detail !== 'verdict',
-      yieldNow: metered(meter, interrupt.yieldNow),
-      wantsFiles: () => true,
-      scenario: scenario.name,
-      seed,
-      rerun,
-      ...(request.rerunCommand !== undefined && { command: request.rerunCommand }),
-    };
-    const found = await execute(() => scenario.prepare(seed), execution)
-      .then((own) => recheckedRun(own, scenario, request, execution))
-      .finally(() => meter.end());
-    const { context, prepared } = found;
-    const { violation } = found.report.result;
-    listener.executed?.(found);
-    if (violation !== null && context === null) {
-      const message = `interrupted before the report of seed ${seed} of ${scenario.name} was written, which violated ${violation.property}: ${violation.message}`;
-      throw new CommandError('interrupted', message, {
-        notes: [`Run it again with: ${rerunCommand({ seed, rerun, host })}`],
-      });
-    }
-    const report = { ...found.report, ...(await waitsAfterRun(found, request, host, interrupt)) };
-
-    // A file that fails only in a nearby run is shrunk again, so that there is one to replace it.
-    const shrinksAgain = request.shrinksAgain === true || found.nearby !== undefined;
-    let result: SeedResult;
-    if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario)) {
-      const next = nextAfterRun(report, rerun);
-      const alreadyShrunk = request.shrinkMs !== 0 && scenario.isShrunk === true;
-      const kept = request.keeps === true && violation === null ? keepFixed(request.scenario, host) : null;
-      result = {
-        report: {
-          ...report,
-          requiredOfCampaign: scenario.required,
-          ...(next !== undefined && { next }),
-          alreadyShrunk,
-          ...(kept && { kept }),
-        },
-        context,
-      };
-    } else {
-      listener.shrinking?.({ report, context });
-      const shrunk = await shrinkFailure(
-        { prepared, violation },
-        found.nearby ?? scenario,
-        request,
-        host,
-        interrupt,
-      );
-      result = { report: shrunk === null ? report : { ...report, shrunk }, context };
-    }
+    const found = await executed(run);
+    const { context } = found;
+    const report = await finishedReport(found, run);
     if (context !== null)
-      addStepSummary(failureMessage(result.report, context, plainPaint), host, inputsOfRun(request));
-    if (points === undefined || found.reached === undefined) return result;
-    const tally = new PointTally(points);
-    tally.add(found.reached);
-    const output = { scenario: scenario.name, out: request.out, inputs: inputsOfRun(request) };
-    return { ...result, coverage: writeCoverage(tally, output, host) };
+      addStepSummary(failureMessage(report, context, plainPaint), host, inputsOfRun(request));
+    return { report, context, ...coverageOf(found, points, run) };
   } finally {
-    interrupt.stopListening();
+    run.interrupt.stopListening();
   }
+}
+
+/** Makes the run. The failure of a shrunk scenario may now need other timings, so if it passes, nearby runs follow. */
+async function executed(run: SeedRun): Promise<FoundRun> {
+  const { request, scenario, seed, rerun, host, interrupt, listener } = run;
+  const meter = host.progress.run(`${scenario.name}, seed ${seed}`);
+  const execution: Execution = {
+    host,
+    inputs: new ProtectedFiles(inputsOfRun(request), host.directory),
+    out: request.out,
+    trace: request.trace || request.page === true,
+    page: request.page === true,
+    watched: request.detail !== 'verdict',
+    yieldNow: metered(meter, interrupt.yieldNow),
+    wantsFiles: () => true,
+    scenario: scenario.name,
+    seed,
+    rerun,
+    ...(request.rerunCommand !== undefined && { command: request.rerunCommand }),
+  };
+  const found = await execute(() => scenario.prepare(seed), execution)
+    .then((own) => recheckedRun(own, scenario, request, execution))
+    .finally(() => meter.end());
+  listener.executed?.(found);
+  const { violation } = found.report.result;
+  if (violation === null || found.context !== null) return found;
+  const message = `interrupted before the report of seed ${seed} of ${scenario.name} was written, which violated ${violation.property}: ${violation.message}`;
+  throw new CommandError('interrupted', message, {
+    notes: [`Run it again with: ${rerunCommand({ seed, rerun, host })}`],
+  });
+}
+
+/** Completes a run's report with the waits of its clients, and with its shrunk run, which `--keep` stores. */
+async function finishedReport(found: FoundRun, run: SeedRun): Promise<RunReport> {
+  const { request, scenario, host, interrupt, listener } = run;
+  const { context, prepared, nearby } = found;
+  const report = { ...found.report, ...(await waitsAfterRun(found, request, host, interrupt)) };
+  const { violation } = report.result;
+  // A file that fails only in a nearby run is shrunk again, so that there is one to replace it.
+  const shrinksAgain = request.shrinksAgain === true || nearby !== undefined;
+  if (violation === null || !isToBeShrunk({ ...request, shrinksAgain }, scenario))
+    return unshrunkReport(report, run);
+  listener.shrinking?.({ report, context });
+  const shrunk = await shrinkFailure({ prepared, violation }, nearby ?? scenario, request, host, interrupt);
+  return shrunk === null ? report : { ...report, shrunk };
+}
+
+/** Completes the report of a run that is not shrunk. If it passes, `--keep` stores the given shrunk scenario. */
+function unshrunkReport(report: RunReport, { request, scenario, rerun, host }: SeedRun): RunReport {
+  const next = nextAfterRun(report, rerun);
+  const kept =
+    request.keeps === true && report.result.violation === null ? keepFixed(request.scenario, host) : null;
+  return {
+    ...report,
+    requiredOfCampaign: scenario.required,
+    ...(next !== undefined && { next }),
+    alreadyShrunk: request.shrinkMs !== 0 && scenario.isShrunk === true,
+    ...(kept && { kept }),
+  };
+}
+
+/** Writes the run's code coverage, if it was measured. */
+function coverageOf(
+  { reached }: FoundRun,
+  points: ReturnType<typeof pointsToMeasure>,
+  { request, scenario, host }: SeedRun,
+): Pick<SeedResult, 'coverage'> {
+  if (points === undefined || reached === undefined) return {};
+  const tally = new PointTally(points);
+  tally.add(reached);
+  const output = { scenario: scenario.name, out: request.out, inputs: inputsOfRun(request) };
+  return { coverage: writeCoverage(tally, output, host) };
 }
 
 /** Formats a failure as a whole, for a reader who has not seen it before shrinking: the shrunk run comes first if there is one. */
