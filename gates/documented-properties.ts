@@ -37,7 +37,7 @@ export interface DocumentedPropertiesOptions {
   readonly nodes?: number;
   /** The number of runs. Default: 16. */
   readonly runs?: number;
-  /** Real-time limit for shrinking a failure, such as `30s`. Default: a fixed amount of work, about a minute. */
+  /** Real-time limit for shrinking a failure, such as `30s`. Default: that of the command's `--shrink-for`. */
   readonly shrinkFor?: string;
   /** Whether to check the conformance rules too, which fail for intended changes of the controller. Default: false. */
   readonly conformance?: boolean;

@@ -98,9 +98,15 @@ export function replayByCommand<D, T extends ProcessTypes>(
   return {
     // The exit code has already taken `requireComplete` into account.
     verdict: { outcome: code === 0 ? 'passed' : 'violated', isSample: true },
-    hash: /\bhash\s+([0-9a-f]{16})\b/.exec(lines.join(' '))?.[1] ?? trace.footer.hash,
+    hash: hashOfReplay(file) ?? trace.footer.hash,
     text: lines.join('\n'),
   };
+}
+
+/** Returns the hash of a trace's run with the current code, or undefined if it cannot be replayed. */
+function hashOfReplay(file: string): string | undefined {
+  const { lines } = runCommand('replay', file, '--nearby', '0', '--json');
+  return (JSON.parse(lines.join('\n')) as { readonly hash?: string }).hash;
 }
 
 /** Returns the doubts that were declared with the scenarios of a gate. */

@@ -50,7 +50,7 @@ export async function reportOfDefined(
   // The command can replay a drawn run, but only the test can draw it again.
   const rerun = drawn && { rerunCommand: runCommand(seed, byTest(location)) };
   const gate = module === null ? byTest(location) : undefined;
-  return runInTest(loaded.path, seed, { location, failure: { ...failure, ...rerun } }, backend, gate);
+  return runInTest(loaded.path, seed, { ...test, failure: { ...failure, ...rerun } }, backend, gate);
 }
 
 /**

@@ -20,7 +20,7 @@ export const DEFAULT_OPTIONS = { ...NO_CHANGES, mutant: null, shrinkMs: null } a
 export async function runInTest(
   scenario: string,
   seed: Seed,
-  { location, failure }: GateTest,
+  { location, failure, onPage }: GateTest,
   backend: Pick<SimulationBackend, 'open'>,
   gate?: GateCommand,
 ): Promise<string> {
@@ -44,6 +44,8 @@ export async function runInTest(
       if (violation !== null) announceFailure(location, seed, violation, rerun);
     },
   });
+  const page = result.report.shrunk?.page ?? result.report.files.page;
+  if (page !== undefined) onPage?.(page);
   message.add(reportLines(result, message.paint));
   return message.text();
 }

@@ -55,9 +55,9 @@ export function gateTest(
   const declared = new Counterexample([], from);
   return async (location, onReport) => {
     const overrides = readOverrides(process.env);
-    const problem = await runGate(system, options, overrides, location);
+    let page: string | undefined;
+    const problem = await runGate(system, options, overrides, location, (path) => (page = path));
     if (problem === null) return;
-    const page = /^ {2}html +(\S.*)$/m.exec(problem)?.[1];
     if (page !== undefined) await onReport?.(page);
     throw declared.saying(problem.split('\n'));
   };
@@ -88,9 +88,10 @@ async function runGateSeeds(
   options: SystemGate,
   overrides: EnvironmentOverrides,
   location: TestLocation,
+  onPage?: GateTest['onPage'],
 ): Promise<string | null> {
   checkOptions(options, ['nearbyRuns', 'of']);
-  const test = { location, failure: failureOptionsOf(options) };
+  const test = { location, failure: failureOptionsOf(options), onPage };
   // Only a gate with this option needs fast-check.
   const { of } = options as { readonly of?: unknown };
   const drawn = of === undefined ? undefined : (await import('./drawn-inputs.ts')).drawnInputs(system, of);

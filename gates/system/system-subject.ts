@@ -9,6 +9,8 @@ import type { TestLocation } from '../test-location.ts';
 export interface GateTest {
   readonly location: TestLocation;
   readonly failure: Pick<RunRequest, 'shrinkMs' | 'nearbyRuns' | 'isKept' | 'rerunCommand'>;
+  /** Receives the path of the HTML report of a failure. */
+  readonly onPage?: ((path: string) => void) | undefined;
 }
 
 /** A system or a scenario, which the runner can open. */
