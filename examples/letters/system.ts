@@ -13,8 +13,8 @@ export function office(appendOnly: 'always' | false): DefinedSystem {
   return defineSystem({
     nodes: {
       redis: redis({ appendOnly, state: { accepted: 'GET bull:letters:id' } }),
-      office: program('./office.ts', { restart: '1s' }),
-      postman: program('./postman.ts', { restart: '1s' }),
+      office: program('./office.ts', { restartAfter: '1s' }),
+      postman: program('./postman.ts', { restartAfter: '1s' }),
       ann: httpClient(),
       bob: httpClient(),
     },

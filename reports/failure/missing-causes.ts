@@ -5,7 +5,7 @@ import { effectsOf, isLost, nodeOf, senderOf } from './trace-fields.ts';
 /** The number of sent messages that are remembered for each pair of nodes. Older ones hardly ever arrive. */
 const MAX_SENT_MESSAGES = 2_000;
 
-/** Adds the field `cause` to the events of a trace that lacks it: one of real controllers, or of an earlier release. */
+/** Adds the field `cause` to the events of a trace that lacks it, such as one of real controllers. */
 export function* withCauses(events: Iterable<TraceEvent>): Generator<TraceEvent> {
   const sent = new Map<string, { readonly n: number; readonly t: number; readonly message: unknown }[]>();
   /** The event that has last begun each timer, save or pause of each node. */

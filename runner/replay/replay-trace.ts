@@ -96,7 +96,7 @@ async function originIn(opening: Promise<OpenTrace>): Promise<NonNullable<Stored
 }
 
 interface ReplayedTrace extends OpenTrace {
-  /** Opens the original run in the report's folder. A shrunk trace of an earlier release does not carry its origin. */
+  /** Opens the original run in the report's folder. It stands in for the origin of a shrunk trace that has none. */
   readonly originBeside: () => Promise<Pick<StoredFailure, 'origin'>>;
 }
 

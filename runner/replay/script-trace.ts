@@ -9,7 +9,7 @@ import { PROGRAM_SUPPORT } from '../../exports/program-support.ts';
 /** The configuration in the header of a trace that a failed `simulate` call wrote. */
 export interface ScriptConfiguration {
   readonly system: 'script';
-  /** The source location of the call, such as `lock.test.ts:12`. Older traces do not have it. */
+  /** The source location of the call, such as `lock.test.ts:12`. A trace may lack it. */
   readonly place?: string;
 }
 

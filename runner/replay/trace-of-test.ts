@@ -7,7 +7,7 @@ export interface TestConfiguration {
   readonly system: 'gate';
   /** The generated value that determines the run. */
   readonly drawn: unknown;
-  /** The command that runs the test alone. Older traces do not have it. */
+  /** The command that runs the test alone. A trace may lack it. */
   readonly command?: string;
 }
 

@@ -113,21 +113,6 @@ it('generates the parts of a scenario with a `generate` that replaces that of th
   expect(plan.requests).toEqual(requests);
 });
 
-it('keeps the plans of a file if a replaced `generate` calls that of the system', () => {
-  const workload = {
-    key: 'own',
-    requests: (_random, { isIntense }) => [{ at: 0, node: 'a', body: String(isIntense) }],
-  };
-  const base = defineSystem({
-    nodes: { a: scriptedProgram() },
-    properties: [{ ...always('holds', () => true), workload }],
-  });
-  const wrapped = { ...base, generate: (seed: number, chaos?: number) => base.generate(seed, chaos) };
-  const plansOf = (each: typeof base) =>
-    Array.from({ length: 10 }, (_, seed) => inputOf({ ...TITLE, generate: ['requests'] }, seed, each).plan);
-  expect(plansOf(wrapped)).toEqual(plansOf(base));
-});
-
 it('reads a setting of the system in place of a newer key with the same name', () => {
   const own = defineSystem({
     nodes: { a: idle },

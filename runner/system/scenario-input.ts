@@ -11,32 +11,14 @@ import {
   requestsForObjectives,
   streams,
 } from '../../sim/index.ts';
-import type {
-  DefinedSystem,
-  Objectives,
-  ProgramTiming,
-  StatedSettings,
-  SystemInput,
-  TimedRequest,
-} from '../../sim/index.ts';
+import type { DefinedSystem, Objectives, ProgramTiming, SystemInput, TimedRequest } from '../../sim/index.ts';
 import type { TimedOperation } from './operation-schema.ts';
 import { ALL, UNNAMED_MODEL, generates, statedIn, withoutSettings } from './system-scenario.ts';
 import type { GENERATED, SystemScenario } from './system-scenario.ts';
 
-/** Generates an input whose plan depends on neither the system's speed nor the release. */
-function generateForFile(
-  system: DefinedSystem,
-  seed: Seed,
-  chaos?: number,
-  stated?: StatedSettings,
-): SystemInput {
-  const generate = (): SystemInput => (system.service?.uncalibrated ?? system).generate(seed, chaos, stated);
-  return system.forFile?.(generate) ?? generate();
-}
-
 /** Returns the scenario with every part left to the seed, and with the durations that the system has by itself. */
 export function withAllGenerated(scenario: SystemScenario, system: DefinedSystem): SystemScenario {
-  const { chaos, recovery, maxRecovery, maxClockJump } = generateForFile(system, 0).span;
+  const { chaos, recovery, maxRecovery, maxClockJump } = system.generate(0, undefined, {}, true).span;
   const durations = {
     duration: [chaos, chaos] as const,
     recovery,
@@ -77,9 +59,7 @@ export function inputOf(withSettings: EditedScenario, seed: Seed, system: Define
   const chaos =
     drawn('duration', scenario.duration) || (hasSystemSpan ? undefined : SCENARIO_DEFAULTS.duration);
   const stated = statedIn(withSettings, system);
-  const generateInput = (): SystemInput =>
-    generatesAll ? system.generate(seed, chaos, stated) : generateForFile(system, seed, chaos, stated);
-  const generated = isGenerated ? generateInput() : null;
+  const generated = isGenerated ? system.generate(seed, chaos, stated, !generatesAll) : null;
   const from = <P>(part: (typeof GENERATED)[number], of: (input: SystemInput) => P): P | null =>
     generated !== null && generates(scenario, part) ? of(generated) : null;
   const whole = generatesAll ? generated : null;

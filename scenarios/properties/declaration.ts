@@ -39,7 +39,7 @@ export interface Declaration {
   readonly subject: Subject;
   /** Required for the tier `conformance`; see {@link PropertyInfo.ruleFile}. */
   readonly ruleFile?: string;
-  /** See {@link PropertyInfo.onlyIfNamed}. A new guarantee needs it, so that stored scenarios keep their verdicts. */
+  /** See {@link PropertyInfo.onlyIfNamed}. */
   readonly onlyIfNamed?: boolean;
   /** Other properties whose naming also selects this one, because they once included its checks. */
   readonly namedWith?: readonly string[];

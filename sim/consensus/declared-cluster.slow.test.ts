@@ -188,7 +188,7 @@ describe('seeds', () => {
 
   it('keep the plans of scenario files', () => {
     const forFiles = (system: DefinedSystem) =>
-      SEEDS.map((seed) => system.forFile(() => system.generate(seed)));
+      SEEDS.map((seed) => system.generate(seed, undefined, {}, true));
 
     expect(forFiles(declared())).toEqual(forFiles(defineSystem(parts)));
   });

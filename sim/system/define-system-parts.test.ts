@@ -106,7 +106,7 @@ it.each([
     profile: { network: { latency: { 0: 100 } } },
   });
   expect(seen.at(-1)).toMatchObject({ outageTargets, connecting: ['b'], kinds: { length: 7 } });
-  expect(system.service?.uncalibrated.generate(1)).toEqual(before);
+  expect(system.generate(1, undefined, {}, true)).toEqual(before);
 });
 
 it('shrinks a count, without the plan of the nodes that it removes', () => {

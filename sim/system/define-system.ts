@@ -233,18 +233,14 @@ export function defineSystem(
       statesLoss: network.loss !== undefined,
     });
   };
-  let isInFile = false;
-  const generate: DefinedSystem['generate'] = (...given) => {
-    const drawn = draw(isInFile ? FOR_FILE : { calibration: currentCalibration, isForFile: false }, ...given);
+  const generate: DefinedSystem['generate'] = (seed, length, stated, isForFile = false) => {
+    const drawn = draw(
+      isForFile ? FOR_FILE : { calibration: currentCalibration, isForFile },
+      seed,
+      length,
+      stated,
+    );
     return afterCustomGenerator(drawn, own.applyGenerator(drawn));
-  };
-  const forFile = (generateInputOfFile: () => SystemInput): SystemInput => {
-    isInFile = true;
-    try {
-      return generateInputOfFile();
-    } finally {
-      isInFile = false;
-    }
   };
   const sampleRequests = PROBE_SEEDS.flatMap((seed) =>
     generate(seed).plan.requests.map(({ body }) => body),
@@ -337,7 +333,6 @@ export function defineSystem(
         calibrate: (calibration) => {
           currentCalibration = calibration;
         },
-        uncalibrated: { generate: (...given) => forFile(() => generate(...given)) },
       },
     }),
     ...(definition.settings !== undefined && {
@@ -373,7 +368,6 @@ export function defineSystem(
       });
     },
     generate,
-    forFile,
     *simplify(input) {
       yield* simplerClusterInputs(input);
       yield* own.simpler(input);

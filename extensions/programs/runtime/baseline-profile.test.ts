@@ -24,7 +24,6 @@ it('combines what the running programs do, and counts delays from 50 ms to 20 s 
     syncing: ['a'],
     changing: ['b'],
     connecting: ['a'],
-    listening: ['a'],
     silent: ['b', 'down'],
     functions: new Map([['b', ['f']]]),
   });

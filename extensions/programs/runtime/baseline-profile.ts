@@ -56,11 +56,8 @@ export async function baselineProfileOf(system: DefinedSystem): Promise<ProgramP
   } catch {
     // A program's failure is reported by the runs that follow.
   }
-  const atEnd = profileOfRun(spec, view, senders);
   return {
-    ...(profile ?? atEnd),
-    // The end of a run closes its ports, and the plans of stored scenarios depend on this field as it is then.
-    listening: atEnd.listening ?? [],
+    ...(profile ?? profileOfRun(spec, view, senders)),
     ...(probe !== null && { promptKinds: probe.promptKinds(view) }),
   };
 }
@@ -85,7 +82,6 @@ export function profileOfRun(
   const changing: string[] = [];
   const connecting: string[] = [];
   const called = new Set<number>();
-  const listening: string[] = [];
   const functions = new Map<string, readonly string[]>();
   const clockRereads = new Map<string, number>();
   for (const [node, { name, process }] of spec.system.nodes.entries()) {
@@ -97,7 +93,6 @@ export function profileOfRun(
     if (profile.changesFiles === true) changing.push(name);
     if (profile.connects === true) connecting.push(name);
     for (const peer of profile.dependencies ?? []) called.add(peer);
-    if (typeof profile.port === 'number') listening.push(name);
     if (profile.functions !== undefined) functions.set(name, profile.functions);
     const { clockRereads: rereads = 0 } = profile;
     if (process.pausesInStep === true && rereads > 0) clockRereads.set(name, rereads);
@@ -110,7 +105,6 @@ export function profileOfRun(
     changing,
     connecting,
     dependencies: spec.system.nodes.filter((_, node) => called.has(node)).map(({ name }) => name),
-    listening,
     silent,
     functions,
     clockRereads,

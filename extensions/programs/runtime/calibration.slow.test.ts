@@ -44,7 +44,7 @@ it('starts requests and faults when the service is ready, apart from faults duri
     expect.arrayContaining(['reset', 'dns']),
   );
   // Scenario files with `generate` take this path.
-  expect(system.service?.uncalibrated.generate(3).plan.requests).toEqual(before.plan.requests);
+  expect(system.generate(3, undefined, {}, true).plan.requests).toEqual(before.plan.requests);
 });
 
 it('limits the request rate for a serial service, and allows a higher one for a concurrent service', async () => {

@@ -56,7 +56,6 @@ it.each([
 it.each([
   ['line feeds', FILE],
   ['Windows line ends', FILE.replaceAll('\n', '\r\n')],
-  ['a comment in Latin-1', Buffer.from(`# Zürich\n${FILE}`, 'latin1')],
   ['the option that has replaced a removed keyword', `${FILE}backend other\n  option redispatch\n`],
 ])('a file with %s is sound, and gets the advice to check the rest', async (_, file) => {
   const output: unknown = expect.stringContaining('run `haproxy -c` too');

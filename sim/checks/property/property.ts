@@ -42,10 +42,7 @@ export interface PropertyInfo {
   readonly tier?: PropertyTier;
   /** The path of the file that states the rule. A violation in the tier `conformance` names it. */
   readonly ruleFile?: string;
-  /**
-   * Set if a run checks the property only when its id is selected. A system can thus gain a property without
-   * changing the verdicts of stored scenarios.
-   */
+  /** Set if a run checks the property only when its id is selected. */
   readonly onlyIfNamed?: boolean;
   /** Set by `defineSystem` if the user has listed it, and has given no headlines. Summaries name it first. */
   readonly isOwn?: true;

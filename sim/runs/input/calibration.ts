@@ -22,8 +22,6 @@ export interface ProgramProfile {
   readonly connecting?: readonly string[];
   /** The nodes to which the user's programs on other nodes open TCP connections. Default: none. */
   readonly dependencies?: readonly string[];
-  /** The nodes whose programs listen on a TCP port. Default: unknown. */
-  readonly listening?: readonly string[];
   /** For each node that can pause within a step, the most times that one step has read the clock again. Default: none. */
   readonly clockRereads?: ReadonlyMap<string, number>;
   /**

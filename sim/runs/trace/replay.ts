@@ -131,7 +131,7 @@ const EVENT_FIELDS: ReadonlySet<string> = new Set([
   ...['timer', 'why', 'position', 'fault', 'down', 'request'],
 ]);
 
-/** The keys of the effects that only inform a reader, and that earlier versions did not write. */
+/** The keys of the effects that only inform a reader, and that a trace may lack. */
 const INFORMATIONAL_KEYS = ['did', 'since', 'stack', 'where', 'role', 'discarded'];
 
 /**
@@ -158,10 +158,7 @@ function textOf(value: unknown): string {
   return JSON.stringify(toPortable(value));
 }
 
-/**
- * Returns a violation without the fields that the recorded one lacks, because earlier versions did not write
- * them.
- */
+/** Returns a violation without the optional fields that the recorded one lacks. */
 function asRecorded(violation: Violation, recorded: Violation | null): Violation {
   const { cause, remedy: hint, pattern, protects, since, request, evidence, ...common } = violation;
   return {

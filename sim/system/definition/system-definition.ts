@@ -220,8 +220,6 @@ export interface DefinedSystem {
     sample(): SystemInput;
     /** Adapts generated runs to the service. Called after its programs are loaded, before any run. */
     calibrate(calibration: Calibration): void;
-    /** The generator without calibration, which treats the system as if it were not a service. */
-    readonly uncalibrated: Pick<DefinedSystem, 'generate'>;
   };
   /** See {@link SystemTemplate.settings}. */
   readonly settings?: Settings;
@@ -253,14 +251,10 @@ export interface DefinedSystem {
   nodesOf?(input: SystemInput): readonly string[];
   /**
    * Generates the input of a run from a seed, as JSON. `chaos` overrides the duration of fault injection, in
-   * microseconds; `stated` has a scenario's values for the system's settings.
+   * microseconds; `stated` has a scenario's values for the system's settings. With `isForFile`, the plan depends on
+   * neither the system's speed nor the default faults that Lockstep has gained, as `generate: [faults]` promises.
    */
-  generate(seed: number | string, chaos?: Micros, stated?: StatedSettings): SystemInput;
-  /**
-   * Calls `generate`, during which the system leaves out what would change the plans of stored scenario files. That
-   * also reaches it through a wrapper.
-   */
-  forFile?(generate: () => SystemInput): SystemInput;
+  generate(seed: number | string, chaos?: Micros, stated?: StatedSettings, isForFile?: boolean): SystemInput;
   /** The candidates of the custom shrinker; see {@link SystemDefinition.simplify}. */
   simplify(input: SystemInput): Iterable<SystemInput>;
   /**

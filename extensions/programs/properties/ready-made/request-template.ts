@@ -101,11 +101,9 @@ export class RequestTemplate {
         .filter(({ process }) => (process as Partial<SettlingProcess<never>>)[mark] === true)
         .map(({ name }) => name);
     const clients = 'url' in this.request && !isPath(this.request) ? nodesWith('isClient') : [];
-    const listens = (name: string): boolean => habits.listening?.includes(name) ?? true;
     const [inNode, inGo] = [nodesWith('takesCalls'), nodesWith('takesPaths')];
-    const isForGo = isPath(this.request) && !inNode.some(listens);
     const onLoopback = 'url' in this.request && LOOPBACK.test(this.request.url) ? inGo : [];
-    const candidates = [clients, ...(isForGo ? [inGo.filter(listens), inGo] : []), inNode, onLoopback];
+    const candidates = [clients, isPath(this.request) ? inGo : [], inNode, onLoopback];
     const targetNames = at ?? candidates.find(({ length }) => length > 0) ?? [];
     if (targetNames.length === 0)
       throw new TypeError(`${this.option} needs a program() or an httpClient() to send it`);

@@ -69,15 +69,10 @@ it('sends many more requests within the time for faults if the seed is intense',
   }
 });
 
-it.each([
-  [undefined, ['app']],
-  [['app', 'go1'], ['app']],
-  [['go1'], ['go1']],
-  [[], ['go1', 'go2']],
-])('sends a path to the Go programs unless a Node program listens: %j', (listening, targets) => {
+it('sends a path to the Go programs if there are any', () => {
   const all = [...nodes, ...['go1', 'go2'].map((name) => ({ name, process: { takesPaths: true } }))];
   const template = new RequestTemplate('ask', { url: '/' }, []);
-  expect(template.targetNodes({ nodes: all, habits: { listening } }, undefined)).toEqual(targets);
+  expect(template.targetNodes({ nodes: all, habits: {} }, undefined)).toEqual(['go1', 'go2']);
 });
 
 it.each([

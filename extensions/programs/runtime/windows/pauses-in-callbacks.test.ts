@@ -59,7 +59,7 @@ it.each([
 
 it('adds none to a scenario file', async () => {
   const system = await systemOf({});
-  expect(hasPauses(system.forFile(() => system.generate(3)))).toBe(false);
+  expect(hasPauses(system.generate(3, undefined, {}, true))).toBe(false);
 });
 
 it.each([

@@ -78,5 +78,5 @@ it('gives no burst to a list of faults, or to a scenario file', () => {
   expect(largestBurst(pool(true).generate(1))).toBe(16);
   expect(largestBurst(pool(true, ['pause']).generate(1))).toBeLessThan(16);
   const system = pool(true);
-  expect(largestBurst(system.forFile(() => system.generate(1)))).toBeLessThan(16);
+  expect(largestBurst(system.generate(1, undefined, {}, true))).toBeLessThan(16);
 });

@@ -38,7 +38,7 @@ it('the first even seeds kill a program in each gap between the writes of a time
   const seen = [];
   for (const seed of [2, 4]) seen.push((await observedRun(system, { seed })).violation?.seen);
   expect(seen).toEqual(['2 keys', '1 keys']);
-  expect(JSON.stringify(system.service?.uncalibrated.generate(2))).not.toContain('set b');
+  expect(JSON.stringify(system.generate(2, undefined, {}, true))).not.toContain('set b');
 });
 
 it('a cancel request ends a slow statement and aborts its transaction, but misses one that takes no time', async () => {

@@ -7,7 +7,7 @@ import { OpenHub } from '../../testing/open-hub.ts';
 import { Peer } from '../peer.ts';
 import { RedisSession, exchange, parseReply } from './redis-copy.ts';
 import { MAX_KEYS } from './redis-originals.ts';
-import { MARKER_KEY, REGISTRY_KEY } from './redis-registry.ts';
+import { REGISTRY_KEY } from './redis-registry.ts';
 
 let server: RedisServer;
 let admin: RedisSession;
@@ -114,16 +114,6 @@ it('keeps the keys that somebody has put into the copy of a killed run', async (
     expect.stringContaining('Redis database 3 held the copy of a killed run'),
   ]);
   expect(await keyspace()).toBe('db3:keys=1');
-});
-
-it("removes the leftover of an earlier version, but not that of another machine's run", async () => {
-  await setIn(3, MARKER_KEY, leftOverName());
-  await setIn(3, 'left');
-  await setIn(2, MARKER_KEY, 'of another run');
-  const hub = new OpenHub('redis', server.port);
-  await (await connect(await hub.port())).run('get a');
-  expect(await hub.finish()).toEqual([]);
-  expect(await keyspace()).toBe('db2:keys=1');
 });
 
 it.each([

@@ -2,8 +2,6 @@ import type { RedisSession } from './redis-copy.ts';
 
 /** The hash that has a {@link CopyRecord} for the number of each database that is a copy. */
 export const REGISTRY_KEY = 'lockstep:copies';
-/** Earlier versions record a copy in the copy itself: this key holds its name. */
-export const MARKER_KEY = 'lockstep:copy';
 const HEARTBEAT_MS = 1000;
 /** A killed run may have used a copy for this long after its last heartbeat. */
 const HEARTBEAT_MARGIN_S = 5;
@@ -20,8 +18,6 @@ while count < 256 and not redis.pcall('SELECT', count).err do
     home = count
     for _, index in ipairs(redis.call('HKEYS', '${REGISTRY_KEY}')) do records[index] = redis.call('HGET', '${REGISTRY_KEY}', index) end
   end
-  local marker = redis.pcall('GET', '${MARKER_KEY}')
-  if type(marker) == 'string' then records[tostring(count)] = records[tostring(count)] or cjson.encode({ name = marker }) end
   count = count + 1
 end
 local function isTaken(index) return tonumber(index) == home or records[tostring(index)] ~= nil end`;
@@ -75,8 +71,8 @@ end`;
 
 interface CopyRecord {
   readonly name: string;
-  /** When the copy's run was last alive, in seconds since 1970 on its machine. A marker does not tell. */
-  readonly seenAt?: number;
+  /** When the copy's run was last alive, in seconds since 1970 on its machine. */
+  readonly seenAt: number;
 }
 
 const seconds = (): number => Math.floor(Date.now() / 1000);
@@ -125,7 +121,7 @@ export class RedisRegistry {
     const kept: string[] = [];
     for (const [index, text] of Object.entries(JSON.parse(json) as Record<string, string>)) {
       const { name, seenAt } = JSON.parse(text) as CopyRecord;
-      const minIdle = wasKilled && seenAt !== undefined ? seconds() - seenAt - HEARTBEAT_MARGIN_S : 0;
+      const minIdle = wasKilled ? seconds() - seenAt - HEARTBEAT_MARGIN_S : 0;
       if (matches(name) && (await this.session.evaluate(RELEASE, index, name, `${minIdle}`)) === 0)
         kept.push(index);
     }
