@@ -7,7 +7,7 @@ import { proofs, snapshotOfStored } from './proof.ts';
 import type { ExperimentData } from './proof.ts';
 import { runProbe } from './probes/run-probe.ts';
 import type { CheckFinding, ComparedOutcome, FindingKind } from './verdict/finding.ts';
-import { knownSecrets, missingSecrets, unmaskData } from '../../../platform/secrets/secrets.ts';
+import { unmaskedExperiment } from './masked-experiment.ts';
 
 const property = (id: string, sentence: string): PropertyInfo => ({
   id,
@@ -49,7 +49,7 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     startsAt,
     variables = {},
     probe,
-  } = Object(withSecrets(data)) as Partial<ExperimentData>;
+  } = Object(unmaskedExperiment(data)) as Partial<ExperimentData>;
   if (
     (version !== 1 && version !== 2) ||
     finds === undefined ||
@@ -105,15 +105,6 @@ export function experiment(system: DefinedSystem, data: object): DefinedSystem {
     definedAt: new Error('defined here').stack ?? '',
   };
   return experimentSystem;
-}
-
-/** Gives the markers in an experiment's data the current values of their secrets. */
-function withSecrets(data: object): object {
-  knownSecrets().addFolder(process.cwd());
-  const unmasked = unmaskData(data);
-  const missing = missingSecrets(JSON.stringify(unmasked) ?? '');
-  if (missing !== null) throw new Error(`experiment: ${missing}`);
-  return unmasked;
 }
 
 function formatOutcomes(outcomes: readonly ComparedOutcome[]): string {

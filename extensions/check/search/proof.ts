@@ -12,7 +12,7 @@ import { loadSystem } from '../../../runner/system/load-system.ts';
 import { openSystem } from '../../../runner/system/system-backend.ts';
 import { pathFrom } from '../../../runner/files/system-path.ts';
 import type { Tasks } from './tasks.ts';
-import { maskInput, maskJson } from '../../../platform/secrets/secrets.ts';
+import { maskedExperiment } from '../experiments/masked-experiment.ts';
 
 const MAX_LINE_LENGTH = 120;
 
@@ -39,7 +39,7 @@ export function writeExperiment(file: string, system: string, data: ExperimentDa
     "import { experiment } from 'lockstep';",
     `import system from ${JSON.stringify(pathFrom(dirname(path), system, host.directory))};`,
     '',
-    `export default experiment(system, ${formatData(JSON.parse(maskJson(JSON.stringify(data), maskInput)))});`,
+    `export default experiment(system, ${formatData(maskedExperiment(data))});`,
   ];
   writeFileWhole(path, `${lines.join('\n')}\n`);
 }

@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { Redis } from 'ioredis';
-import { it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { redis } from '../../../programs/databases/redis/redis.ts';
 import { RedisStore } from './redis-store.ts';
 import { HEX, expectRoundTrips, serve } from './testing/round-trip.ts';
+import { typeOf } from './redis-values.ts';
 
 const BYTES = HEX.map((hex) => Buffer.from(hex, 'hex'));
 /** The command that writes a type, with the arguments before its value, and the command that reads it. */
@@ -55,4 +56,25 @@ it('saves, changes and restores random keys of every type, with their expiry tim
         ),
     },
   );
+});
+
+it('restores a key of every type from its value alone, with its expiry time', async () => {
+  const client = new Redis(await serve(redis()), '127.0.0.1').on('error', () => {});
+  onTestFinished(() => client.disconnect());
+  const evaluate = async (script: string, argument: string) => String(await client.eval(script, 0, argument));
+  const store = new RedisStore({ kind: 'redis', evaluate }, 'cache', Date.now);
+  for (const [at, [[write, ...args]]] of TYPES.entries())
+    for (const [index, value] of ['Zoë 0x41', Buffer.from([0xff, 0])].entries()) {
+      await client.call(write, `key:${at}:${index}`, ...args, value);
+      await client.pexpireat(`key:${at}:0`, 4e12);
+    }
+  const before = await store.read();
+  const withoutDumps = Object.entries(before).map(([table, text]) => {
+    const [{ dump, ...row }] = JSON.parse(text) as [{ dump: string; value: unknown }];
+    return [table, JSON.stringify([{ type: typeOf(dump, row.value), ...row }])] as const;
+  });
+  await client.flushall();
+  await store.write(Object.fromEntries(withoutDumps), Object.keys(before));
+  expect(Object.keys(before)).toHaveLength(2 * TYPES.length);
+  expect(await store.read()).toEqual(before);
 });

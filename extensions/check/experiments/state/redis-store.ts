@@ -3,6 +3,8 @@ import type { RedisRow } from '../../../programs/databases/shared/contents/conte
 import type { RedisAdmin } from '../../../programs/runtime/admin.ts';
 import type { Tables } from '../flow/step.ts';
 import type { Store, TableView } from './store.ts';
+import { commandsOf } from './redis-values.ts';
+import type { RedisValueRow } from './redis-values.ts';
 
 /**
  * Takes the numbers of the databases and the hashes of the known dumps, and returns a {@link ReadKey} for each key. Keys
@@ -70,13 +72,18 @@ interface Content {
   readonly value: unknown;
 }
 
-/** Takes `[database, key, dump, expiry time]` for each key. An empty dump deletes it. */
+/** Takes `[database, key, dump, expiry time, commands]` for each key. With an empty dump and no commands, it is deleted. */
 const WRITE = `
 local function bytes(text) return (text:gsub('..', function(pair) return string.char(tonumber(pair, 16)) end)) end
 for _, each in ipairs(cjson.decode(ARGV[1])) do
   redis.call('SELECT', each[1])
   redis.call('DEL', bytes(each[2]))
   if each[3] ~= '' then redis.call('RESTORE', bytes(each[2]), each[4], bytes(each[3]), 'ABSTTL') end
+  for _, words in ipairs(each[5]) do
+    for at, word in ipairs(words) do words[at] = bytes(word) end
+    redis.call(words[1], bytes(each[2]), unpack(words, 2))
+  end
+  if #each[5] > 0 and each[4] ~= '0' then redis.call('PEXPIREAT', bytes(each[2]), each[4]) end
 end
 return ''`;
 
@@ -128,14 +135,19 @@ export class RedisStore implements Store {
 
   async write(target: Tables, tables: readonly string[]): Promise<void> {
     const keys = tables.map((table) => {
-      const [{ dump = '', expiresAt = null } = {}] = JSON.parse(target[table] ?? '[]') as RedisRow[];
+      const [row = { dump: '', expiresAt: null }] = JSON.parse(target[table] ?? '[]') as (
+        | RedisRow
+        | RedisValueRow
+      )[];
+      const { expiresAt = null } = row;
       const expiry = expiresAt === null ? 0 : Math.max(expiresAt, Math.ceil(this.clock()) + MIN_TTL);
       const key = Buffer.from(table.slice(table.indexOf(':') + 1), 'latin1').toString('hex');
       return [
         String(Number.parseInt(table)),
         key,
-        Buffer.from(dump, 'base64').toString('hex'),
+        'dump' in row ? Buffer.from(row.dump, 'base64').toString('hex') : '',
         String(expiry),
+        'dump' in row ? [] : commandsOf(row),
       ];
     });
     if (keys.length > 0) await this.admin.evaluate(WRITE, JSON.stringify(keys));
